@@ -13,7 +13,7 @@ from handlers.layout import Status
 
 CELL_SHOWN, GLIMPSE = 200, 40
 """Characters that are shown of a cell, and of one that does not bear on the points."""
-_CONTROL = re.compile(r"(role|kind|points|price)\.[0-9.,]+|rule\..+|start|table")
+_CONTROL = re.compile(r"(role|kind|points|price|times)\.[0-9.,]+|rule\..+|start|table")
 Look = Literal["", "heading", "part", "group", "unused", "skipped"]
 Options = tuple[tuple[str, str], ...]
 
@@ -62,6 +62,8 @@ class Cell:
     note: str = ""
     """Words from a folded column that belong to this cell."""
     question: Question | None = None
+    fixes: tuple[Fix, ...] = ()
+    """Other readings of a row that is not open."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -3,8 +3,11 @@
 from dataclasses import dataclass, field
 from typing import Literal
 
-UploadKind = Literal["pdf", "docx", "xlsx", "image"]
-"""“docx” is any Word file and “xlsx” any Excel file: .doc and .xls differ in name and MIME type."""
+UploadKind = Literal["pdf", "docx", "xlsx", "image", "txt"]
+"""“docx” is any Word file and “xlsx” any Excel file: .doc and .xls differ in name and MIME type.
+
+“txt” is a table as plain text or CSV, which only the import of criteria takes.
+"""
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,6 +7,7 @@ import re
 import unicodedata
 import zipfile
 import zlib
+from codecs import BOM_UTF16_BE, BOM_UTF16_LE
 from pathlib import PurePosixPath
 
 from handlers.documents.other_kinds import check_legacy_office_file, refuse_other_kinds
@@ -15,6 +16,7 @@ from models.shared.refusals import (
     FileDamaged,
     FileEmpty,
     FileKindUnknown,
+    FileToSaveAs,
     HasMacros,
     PdfEmpty,
     ZipBomb,
@@ -37,6 +39,7 @@ MIME = {
 }
 EXTENSIONS = {**{kind: f".{kind}" for kind in MIME}, "JPEG": ".jpg", "PNG": ".png"}
 PICTURES = {"image/jpeg": "JPEG", "image/png": "PNG", "image/webp": "WEBP", "image/gif": "GIF"}
+TEXT_SUFFIXES = (".txt", ".tsv", ".csv")
 _MAIN_PARTS: dict[UploadKind, bytes] = {
     "docx": b"wordprocessingml.document.main+xml",
     "xlsx": b"spreadsheetml.sheet.main+xml",
@@ -73,6 +76,18 @@ def inspect(name: str, content: bytes, caption: str = "") -> Upload:
             kept, clean = clean_picture(content, decoder)
             return _upload(name, "image", f"image/{kept.lower()}", EXTENSIONS[kept], clean, caption)
     raise FileKindUnknown(".heic" if content[4:12] in _HEIC else extension)
+
+
+def inspect_with_text(name: str, content: bytes, caption: str = "") -> Upload:
+    """Do what `inspect` does, and also take plain text. That has no signature, only its name."""
+    try:
+        return inspect(name, content, caption)
+    except FileKindUnknown as refusal:
+        suffix = PurePosixPath(name).suffix.lower()
+        is_text = b"\0" not in content or content.startswith((BOM_UTF16_LE, BOM_UTF16_BE))
+        if isinstance(refusal, FileToSaveAs) or suffix not in TEXT_SUFFIXES or not is_text:
+            raise
+        return _upload(name, "txt", "text/plain", suffix, content, caption)
 
 
 def _upload(

@@ -35,6 +35,7 @@ from handlers.voting.conference.chair import return_to_chair_screen
 from handlers.voting.conference.way_back import hide_way_back, keep_way_back
 from models.shared.post import Card
 from models.shared.refusals import (
+    FileKindUnknown,
     FileNotExpected,
     FileTooLarge,
     PrivateOnly,
@@ -43,6 +44,7 @@ from models.shared.refusals import (
     UnknownButton,
 )
 
+CRITERIA_HANDLER = "criteria.take"
 WORKBOOK_HANDLER = "workbook.take"
 """Receives a workbook that is sent to a screen which asks for no file."""
 UNASSIGNED_FILE_HANDLER = "filing.take"
@@ -233,6 +235,8 @@ def _handle_file(turn: Turn, event: Event, card: Card) -> Result:
         raise FileTooLarge(LARGEST_FILE >> 20)
     if event.upload is None:
         raise DownloadNeeded(event.chat_id, event.file)
+    if event.upload.kind == "txt" and name != CRITERIA_HANDLER:
+        raise FileKindUnknown(event.upload.name[-len(".txt") :])
     if name in EVIDENCE_HANDLERS and workbook.is_own_editable_workbook(turn, event.upload):
         name, args = WORKBOOK_HANDLER, ()
     if name == WORKBOOK_HANDLER and not card.takes and event.upload.kind != "xlsx":

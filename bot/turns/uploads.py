@@ -5,7 +5,7 @@ from collections.abc import Awaitable, Callable, Coroutine
 from typing import Any, TypeVar
 
 from bot.channel import Channel, ChannelError, ChannelUnavailable, RateLimited
-from bot.files.inspection import inspect
+from bot.files.inspection import inspect_with_text
 from bot.files.store import Store
 from bot.files.worker import Job
 from bot.files.workers import Workers
@@ -80,7 +80,7 @@ class Uploads:
             return FileUnavailable()
 
     def _inspect_and_store(self, file: FileRef, content: bytes) -> Upload:
-        upload = self._workers.run(inspect, file.name, content, file.caption)
+        upload = self._workers.run(inspect_with_text, file.name, content, file.caption)
         self._store.put(upload.content)
         return upload
 

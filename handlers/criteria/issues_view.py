@@ -10,7 +10,7 @@ from handlers.file_grid import GLIMPSE, Fix, Question, shorten_cell
 from handlers.i18n import N_, Translator
 from models.criteria.rules.transcript.corrections import Role
 from models.criteria.rules.transcript.issues import Issue, Remedy, Trouble
-from models.criteria.rules.transcript.model import Direction, Kind
+from models.criteria.rules.transcript.model import Direction, Kind, Times
 from models.criteria.rules.transcript.review import Review
 
 DIRECTIONS: Mapping[str, str] = {
@@ -19,6 +19,7 @@ DIRECTIONS: Mapping[str, str] = {
     Direction.FREE: N_("Points are typed"),
     Direction.READ: N_("Leave it as it is"),
 }
+TIMES: Mapping[str, str] = {Times.ONCE: N_("Only once"), Times.EACH: N_("For each occasion")}
 _KINDS: Mapping[str, str] = {
     Kind.CEILING: N_("Count at most %(given)s"),
     Kind.SUM: N_("Take the sum, %(found)s"),
@@ -50,6 +51,7 @@ _QUESTIONS: Mapping[Trouble, str] = {
     Trouble.LOST: N_("These points count nowhere."),
     Trouble.PRICE: N_("Is the price taken off or added?"),
     Trouble.DEDUCTION: N_("This deduction is not worked out."),
+    Trouble.FIGURE: N_("The %(given)s points in this row are not worked out."),
 }
 
 
@@ -84,7 +86,9 @@ def _label_remedy(issue: Issue, remedy: Remedy, t: Translator) -> Markup:
         return t(_KINDS[Kind.SUM], **_write_sums(issue, t))
     if name in ("points", "start"):
         return t("%(points)s points", points=t.points(Decimal(remedy.value)))
-    words = {"kind": _KINDS, "price": DIRECTIONS, "role": _ROLES}[name][remedy.value]
+    words = {"kind": _KINDS, "price": DIRECTIONS, "times": TIMES, "role": _ROLES}[name][
+        remedy.value
+    ]
     if remedy.rows == 1:
         return t(words, **_write_sums(issue, t))
     remedy_name = t(_SHARED.get(remedy.value, words))

@@ -87,7 +87,9 @@ QUESTIONS: Mapping[Edit, str] = {
     Edit.ADD: N_("Enter the new items, one on each line. Example: Reports on time = 5"),
     Edit.LEVELS: N_("Enter all levels, one on each line. Example: Good = 10"),
     Edit.EACH: N_("How many points for each time?"),
-    Edit.LESS: N_("Enter the violations, one on each line. Example: A late report = 0.5"),
+    Edit.LESS: N_(
+        "Enter the violations, one on each line. Example: A late report = 0.5, at most 3"
+    ),
 }
 _RULES: Mapping[str, Edit] = {
     RuleKind.SUBTRACT: Edit.LESS,
@@ -95,6 +97,7 @@ _RULES: Mapping[str, Edit] = {
     RuleKind.PROPORTIONAL: Edit.TARGET,
     RuleKind.TARGET_LEADER: Edit.TARGET,
 }
+_ENTRY_KEYS = {Edit.LEVELS: "tiers", Edit.LESS: "violations"}
 _SIGNS = {BONUS: "+", DEDUCTIONS: "−"}
 ROW_SHOWN = 100
 """Characters of a row's wording in a list."""
@@ -312,13 +315,28 @@ def describe_rule(line: Line, t: Translator) -> list[Markup]:
     rule = Edit.LEVELS if line.node.get("tiers") else _RULES.get(line.node["kind"], Edit.FREE)
     entries = _list_entries(line, rule)
     names = shorten_names([name for name, _ in entries], ENTRIES_ROOM)
-    listed = zip(names, (t.points(points) for _, points in entries), strict=True)
+    prices = (
+        t.points(points) + cap
+        for (_, points), cap in zip(entries, _list_caps(line, rule, t), strict=True)
+    )
+    listed = zip(names, prices, strict=True)
     return [t(MENUS["rule"][rule]), *(Markup("{}: {}").format(*entry) for entry in listed)]
 
 
 def _list_entries(line: Line, rule: Edit) -> list[tuple[str, Decimal]]:
-    key = {Edit.LEVELS: "tiers", Edit.LESS: "violations"}.get(rule, "")
-    return [(entry["vi"], number(entry, "points") or ZERO) for entry in as_list(line.node.get(key))]
+    entries = as_list(line.node.get(_ENTRY_KEYS.get(rule, "")))
+    return [(entry["vi"], number(entry, "points") or ZERO) for entry in entries]
+
+
+def _list_caps(line: Line, rule: Edit, t: Translator) -> list[str]:
+    """Write each entry's cap as it is typed behind its points; empty where it has none."""
+    caps = (number(entry, "cap") for entry in as_list(line.node.get(_ENTRY_KEYS.get(rule, ""))))
+    return [f", {t('at most %(points)s', points=_write_typed(x, t))}" if x else "" for x in caps]
+
+
+def _write_rule(line: Line, rule: Edit, t: Translator) -> str:
+    entries = write_entries(_list_entries(line, rule), t).splitlines()
+    return "\n".join(map(str.__add__, entries, _list_caps(line, rule, t)))
 
 
 def render_edit_menu(table: Editable, index: int, name: str, t: Translator) -> Screen:
@@ -368,18 +386,17 @@ def ask_edit_value(
     route, asks = pack("outline.ask", *key, edit), pack("outline.typed", *key, edit)
     if edit not in (Edit.WORDING, Edit.LEVELS, Edit.LESS, Edit.ADD):
         return compose(layout, rows, route=route, asks=asks)
-    present = (
-        at.line.name if edit is Edit.WORDING else write_entries(_list_entries(at.line, edit), t)
-    )
+    present = at.line.name if edit is Edit.WORDING else _write_rule(at.line, edit, t)
     return compose_rewrite_question(layout, rows, present, route=route, asks=asks, by_page=by_page)
 
 
 def write_entries(entries: Iterable[tuple[str, Decimal]], t: Translator) -> str:
     """Write entries as they are typed, without separators of thousands, which look decimal."""
-    mark = "," if t.locale == "vi" else "."
-    return "\n".join(
-        f"{name} = {f'{value.normalize():f}'.replace('.', mark)}" for name, value in entries
-    )
+    return "\n".join(f"{name} = {_write_typed(value, t)}" for name, value in entries)
+
+
+def _write_typed(value: Decimal, t: Translator) -> str:
+    return f"{value.normalize():f}".replace(".", "," if t.locale == "vi" else ".")
 
 
 def compose_rewrite_question(

@@ -1,12 +1,14 @@
 """The rules that were read from a file's wording, as worked examples."""
 
 from collections.abc import Sequence
+from decimal import Decimal
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.screen import join_lines, to_plain_text
 from handlers.words import bold
+from models.criteria.rules.kinds import ADDED
 from models.criteria.rules.transcript.proposals import Example, Proposal
 
 WORDS_SHOWN, WORDS_IN_ROW, NAME_SHOWN = 90, 24, 200
@@ -36,10 +38,21 @@ def summarize_rule(proposal: Proposal, t: Translator) -> str:
         return t("One level: %(points)s", points=points).unescape()
     times = (t.n("%(count)s time", "%(count)s times", example.times or 0) for example in examples)
     cases = [f"{case} → {t.points(x.points)}" for case, x in zip(times, examples, strict=True)]
+    for at, loss in enumerate(item.violations, 1):
+        cases[at] += _describe_limit(loss.points, loss.cap, t)
+    if item.kind in ADDED:
+        cases[-1] += _describe_limit(item.per_unit, item.max, t)
     if not item.violations[1:]:
         return f"{cases[0]}; {cases[-1]}"
     named = (to_plain_text(example.words, WORDS_IN_ROW) for example in examples)
     return "\n".join(f"{name}: {x}" if name else x for name, x in zip(named, cases, strict=True))
+
+
+def _describe_limit(price: Decimal | None, limit: Decimal | None, t: Translator) -> str:
+    if not limit:
+        return ""
+    words = t("only once") if limit == price else t("at most %(points)s", points=t.points(limit))
+    return f" ({words})"
 
 
 def warn_of_contradictions(found: Sequence[Proposal], t: Translator) -> Markup:

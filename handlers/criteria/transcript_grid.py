@@ -7,13 +7,14 @@ from itertools import groupby
 
 from markupsafe import Markup
 
-from handlers.criteria.issues_view import DIRECTIONS, ask_about
+from handlers.criteria.issues_view import DIRECTIONS, TIMES, ask_about
 from handlers.criteria.proposals_view import summarize_rule
 from handlers.file_grid import (
     GLIMPSE,
     Cell,
     Control,
     FileGrid,
+    Fix,
     GridRow,
     Look,
     Section,
@@ -33,7 +34,7 @@ from models.criteria.rules.transcript.corrections import (
 )
 from models.criteria.rules.transcript.doubts import Draft, leaves
 from models.criteria.rules.transcript.issues import NO_ROW, Issue, find_issues
-from models.criteria.rules.transcript.model import STANDARD, SUMMING, Direction, Kind
+from models.criteria.rules.transcript.model import STANDARD, SUMMING, Direction, Kind, Times
 from models.criteria.rules.transcript.outline import IN, OUT
 from models.criteria.rules.transcript.review import Review, RowReview
 
@@ -99,6 +100,7 @@ def build_grid(review: Review, t: Translator) -> FileGrid:
         sections.append(builder.build_section(grid, list(rows), is_first=leader not in seen))
         seen.add(leader)
     hint = t("Change what a column or a row is, and the sums follow at once.")
+    hint += " " + t("The head can give any row another rule later, under “Edit the rows”.")
     return FileGrid(
         describe_status(review, issues, t),
         f"{describe_numbers(review, t)} {hint.unescape()}",
@@ -144,6 +146,7 @@ def describe_numbers(review: Review, t: Translator) -> str:
     """Say how many of the file's numbers count."""
     used = sum(len(row.used) for row in review.rows)
     unused = sum(len(row.unused) for row in review.rows)
+    unused += len({*review.open_figures, *(review.written.unsettled if review.written else ())})
     return describe_use(used, unused, review.ignored, t)
 
 
@@ -201,6 +204,8 @@ class _Builder:
         self.directions = {lines[at].row: price.directions for at, price in prices.items()}
         codes = written.codes if written else ()
         self.declined = {lines[at].row for at, code in codes if code in review.declined}
+        self.times = {lines[at].row: x for at, x in (written.times if written else {}).items()}
+        self.once = sorted(row for row, times in self.times.items() if times == Times.ONCE)
         self.summed = {line.row for line in lines if line.summing == Kind.SUM}
         self.kinds = {kind: t(words) for kind, words in KINDS.items()}
 
@@ -271,21 +276,36 @@ class _Builder:
         chosen = self.review.table.marks.get(f"price.{at}")
         is_free = chosen == Direction.FREE or at in self.declined
         examples = "\n".join(summarize_rule(rule, t) for rule in row.rules)
-        if row.kind is Kind.CEILING and row.points:
+        if (row.kind is Kind.CEILING or row.is_block) and row.points:
             ceiling = t("Count at most %(given)s", given=t.points(row.points))
             examples = f"{ceiling}\n{examples}".strip()
+        if row.free and row.free.max:
+            typed = t("Points are typed, at most %(points)s", points=t.points(row.free.max))
+            examples = f"{examples}\n{typed}".strip()
+        elif (is_free or row.free) and not examples:
+            examples = str(t("Points are typed"))
+        fixes = () if is_free else tuple(self._offer_times(at))
         signs = (Direction.MINUS, Direction.PLUS)
         directions = self.directions.get(at) or (signs if chosen in signs else ())
         if not (row.rules or is_free or directions):
-            return Cell(examples, "rule")
+            return Cell(examples, "rule", fixes=fixes)
         labels = {str(x): t(DIRECTIONS[x]) for x in (*directions, Direction.FREE) if x != chosen}
         if is_free:
             labels[Direction.READ] = t("As the file says")
         label = t("Rule of row %(number)s", number=at + 1)
         control = offer_choice(f"price.{at}", label, t("Change"), labels)
-        return Cell(
-            examples or str(t("Points are typed") if is_free else ""), "rule", control=control
-        )
+        return Cell(examples, "rule", control=control, fixes=fixes)
+
+    def _offer_times(self, at: int) -> Iterator[Fix]:
+        """Offer the other reading of an amount that has no rate; at the first, for all of them."""
+        t = self.t
+        for times in Times if at in self.times else ():
+            if times != self.times[at]:
+                yield Fix(str(t(TIMES[times])), f"times.{at}", times)
+        if self.once[2:] and at == self.once[0]:
+            remedy, rows = t(TIMES[Times.EACH]), ",".join(map(str, self.once))
+            label = t("%(remedy)s: all %(count)s rows", remedy=remedy, count=len(self.once))
+            yield Fix(str(label), f"times.{rows}", Times.EACH, is_shared=True)
 
 
 def _build_cells(row: RowReview, roles: Mapping[int, Role], t: Translator) -> Iterator[Cell]:

@@ -56,6 +56,19 @@ async def test_a_chat_shows_the_rules_with_the_reading(stage, head, label, kinds
     assert list_kinds(stage) == kinds
 
 
+async def test_a_csv_file_is_read_as_a_table_and_nowhere_else(stage, head):
+    content = "TT,Nội dung,Điểm\n1,Thu thuế,60\n2,Quyết toán,40\n,Tổng,100".encode("utf-8-sig")
+    await head.send_file("bang.csv", content, mime="text/csv")
+    await head.tap(CONFIRM)
+
+    assert [item.max for item in read_table(draft(stage)).items] == [60, 40]
+
+    await head.send("/start")
+    await head.send_file("bang.csv", content, mime="application/vnd.oasis.opendocument.spreadsheet")
+
+    assert "loại .csv" in head.card
+
+
 @pytest.mark.telegram  # the page shows a grid instead
 async def test_the_buttons_of_the_former_screen_of_rules_still_work(stage, head):
     await head.send_file("thang-diem.docx", word_file(), mime=DOCX)

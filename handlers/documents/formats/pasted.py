@@ -1,7 +1,10 @@
 """Splits pasted text into rows: by separators, or by the numbers at both ends of each line."""
 
+import csv
+import io
 import re
 from collections import Counter
+from itertools import pairwise
 
 from handlers.documents.formats.cells import LABEL, NUMBER
 from handlers.documents.formats.fonts import Decoder, normalize_text
@@ -16,6 +19,7 @@ _POINTS_IN_WORDS = re.compile(r"[0-9] ?điểm\W{0,3}$")
 _BY_CHANCE = 0.15
 """Up to this share of the lines of running text end in a number, such as a day or an article."""
 _SEMICOLON_CELL = re.compile(rf"; ?(?:{NUMBER}) ?(?:;|$)")
+_POINTS_CELL = re.compile(rf"(?:{NUMBER})(?: ?điểm)?")
 _BARE = re.compile(rf"{LABEL}|{NUMBER}")
 _RULE = re.compile(r"[-|: ]+")
 _HEADINGS = re.compile(r"(S?TT|Số TT) (.{1,80}?) ((?:Thang |Số |Mức )?điểm.{0,8})", re.IGNORECASE)
@@ -25,14 +29,19 @@ def split_rows(text: str) -> list[Row]:
     """Return the rows and paragraphs of pasted text. Raises TooMuchToRead."""
     check_limit(len(text), MOST_CHARACTERS)
     text = normalize_text("\n".join(map(Decoder(text).decode, text.splitlines())))
-    text = _QUOTED.sub(_unquote, text)
-    lines = [line for line in text.split("\n") if line.strip() and not _RULE.fullmatch(line)]
+    lines = [
+        line
+        for line in _QUOTED.sub(_unquote, text).split("\n")
+        if line.strip() and not _RULE.fullmatch(line)
+    ]
     check_limit(len(lines), MOST_ROWS)
     if sum("\t" in line.strip() for line in lines) > 1:
         cells = _mend_rows([line.split("\t") for line in lines])
     elif sum("|" in line for line in lines) > 1:
         framed = all(line.lstrip().startswith("|") for line in lines if "|" in line)
         cells = [(line.strip().removeprefix("|") if framed else line).split("|") for line in lines]
+    elif table := _read_csv(text, ",") or _read_csv(text, ";"):
+        cells = table
     elif 2 * sum(bool(_SEMICOLON_CELL.search(line)) for line in lines) > len(lines):
         cells = [re.split(r";(?! [^\W\dA-ZĐ])", line) for line in lines]
     elif 3 * sum(bool(_BARE.fullmatch(line.strip())) for line in lines) > len(lines):
@@ -44,6 +53,24 @@ def split_rows(text: str) -> list[Row]:
         Row(tuple(cell.replace(_BREAK, "\n").strip() for cell in row), loose=len(row) == 1)
         for row in cells
     ]
+
+
+def _read_csv(text: str, separator: str) -> list[list[str]]:
+    """Return the rows of a text if it is CSV with this separator: many have a cell of points."""
+    try:
+        lines = io.StringIO(text.removeprefix(f"sep={separator}\n"))
+        rows = [row for row in csv.reader(lines, delimiter=separator, strict=True) if any(row)]
+    except csv.Error:
+        return []
+    # A digit before the separator may be a decimal comma; typed semicolons also divide sentences.
+    scored = sum(
+        any(
+            _POINTS_CELL.fullmatch(cell) and not left[-1:].isdigit() for left, cell in pairwise(row)
+        )
+        for row in rows
+    )
+    is_typed = separator == ";" and '"' not in text and bool(re.search(r"; [^\W\dA-ZĐ]", text))
+    return rows if scored > max(1, len(rows) // 4) and not is_typed else []
 
 
 def _unquote(cell: re.Match[str]) -> str:

@@ -1,5 +1,6 @@
 """The rows of a file or of pasted text, whatever its format."""
 
+from handlers.documents.formats.fonts import Decoder, normalize_text
 from handlers.documents.formats.limits import MOST_ROWS, check_limit
 from handlers.documents.formats.pasted import split_rows
 from models.criteria.rules.transcript.lines import Row
@@ -49,8 +50,12 @@ def _read_word_rows(content: bytes) -> list[Row]:
 
 
 def _decode_text(content: bytes) -> str:
-    """Decode UTF-8, or the UTF-16 that Excel saves as “Unicode Text”."""
+    """Decode UTF-8, Excel's “Unicode Text”, or ANSI that has kept its Vietnamese letters."""
     try:
         return content.decode("utf-16" if content[:2] in (b"\xff\xfe", b"\xfe\xff") else "utf-8")
     except UnicodeDecodeError:
+        western = content.decode("cp1252", "replace")
+        for text in (content.decode("cp1258", "replace"), Decoder(western).decode(western)):
+            if "điểm" in normalize_text(text).lower():
+                return text
         raise FileToSaveAs(".txt (ANSI)", ".txt (UTF-8)") from None

@@ -1,7 +1,10 @@
 """Write an official's table as text, and look into the document that it becomes."""
 
+import re
 from dataclasses import replace
 
+from handlers.criteria.transcript_grid import build_grid
+from handlers.i18n import translator
 from models.criteria.rules.check import check_table
 from models.criteria.rules.transcript.document import document
 from models.criteria.rules.transcript.doubts import understood
@@ -75,6 +78,26 @@ def find(data, code):
         entry = waiting.pop(0)
         waiting += entry.get("children") or entry.get("items") or []
     return waiting[0]
+
+
+def check_shown_limits(review):
+    """Each limit that the grid shows at a bonus or deduction is the stored one, and no other."""
+    t, lines = translator("vi"), review.table.transcript.lines
+    shown = (row for section in build_grid(review, t).sections for row in section.rows)
+    cells = {row.kind.key: row.cells for row in shown}
+    for at, code in review.written.codes:
+        line, entry = lines[at], find(review.written.data, code)
+        if entry.get("kind") in (None, "bonus", "deduction") or entry["max"] == 0:
+            loss = entry.get("violations", [{}])[0]
+            limit = entry.get("max") or entry.get("taken_max") or loss.get("cap")
+            *_, rule = row = cells[f"kind.{line.row}"]
+            named = re.findall(r"tối đa ([0-9]+)", rule.text)
+            if "một lần" in rule.text:
+                named.append(str(entry.get("per_unit") or loss["points"]))
+            assert named == ([str(limit)] if limit else []), entry
+            if not line.written:
+                typed = [cell.control.present for cell in row if cell.role == "points"]
+                assert typed == [str(limit or "")], entry
 
 
 def list_unused(data, kind):

@@ -50,6 +50,11 @@ class Owner:
         return [fix for question in questions for fix in question.fixes]
 
     @property
+    def others(self):
+        cells = (x for section in self.grid.sections for row in section.rows for x in row.cells)
+        return [fix for cell in cells for fix in cell.fixes]
+
+    @property
     def troubles(self):
         return [issue.trouble for issue in find_issues(self.review)]
 
@@ -58,7 +63,7 @@ class Owner:
         return self.grid.status.tone == "good" and not self.grid.is_open
 
     def press(self, label):
-        fix = next(fix for fix in self.fixes if fix.label == label)
+        fix = next(fix for fix in (*self.fixes, *self.others) if fix.label == label)
         return self.correct((fix.key, fix.value))
 
     def list_kinds(self):

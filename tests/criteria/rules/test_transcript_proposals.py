@@ -93,6 +93,7 @@ def test_declined_rules_leave_a_valid_table_with_their_words():
 
 def test_deductions_that_add_up_to_their_parts_cap_are_caps_themselves():
     faults = "III | Điểm trừ (tối đa 10 điểm) | 10\n1 | Bị kỷ luật | 6\n2 | Mất đoàn kết | {}"
+    faults = faults.replace("Mất đoàn kết", "Có 01 vụ mất đoàn kết")
     capped, repeatable = (read(HEADINGS, PARTS, TOTAL, faults.format(points)) for points in (4, 3))
 
     assert (find(capped, "III.2")["max"], find(repeatable, "III.2")["max"]) == (4, 10)

@@ -13,7 +13,7 @@ from models.criteria.rules.points import total
 from models.criteria.rules.table import read_table
 from models.criteria.rules.transcript.issues import find_issues
 from models.criteria.rules.transcript.review import review_file
-from tests.criteria.rules.own_rows import make_rows
+from tests.criteria.rules.own_rows import check_shown_limits, make_rows
 from tests.tiers import list_seeds
 
 T = translator("vi")
@@ -35,6 +35,7 @@ class Row:
     rows: list["Row"] = field(default_factory=list)
     cell: str = ""
     rule: str = ""
+    most_times: int = 0
 
     def score(self, answers):
         if self.rows:
@@ -42,6 +43,7 @@ class Row:
             return max(added, -self.price) if self.price else min(added, self.points)
         given = answers[self.name]
         if self.meant == "minus":
+            given = min(given, self.most_times or given)
             left = self.points - given * self.price
             return max(left, 0) if self.points else left
         return min(given * self.price, self.points) if self.price else given
@@ -66,7 +68,11 @@ class Writer:
 
     def write_price(self, meant, limit, *, is_signed):
         price, sign = self.chance.randint(1, 4), {"minus": "-", "plus": "+"}[meant] * is_signed
-        return Row(next(self.names), limit, meant, price, cell=f"{sign}{price} điểm/lần")
+        row = Row(next(self.names), limit, meant, price, cell=f"{sign}{price} điểm/lần")
+        if sign == "-":
+            row.most_times = self.chance.choice((0, 1, 2))
+            row.cell = (row.cell, f"-{price}", f"-{price}/lần (tối đa {2 * price})")[row.most_times]
+        return row
 
     def write_heading(self, depth):
         chance, name = self.chance, next(self.names)
@@ -160,3 +166,4 @@ def test_a_table_is_right_once_it_is_ticked_and_its_remedies_lead_there(seed):
 
     assert describe_status(review, [], T).tone == "good"
     writer.compare_scores(review.written.data)
+    check_shown_limits(review)

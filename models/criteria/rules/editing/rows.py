@@ -24,6 +24,7 @@ from models.criteria.rules.editing.values import (
     read_points,
     require_valid,
     require_valid_item,
+    split_cap,
 )
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.kinds.rule import BONUS, DEDUCTIONS, SECTIONS
@@ -417,7 +418,10 @@ def _set_kind(kind: RuleKind, at: Cursor, **values: object) -> None:
 
 
 def _set_price(at: Cursor) -> None:
-    price = write_number(_read_points_for(at, at.typed))
+    typed, cap = split_cap(at.typed)
+    price = write_number(_read_points_for(at, typed))
+    if cap:
+        at.line.node["max"] = write_number(_read_points_for(at, cap))
     old = at.line.values
     kept = old.keys() & {"every", "unit", "highest"} if old.get("per_unit") else set()
     _set_kind(RuleKind.COUNT, at, per_unit=price, **{key: old[key] for key in kept})
@@ -442,14 +446,14 @@ def _set_violations(at: Cursor) -> None:
     old = {each["vi"]: each for each in as_list(at.line.node.get("violations"))}
     used = {each["code"] for each in old.values()}
     free = (f"v{n}" for n in count(1) if f"v{n}" not in used)
-    violations = [
-        {
-            **(old.get(name) or {"code": next(free)}),
-            "vi": note_loss(name),
-            "points": write_number(_read_points_for(at, points.lstrip(MINUS))),
-        }
-        for name, points in read_entries(at.typed)
-    ]
+    violations = []
+    for name, typed in read_entries(at.typed):
+        violation = {**(old.get(name) or {"code": next(free)}), "vi": note_loss(name)}
+        violation.pop("cap", None)
+        for key, points in zip(("points", "cap"), split_cap(typed), strict=True):
+            if points or key == "points":
+                violation[key] = write_number(_read_points_for(at, points.lstrip(MINUS)))
+        violations.append(violation)
     if not old:
         at.line.set_rule(RuleKind.SUBTRACT)
     at.line.node["violations"] = violations

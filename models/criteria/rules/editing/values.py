@@ -18,6 +18,7 @@ from models.shared.text import fold, one_line
 SHORT_NAME, LONG_NAME = 300, 1000
 MOST_ENTRIES = 20
 _ENTRY = re.compile(r"(.*)[=:]([^=:]+)")
+_CAPPED = re.compile(r"(.*?)[ ,;(]+(?:tối đa|toi da|không quá|at most) ?([^)]+)\)?", re.IGNORECASE)
 
 
 def read_name(typed: str, limit: int) -> str:
@@ -31,6 +32,12 @@ def read_points(typed: str) -> Decimal:
     if points >= UNCAPPED:
         raise OutOfRange(UNCAPPED - 1)
     return points
+
+
+def split_cap(typed: str) -> tuple[str, str]:
+    """Split “2, tối đa 6” into the price and its cap, which may be empty."""
+    found = _CAPPED.fullmatch(" ".join(typed.split())[:SHORT_NAME])
+    return (found[1], found[2]) if found else (typed, "")
 
 
 def read_entries(typed: str, limit: int = SHORT_NAME) -> list[tuple[str, str]]:

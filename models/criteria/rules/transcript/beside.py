@@ -4,7 +4,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from decimal import Decimal
 
-from models.criteria.rules.transcript.model import Direction
+from models.criteria.rules.transcript.model import Direction, Times
+from models.criteria.rules.transcript.occasions import read_times
 from models.criteria.rules.transcript.scoring import (
     find_loss,
     find_points,
@@ -159,19 +160,21 @@ def _is_cap(node: Node) -> bool:
     return is_remark and is_general and len(mentions(line.text)) == 1 and bool(most_in(line.text))
 
 
-def _find_heading_cap(node: Node) -> Decimal | None:
+def find_heading_cap(node: Node) -> Decimal | None:
+    """Return the limit that a heading of bonuses or deductions states."""
     remarks = (most_in(each.line.text) for each in node.children if _is_cap(each))
     return _get_cell_points(node) or most_in(node.line.text) or next(remarks, None)
 
 
 def find_stated_cap(parts: Sequence[Node]) -> Decimal | None:
     """Return the most that all parts come to, if each has a heading that says so."""
-    return _add_caps([_find_heading_cap(each) if each.children else None for each in parts])
+    return _add_caps([find_heading_cap(each) if each.children else None for each in parts])
 
 
 def find_cap(parts: Sequence[Node]) -> Decimal | None:
     """Return the most that all parts come to, by their headings or else by their items."""
-    return find_stated_cap(parts) or _add_caps([own_cap(each) for each in leaves(parts)])
+    limits = [find_limit(each, is_gain=True) for each in leaves(parts)]
+    return find_stated_cap(parts) or _add_caps(limits)
 
 
 def _add_caps(caps: Sequence[Decimal | None]) -> Decimal | None:
@@ -202,7 +205,7 @@ def _list_items(node: Node, *, is_part: bool = False) -> Iterator[Node]:
     priced = [
         each for each in _attach_rules(node.children) if _is_priced(each) and not _is_cap(each)
     ]
-    cap = _find_heading_cap(node)
+    cap = find_heading_cap(node)
     whole = replace(node, children=[], details=[*node.details, *node.children])
     explains = not any(each.line.number or _get_cell_points(each) for each in priced)
     if not priced or (explains and len(priced) == 1 and not is_beside(node.line.name)):
@@ -213,7 +216,7 @@ def _list_items(node: Node, *, is_part: bool = False) -> Iterator[Node]:
         return
     context = node.notes if is_beside(node.line.name) else [*node.notes, node.line.name]
     items = [leaf for each in priced for leaf in _list_items(replace(each, notes=context))]
-    together = _add_caps([own_cap(each) for each in items])
+    together = _add_caps([find_limit(each) for each in items])
     if cap and not is_part and (together is None or together > cap):
         line = replace(node.line, points=cap, up_to=True)
         if items[1:]:
@@ -259,7 +262,20 @@ def price(node: Node) -> Decimal:
 def find_exact_price(node: Node) -> Decimal:
     """Return the price of one occasion; 0 unless it uses every number of its sentence."""
     has_others = any(has_other_numbers(rule) for rule in _list_rules(node) if is_each(rule))
-    return ZERO if has_others else price(node)
+    return ZERO if has_others and not node.line.times else price(node)
+
+
+def find_times(node: Node) -> str:
+    """Return how often the price of a bonus or deduction counts."""
+    lines = [row.line for row in node.walk()]
+    is_rate = any(read_times(line, line.text) == Times.EACH for line in lines)
+    return node.line.times or (Times.EACH if is_rate else Times.ONCE)
+
+
+def is_plain_amount(node: Node) -> bool:
+    """Tell whether a line has one amount, of which the file does not say how often it counts."""
+    is_stated = any(row.line.each or is_each(row.line.text) for row in node.walk())
+    return not is_stated and own_cap(node) == price(node) > 0
 
 
 def are_counted(nodes: Sequence[Node]) -> bool:
@@ -277,7 +293,15 @@ def has_rule(node: Node) -> bool:
     rules = _list_rules(node)
     is_priced = any(is_each(rule) or find_points(rule) for rule in rules)
     is_detailed = any(_get_cell_points(each) for each in node.details)
-    return node.line.each or is_priced or is_detailed
+    return node.line.each or bool(node.line.times) or is_priced or is_detailed
+
+
+def find_limit(node: Node, *, is_gain: bool = False) -> Decimal | None:
+    """Return the most that a line counts: its own cap, unless that is only a price that repeats."""
+    own, line = own_cap(node), node.line
+    is_price = own == price(node) and not most_in(line.text)
+    is_price &= bool(line.times) or not is_gain  # a bonus's bare number is its maximum
+    return None if is_price and find_times(node) == Times.EACH else own
 
 
 def own_cap(node: Node) -> Decimal | None:

@@ -8,10 +8,11 @@ from itertools import pairwise
 
 from models.criteria.rules.source import Unused, UnusedKind
 from models.criteria.rules.transcript.columns import Cells, Columns, get_cell
-from models.criteria.rules.transcript.model import Direction, Line, Row
+from models.criteria.rules.transcript.model import Direction, Line, Row, Times
 from models.criteria.rules.transcript.places import NUMBERED, Number, are_linked, leading, number_in
 from models.criteria.rules.transcript.scoring import find_loss, split_rules
 from models.criteria.rules.transcript.wording import (
+    Amount,
     cell_points,
     clean,
     find_closing_points,
@@ -20,6 +21,8 @@ from models.criteria.rules.transcript.wording import (
     level,
     mentions,
     own_points,
+    spell_rate,
+    states_rate,
     taken_off,
     unsigned_each,
 )
@@ -206,6 +209,8 @@ def _read_points(entries: Sequence[Entry], cells: Cells, columns: Columns) -> No
             up_to=found.up_to or entry.line.up_to,
             written=clean(get_cell(cells, at)),
         )
+        if found.each and _has_terms(rate := spell_rate(get_cell(cells, at))):
+            _explain(entry, f"trừ {rate}" if found.points < 0 else rate)
     for at, found in read[len(entries) :]:
         if found.points != last.line.points:
             label = get_cell(columns.labels, at) or last.line.name
@@ -220,6 +225,24 @@ def _read_points(entries: Sequence[Entry], cells: Cells, columns: Columns) -> No
             entry.line = replace(entry.line, name=name, points=points)
 
 
+def _has_terms(rate: str) -> bool:
+    """Tell whether a rate has a number besides its price, such as a limit."""
+    return any(map(str.isdigit, rate.partition("/")[2]))
+
+
+def _read_price_cell(entry: Entry, cell: str, *, is_minus: bool) -> tuple[str, Amount | None]:
+    """Return a cell's words and its amount. A rate that is an item's rule stays a sentence."""
+    found = cell_points(cell)
+    if rate := spell_rate(cell) if found or "\n" not in cell else "":
+        is_loss = is_minus or cell.lower().startswith(("-", "−", "–", "trừ"))
+        rate = f"{'trừ' if is_loss else 'cộng'} {rate}"
+        if found is None or entry.line.is_scored:
+            return rate, None
+        if _has_terms(rate):
+            _explain(entry, rate)
+    return cell, found
+
+
 def _read_prices(entry: Entry, cells: Cells, columns: Columns) -> list[Entry]:
     """Read the columns for bonus and deduction; a minus sign overrules the column.
 
@@ -227,8 +250,8 @@ def _read_prices(entry: Entry, cells: Cells, columns: Columns) -> list[Entry]:
     """
     bonuses = []
     for at in (columns.plus, columns.minus):
-        cell = get_cell(cells, at)
-        found = cell_points(cell)
+        cell, found = _read_price_cell(entry, get_cell(cells, at), is_minus=at == columns.minus)
+        label = get_cell(columns.labels, at)
         if found is None and at == columns.plus and mentions(cell) and not taken_off(cell):
             for rule in filter(has_words, split_rules(cell)):
                 line = Line(0, "", rule, plus=next(iter(mentions(rule)), None), row=entry.row.at)
@@ -242,9 +265,9 @@ def _read_prices(entry: Entry, cells: Cells, columns: Columns) -> list[Entry]:
                 minus = entry.line.minus or Decimal(0)
                 entry.line = replace(entry.line, minus=minus, direction=direction)
         elif found.points:
-            line = entry.line
+            line = replace(entry.line, times=Times.EACH) if states_rate(label) else entry.line
             if line.points is None:
-                is_cap = "toi da" in fold(get_cell(columns.labels, at))
+                is_cap = "toi da" in fold(label) and not found.each
                 line = replace(line, each=found.each, up_to=found.up_to or is_cap)
             if at == columns.minus or found.points < 0:
                 entry.line = replace(line, minus=abs(found.points))

@@ -1,9 +1,9 @@
 """Read a criteria table again with the corrections that the file's owner has made in its grid.
 
 A correction is a key and a value: `role.<grid>.<column>`, `kind.<row>`, `points.<row>`,
-`price.<row>`, `start` or `table`. Keys name places in the file, so each stays valid whatever else
-is corrected. One key may list several rows, as `price.3,5`, and is then taken back as one. Imports
-that version 0.4.0 began may also decline an item's rule by `rule.<code>`.
+`price.<row>`, `times.<row>`, `start` or `table`. Keys name places in the file, so each stays valid
+whatever else is corrected. One key may list several rows, as `price.3,5`, and is then taken back as
+one. Imports that version 0.4.0 began may also decline an item's rule by `rule.<code>`.
 """
 
 import re
@@ -38,13 +38,14 @@ from models.criteria.rules.transcript.model import (
     Kind,
     Line,
     Row,
+    Times,
     Transcript,
 )
 from models.criteria.rules.transcript.outline import IN, OUT, Outline
 from models.criteria.rules.transcript.places import Number
 from models.criteria.rules.transcript.totals import Body, read_body
 from models.criteria.rules.transcript.tree import describe
-from models.criteria.rules.transcript.wording import MOST_POINTS, cell_points
+from models.criteria.rules.transcript.wording import MOST_POINTS, cell_points, is_each, remove_limit
 from models.shared.points import ZERO, parse_points
 from models.shared.refusals import OutOfRange, UnknownButton
 
@@ -56,7 +57,7 @@ CHOSEN_KINDS = (*STANDARD, Kind.NOTE, *ASIDE, Kind.TOTAL, Kind.SKIP)
 GROUP_KINDS = (Kind.PART, Kind.GROUP, Kind.WHOLE, *SUMMING, *ASIDE)
 """What a cell can be that heads the items beside it; its key is `kind.<row>.<column>`."""
 _FEWEST_ROWS = 3
-_STILL = ("price.", "rule.")
+_STILL = ("price.", "times.", "rule.")
 
 
 class Role(StrEnum):
@@ -79,6 +80,7 @@ _VALUES = {
     r"role\.[0-9]{1,5}\.[0-9]{1,3}": "|".join(Role),
     r"kind\.[0-9]{1,5}": "|".join([*CHOSEN_KINDS, *SUMMING, OUT, IN]),
     r"price\.[0-9]{1,5}(\.[0-9]{1,3})?": "|".join(Direction),
+    r"times\.[0-9]{1,5}(\.[0-9]{1,3})?": "|".join(Times),
     r"kind\.[0-9]{1,5}\.[0-9]{1,3}": "|".join(GROUP_KINDS),
     r"rule\.[\w.-]{1,40}": f"{ACCEPT}|{DECLINE}",
     "table": f"[0-9]{{1,2}}|{ALL_TABLES}",
@@ -196,8 +198,11 @@ def _apply_choices(
     for line, key in zip(transcript.lines, list_kind_keys(transcript.lines), strict=True):
         summing = chosen[key] if chosen.get(key) in SUMMING else ""
         direction = chosen.get(key.replace("kind", "price"), line.direction)
+        times = chosen.get(key.replace("kind", "times"), line.times)
         unused = settle(line.unused)
-        lines.append(replace(line, summing=summing, direction=direction, unused=unused))
+        lines.append(
+            replace(line, summing=summing, direction=direction, times=times, unused=unused)
+        )
     return replace(transcript, lines=tuple(lines), unused=settle(transcript.unused))
 
 
@@ -349,7 +354,14 @@ def _read_alone(row: Row, grids: Sequence[Grid]) -> Iterator[Entry]:
 
 def _mark_line(line: Line, marks: Mapping[str, str]) -> Line:
     kind, typed = marks.get(f"kind.{line.row}", ""), marks.get(f"points.{line.row}")
-    if typed is not None:
+    if (
+        typed is not None
+        and line.points is None
+        and (line.plus or line.minus)
+        and kind not in STANDARD
+    ):
+        line = _set_limit(line, Decimal(typed))
+    elif typed is not None:
         points = Decimal(typed)
         sign = -1 if (line.points or 0) < 0 else 1
         line = replace(line, points=sign * points or None, written=typed)
@@ -357,6 +369,15 @@ def _mark_line(line: Line, marks: Mapping[str, str]) -> Line:
         points = abs(line.points or line.plus or line.minus or ZERO)
         line = replace(line, points=points or None, each=False, plus=None, minus=None)
     return replace(line, marked=kind)
+
+
+def _set_limit(line: Line, most: Decimal) -> Line:
+    """Limit a row whose price has a column of its own; for a plain amount, change that."""
+    if not (line.each or is_each(line.text)):
+        return replace(line, plus=line.plus and most, minus=line.minus and most)
+    name, more = (re.sub(r"[ ,;]*(\( ?\))?$", "", remove_limit(x)) for x in (line.name, line.more))
+    limit = f"tối đa {most.normalize():f} điểm".replace(".", ",") if most else ""
+    return replace(line, name=name or line.name, more=", ".join(filter(None, (more, limit))))
 
 
 def _read_marked(block: Block, rows: Sequence[Row], corrections: Corrections) -> Body:

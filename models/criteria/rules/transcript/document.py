@@ -3,7 +3,7 @@
 import re
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from decimal import ROUND_DOWN, Decimal
 from itertools import count
 from textwrap import wrap
@@ -18,8 +18,10 @@ from models.criteria.rules.shape import DEEPEST
 from models.criteria.rules.source import Unused, UnusedKind, write_source
 from models.criteria.rules.transcript.beside import (
     find_exact_price,
+    find_limit,
     find_stated_cap,
     has_rule,
+    is_plain_amount,
     leaves,
     own_cap,
     price,
@@ -33,7 +35,8 @@ from models.criteria.rules.transcript.item_rules import (
     list_words,
     read_scoring,
 )
-from models.criteria.rules.transcript.model import Direction, Grade, Kind, Transcript
+from models.criteria.rules.transcript.model import Direction, Grade, Kind, Times, Transcript
+from models.criteria.rules.transcript.occasions import list_plain_losses
 from models.criteria.rules.transcript.scoring import (
     SAID_AT_MOST,
     Scoring,
@@ -61,6 +64,7 @@ IMPORTED = "bang-tieu-chi-"
 _CONTEXT_AT_MOST = 120
 _LINE = "line"
 """A key that ties an entry to its line until the entry has its final code."""
+_FIGURES = (UnusedKind.NUMBER, UnusedKind.NOTE)
 _YEARS = re.compile(r"(?<=năm )(?:học )?20[0-9]{2}(?: ?[-–] ?20[0-9]{2})?", re.IGNORECASE)
 
 Entry = dict[str, Any]
@@ -77,6 +81,10 @@ class Written:
     """The prices that need a direction or count nowhere."""
     unsettled: Collection[int]
     """The lines of those prices about which nothing has been chosen."""
+    times: Mapping[int, str] = field(default_factory=dict)
+    """How often the amounts without a stated rate count; empty for one that is given freely."""
+    figures: Mapping[int, Decimal] = field(default_factory=dict)
+    """The first number of a line that no score depends on."""
 
 
 def document(
@@ -125,7 +133,9 @@ def write_document(
     if source.total != draft.stated:
         unused.append(Unused(UnusedKind.NUMBER, "Tổng kể cả điểm thưởng", points=source.total))
     data["source"] = write_source(file_name, draft.stated, unused)
-    return Written(data, writer.codes, writer.prices, writer.unsettled)
+    return Written(
+        data, writer.codes, writer.prices, writer.unsettled, writer.times, writer.figures
+    )
 
 
 def _move_year(title: str, years: int) -> str:
@@ -202,6 +212,13 @@ class _Writer:
         self.prices: dict[int, LoosePrice] = {}
         self.unsettled: set[int] = set()
         self.free: set[int] = set()
+        self.times: dict[int, str] = {}
+
+    @property
+    def figures(self) -> dict[int, Decimal]:
+        """The first unused number of each line that has been written."""
+        left = ((at, x) for at, entries in self.unused.items() for x in reversed(entries))
+        return {at: x.points for at, x in left if x.points and x.kind in _FIGURES}
 
     def write_sections(self, base: Sequence[Node], title: str) -> list[Entry]:
         """Write each part as a group; a plain list of items becomes a single part."""
@@ -244,6 +261,8 @@ class _Writer:
             losses = {"code": "", "name_vi": "Điểm trừ", "max": 0, _LINE: node.at}
             losses |= {"kind": scoring.kind.value, **scoring.values}
             entry["children"] += [losses] if scoring.kind is RuleKind.SUBTRACT else []
+            applied = set(_list_numbers(scoring.values))
+            self.unused[node.at] = [x for x in self.unused[node.at] if x.points not in applied]
         line = self.source.lines[node.at] if self.source.lines else None
         if line and line.is_scored and line.summing != Kind.SUM:
             entry["stated_max"] = plain(line.points or ZERO)
@@ -261,6 +280,8 @@ class _Writer:
             direction = ""  # a heading or a column has given one that makes no rule
         self._note_price(node, price, direction)
         entry = {**self._write_words(node, scoring), "max": plain(node.worth or ZERO)}
+        if scoring.kind is RuleKind.SUBTRACT and node.line.direction != Direction.FREE:
+            self.times.update(list_plain_losses(node))
         if scoring.kind is RuleKind.COUNT:
             entry["name_vi"] = shorten(note_gain(entry["name_vi"]), NAME_AT_MOST)
         return free_entry(entry) if node.line.direction == Direction.FREE else entry
@@ -332,10 +353,8 @@ class _Writer:
         self, node: Node, kind: RuleKind, cap: Decimal | None, *, is_capped: bool
     ) -> Entry:
         """Write a bonus or deduction. `is_capped`: the rows' points add up to their part's cap."""
-        own = own_cap(node)
-        is_capped = is_capped or bool(most_in(node.line.text))
-        if kind is RuleKind.DEDUCTION and own == price(node) and not is_capped:
-            own = None  # a fault can be repeated, whether or not the row says “each”
+        own = find_limit(node, is_gain=kind is RuleKind.BONUS)
+        own = own_cap(node) if is_capped and not node.line.times else own
         most = min(filter(None, (own, cap)), default=None)
         values: Entry = {"max": plain(most)} if most else {}
         if node.levels and most == node.worth:
@@ -343,9 +362,14 @@ class _Writer:
         elif node.levels:
             node = replace(node, children=[], details=node.children)
         elif (once := find_exact_price(node)) and (kind is RuleKind.DEDUCTION or has_rule(node)):
-            # A deduction's bare number is the price of a fault; a bonus's is only its maximum.
+            # A deduction's bare number is what it takes; a bonus's is only its maximum.
             rules = [x for inner in node.walk() for x in split_rules(inner.line.text) if is_each(x)]
             values |= {"per_unit": plain(min(once, most or once)), **write_every(" ".join(rules))}
+        if is_plain_amount(node) and node.at not in self.free:
+            times = Times.ONCE if own else Times.EACH
+            self.times[node.at] = times if "per_unit" in values else ""
+        elif price(node) and "per_unit" not in values and node.at not in self.free:
+            self.times[node.at] = ""
         return self._write_words(node, Scoring(kind, values, kept=list_words(node)))
 
     def _write_words(self, node: Node, scoring: Scoring) -> Entry:
@@ -490,6 +514,7 @@ def _report_rules(node: Node, scoring: Scoring, counted: Decimal | None) -> Iter
         }
         for label, points in cells.items():
             is_read = is_added or (label == "Điểm" and each.line.is_scored)
+            is_read |= label == "Điểm trừ" and scoring.kind is RuleKind.SUBTRACT
             if points and not (is_read and abs(points) in applied):
                 yield Unused(UnusedKind.NUMBER, f"{label}: {each.line.name}", points=points)
     for each in list_details(node):

@@ -24,12 +24,13 @@ from models.criteria.rules.transcript.model import (
     Direction,
     Kind,
     Line,
+    Times,
     Transcript,
 )
 from models.criteria.rules.transcript.nesting import place_prices, states_ceiling
-from models.criteria.rules.transcript.scoring import are_ordered
+from models.criteria.rules.transcript.scoring import are_ordered, find_loss
 from models.criteria.rules.transcript.tree import ZERO, Node, steps
-from models.criteria.rules.transcript.wording import is_bonus, is_degree, is_minus
+from models.criteria.rules.transcript.wording import is_bonus, is_degree, is_minus, states_rate
 
 __all__ = [
     "Doubt",
@@ -222,12 +223,19 @@ def _build_tree(found: Transcript, answers: Sequence[Said]) -> Node:
         while path[-1].line.level >= line.level:
             path.pop()
         parent = path[-1]
+        if not line.times and _heads_rates(parent.line):
+            node.line = replace(node.line, times=Times.EACH)
         if Say.PART_OF in own:
             (parent.children or [parent])[-1].details.append(node)
         elif Say.LEAVE_OUT not in own:
             parent.children.append(node)
         path.append(node)
     return path[0]
+
+
+def _heads_rates(line: Line) -> bool:
+    """Tell whether a heading of deductions says that its rows count for each occasion."""
+    return is_minus(line.name) and states_rate(line.text) and not find_loss(line.text)
 
 
 def _apply_choices(line: Line, said: Collection[Say]) -> Line:

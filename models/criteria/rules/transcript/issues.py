@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from models.criteria.rules.transcript.corrections import Role, list_kind_keys
 from models.criteria.rules.transcript.doubts import Doubt, Open, Say
-from models.criteria.rules.transcript.model import Direction, Kind
+from models.criteria.rules.transcript.model import Direction, Kind, Times
 from models.criteria.rules.transcript.review import Review, RowReview
 from models.criteria.rules.transcript.scoring import find_loss, split_rules
 from models.criteria.rules.transcript.tree import ZERO, Node
@@ -32,6 +32,7 @@ class Trouble(Enum):
     LOST = auto()
     PRICE = auto()
     DEDUCTION = auto()
+    FIGURE = auto()
 
 
 class Remedy(NamedTuple):
@@ -61,6 +62,7 @@ def find_issues(review: Review) -> list[Issue]:
     finder = _Finder(review)
     found = [*finder.check_file(), *finder.check_lost_rows(), *finder.check_prices()]
     found += finder.check_sums(is_explained=bool(found))
+    found += finder.check_figures()
     by_row = {issue.row: issue for issue in reversed(found) if issue.row != NO_ROW}
     issues = [issue for issue in found if issue.row == NO_ROW]
     return _share_remedies([*issues, *(by_row[row] for row in sorted(by_row))])
@@ -72,7 +74,7 @@ def _share_remedies(issues: Sequence[Issue]) -> list[Issue]:
     for issue in issues:
         for key, value, _ in issue.remedies:
             name, _, place = key.partition(".")
-            if name in ("kind", "price"):
+            if name in ("kind", "price", "times"):
                 places[issue.trouble, name, value].append(place)
     shared: dict[Trouble, list[Remedy]] = defaultdict(list)
     for (trouble, name, value), rows in places.items():
@@ -138,13 +140,27 @@ class _Finder:
             is_item = row not in ruled and not (node and node.children)
             choices = (*price.directions, Direction.FREE if is_item else Direction.READ)
             key = self.keys[at].replace("kind", "price")
+            counts = (Remedy(key.replace("price", "times"), times) for times in price.times)
             yield Issue(
                 Trouble.DEDUCTION if price.is_deduction else Trouble.PRICE,
                 row,
-                tuple(Remedy(key, choice) for choice in choices),
+                (*counts, *(Remedy(key, choice) for choice in choices)),
                 price.words,
                 related=self._list_rows(node.details if node else ()),
             )
+
+    def check_figures(self) -> Iterator[Issue]:
+        """Yield the rows that name points which their rule, or the lack of one, leaves unused."""
+        ruled = {row.row.at for row in self.review.rows if row.rules}
+        for at, points in self.review.open_figures.items():
+            key, node, row = self.keys[at], self.nodes.get(at), self.lines[at].row
+            is_item = row not in ruled and not (node and node.children)
+            keep = Remedy(
+                key.replace("kind", "price"), Direction.FREE if is_item else Direction.READ
+            )
+            may_count = self.review.written and self.review.written.times.get(at) == ""
+            count = [Remedy(key.replace("kind", "times"), Times.EACH)] if may_count else []
+            yield Issue(Trouble.FIGURE, row, (*count, keep), given=points)
 
     def check_sums(self, *, is_explained: bool) -> Iterator[Issue]:
         """Yield the innermost sums that differ; the total only if nothing else may explain it."""

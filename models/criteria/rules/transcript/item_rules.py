@@ -4,8 +4,9 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from models.criteria.rules.kinds import RuleKind
-from models.criteria.rules.transcript.model import Direction, Line
+from models.criteria.rules.transcript.model import Direction, Line, Times
 from models.criteria.rules.transcript.nesting import may_add_up
+from models.criteria.rules.transcript.occasions import get_loss, list_settled
 from models.criteria.rules.transcript.scoring import (
     SAID_AT_MOST,
     Scoring,
@@ -18,6 +19,7 @@ from models.criteria.rules.transcript.wording import (
     Priced,
     clean,
     find_reference,
+    is_each,
     is_minus,
     limits_losses,
     most_in,
@@ -35,6 +37,8 @@ class LoosePrice:
     directions: tuple[Direction, ...]
     is_deduction: bool = False
     """The file says that it is taken off, but not in a way that can be counted."""
+    times: tuple[Times, ...] = ()
+    """The answers to how often it counts that would make a rule of it."""
 
 
 def list_details(node: Node) -> list[Node]:
@@ -53,7 +57,7 @@ def read_scoring(node: Node, direction: str) -> Scoring:
     free = Scoring(RuleKind.POINTS, {}, kept=list_words(node))
     losses, texts, remarks = [], [node.line.more], []
     for each in list_details(node):
-        line, loss = each.line, _get_loss(each.line)
+        line, loss = each.line, get_loss(each.line)
         is_nested = any(inner.children and inner.line.number for inner in each.children)
         if loss and each.children and is_minus(line.name) and not is_nested:
             texts += [f"{line.name}: tối đa {loss:f} điểm".replace(".", ","), line.more]
@@ -67,10 +71,11 @@ def read_scoring(node: Node, direction: str) -> Scoring:
         else:
             texts.append(describe(line))
     worth, text = node.worth or ZERO, "\n".join(texts)
-    scoring = scoring_of(node.line.name, text, worth, losses, direction)
+    times = list_settled(node)
+    scoring = scoring_of(node.line.name, text, worth, losses, direction, times)
     if scoring.kind is RuleKind.POINTS and direction == Direction.MINUS and node.line.minus:
         losses.append(Priced(node.line.name, node.line.minus))
-        scoring = scoring_of(node.line.name, text, worth, losses, direction)
+        scoring = scoring_of(node.line.name, text, worth, losses, direction, times)
     if node.whole or scoring.kind is RuleKind.POINTS:
         return free
     long = (each.words for each in losses if len(each.words) > SAID_AT_MOST)
@@ -91,7 +96,7 @@ def find_loose_price(node: Node, *, is_group: bool) -> LoosePrice | None:
     rules = [rule for line in lines for rule in _list_rules(line)]
     price = next((x for rule in rules if (x := price_each(rule)) and x.points != node.worth), None)
     priced = lines[1:] if is_group else lines  # a heading's cell sums up those below it
-    losses = [(line.name, _get_loss(line)) for line in priced if _get_loss(line)]
+    losses = [(line.name, get_loss(line)) for line in priced if get_loss(line)]
     losses += [(rule, points) for rule in rules if (points := find_loss(rule))]
     if node.whole or not (price or losses):
         return None
@@ -101,12 +106,25 @@ def find_loose_price(node: Node, *, is_group: bool) -> LoosePrice | None:
     directions = []
     if not node.levels and read_scoring(node, Direction.MINUS).kind is RuleKind.SUBTRACT:
         directions.append(Direction.MINUS)
+    elif not (is_group or node.levels) and _counts_if_told(node):
+        if losses or find_direction(node) == Direction.MINUS:
+            words, points = (price.words, price.points) if price else losses[0]
+            times = (Times.EACH,) if is_each(words) else (Times.ONCE, Times.EACH)
+            return LoosePrice(words, points, (), is_deduction=True, times=times)
+        directions.append(Direction.MINUS)
     is_count = read_scoring(node, Direction.PLUS).kind is RuleKind.COUNT
     if not is_group and (is_count or may_add_up(node.details)):
         directions.append(Direction.PLUS)
     if price and directions:
         return LoosePrice(price.words, price.points, tuple(directions))
     return LoosePrice(*losses[0], tuple(directions), is_deduction=True) if losses else None
+
+
+def _counts_if_told(node: Node) -> bool:
+    """Tell whether only the other numbers of its sentences keep an item from having a rule."""
+    told = replace(node, line=replace(node.line, times=Times.EACH))
+    direction = "" if find_loss("\n".join(x.line.text for x in node.walk())) else Direction.MINUS
+    return read_scoring(told, find_direction(node) or direction).kind is RuleKind.SUBTRACT
 
 
 def _find_unread_cell(line: Line, scoring: Scoring) -> LoosePrice | None:
@@ -134,8 +152,3 @@ def _names_other_row(note: Line, item: Line) -> bool:
     """Tell whether a note below an item refers to another row, such as the whole part."""
     named = find_reference(note.text).replace(".", "")
     return named not in ("", item.number.replace(".", ""))
-
-
-def _get_loss(line: Line) -> Decimal:
-    """Return what one occasion costs by a line's cells."""
-    return line.minus or -min(line.points or ZERO, ZERO)

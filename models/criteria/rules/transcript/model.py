@@ -47,6 +47,13 @@ class Direction(StrEnum):
     READ = "read"  # the row stays as it is read
 
 
+class Times(StrEnum):
+    """How often an amount counts."""
+
+    ONCE = "once"
+    EACH = "each"
+
+
 @dataclass(frozen=True, slots=True)
 class Row:
     """A file's row, or a paragraph if `loose`. A merged cell's text is in its first column."""
@@ -112,6 +119,8 @@ class Line:
     """The `Direction` that its column, its heading or the file's owner gives it."""
     is_unsigned: bool = False
     """It stands with the bonuses only until its direction is chosen."""
+    times: str = ""
+    """The `Times` that its column, its heading or the file's owner gives it."""
 
     @property
     def is_scored(self) -> bool:

@@ -34,9 +34,50 @@ def place_prices(root: Node) -> None:
     for node in list(root.walk()):
         node.children = [row for row in node.children if not _deducts_elsewhere(row, node)]
     parts = [part for part in root.children if part.worth and not part.is_aside]
+    _raise_blocks(parts)
+    for node in (node for part in parts for node in list(part.walk())):
+        _attach_losses(node)
     _place_rows(root, None, is_table=True)
     for part in parts:
         _place_below(part, None, is_table=len(parts) == 1)
+
+
+def _raise_blocks(parts: Sequence[Node]) -> None:
+    """Give a part the unnumbered blocks that follow its last item, if no other item has any.
+
+    Blocks at the very end belong to the whole table, unless an earlier part has its own.
+    """
+    has_blocks = False
+    for part in parts:
+        items = [row for row in part.children if row.worth and not row.is_aside]
+        owners = [item for item in items if any(map(_is_block, item.children))]
+        is_open = has_blocks or part is not parts[-1]
+        is_last = bool(items[1:] and owners) and owners[0] is items[-1] is part.children[-1]
+        if is_open and is_last and not owners[0].line.marked:
+            rows = owners[0].children
+            start = next(at for at, row in enumerate(rows) if _is_block(row))
+            if all(row.is_aside and not row.line.number for row in rows[start:]):
+                part.children += rows[start:]
+                del rows[start:]
+        has_blocks |= any(map(_is_block, part.children))
+
+
+def _is_block(node: Node) -> bool:
+    return node.is_aside and bool(node.children) and not node.line.marked
+
+
+def _attach_losses(heading: Node) -> None:
+    """Where no numbers tell them apart, let a negative row take from the item above it."""
+    if heading.is_aside or states_ceiling(heading):
+        return
+    rows: list[Node] = []
+    for row in heading.children:
+        line, item = row.line, rows[-1] if rows else row
+        is_loss = 0 < -(line.points or ZERO) <= (item.stated or ZERO) and not row.children
+        is_bare = not (line.number or item.line.number or line.marked)
+        is_item = not (item.added or item.is_aside or row.is_aside)
+        (item.children if is_loss and is_bare and is_item else rows).append(row)
+    heading.children = rows
 
 
 def states_ceiling(node: Node) -> bool:

@@ -6,6 +6,9 @@ from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
 from models.criteria.rules.check import check_table
+from models.criteria.rules.kinds import ADDED
+from models.criteria.rules.table import Item, read_table
+from models.criteria.rules.transcript.beside import find_heading_cap
 from models.criteria.rules.transcript.columns import get_cell
 from models.criteria.rules.transcript.corrections import (
     Corrections,
@@ -17,7 +20,7 @@ from models.criteria.rules.transcript.corrections import (
 from models.criteria.rules.transcript.document import Written, write_document
 from models.criteria.rules.transcript.doubts import Draft, understood
 from models.criteria.rules.transcript.item_rules import list_details
-from models.criteria.rules.transcript.model import ASIDE, STANDARD, Kind, Line, Row
+from models.criteria.rules.transcript.model import ASIDE, STANDARD, Direction, Kind, Line, Row
 from models.criteria.rules.transcript.proposals import Proposal, decline_rules, list_proposals
 from models.criteria.rules.transcript.scoring import are_ordered, find_loss
 from models.criteria.rules.transcript.tree import ZERO, Node
@@ -56,6 +59,10 @@ class RowReview:
     explains: int = -1
     """The index of the line that it explains."""
     rules: list[Proposal] = field(default_factory=list)
+    free: Item | None = None
+    """The bonus or deduction that it has become, if its points are typed."""
+    is_block: bool = False
+    """It heads bonuses or deductions, and its points are their limit."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,6 +87,18 @@ class Review:
     def lost(self) -> list[RowReview]:
         """The rows with points that count nowhere, and that nobody has chosen to leave out."""
         return [row for row in self.rows if row.kind is Kind.UNUSED]
+
+    @property
+    def open_figures(self) -> dict[int, Decimal]:
+        """The numbers that no score depends on, by their lines, until the owner has seen to it."""
+        lines, figures = self.table.transcript.lines, self.written.figures if self.written else {}
+        return {
+            at: points
+            for at, points in figures.items()
+            if lines[at].row >= 0
+            and lines[at].direction not in (Direction.FREE, Direction.READ)
+            and lines[at].marked != Kind.WHOLE
+        }
 
     @property
     def nameless(self) -> int:
@@ -142,9 +161,17 @@ def _add_rules(read: Review, rows: Sequence[RowReview], declined: set[str], year
     declined -= {code for at, code in written.codes if f"price.{lines[at].row}" in read.table.marks}
     data = decline_rules(written.data, declined) if declined else written.data
     rules = {rule.item.code: rule for rule in list_proposals(data)}
+    items = read_table(data).by_code
     for at, code in written.codes:
-        if code in rules and lines[at].row >= 0:
-            rows[lines[at].row].rules.append(rules[code])
+        if code not in items or lines[at].row < 0:
+            continue
+        row, item = rows[lines[at].row], items[code]
+        if code in rules:
+            row.rules.append(rules[code])
+        elif item.kind in ADDED:
+            row.free = item
+        if row.kind in ASIDE and not lines[at].written:  # its cell of points shows its limit
+            row.points = item.violations[0].cap if item.violations else item.max or None
     return replace(read, written=written, declined=frozenset(declined))
 
 
@@ -185,8 +212,10 @@ def _read_kinds(reviews: Sequence[RowReview], table: FileTable, draft: Draft) ->
             review.groups.setdefault(line.cell, Kind.WHOLE if kind is Kind.ITEM else kind)
         if not is_outer and not (review.kind in STANDARD and kind in ASIDE):
             review.kind, review.depth, review.cell = kind, depth, line.cell
+            review.is_block = kind in ASIDE and bool(node.children)
             own = None if line.summing == Kind.SUM else line.points
-            review.points = own or line.plus or line.minus or node.worth
+            points = own or line.plus or line.minus or node.worth
+            review.points = find_heading_cap(node) if review.is_block else points
             review.is_explained = is_explained
     for at, points in table.sums.items():
         reviews[at].kind, reviews[at].points = Kind.TOTAL, points or None

@@ -8,7 +8,7 @@ from itertools import pairwise
 from typing import Any
 
 from models.criteria.rules.kinds import RuleKind
-from models.criteria.rules.transcript.model import Direction, Line
+from models.criteria.rules.transcript.model import Direction, Line, Times
 from models.criteria.rules.transcript.wording import (
     Priced,
     clauses,
@@ -22,6 +22,7 @@ from models.criteria.rules.transcript.wording import (
     note_loss,
     price_each,
     states_gain,
+    states_rate,
     strip_marks,
     taken_off,
     unsigned_each,
@@ -103,16 +104,22 @@ def find_loss(text: str) -> Decimal | None:
 
 
 def scoring_of(
-    name: str, more: str, most: Decimal, losses: Sequence[Priced] = (), direction: str = ""
+    name: str,
+    more: str,
+    most: Decimal,
+    losses: Sequence[Priced] = (),
+    direction: str = "",
+    times: Mapping[str, str] | None = None,
 ) -> Scoring:
     """Return the kind that an item's words give it; free points unless every price is understood.
 
     `losses` are prices that stand in a column. A price without a sign has the `direction`.
+    `times` says for some sentences how often they count; their other numbers are then conditions.
     """
     explained = split_rules(more)
     named = [each for each in clauses(name) if set(find_points(each)) - {most} or not explained]
     rules = [*named, *explained]
-    found = _read_losses(rules, most, losses, direction)
+    found = _read_losses(rules, most, losses, direction, times or {})
     if not losses and not any(map(_FORMULA.search, rules)):
         found = found or _read_levels(rules, most) or _read_count(rules, most, name, direction)
     found = found or Scoring(RuleKind.POINTS, {}, kept=tuple(rules))
@@ -122,7 +129,11 @@ def scoring_of(
 
 
 def _read_losses(
-    rules: Sequence[str], most: Decimal, given: Sequence[Priced], direction: str
+    rules: Sequence[str],
+    most: Decimal,
+    given: Sequence[Priced],
+    direction: str,
+    times: Mapping[str, str],
 ) -> Scoring | None:
     losses, caps, rest = list(given), [], []
     for rule in rules:
@@ -137,8 +148,14 @@ def _read_losses(
             rest.append(rule)
     if not losses or len(caps) > 1 or any(each.points > most for each in losses):
         return None
-    if any(has_other_numbers(loss.words) for loss in losses):
+    if any(has_other_numbers(loss.words) and loss.words not in times for loss in losses):
         return None
+    # A common limit that the amounts cannot reach together shows that they repeat.
+    do_repeat = bool(caps) and caps[0] > sum(loss.points for loss in losses)
+    for at, loss in enumerate(losses):
+        usual = Times.EACH if do_repeat or states_rate(loss.words) else Times.ONCE
+        if loss.cap is None and times.get(loss.words, usual) == Times.ONCE:
+            losses[at] = replace(loss, cap=loss.points)
     values = {**_violations(losses), **({"params": {"taken_max": plain(caps[0])}} if caps else {})}
     return Scoring(RuleKind.SUBTRACT, values, kept=tuple(rest))
 

@@ -152,7 +152,8 @@ def _hint_levels(items: Sequence[Entry], after_sums: set[int]) -> None:
             number = Number("", BOLD)  # parts follow, so it is a block of the present one
             del above[1:]
         elif not number.style:
-            if entry.line.name.isupper() or (beside and (heads_list or at in after_sums)):
+            name = entry.line.name.partition("(")[0] if beside else entry.line.name
+            if name.isupper() or (beside and (heads_list or at in after_sums)):
                 number = Number("", HEADING)
             elif entry.bold or (heads_list and not mentions(entry.line.name)):
                 number = Number("", BOLD)

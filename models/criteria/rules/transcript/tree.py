@@ -7,7 +7,7 @@ from decimal import Decimal
 
 from models.criteria.rules.transcript.model import Line
 from models.criteria.rules.transcript.scoring import find_points, reaches_bottom, shorten
-from models.criteria.rules.transcript.wording import Priced, clean, is_beside
+from models.criteria.rules.transcript.wording import Priced, clean, is_beside, spell_rate
 from models.shared.text import fold
 
 ZERO = Decimal(0)
@@ -116,7 +116,8 @@ def describe(line: Line) -> str:
     """Return a line's words together with the points that its cells give it."""
     said = set(find_points(line.name))
     prices = []
-    if line.points is not None and (abs(line.points) not in said or line.each):
+    is_spelled = line.each and bool(rate := spell_rate(line.written)) and rate in line.more
+    if line.points is not None and (abs(line.points) not in said or line.each) and not is_spelled:
         unit = "" if "đ" in line.written.lower() or line.each else " điểm"
         written = re.sub(r"(?<=[0-9]) ?/", " điểm/", line.written) if line.each else line.written
         prices.append(f"{written or _write(line.points)}{unit}")

@@ -24,7 +24,9 @@ _AT_THE_END = re.compile(
 _LAST_WORDS = re.compile(rf"[^\W\d] {_POINTS}[.;:]?$", re.IGNORECASE)
 _PRICING = re.compile(r"\b(?:trừ|(?<!điểm )(?:cộng|(?<!khen )thưởng)\W*$)", re.IGNORECASE)
 _AT_MOST = re.compile(
-    rf"(?:không quá|không vượt quá|tối đa|nhiều nhất|cao nhất)\s*(?:là\s*)?:?\s*{_POINTS}",
+    r"(?:(?:không quá|không vượt quá|tối đa|nhiều nhất|cao nhất)"
+    r"(?=[^0-9]{0,6}[0-9.,]+\s*(?:điểm|đ)(?!\w))|tối đa)"
+    rf"\s*(?:là\s*)?:?\s*{_N}(?:\s*(?:điểm|đ)(?!\w)|(?=\s*(?:[);]|[.,](?![0-9])|$)))",
     re.IGNORECASE,
 )
 _TAKEN = re.compile(
@@ -59,6 +61,16 @@ _ONE = re.compile(r"(?<![0-9.,])0?1 (?!%|triệu|tỷ)(?=[^\W\d])")
 _EACH = re.compile(
     r"\b(?:mỗi|(?<!căn )cứ)\b|(?:điểm|đ)\s*(?:/|(?:cho|đối với) (?:một|1|01|từng)\b)", re.IGNORECASE
 )
+_ONE_EVENT = re.compile(
+    rf"(?<!từ )(?<!từ 0)(?:{_ONE.pattern}(?!điểm|đ\b)|\bmột (?!số|phần|trong|nửa))|\btừng\b"
+    r"|(?:[0-9]|trừ) ?/ ?(?-i:[a-zđ])",
+    re.IGNORECASE,
+)
+"""A price that is given for a single event: “vắng 01 buổi trừ 2 điểm”, “trừ 2/lần”."""
+_ONLY_ONCE = re.compile(r"\b(?:chỉ|tính|trừ|cộng) (?:một|0?1) lần\b", re.IGNORECASE)
+_NAMED_EVENT = re.compile(rf".*:(?=\W*(?:\w+ )?{_POINTS} ?/)", re.IGNORECASE)
+"""What stands before a complete rate only says which events count."""
+_RATE = re.compile(rf"\(?(?:[+\-−–]|cộng|trừ)? ?{_N} ?(?:điểm|đ)? ?/ ?(.*[^\W\d].*)", re.IGNORECASE)
 _CELL = re.compile(
     rf"(tối đa(?: là)?|không quá|đến|dưới|≤|<=?)?:?\s*([+\-−–]|cộng|trừ)?\s*{_N}\s*(?:điểm|đ)?"
     r"\s*(?:tối đa)?\s*(/.{1,30})?",
@@ -149,7 +161,14 @@ def cell_points(cell: str) -> Amount | None:
     each = any(map(str.isalpha, found[4] or ""))
     if found[4] and not each:  # 8/10 is a score or a date
         return None
-    return Amount(-points if is_taken else points, each, bool(found[1]) or "tối đa" in said.lower())
+    is_limit = bool(found[1]) or "tối đa" in said.lower().partition("/")[0]
+    return Amount(-points if is_taken else points, each, is_limit)
+
+
+def spell_rate(cell: str) -> str:
+    """Write a cell such as “-2/vụ (tối đa 6)” as an unsigned sentence; empty if it is no rate."""
+    found = _RATE.fullmatch(clean(cell))
+    return f"{found[1]} điểm/{found[2]}" if found and amount(found[1]) else ""
 
 
 def own_points(text: str) -> tuple[str, Decimal | None]:
@@ -251,7 +270,7 @@ def count_per_price(clause: str) -> int:
 
 def has_other_numbers(clause: str) -> bool:
     """Tell whether a sentence has a number besides its price, its cap and its count of events."""
-    rest = _PER.sub(" ", _AT_MOST.sub("", clause), count=1)
+    rest = _PER.sub(" ", remove_limit(_NAMED_EVENT.sub("", clause)), count=1)
     rest = _MENTION.sub("", _TAKEN.sub("", rest), count=1)
     return re.search("[0-9]", _ONE.sub("", rest)) is not None
 
@@ -276,6 +295,11 @@ def most_in(text: str) -> Decimal | None:
     return amount(found[1]) if found else None
 
 
+def remove_limit(text: str) -> str:
+    """Return a text without the limit that it names."""
+    return _AT_MOST.sub("", text)
+
+
 def _capped(clause: str) -> bool:
     return _AT_MOST.search(clause) is not None
 
@@ -293,6 +317,11 @@ def is_up_to(text: str) -> bool:
 def is_each(text: str) -> bool:
     """Tell whether a text's points are for each event."""
     return _EACH.search(text) is not None
+
+
+def states_rate(text: str) -> bool:
+    """Tell whether a text gives its points for each event, or for a single one of several."""
+    return not _ONLY_ONCE.search(text) and (is_each(text) or bool(_ONE_EVENT.search(text)))
 
 
 def is_degree(text: str) -> bool:

@@ -1,0 +1,176 @@
+"""A plain amount counts once, a rate keeps its limit, and blocks stay with their part."""
+
+import pytest
+
+from models.criteria.refusals import RuleDoesNotFit
+from models.criteria.rules.editing.lines import read_lines
+from models.criteria.rules.editing.rows import Edit, edit_row
+from models.criteria.rules.items import parse_answer
+from models.criteria.rules.points import total
+from models.criteria.rules.table import read_table
+from models.criteria.rules.transcript.issues import Trouble
+from tests.criteria.rules.own_rows import (
+    HEADINGS,
+    PARTS,
+    TOTAL,
+    check_shown_limits,
+    find,
+    list_unused,
+)
+from tests.criteria.rules.test_transcript_issues import Owner
+
+COLUMNS = f"{HEADINGS} | Điểm cộng | Điểm trừ"
+
+
+def score(owner, words, answer):
+    """What an answer to the item with these words adds to a sheet that is otherwise perfect."""
+    table = read_table(owner.data)
+    best = {item.code: item.rule.best(item, None) for item in table.items}
+    item = next(item for item in table.items if words in item.name_vi)
+    return total(table, best | {item.code: parse_answer(item, answer)}).final - 100
+
+
+def read_rule(words, label="Cách chấm"):
+    return Owner(f"{HEADINGS} | {label}", f"1 | Trực ban | 20 | {words}\n2 | Khác | 80 |", TOTAL)
+
+
+@pytest.mark.parametrize(
+    "row",
+    [
+        "III | Điểm trừ |\n1 | Mất con dấu | 4",
+        "III | Điểm trừ (tối đa 30 điểm) |\n1 | Mất con dấu: 4 điểm |\n2 | Đi muộn | 1/lần",
+        "3 | Mất con dấu | -4",
+        "3 | Mất con dấu | | | 4",
+    ],
+)
+def test_a_plain_deduction_counts_once_until_one_press_repeats_it(row):
+    owner = Owner(COLUMNS, PARTS, row, TOTAL)
+
+    assert (score(owner, "con dấu", "3"), owner.is_ticked) == (-4, True)
+    check_shown_limits(owner.review)
+    assert score(owner.press("Mỗi lần"), "con dấu", "3") == -12
+    check_shown_limits(owner.review)
+    assert score(owner.press("Một lần"), "con dấu", "3") == -4
+
+
+@pytest.mark.parametrize(
+    ("words", "points"),
+    [
+        ("Bỏ trực trừ 2 điểm", -2),
+        ("Bỏ trực trừ 2 điểm (chỉ tính một lần)", -2),
+        ("Bỏ trực 01 buổi trừ 2 điểm", -10),
+        ("Bỏ một buổi trừ 2 điểm", -10),
+        ("Bỏ trực trừ 2/buổi", -10),
+        ("Bỏ trực trừ 2 điểm/buổi, tối đa 7", -7),
+    ],
+)
+def test_only_a_stated_rate_repeats(words, points):
+    assert score(read_rule(words), "Trực", "5") == points
+
+
+@pytest.mark.parametrize(
+    ("headings", "rows"),
+    [
+        (HEADINGS, "III | Điểm trừ cho mỗi vi phạm |\n1 | Mất con dấu | 4"),
+        (f"{HEADINGS} | Điểm trừ (mỗi lần)", "3 | Mất con dấu | | 4"),
+    ],
+)
+def test_a_heading_or_a_column_may_state_the_rate(headings, rows):
+    assert score(Owner(headings, PARTS, rows, TOTAL), "con dấu", "3") == -12
+
+
+def test_a_plain_bonus_says_that_it_is_typed_and_offers_both_readings():
+    owner = Owner(HEADINGS, PARTS, TOTAL, "III | Điểm thưởng |\n1 | Có 1 giải thể thao | 3")
+
+    assert owner.grid.sections[0].rows[-1].cells[-1].text == "Tự nhập điểm, tối đa 3"
+    assert score(owner.press("Một lần"), "thể thao", "2") == 3
+    assert score(owner.press("Mỗi lần"), "thể thao", "2") == 6
+
+
+@pytest.mark.parametrize(
+    ("words", "label", "points"),
+    [("Gửi lịch sau ngày 05 trừ 3 điểm", "Một lần", -3), ("Cứ hụt 2% mất 3 điểm", "Mỗi lần", -6)],
+)
+def test_a_deduction_with_other_numbers_asks_how_often_it_counts(words, label, points):
+    owner = read_rule(words)
+
+    assert (owner.troubles, owner.list_kinds()[0]) == ([Trouble.DEDUCTION], "points")
+    assert (score(owner.press(label), "Trực", "2"), owner.is_ticked) == (points, True)
+
+
+def test_points_that_no_rule_uses_withhold_the_tick():
+    owner = read_rule("Mỗi ca dài hơn 12 giờ được 2 điểm")
+
+    assert owner.troubles == [Trouble.FIGURE]
+    assert "chưa dùng 1" in owner.grid.hint
+    assert owner.press("Tự nhập điểm").is_ticked
+
+
+def test_a_rate_in_the_column_of_deductions_keeps_its_words_and_its_limit():
+    owner = read_rule("3 điểm/ca bỏ trống, tối đa 7 điểm", "Mức trừ")
+
+    assert (score(owner, "Trực", "5"), owner.is_ticked) == (-7, True)
+    assert "bỏ trống" in find(owner.data, "I.1")["violations"][0]["vi"]
+    assert list_unused(owner.data, "number") == []
+
+
+def test_a_rate_of_its_own_row_keeps_its_limit_or_takes_a_typed_one():
+    owner = Owner(COLUMNS, PARTS, "3 | Đề tài | | 2/đề tài (tối đa 5) |", TOTAL)
+
+    assert score(owner, "Đề tài", "50") == 5
+    assert score(owner.correct(("points.7", "8")), "Đề tài", "50") == 8
+    check_shown_limits(owner.review)
+
+
+def test_a_deduction_that_is_typed_keeps_its_limit():
+    owner = Owner(COLUMNS, PARTS, "3 | Mất con dấu | | | 4", TOTAL).correct(("price.7", "free"))
+
+    assert owner.data["deductions"]["items"][0]["max"] == 4
+
+
+def test_the_editor_sets_and_drops_the_limit_of_a_violation():
+    data = read_rule("Mỗi ca bỏ trừ 2 điểm").data
+    index = next(at for at, line in enumerate(read_lines(data)) if line.code == "I.1")
+    capped, _ = edit_row(data, index, Edit.LESS, "Bỏ ca = 2, tối đa 6")
+    uncapped, _ = edit_row(capped, index, Edit.LESS, "Bỏ ca = 2")
+
+    assert [find(x, "I.1")["violations"][0].get("cap") for x in (capped, uncapped)] == [6, None]
+    with pytest.raises(RuleDoesNotFit):
+        edit_row(data, index, Edit.LESS, "Bỏ ca = 2, tối đa 1")
+
+
+def test_unnumbered_blocks_after_the_last_item_belong_to_its_part():
+    blocks = """
+        | Điểm cộng (tối đa 3 điểm) |
+        - | Bài báo từ 2 trang: 2 điểm/bài |
+        | Điểm trừ |
+        - | Sai số liệu: 6 điểm/lần |
+    """
+    last = "| Điểm trừ (tối đa 5 điểm) |\n- | Bỏ hội thi | 2 điểm/lần"
+    owner = Owner(HEADINGS, PARTS.replace("II |", f"{blocks}\nII |"), last, TOTAL)
+    table = read_table(owner.data)
+
+    assert [part.items[-1].name_vi[:10] for part in table.sections] == ["Sai số liệ", "Bỏ hội thi"]
+    assert table.bonus.items[0].name_vi.startswith("Chuyên môn – Bài báo")
+    assert [score(owner, x, "4") for x in ("Bài báo", "Sai số", "Bỏ hội")] == [3, -24, -5]
+    check_shown_limits(owner.review)
+
+
+def test_without_numbering_a_negative_row_takes_from_the_item_above():
+    owner = Owner("""
+        Nội dung | Điểm tối đa
+        !CHUYÊN MÔN | 60
+        Kế hoạch | 50
+        Bảo mật | 10
+        Quên khóa tủ | -3/lần
+        Lộ tài liệu | -8
+        !PHONG TRÀO | 40
+        Văn nghệ | 25
+        Thể thao | 15
+        !ĐIỂM THƯỞNG (không quá 4 điểm) |
+        Đề tài | 2/đề tài
+        Tổng cộng | 100
+    """)
+
+    assert [score(owner, "Bảo mật", x) for x in ("2 0", "0 2", "9 1")] == [-6, -8, -10]
+    assert owner.data["bonus"]["items"][0]["name_vi"] == "Đề tài"

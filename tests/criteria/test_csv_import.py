@@ -1,0 +1,56 @@
+"""A criteria table in CSV is read like a pasted one, and only where a table is expected."""
+
+import csv
+import io
+import unicodedata
+
+import pytest
+
+from bot.files.imports import find_own_kind
+from bot.files.inspection import inspect_with_text
+from handlers.documents.formats.rows import read_rows
+from models.shared.refusals import FileKindUnknown, FileToSaveAs
+
+TABLE = [
+    ("TT", "Nội dung", "Điểm tối đa"),
+    ("1", "Thu, chi; quyết toán", "62,5"),
+    ("2", 'Phong trào "Dân vận"\nở cơ sở', "37,5"),
+    ("", "Tổng", "100"),
+]
+
+
+def write_csv(separator, rows=TABLE):
+    out = io.StringIO()
+    csv.writer(out, delimiter=separator).writerows(rows)
+    return out.getvalue()
+
+
+@pytest.mark.parametrize("separator", ",;\t")
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+def test_usual_separators_and_encodings_give_the_same_cells(separator, encoding):
+    content = write_csv(separator).encode(encoding)
+    kind = inspect_with_text("bang.csv", content).kind
+
+    assert kind == find_own_kind(content, ".csv")
+    assert [row.cells for row in read_rows(content, kind)] == TABLE
+
+
+def test_ansi_is_read_only_if_it_has_kept_the_vietnamese_letters():
+    text = "TT,Tên,Điê\u0309m\n1,Thu,60\n2,Chi,40\n"
+    composed = unicodedata.normalize("NFC", text)
+
+    assert read_rows(text.encode("cp1258"), "txt")[0].cells == ("TT", "Tên", "Điểm")
+    with pytest.raises(FileToSaveAs):
+        read_rows(composed.encode("cp1252", "replace"), "txt")
+
+
+def test_a_decimal_comma_divides_no_cells():
+    rows = read_rows("1 Thu ngân sách 62,5\n2 Chi 20,5\n3 Quyết toán 17,5".encode(), "txt")
+
+    assert [row.cells[-1] for row in rows] == ["62,5", "20,5", "17,5"]
+
+
+@pytest.mark.parametrize(("name", "content"), [("a.csv", b"MZ\x90\0\3\0"), ("a.sh", b"a,1\nb,2")])
+def test_only_text_under_the_name_of_a_text_is_taken(name, content):
+    with pytest.raises(FileKindUnknown):
+        inspect_with_text(name, content)
