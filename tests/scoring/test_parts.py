@@ -194,7 +194,7 @@ async def test_the_check_names_the_greatest_losses_and_leads_to_all(stage):
     await phone.tap_data(f"sheet.check:{sheet_of(phone)}")
 
     assert "1 mục đạt tối đa" in phone.card
-    assert "I.1.1 (0/100), II.2.1 (25/50), I.2.1 (50/60), …" in phone.card
+    assert "I.1.1 (0/100), II.2.1 (25/50), …" in phone.card
 
     await phone.tap("4 mục dưới mức tối đa")
 

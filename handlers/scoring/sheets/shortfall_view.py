@@ -13,7 +13,8 @@ from handlers.words import format_standard_points, period_of, sheet_topic
 from models.scoring.queries.sheet import ItemState, SheetView
 from models.shared.points import ZERO
 
-ITEMS_NAMED = 3
+ITEMS_NAMED = 2
+"""As many as fit on one line of a small phone."""
 
 
 def list_scored(view: SheetView) -> list[ItemState]:
