@@ -16,6 +16,7 @@ from models.voting.queries.absent_voters import AbsentVoter, list_absent_voters
 from models.voting.queries.motion import map_meeting_voters
 from models.year.actions.rollcall import meeting_going_on, name_guest
 from models.year.queries.meeting import meeting_for
+from models.year.rules.meeting import is_among_guests
 
 
 def _find_absent_voter(turn: Turn, meeting_id: int, unit_id: int) -> AbsentVoter | None:
@@ -55,11 +56,10 @@ def give_vote_to_attendee(turn: Turn, meeting_id: int, unit_id: int, person_id: 
         appoint(turn.session, turn.me, session_id, unit_id, person_id, turn.now)
     except ConsentNeeded as needed:
         return request_consent(turn, needed)
-    notice = turn.t(
-        "✅ Comrade %(name)s votes for %(unit)s.",
-        name=absent.attendees[person_id],
-        unit=absent.unit_name,
-    )
+    name = absent.attendees[person_id]
+    if not is_among_guests(name, absent.guests):
+        name_guest(turn.session, turn.me, meeting_id, absent.stay_id, name, turn.now, more=True)
+    notice = turn.t("✅ Comrade %(name)s votes for %(unit)s.", name=name, unit=absent.unit_name)
     return _go_back(turn, meeting_id).with_notice(notice)
 
 

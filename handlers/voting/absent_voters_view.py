@@ -100,7 +100,7 @@ def render_absent_voter(
     layout = Layout(
         t("Who votes for %(unit)s?", unit=absent.unit_name),
         body=_describe_absence(absent, t),
-        entries=(Entry(t("In the room"), absent.guests),),
+        entries=(Entry(t("In the room"), absent.guests or t("no name given")),),
         footnote=hint,
     )
     return compose(

@@ -1,6 +1,6 @@
 """Before a vote is opened: which motions, until when, who votes, what is missing."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any
@@ -39,6 +39,7 @@ from handlers.voting.words import (
     name_form_in_sentence,
 )
 from models.shared.days import local_date
+from models.voting.queries.motion import RollUnit
 from models.voting.queries.opening import MotionToOpen, Opening
 from models.voting.rules.motion import FEW, PRESETS, Absent, Form, MotionKind, QuorumOn
 from models.voting.rules.tally import quorum_met
@@ -543,22 +544,29 @@ def _describe_draft(
     )
 
 
-def render_voters(state: Opening, plan: Plan, page: int, t: Translator) -> Screen:
-    """List who would vote for each unit if the votes were opened now."""
+def _make_voter_row(unit: RollUnit, session_id: int, t: Translator, *, can_change: bool) -> Entry:
+    row = Entry(unit.short_name, note=unit.person_name)
+    if unit.person_id is None:
+        row = replace(row, status=Status(t("nobody yet"), "bad"))
+    elif unit.substitute:
+        row = replace(row, note=t("%(name)s (substitute)", name=unit.person_name))
+    if not can_change:
+        return row
+    action, to = t("Hand over the vote"), pack("agenda.voter", session_id, unit.unit_id)
+    return replace(row, to=to, action=action, short=Markup("{}: {}").format(action, row.label))
+
+
+def render_voters(
+    state: Opening, plan: Plan, page: int, t: Translator, changeable: Collection[int] = ()
+) -> Screen:
+    """List who would vote for each unit now. The `changeable` units have somebody else who can."""
     current_page = select_page(
         state.units, page, VOTERS_PER_PAGE, "voting.voters", state.session_id
     )
     layout = Layout(
         t("Who votes for each unit"),
         entries=tuple(
-            Entry(unit.short_name, status=Status(t("nobody yet"), "bad"))
-            if unit.person_id is None
-            else Entry(
-                unit.short_name,
-                note=t("%(name)s (substitute)", name=unit.person_name)
-                if unit.substitute
-                else unit.person_name,
-            )
+            _make_voter_row(unit, state.session_id, t, can_change=unit.unit_id in changeable)
             for unit in current_page.rows
         ),
         footnote=t("The list is fixed when voting is opened. Units without anybody stay on it."),

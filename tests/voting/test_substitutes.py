@@ -5,17 +5,21 @@ from datetime import timedelta
 import pytest
 
 from models.people.refusals import NotForYou
-from models.people.tables import Role
+from models.people.tables import Mandate, Role
+from models.shared.days import local_date
 from models.voting.actions import running
 from models.voting.actions.agenda import appoint
 from models.voting.actions.substitutes import answer_invitation, keep_or_give_vote
+from models.voting.queries.attendees import find_attendees
 from models.voting.queries.motion import map_meeting_voters
 from models.voting.rules.motion import Form
 from models.voting.tables import Elector
 from models.year.actions import rollcall
 from models.year.actions.invited import Answer
+from models.year.queries.rollcall import roll
 from models.year.refusals import DelegateNeeded
-from models.year.tables import Meeting, Reply
+from models.year.tables import Meeting, Presence, Reply
+from tests.people import consents
 from tests.voting.chairing import Hall
 from tests.voting.room import SparseSitting
 from tests.voting.sessions import Sitting
@@ -141,6 +145,103 @@ async def test_a_secret_vote_warns_of_an_absent_voter_and_offers_the_remedy(stag
 
     (elector,) = stage.rows(Elector, motion_id=motion, unit_id=hall.meeting.unit(UNIT))
     assert elector.person_id == stage.do(lambda s: hall.meeting.actor(s, UNIT, role).person_id)
+
+
+async def tick_everybody(stage):
+    """Begin a meeting whose chair has ticked all units, with a secret vote ahead."""
+    leader, officer = await stage.joins(UNIT), await stage.joins(UNIT, Role.OFFICER)
+    hall = Hall(stage, await stage.head())
+    hall.votes.add(form=Form.SECRET)
+    await hall.arrive()
+    await hall.follow("Có mặt đủ 8")
+    return hall, leader, officer
+
+
+async def preview_opening(hall):
+    await hall.phone.tap_data(f"voting.open:{hall.votes.id}", hall.card.message_id)
+
+
+def list_guests(hall):
+    return [stay.name for stay in hall.stage.rows(Presence, unit_id=hall.meeting.unit(UNIT))]
+
+
+async def test_an_officer_of_a_ticked_unit_checks_in_by_name_and_is_offered_the_vote(stage):
+    hall, leader, officer = await tick_everybody(stage)
+    for phone in (leader, officer):
+        await phone.send("/start")
+    assert "Có mặt" not in leader.buttons
+    press = officer.data("Có mặt")
+    for _ in range(2):
+        await officer.tap_data(press)
+    assert list_guests(hall) == [OFFICER]
+    await officer.send("/start")
+    assert "Có mặt" not in officer.buttons
+
+    await preview_opening(hall)
+    assert f"{LEADER} chưa có mặt" in hall.text
+    await leader.tap_data(f"rollcall.show:{hall.meeting.id}")
+    await leader.tap("Có mặt")
+    await preview_opening(hall)
+    assert "chưa có mặt" not in hall.text
+
+
+async def test_a_substitute_who_is_added_during_the_meeting_is_offered_the_vote(either_stage):
+    stage = either_stage
+    hall, *_ = await tick_everybody(stage)
+    await preview_opening(hall)
+    assert "chưa có mặt" not in hall.text
+
+    def make_substitute(session):
+        seat = session.get_one(Mandate, mandate_id)
+        seat.role, seat.from_on = Role.SUBSTITUTE, local_date(stage.clock())
+        return seat.person_id
+
+    mandate_id = consents.mandate_of(stage, OFFICER)
+    person_id = stage.do(make_substitute)
+    await preview_opening(hall)
+    await hall.tap(f"Giao quyền cho {OFFICER}")
+    await hall.follow("Mở bỏ phiếu")
+
+    assert [x.person_id for x in stage.rows(Elector, unit_id=hall.meeting.unit(UNIT))] == [
+        person_id
+    ]
+    assert list_guests(hall) == [OFFICER]
+
+
+async def test_the_list_of_voters_hands_a_vote_over_until_the_meeting_ends(either_stage):
+    stage = either_stage
+    hall, *_ = await tick_everybody(stage)
+    meeting, unit_id = hall.meeting, hall.meeting.unit(UNIT)
+    await preview_opening(hall)
+    await hall.tap("Người bỏ phiếu", f"Giao quyền: {UNIT}", OFFICER)
+    assert find_voter(meeting) is Role.OFFICER
+
+    hall.votes.open()
+    motion = hall.open_motions[0].id
+    (attendee,) = meeting.by(
+        lambda s, me, now: find_attendees(s, roll(s, me, meeting.id, local_date(now)), [motion])
+    )[unit_id]
+    assert attendee.name == OFFICER
+    hall.votes.by(running.void, motion, "Mở nhầm")
+
+    meeting.by(rollcall.end, meeting.id)
+    assert find_voter(meeting) is Role.LEADER
+    stage.clock.advance(timedelta(minutes=1))
+    meeting.by(appoint, hall.votes.id, unit_id, attendee.person_id)
+    assert find_voter(meeting) is Role.OFFICER
+
+
+async def test_the_chair_sees_that_a_new_representative_waits_for_consent(stage):
+    leader, head = await stage.joins(UNIT), await stage.head()
+    hall = Hall(stage, head, everybody_joins=False)
+    await hall.arrive()
+    await consents.use(stage.stranger(), consents.invite(head, consents.mandate_of(stage, OFFICER)))
+    await hall.show()
+    assert "người đại diện mới đang chờ xác nhận" in hall.text
+
+    await consents.answer(leader)
+    await hall.show()
+    assert "chờ xác nhận" not in hall.text
 
 
 async def test_units_that_have_not_voted_are_told_once_of_an_extension(stage):

@@ -7,7 +7,7 @@ from markupsafe import Markup
 
 from handlers import on
 from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
+from handlers.layout import Entry, Layout, Status, warn
 from handlers.route import get_route_name, pack
 from handlers.screen import (
     Button,
@@ -37,6 +37,8 @@ from handlers.voting.conference.way_back import set_meeting_to_return_to
 from handlers.voting.words import format_vote_number
 from handlers.words import home_button
 from models.people.access import Right
+from models.people.queries.consent import list_waiting
+from models.people.rules.consent import ConsentKind
 from models.voting.queries.absent_voters import list_absent_voters
 from models.voting.queries.conference import Step, find_last_vacancy, load_conference
 from models.voting.queries.motion import has_roll
@@ -57,6 +59,7 @@ _PANELS: dict[StepKind, Callable[[StepContext], Panel]] = {
 _STEPS_AHEAD = 2
 _VOTES_LISTED = 8
 _TITLE_SHOWN = 80
+_REQUESTS_SHOWN = 2
 
 
 def load_meeting_step(turn: Turn, meeting_id: int, kind: str = "") -> StepContext:
@@ -141,7 +144,7 @@ def draw_step(context: StepContext) -> Screen:
         panel = replace(panel, links=(*panel.links, skip))
     if step is not conference.current:
         return _draw_aside(context, panel)
-    panel = _warn_of_absent_voters(context, panel)
+    panel = _warn_of_waiting_people(context, _warn_of_absent_voters(context, panel))
     position = conference.steps.index(step)
     before, after = conference.steps[:position], conference.steps[position + 1 :]
     if conference.meeting.closed_at is not None:
@@ -179,6 +182,26 @@ def _warn_of_absent_voters(context: StepContext, panel: Panel) -> Panel:
     if names := [unit.short_name for unit in conference.units if unit.here is None]:
         rows.append(make_absent_units_row(conference.meeting_id, names, turn.t))
     return replace(panel, layout=replace(panel.layout, entries=(*rows, *panel.layout.entries)))
+
+
+def _warn_of_waiting_people(context: StepContext, panel: Panel) -> Panel:
+    """Name the units for which somebody can take part only after another person's consent."""
+    turn, t, conference = context.turn, context.turn.t, context.conference
+    if conference.meeting.closed_at or not context.may(Right.RUN):
+        return panel
+    names = {unit.unit_id: unit.short_name for unit in conference.units}
+    rows = [
+        warn(
+            t("%(unit)s: a new representative waits to be confirmed.", unit=names[unit_id]),
+            t("See the request"),
+            pack("consent.show", request.id),
+        )
+        for request in list_waiting(turn.session, conference.cluster.id, turn.now)
+        for unit_id in request.units
+        if request.kind in (ConsentKind.TAKE, ConsentKind.PROXY) and unit_id in names
+    ]
+    entries = (*rows[-_REQUESTS_SHOWN:], *panel.layout.entries)
+    return replace(panel, layout=replace(panel.layout, entries=entries))
 
 
 def _move_revote_to_notice(rows: Rows) -> Rows:

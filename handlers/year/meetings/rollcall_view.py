@@ -194,11 +194,11 @@ def _make_own_unit_rows(state: Roll, now: datetime, t: Translator) -> Rows:
     rows: list[tuple[Button, ...]] = []
     for unit in _list_own_units(state):
         name = unit.short_name if several else ""
+        if state.open_at(now) and (unit.here is None or state.can_add_reader(unit)):
+            rows.append((make_present_button(state, unit, t, name),))
         if unit.here is not None:
             label = t("🚪 I am leaving: %(unit)s", unit=name) if name else t("🚪 I am leaving")
             rows.append((button(label, "rollcall.leaving", state.meeting_id, unit.unit_id),))
-        elif state.open_at(now):
-            rows.append((make_present_button(state, unit, t, name),))
     return tuple(rows)
 
 

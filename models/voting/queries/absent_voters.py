@@ -8,6 +8,7 @@ from sqlmodel import Session, col, select
 
 from models.people.access import Actor
 from models.people.queries.members import speakers, unit_names
+from models.people.tables import Mandate, Role
 from models.shared.days import local_date
 from models.year.rules.meeting import is_among_guests
 from models.year.tables import Invitee, Meeting, Presence
@@ -25,7 +26,7 @@ class AbsentVoter:
     stay_id: int
     guests: str
     attendees: Mapping[int, str]
-    """The names of the guests who have joined and so could vote, by their ids."""
+    """The names of the guests and new substitutes who have joined and so could vote, by id."""
     is_kept: bool
     """The leader has chosen to vote although she does not attend."""
 
@@ -35,14 +36,20 @@ def list_absent_voters(
 ) -> list[AbsentVoter]:
     """List the units present whose voter is not. The actor, who chairs, counts as present.
 
-    A unit ticked in without a name counts as represented by its voter. One without a voter is
-    listed only if somebody in the room could be it.
+    A unit ticked in without a name counts as represented by its voter, unless it was given a
+    substitute on the day. One without a voter is listed only if somebody in the room could be it.
     """
+    new_seats = select(Mandate.id).where(
+        Mandate.cluster_id == meeting.cluster_id,
+        Mandate.role == Role.SUBSTITUTE,
+        Mandate.from_on >= local_date(meeting.starts_at),
+    )
+    has_new_seat = new_seats.where(Mandate.unit_id == Presence.unit_id).exists()
     rows = session.exec(
         select(Presence, Invitee.leader_votes)
         .join(Invitee, col(Invitee.unit_id) == Presence.unit_id)
         .where(Presence.meeting_id == meeting.id, Invitee.meeting_id == meeting.id)
-        .where(col(Presence.left_at).is_(None), Presence.name != "")
+        .where(col(Presence.left_at).is_(None), (col(Presence.name) != "") | has_new_seat)
         .order_by(col(Presence.unit_id))
     ).all()
     doubtful = [
@@ -56,15 +63,17 @@ def list_absent_voters(
     people = [each for each in speakers(session, meeting.cluster_id, today) if each.joined]
     names = {each.person_id: each.name for each in people}
     units = unit_names(session, [stay.unit_id for stay, _ in doubtful], today)
+    new_seat_ids = set(session.exec(new_seats))
     absent = []
     for stay, is_kept in doubtful:
         voter = voters.get(stay.unit_id, 0)
         attendees = {
             each.person_id: each.name
             for each in people
-            if each.unit_id == stay.unit_id and is_among_guests(each.name, stay.name)
+            if each.unit_id == stay.unit_id
+            and (is_among_guests(each.name, stay.name) or each.mandate_id in new_seat_ids)
         }
-        if voter not in attendees and (voter or attendees):
+        if voter not in attendees and (attendees or (voter and stay.name)):
             unit = (meeting.id, stay.unit_id, units[stay.unit_id][1], names.get(voter, ""))
             absent.append(
                 AbsentVoter(*unit, stay.id, stay.name, attendees, is_kept and bool(voter))

@@ -15,19 +15,24 @@ from models.year.tables import Invitee, Reply
 def find_attendees(
     session: Session, roll: Roll, motion_ids: Sequence[int]
 ) -> dict[int, tuple[Speaker, ...]]:
-    """Map each unit to who took part, else who accepted, else its only joined leader."""
+    """Map each unit to who took part, else who accepted, else its proxy or only joined leader."""
     people = speakers(session, roll.cluster_id, local_date(roll.starts_at))
     active = _list_active(session, roll, motion_ids)
     replies = select(Invitee.unit_id, Invitee.replied_by).where(
         Invitee.meeting_id == roll.meeting_id, Invitee.reply == Reply.COMES
     )
     accepted = set(session.exec(replies))
+    electors = select(Elector.unit_id, Elector.person_id).where(
+        col(Elector.motion_id).in_(motion_ids), col(Elector.present)
+    )
+    voters = set(session.exec(electors))
     attendees = {}
     for unit in roll.attended:
         staff = [each for each in people if each.unit_id == unit.unit_id]
         attendees[unit.unit_id] = tuple(
             [each for each in staff if (unit.unit_id, each.person_id) in active]
             or [each for each in staff if (unit.unit_id, each.person_id) in accepted]
+            or [x for x in staff if x.role != Role.LEADER and (unit.unit_id, x.person_id) in voters]
             or _find_only_leader(unit, staff)
         )
     return attendees
