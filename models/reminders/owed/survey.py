@@ -111,7 +111,11 @@ _PROBES = {
     "correction": _select(Period, col(Period.year).in_(YEARS), IS_IN_CORRECTION),
     "corrected_honour": _select_in_periods(
         Reopening, col(Period.year).in_(YEARS), col(Reopening.confirmed_at) >= HonourProposal.at
-    ).join(HonourProposal, col(HonourProposal.period_id) == Period.id),
+    ).join(
+        HonourProposal,  # by the cluster too, which has an index
+        (col(HonourProposal.cluster_id) == Period.cluster_id)
+        & (col(HonourProposal.period_id) == Period.id),
+    ),
     "outdated_dossier": columns(DIFFERENCES.c.year).where(bindparam("is_head", type_=Boolean)),
 }
 _PROBE = columns(*(query.exists().label(name) for name, query in _PROBES.items()))
