@@ -8,8 +8,16 @@ import inspect
 import sys
 from contextlib import contextmanager
 
-STRICTER_THAN_ACTION = {"voting.paper", "chair.nominate", "chair.open", "chair.close"}
-"""The head's buttons that also do what the secretary may: draft motions, number count minutes."""
+STRICTER_THAN_ACTION = {
+    "voting.paper",
+    "chair.nominate",
+    "chair.open",
+    "chair.close",
+    "absent.give",
+    "absent.here",
+}
+"""The head's buttons that also do what the secretary may: draft motions, keep the roll call,
+number count minutes."""
 
 
 @contextmanager
