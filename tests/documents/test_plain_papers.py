@@ -3,8 +3,11 @@
 import json
 import re
 from collections import Counter
+from dataclasses import replace
 from datetime import date
 
+from handlers.i18n import translator
+from handlers.voting.papers.cluster_report_scores import describe_weakest_criteria
 from models.scoring.tables import TableVersion
 from models.voting.rules.motion import Form, MotionKind
 from models.year.actions import rollcall
@@ -66,6 +69,27 @@ async def test_no_paper_uses_the_programs_words_or_an_office_that_nobody_has(sta
         assert note in papers[number]
     assert papers[3].index(winner) < papers[3].index(loser)
     assert re.findall("Đề nghị tặng (Cờ|Bằng)", papers[3]) == ["Cờ", "Bằng"]
+
+
+async def test_no_weak_criteria_are_named_from_fewer_than_half_of_the_units(stage, monkeypatch):
+    tables = []
+
+    def keep_table(table, _t):
+        tables.append(table)
+        return ""
+
+    monkeypatch.setattr("handlers.voting.dossier_details.describe_weakest_criteria", keep_table)
+    year = await close_conference(stage)
+    await year.act(f"dossier.detail:{year.key}:TK:shortcomings")
+
+    def describe(itemised):
+        table = tables[0]
+        totals = [replace(row, collapsed=table.table) for row in table.rows[:-itemised]]
+        mixed = replace(table, rows=(*totals, *table.rows[-itemised:]))
+        return describe_weakest_criteria(mixed, translator("vi"))
+
+    assert "/4 đơn vị chưa đạt điểm tối đa" in describe(4)
+    assert describe(3) == ""
 
 
 async def test_the_report_holds_the_heads_own_parts_and_what_is_known_of_movements(stage):

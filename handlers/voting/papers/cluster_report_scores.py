@@ -114,10 +114,14 @@ def write_movement_scores(paper: Official, table: ScoreTable, t: Translator) -> 
 
 
 def describe_weakest_criteria(table: ScoreTable, t: Translator) -> str:
-    """Name the criteria in which most units lost points; nothing if none did."""
+    """Name the criteria in which most units lost points; nothing if none did.
+
+    A criterion that is known of fewer than half of the units says nothing about the cluster.
+    """
     losses = [
         (sum(points < item.max for _, points in results), len(results), _name_item(item, t))
         for item, results in _list_item_results(table)
+        if 2 * len(results) >= len(table.rows)
     ]
     weakest = sorted(losses, key=lambda loss: -loss[0])[:_WEAKEST_NAMED]
     lines = [
