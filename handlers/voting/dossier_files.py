@@ -44,6 +44,7 @@ from models.shared.papers import Edition, read_storing_time
 from models.voting.actions.dossier_facts import remember_facts
 from models.voting.queries.changed_decisions import list_changed_honours, list_changed_offices
 from models.voting.queries.cluster_report import ClusterReport
+from models.voting.queries.corrections import find_open_revote
 from models.voting.queries.dossier import (
     DossierState,
     PaperState,
@@ -58,6 +59,7 @@ from models.voting.queries.honours import year_honours
 from models.voting.queries.minutes import Issuing, issuing
 from models.voting.queries.proposed import group_proposals
 from models.voting.queries.provisional import require_final_year
+from models.voting.queries.table_votes import find_open_table_vote
 from models.year.actions.dossier import announce_edition, note_unfinished
 from models.year.actions.paper_details import note_sent_numbers
 from models.year.queries.basis import basis_of
@@ -155,6 +157,9 @@ def check_dossier(turn: Turn, snapshot: Snapshot) -> DossierProgress:
     """Draft every paper, without storing or rendering it, to see what is left to do."""
     dossier, count = snapshot.dossier, snapshot.dossier.paper(PaperKind.COUNT)
     period = find_period(turn.session, dossier.cluster_id, dossier.year, PeriodCode.YEAR_END)
+    revote = find_open_revote(turn.session, dossier.cluster_id, dossier.year)
+    if period and _needs_new_vote(snapshot):
+        revote = find_open_table_vote(turn.session, period) or revote
     return DossierProgress(
         dossier,
         tuple(_check_paper(turn, snapshot, paper) for paper in dossier.papers),
@@ -167,6 +172,7 @@ def check_dossier(turn: Turn, snapshot: Snapshot) -> DossierProgress:
         open_session=find_open_session(turn.session, count.refs[: count.missing]),
         bare_decrees=tuple(list_without_subject(_list_basis(turn, snapshot))),
         differences=snapshot.differences,
+        open_revote=revote,
     )
 
 

@@ -62,6 +62,8 @@ class DossierProgress:
     differences: Sequence[Difference] = ()
     """Where the edition that was sent last is no longer true."""
     doubtful_honours: Sequence[DoubtfulHonour] = ()
+    open_revote: int | None = None
+    """A vote that is being held again, on the score table or on another result of the year."""
 
     def check(self, kind: PaperKind) -> PaperCheck:
         """Return the check of one paper."""

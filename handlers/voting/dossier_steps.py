@@ -36,6 +36,8 @@ def offer_next_step(progress: DossierProgress, today: date, t: Translator) -> Bu
 
 def offer_next_dossier_task(progress: DossierProgress, today: date, t: Translator) -> Button | None:
     """Return the button to the first thing that the papers still wait for, if there is any."""
+    if revote := _offer_open_revote(progress, t):
+        return revote
     repairs = {
         kind: offer_unfinished_work_for_paper(progress, kind, today, t) for kind in WORK_ORDER
     }
@@ -48,6 +50,12 @@ def offer_next_dossier_task(progress: DossierProgress, today: date, t: Translato
             **repairs,
         }  # the hall settles the rest
     return next(filter(None, (*repairs.values(), offer_details(progress, t), numbering)), None)
+
+
+def _offer_open_revote(progress: DossierProgress, t: Translator) -> Button | None:
+    if not (progress.open_revote and progress.is_in_office):
+        return None
+    return button(t("🗳 Finish the open vote"), "voting.show", progress.open_revote)
 
 
 def offer_details(progress: DossierProgress, t: Translator) -> Button | None:
@@ -92,7 +100,8 @@ def _offer_table(progress: DossierProgress, t: Translator) -> Button:
     if not stage.is_fixed:
         return button(t("🏆 Agree on the score table"), "agreeing.next", period_id)
     if progress.is_in_office:
-        return button(t("🗳 Vote on the table again"), "agreeing.revote", period_id)
+        again = button(t("🗳 Vote on the table again"), "agreeing.revote", period_id)
+        return _offer_open_revote(progress, t) or again
     return button(t("🏆 Score table"), "ranking.show", period_id, 0)
 
 

@@ -188,7 +188,7 @@ def _compose_papers(
 
 
 def _warn_of_doubtful_honours(progress: DossierProgress, t: Translator) -> tuple[Entry, ...]:
-    may_vote_again = progress.is_in_office and not progress.needs_new_vote
+    may_vote_again = progress.is_in_office and not (progress.needs_new_vote or progress.open_revote)
     return describe_doubtful_honours(progress.doubtful_honours, t, may_vote_again=may_vote_again)
 
 

@@ -29,7 +29,8 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import Agreed, Reopening, TableVersion
 from models.voting.actions.table_corrections import confirm_correction
 from models.voting.queries.record import export
-from models.voting.tables import HonourProposal, HonourState, Motion
+from models.voting.tables import HonourProposal, HonourState, Motion, MotionState
+from models.year.actions import rollcall
 from models.year.tables import DossierFact
 from tests.criteria.rules.criteria_tables import sample_document
 from tests.databases import CLUSTER
@@ -148,6 +149,28 @@ async def test_a_sent_score_is_corrected_voted_on_again_and_sent_again(stage):
     await show(head, f"dossier.corrected:{review.cluster_id}:2026:2")
     assert "đã thay đổi" not in head.card
     assert await go_home(head) != "Đính chính hồ sơ"
+
+
+async def test_home_and_the_dossier_lead_to_an_open_new_vote_and_its_count(either_stage):
+    stage = either_stage
+    head, deputy = await stage.head(), await stage.joins(DEPUTY)
+    review = Review(stage)
+    review.lock()
+    review.decide(review.open_vote())
+    review.by(rollcall.end, review.meeting.id)
+    await ask_from_table(head, review.period_id, unit="Hải quan")
+    await confirm(deputy)
+    await Counted(head).tap(await go_home(head), "Mở bỏ phiếu")
+    motion = stage.rows(Motion, state=MotionState.OPEN)[0].id
+    review.cast(motion, review.head, "yes")
+    assert await go_home(head) == "Theo dõi bỏ phiếu: 1/8"
+
+    review.cast_all(motion, *["yes"] * 8)
+    await show(head, f"dossier.show:{review.cluster_id}:2026")
+    assert head.data("Kết thúc biểu quyết đang mở") == f"voting.show:{motion}"
+    assert not [label for label in head.buttons if "Biểu quyết lại" in label]
+    assert await go_home(head) == "Kiểm phiếu"
+    assert head.data("Kiểm phiếu") == f"voting.show:{motion}"
 
 
 async def test_the_list_of_proposals_has_the_rank_that_a_correction_gives(stage):

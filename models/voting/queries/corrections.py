@@ -64,6 +64,17 @@ def find_year(session: Session, motion: Motion) -> int:
     return session.get_one(ReviewSession, motion.session_id).year
 
 
+def find_open_revote(session: Session, cluster_id: int, year: int) -> int | None:
+    """Find the id of an open vote that is to replace one of the year's results."""
+    query = (
+        select(Motion.id)
+        .join(ReviewSession, col(ReviewSession.id) == Motion.session_id)
+        .where(Motion.cluster_id == cluster_id, ReviewSession.year == year)
+        .where(Motion.state == MotionState.OPEN, col(Motion.replaces_id).is_not(None))
+    )
+    return session.exec(query.order_by(col(Motion.id))).first()
+
+
 def list_proposals_by(session: Session, motion: Motion) -> list[HonourProposal]:
     """List the standing proposals that rest on this vote."""
     proposals = proposals_of(session, motion.cluster_id, find_year(session, motion))

@@ -69,6 +69,12 @@ def list_table_motions(session: Session, period: Period) -> list[Motion]:
     ]
 
 
+def find_open_table_vote(session: Session, period: Period) -> int | None:
+    """Find the id of an open vote on the table's present version."""
+    votes = (x for x in list_table_motions(session, period) if x.state is MotionState.OPEN)
+    return next((x.id for x in votes if find_voted_version(session, x) == period.version), None)
+
+
 def find_approval(session: Session, period: Period) -> TableApproval:
     """Return whether the table's present version is approved; the last count decides."""
     votes = [
