@@ -72,10 +72,12 @@ def _list_sentences(result: Result, named: NamedCorrection, t: Translator) -> It
     # The outcome of a cancelled vote gives its reason already.
     if correction.why and correction.kind is not CorrectionKind.CANCELLED:
         yield state_reason(correction.why, t)
-    if named.confirmed_by:
-        yield t("%(unit)s has confirmed this.", unit=named.confirmed_by)
-    elif correction.by_operator:
-        yield t("The administrator has confirmed this.")
+    if named.confirmed_by or correction.by_operator:
+        who = named.confirmed_by or t("The administrator")
+        if correction.kind is CorrectionKind.CANCELLED:
+            yield t("%(who)s has confirmed the cancellation of the vote.", who=who)
+        else:
+            yield t("%(who)s has confirmed the withdrawal of the proposal.", who=who)
 
 
 def _state_new_result(result: Result, named: NamedCorrection, t: Translator) -> Iterator[Markup]:

@@ -15,8 +15,13 @@ _ROOM = 300
 """Characters of one sentence in a message; the minutes have it in full."""
 
 
-def describe_voter_exceptions(notes: Sequence[VoterNote], t: Translator) -> list[Markup]:
-    """Name the units that share a voter, have a new one, or vote by proxy."""
+def describe_voter_exceptions(
+    notes: Sequence[VoterNote], t: Translator, *, names_people: bool = False
+) -> list[Markup]:
+    """Name the units that share a voter, have a new one, or vote by proxy.
+
+    `names_people` is for papers: each proxy is named, with who gave him or her the vote.
+    """
     shared = defaultdict[str, list[str]](list)
     for note in notes:
         if note.shares_with:
@@ -26,17 +31,30 @@ def describe_voter_exceptions(notes: Sequence[VoterNote], t: Translator) -> list
         for note in notes
         if note.changed_on
     ]
-    proxies = [note.name for note in notes if note.proxy]
+    named = [note for note in notes if names_people and note.proxy_name]
+    proxies = [note.name for note in notes if note.proxy and note not in named]
     sentences = [
         t("One person votes for %(units)s.", units=t.joined(units)) for units in shared.values()
     ]
     if changed:
         sentences.append(t("The voter has changed lately: %(units)s.", units=t.joined(changed)))
     if proxies:
-        sentences.append(t("Voting by a registered proxy: %(units)s.", units=t.joined(proxies)))
+        sentences.append(t("Voting by a proxy: %(units)s.", units=t.joined(proxies)))
+    sentences += [_describe_proxy(note, t) for note in named]
     if late := [note.name for note in notes if note.late]:
         sentences.append(t("Joined while the vote was open: %(units)s.", units=t.joined(late)))
     return sentences
+
+
+def _describe_proxy(note: VoterNote, t: Translator) -> Markup:
+    params = {"name": note.proxy_name, "unit": note.name}
+    if not note.given_by:
+        return t("%(name)s voted on behalf of %(unit)s, sent by the unit.", **params)
+    return t(
+        "%(name)s voted on behalf of %(unit)s, given the vote by %(giver)s.",
+        giver=note.given_by,
+        **params,
+    )
 
 
 def list_voter_lines(notes: Sequence[VoterNote], t: Translator) -> Markup:

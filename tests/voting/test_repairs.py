@@ -86,7 +86,7 @@ async def test_a_vote_that_may_be_decided_is_cancelled_only_with_the_deputy(stag
 
     assert not hall.open_motions
     for paper in await close(hall):
-        assert "Cục Quản lý thị trường Thanh Hóa đã xác nhận." in paper
+        assert "Cục Quản lý thị trường Thanh Hóa đã xác nhận việc hủy biểu quyết." in paper
     assert "đã bị hủy trước khi kiểm phiếu, có xác nhận của" in str(checked(stage))
 
 
@@ -266,7 +266,7 @@ async def test_a_passed_honour_is_withdrawn_only_with_the_deputy_and_every_paper
     for paper in await read_papers(hall):
         assert (
             "đã rút đề nghị đối với Kho bạc Nhà nước tỉnh. Lý do: Đơn vị có cán bộ bị kỷ luật. "
-            "Cục Quản lý thị trường Thanh Hóa đã xác nhận."
+            "Cục Quản lý thị trường Thanh Hóa đã xác nhận việc rút đề nghị."
         ) in paper
     await hall.phone.tap_data("dossier.draft:1:2026:proposals")
     listed = [read_word(data) for name, data in hall.phone.files if name.endswith(".docx")][-1]

@@ -19,9 +19,11 @@ from models.year.actions.invited import Answer
 from models.year.queries.rollcall import roll
 from models.year.refusals import DelegateNeeded
 from models.year.tables import Meeting, Presence, Reply
+from tests.documents.count_minutes_helpers import numbered, said_in
+from tests.documents.minutes_helpers import words
 from tests.people import consents
 from tests.voting.chairing import Hall
-from tests.voting.room import SparseSitting
+from tests.voting.room import Room, SparseSitting
 from tests.voting.sessions import Sitting
 from tests.year.meetings import COMES, Gathering, living
 
@@ -229,6 +231,39 @@ async def test_the_list_of_voters_hands_a_vote_over_until_the_meeting_ends(eithe
     stage.clock.advance(timedelta(minutes=1))
     meeting.by(appoint, hall.votes.id, unit_id, attendee.person_id)
     assert find_voter(meeting) is Role.OFFICER
+
+
+@pytest.mark.parametrize(
+    ("is_sent", "origin"),
+    [(True, "do đơn vị cử dự thay"), (False, "do đồng chí Phạm Thanh Sơn giao quyền")],
+)
+async def test_the_minutes_name_a_proxy_and_who_gave_the_vote(stage, is_sent, origin):
+    meeting, _, officer = await invite(stage)
+    sitting = Sitting(stage, meeting_id=meeting.id)
+    if is_sent:
+        answer(meeting)
+    else:
+        sitting.by(appoint, sitting.id, sitting.unit(UNIT), consents.actor(officer).person_id)
+    motion = sitting.add(form=Form.OPEN)
+    sitting.open()
+    for _, name in sitting.units():
+        sitting.cast(motion, name, "yes", role=Role.OFFICER if UNIT in name else Role.LEADER)
+    sitting.close_early(motion)
+
+    sentence = f"Đồng chí {OFFICER} thay mặt Kho bạc Nhà nước biểu quyết, {origin}."
+    assert sentence in said_in(sitting, numbered(sitting))
+
+
+@pytest.mark.parametrize(("minutes", "is_noted"), [(0, False), (5, True)])
+async def test_the_minutes_note_only_an_absence_of_some_length(stage, minutes, is_noted):
+    head, room = await stage.head(), Room(stage)
+    meeting_id, unit_id = room.meeting.id, room.unit(UNIT)
+    room.by(rollcall.tick_out, meeting_id, stage.rows(Presence, unit_id=unit_id)[0].id)
+    stage.clock.advance(timedelta(minutes=minutes, seconds=1))
+    room.by(rollcall.tick_in, meeting_id, unit_id, 1)
+    await head.tap_data(f"rollcall.minutes:{meeting_id}")
+
+    assert ("vắng từ" in words(head.files[-2][1])) is is_noted
 
 
 async def test_the_chair_sees_that_a_new_representative_waits_for_consent(stage):

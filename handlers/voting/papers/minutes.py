@@ -353,15 +353,10 @@ def _describe_attendance(unit: RollUnit, roll: Roll, t: Translator) -> str:
         if stay.span.until is None:
             continue
         left = format_hour(stay.span.until, roll, t)
-        remarks.append(
-            t(
-                "away %(since)s–%(until)s",
-                since=left,
-                until=format_hour(following.span.since, roll, t),
-            )
-            if following
-            else t("left early, at %(when)s", when=left)
-        )
+        if following is None:
+            remarks.append(t("left early, at %(when)s", when=left))
+        elif (back := format_hour(following.span.since, roll, t)) != left:
+            remarks.append(t("away %(since)s–%(until)s", since=left, until=back))
     return "\n".join(map(to_paper_text, remarks))
 
 

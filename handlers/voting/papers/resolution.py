@@ -112,11 +112,11 @@ def add_resolutions(
             paper.point(f"{format_question_heading(number, votes[0], t)}:")
             for index, text in enumerate(texts):
                 paper.say(f"- {name_round(votes, index, t)}: {text}")
-        elif _names_its_subject(votes[0]):
-            paper.point(f"{number}.", texts[0])
+                add_corrections(paper, t, votes[index])
         else:
-            paper.point(f"{format_question_heading(number, votes[0], t)}:", texts[0])
-        add_corrections(paper, t, *votes)
+            heading = f"{format_question_heading(number, votes[0], t)}:"
+            paper.point(f"{number}." if _names_its_subject(votes[0]) else heading, texts[0])
+            add_corrections(paper, t, votes[0])
 
 
 def _names_its_subject(result: Result) -> bool:
@@ -218,8 +218,8 @@ def list_vote_notes(results: Sequence[Result], t: Translator) -> list[str]:
     for number, votes in number_questions(results):
         for index, result in enumerate(votes):
             which = f" ({name_round(votes, index, t).lower()})" if len(votes) > 1 else ""
-            voters = map(to_paper_text, describe_voter_exceptions(result.voter_notes, t))
-            for note in (*_describe_hands(result, t), *voters):
+            voters = describe_voter_exceptions(result.voter_notes, t, names_people=True)
+            for note in (*_describe_hands(result, t), *map(to_paper_text, voters)):
                 numbers[note].append(f"{number}{which}")
     return [
         to_paper_text(t("Item %(numbers)s: %(note)s", numbers=", ".join(items), note=note))

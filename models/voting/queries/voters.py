@@ -7,13 +7,21 @@ from datetime import datetime, timedelta
 from sqlalchemy import exists, func
 from sqlmodel import Session, col, select
 
-from models.people.tables import Mandate, valid_on
+from models.people.tables import Mandate, Person, valid_on
 from models.record.tables import RecordEntry
 from models.shared.days import local_date
 from models.voting.queries.motion import RollUnit
 from models.voting.rules.motion import Form
 from models.voting.rules.voters import VoterNote
-from models.voting.tables import Elector, Envelope, Motion, MotionState, OpenVote, ReviewSession
+from models.voting.tables import (
+    Elector,
+    Envelope,
+    Motion,
+    MotionState,
+    OpenVote,
+    ReviewSession,
+    Substitute,
+)
 
 RECENT = timedelta(days=30)
 
@@ -23,12 +31,23 @@ def note_voters(
 ) -> tuple[VoterNote, ...]:
     """List the units of a roll whose voter is anything but their long-standing leader."""
     changed, notes = _find_changes(session, found, now), []
+    givers = _name_givers(session, found.id) if any(unit.substitute for unit in units) else {}
     for unit in units:
         same = [each.code for each in units if unit.person_id and each.person_id == unit.person_id]
         day, first = changed.get(unit.code, ""), same[0] if len(same) > 1 else ""
         if day or first or unit.substitute:
-            notes.append(VoterNote(unit.code, unit.short_name, day, unit.substitute, first))
+            note = VoterNote(unit.code, unit.short_name, day, unit.substitute, first)
+            if unit.substitute:
+                giver = givers.get(unit.unit_id, "")
+                note = note._replace(proxy_name=unit.person_name, given_by=giver)
+            notes.append(note)
     return tuple(notes)
+
+
+def _name_givers(session: Session, session_id: int) -> dict[int, str]:
+    """Map the units with a registered proxy to the name of who registered it."""
+    query = select(Substitute.unit_id, Person.name).join(Person, col(Person.id) == Substitute.by)
+    return dict(session.exec(query.where(Substitute.session_id == session_id)).all())
 
 
 def _find_changes(session: Session, found: ReviewSession, now: datetime) -> dict[str, str]:

@@ -25,6 +25,10 @@ class VoterNote(NamedTuple):
     """Where one person casts several votes, the code of the first of their units."""
     late: bool = False
     """The unit had no voter at the opening, and got its first while the vote was open."""
+    proxy_name: str = ""
+    """Empty without a proxy, and in the notes of earlier versions."""
+    given_by: str = ""
+    """The name of who registered the proxy; empty if the unit sent him or her to the meeting."""
 
 
 def choose_voters(
