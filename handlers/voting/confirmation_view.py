@@ -8,7 +8,7 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.screen import Button, button, join_lines
 from handlers.voting.opening_view import round_up_to_minute
-from models.voting.queries.witnessing import HandList
+from models.voting.queries.witnessing import HandList, find_asked_last
 
 
 def offer_confirmation(
@@ -39,5 +39,6 @@ def explain_confirmation(lists: Sequence[HandList], now: datetime, t: Translator
         t("Ask a delegate of another unit to press <b>That is right</b> on their phone.")
         if any(hand_list.witnesses for hand_list in lists)
         else t("No other unit is here to confirm the list. The units on it have been told."),
+        bool(find_asked_last(lists)) and t("Units that the vote is about are asked last."),
         t("From %(time)s you can go on without that.", time=t.time(round_up_to_minute(max(ends)))),
     )

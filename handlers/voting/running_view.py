@@ -42,7 +42,7 @@ from handlers.voting.words import (
 from handlers.words import bot_button
 from handlers.year.layout_parts import list_warnings
 from models.voting.queries.running import Board, OnRoll, Progress
-from models.voting.queries.witnessing import HandList
+from models.voting.queries.witnessing import HandList, find_asked_last
 from models.voting.rules.motion import Absent, Form, Method
 from models.voting.rules.turnout import allows_hands
 from models.voting.tables import MotionState
@@ -170,6 +170,7 @@ def _explain_notice(hand_list: HandList, now: datetime, t: Translator) -> Markup
         t("Ask a delegate of another unit to press <b>That is right</b> on their phone.")
         if hand_list.witnesses
         else t("No other unit is here to confirm the list. The units on it have been told."),
+        bool(find_asked_last([hand_list])) and t("Units that the vote is about are asked last."),
         t("From %(time)s you can count without that.", time=t.time(ends_at + _ROUND_UP)),
     )
 

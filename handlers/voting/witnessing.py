@@ -30,6 +30,7 @@ from models.voting.queries.running import open_in, owing
 from models.voting.queries.witnessing import (
     NOTICE,
     HandList,
+    choose_to_ask,
     choose_to_witness,
     list_hand_lists,
     stamp_lists,
@@ -266,8 +267,10 @@ def write_witness_request(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
     """Ask for a witness; tell the unit's other people what is about to be counted for it."""
     reader = _load_reader(turn, params["agenda"])
     lists = list_hand_lists(turn.session, reader.session_id, turn.now)
-    if own := choose_to_witness(lists, turn.me):
+    if own := choose_to_ask(lists, turn.me, turn.now):
         return view.convert_to_message(_draw_request(turn, own, reader))
+    if params.get("is_last"):  # the first message has told this reader the rest
+        return None
     if hands := _list_own_hands(turn, reader, MotionState.OPEN):
         return view.convert_to_message(view.draw_entered_hands(hands, reader, turn.t))
     waiting = {hand_list.motion_id for hand_list in lists if hand_list.awaits_witness}

@@ -1,7 +1,7 @@
 """A meeting counts its shows of hands at once; one confirmation makes them final."""
 
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 
@@ -293,3 +293,31 @@ async def test_a_member_that_voted_itself_sees_the_result_after_the_count(stage)
     await treasury.tap_data(f"hands.check:{room.id}")
 
     assert "Đồng ý: 7" in living(treasury)
+
+
+@pytest.mark.parametrize("honoured", [["Kho bạc"], ["Kho bạc", "Hải quan"]])
+async def test_a_unit_that_a_list_is_about_is_asked_last_unless_all_are(stage, honoured):
+    room, _, treasury, customs = await open_room(stage)
+    for name in honoured:
+        about = {"unit": room.unit(name), "honour": "BK_UBND"}
+        count_by_hands(room, MotionKind.HONOUR, subject=about)
+    room.by(witnessing.ask_to_confirm_results, room.id)
+    await stage.later(seconds=2)
+    assert RIGHT in customs.buttons
+    assert (RIGHT in treasury.buttons) == ("Hải quan" in honoured)
+
+    await stage.later(minutes=2)
+    await treasury.tap(RIGHT)
+    assert stage.rows(HandCheck, is_pending=True) == []
+
+
+async def test_after_a_denial_the_chair_reads_who_denied_and_has_one_way_on(stage):
+    room, head, *_ = await open_room(stage)
+    _, denied = count_by_hands(room), count_by_hands(room)
+    stage.clock.advance(timedelta(seconds=5))
+    deny(room, denied)
+    await stage.settle()
+    await head.tap_data(f"chair.show:{room.meeting.id}:other")
+
+    assert "Kho bạc Nhà nước tỉnh cho rằng danh sách giơ tay chưa đúng." in living(head)
+    assert "Biểu quyết lại" not in head.buttons

@@ -12,7 +12,7 @@ from sqlalchemy import delete
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor, Right, in_year, load_actor, speaks_for
-from models.people.outbox import enqueue_letters, invalidate_screens
+from models.people.outbox import enqueue_letter_at, enqueue_letters, invalidate_screens
 from models.people.queries.members import codes_of
 from models.people.refusals import NotForYou
 from models.record.actions import append
@@ -30,9 +30,11 @@ from models.voting.queries.minutes import papers_of, uncovered
 from models.voting.queries.motion import motion_for, motions_of, roll_of, session_for
 from models.voting.queries.provisional import is_provisional
 from models.voting.queries.witnessing import (
+    HEAD_START,
     NOTICE,
     HandList,
     choose_to_witness,
+    find_asked_last,
     list_counted_lists,
     list_hand_lists,
     load_hand_list,
@@ -137,6 +139,10 @@ def _ask_for_witness(session: Session, me: Actor, motions: Sequence[Motion], now
     enqueue_letters(
         session, now, "witness-asked", key, sorted(readers), agenda=session_id, **thread
     )
+    last, due = sorted(find_asked_last(lists) - {me.person_id}), now + HEAD_START
+    params = {"agenda": session_id, "is_last": True}
+    for person_id in last:
+        enqueue_letter_at(session, now, due, "witness-asked", f"{key}:last", person_id, params)
     mark_motions(session, motions, by=me.chat)
     invalidate_screens(session, opening_topic(cluster_id))
 

@@ -17,7 +17,7 @@ from models.people.queries.members import codes_of
 from models.record.rules import digest
 from models.shared.post import Card
 from models.shared.tables import CLUSTERS, columns, fetch
-from models.voting.queries.motion import motions_of, roll_of, there_at_end, votes_of
+from models.voting.queries.motion import motions_of, on_ballot, roll_of, there_at_end, votes_of
 from models.voting.queries.presence import map_stays_of_others
 from models.voting.queries.provisional import is_provisional, list_provisional
 from models.voting.rules.motion import Form, Method, Option, method_of, read_options
@@ -25,6 +25,8 @@ from models.voting.tables import Elector, HandCheck, HandDispute, Motion, Motion
 
 NOTICE = timedelta(minutes=5)
 """The time that units get to replace a hand which nobody has witnessed."""
+HEAD_START = timedelta(minutes=2)
+"""How long only those are asked to witness whose unit no list is about."""
 
 
 class WrittenVote(NamedTuple):
@@ -63,6 +65,8 @@ class HandList:
     asked_by: int | None = None
     is_counted: bool = False
     """The vote has a provisional result, so the list can no longer change."""
+    subjects: frozenset[int] = frozenset()
+    """The units that the vote is about, or that stand in it."""
 
     @property
     def awaits_witness(self) -> bool:
@@ -146,6 +150,7 @@ def load_hand_list(session: Session, motion: Motion, now: datetime) -> HandList 
         asked_by=check.asked_by if check else None,
         objectors=tuple(sorted(session.exec(objectors))),
         is_counted=is_counted,
+        subjects=on_ballot(motion),
     )
 
 
@@ -184,6 +189,25 @@ def choose_to_witness(lists: Iterable[HandList], me: Actor) -> list[HandList]:
     return [x for x in lists if x.awaits_witness and x.find_witness_unit(me) is not None]
 
 
+def find_asked_last(lists: Iterable[HandList]) -> set[int]:
+    """Find the witnesses whose unit a waiting list is about, if another can confirm all lists."""
+    waiting = [x for x in lists if x.awaits_witness]
+    subjects = {unit for x in waiting for unit in x.subjects}
+    concerned = {
+        person for x in waiting for unit, person in x.witnesses.items() if unit in subjects
+    }
+    others = {person for x in waiting for person in x.witnesses.values()} - concerned
+    can_do_all = any(all(person in x.witnesses.values() for x in waiting) for person in others)
+    return concerned if can_do_all else set()
+
+
+def choose_to_ask(lists: Sequence[HandList], me: Actor, now: datetime) -> list[HandList]:
+    """Choose the lists that this person is asked to confirm now. Being asked last bars nobody."""
+    own = choose_to_witness(lists, me)
+    is_early = all(x.asked_at and now < x.asked_at + HEAD_START for x in own)
+    return [] if is_early and me.person_id in find_asked_last(lists) else own
+
+
 def stamp_lists(lists: Iterable[HandList]) -> str:
     """Return the short hash by which a button names exactly these lists."""
     return digest([[hand_list.motion_id, hand_list.list_hash] for hand_list in lists])[:16]
@@ -202,7 +226,7 @@ def find_session_to_witness(session: Session, me: Actor, now: datetime) -> int |
     clusters = [seat.cluster_id for seat in me.seats]
     waiting: set[int] = {row.session_id for row in fetch(session, _ASKED, clusters=clusters)}
     for session_id in sorted(waiting):
-        if choose_to_witness(list_hand_lists(session, session_id, now), me):
+        if choose_to_ask(list_hand_lists(session, session_id, now), me, now):
             return session_id
     return None
 
