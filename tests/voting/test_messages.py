@@ -75,10 +75,10 @@ async def test_a_conference_costs_one_message_for_each_vote_on_every_channel(sta
     votes = len(stage.rows(Motion))
     assert votes == 4
     # Zalo cannot edit or delete. It ends with the last checkpoint.
-    # Everybody is asked once to witness.
+    # One unit is asked to witness. The other stood for deputy, and is only shown its hands again.
     assert added == [votes + 1, votes + 1, votes + 2]
     alerts = zalo.received[before[2] :]
-    assert sum("được tính theo giơ tay" in text for text in alerts[:-1]) == votes
+    assert sum("được tính theo giơ tay" in text for text in alerts[:-1]) == votes + 1
     assert read_checkpoint(stage, hall.votes) in alerts[-1]
     assert sum("Trân trọng thông báo kết quả" in text for text in telegram.texts) == 1
     assert sum("Nhiệm kỳ: từ ngày 01/01/2027" in text for text in telegram.texts) == 2
