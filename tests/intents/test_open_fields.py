@@ -19,9 +19,9 @@ TT | Nội dung tiêu chí | Điểm chuẩn | Cách chấm
 I | Công tác chuyên môn | 40 |
 1 | Công suất sử dụng giường bệnh | 15 | Đạt từ 95% trở lên: 15 điểm; dưới 95%: 12 điểm
 2 | Tỷ lệ hoàn thành kế hoạch khám bệnh | 15 |
-3 | Số kỹ thuật mới được triển khai | 10 | Mỗi kỹ thuật mới 2 điểm, tối đa 10 điểm
+3 | Số kỹ thuật mới được triển khai | 10 | Mỗi kỹ thuật được 2 điểm, tối đa 10 điểm
 II | Phong trào thi đua | 32 |
-4 | Số đề tài, sáng kiến được nghiệm thu | 12 | Mỗi đề tài 2 điểm, tối đa 12 điểm
+4 | Số đề tài, sáng kiến được nghiệm thu | 12 | Mỗi đề tài được 2 điểm, tối đa 12 điểm
 5 | Phong trào bệnh viện xanh, sạch, đẹp | 10 |
 6 | Hoạt động văn nghệ, thể thao, từ thiện | 10 |
 III | Điểm trừ | |

@@ -29,7 +29,7 @@ from tests.year.meetings import Gathering
 COMMUNES = """
 TT | Nội dung tiêu chí | Điểm chuẩn | Cách chấm
 I | Kinh tế, xã hội | 40 |
-1 | Số nhà tạm, nhà dột nát được xóa | 10 | Mỗi nhà 1 điểm, tối đa 10 điểm
+1 | Số nhà tạm, nhà dột nát được xóa | 10 | Mỗi nhà được 1 điểm, tối đa 10 điểm
 2 | Tỷ lệ hồ sơ giải quyết đúng hạn | 10 | Từ 98% trở lên: 10 điểm; dưới 98%: 5 điểm
 3 | Công tác tuyên truyền phong trào thi đua | 15 |
 4 | Tổ chức hội nghị phát động thi đua | 5 | Có: 5 điểm; không: 0 điểm
@@ -161,6 +161,7 @@ async def test_a_figure_after_a_save_is_offered_for_both_items(communes):
 
     assert "Hết rồi, tiếp tục" not in phone.buttons
 
+    await go_to(phone, 5)
     await phone.send("Sáng kiến xã gửi lên 4 cái, tỉnh công nhận 2")
 
     assert [label[0] for label in phone.buttons[:2]] == ["4", "2"]

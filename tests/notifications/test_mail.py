@@ -147,7 +147,7 @@ async def test_letters_of_one_moment_ring_once_and_name_nobody(stage, url, post)
     assert len(visitor.letters) == 2
     assert mail.text.startswith("Cụm thi đua số 10\nKính mời đơn vị nộp Bảng tự chấm điểm")
     assert ", hạn 23:59 ngày " in mail.text
-    assert re.search(rf"Mở: {PAGE}/s/sheet\.show:\d+$", mail.text)
+    assert re.search(rf"Mở: {PAGE}/s/sheet\.next:\d+$", mail.text)
     assert "Kho bạc" not in mail.text
     assert len(mail.text) <= MAX_ALERT_LENGTH
 

@@ -65,7 +65,7 @@ async def test_a_newcomer_is_offered_push_gets_a_trial_and_then_reminders(either
             "Kính mời đơn vị nộp Bảng tự chấm điểm Tổng kết năm 2026, hạn 23:59"
         )
         await visitor.look(urlsplit(message["url"]).path)
-        assert "Kho bạc" in visitor.card
+        assert visitor.card.startswith("I.1.1 · tối đa 100 điểm")
 
         await report_shown(visitor, subscription)
         await until(stage, 25, 9)  # the 24th is a holiday
