@@ -14,6 +14,8 @@ from models.shared.text import fold
 
 HIGHEST_LIKELY_RATE = 3
 """A percentage above this multiple of its target has probably lost its decimal comma."""
+OTHER_UNIT_RATE = 100
+"""An amount from this multiple of its target is probably in another unit: đồng for millions."""
 _DAY_AND_MONTH = re.compile(r"^\D*(0?[1-9]|[12][0-9]|3[01])/(0?[1-9]|1[0-2])\D*$")
 _OUT_OF = re.compile(r"(?<=[0-9]) (?:tr[eê]n|out of|of) ", re.IGNORECASE)
 _YES_OR_NO = frozenset({"khong", "khong co", "chua", "chua co", "dat", "duoc", "dung", "not"})
@@ -38,8 +40,10 @@ def find_doubt(item: Item, typed: str, assigned_target: Decimal | None = None) -
         is_vague = strip_wording(typed) in _YES_OR_NO - {fold(tier.vi), fold(tier.en)}
         return Doubt(answer) if is_vague else None
     target = target_for(item, answer, assigned_target)
-    if item.unit != PERCENT or not answer.actual or not target:
+    if not answer.actual or not target:
         return None
+    if item.unit != PERCENT:
+        return Doubt(answer) if answer.actual >= target * OTHER_UNIT_RATE else None
     if _DAY_AND_MONTH.search(typed):
         return Doubt(answer)
     likely = _shift_comma(answer.actual, target)

@@ -22,6 +22,7 @@ PERCENT, LEVEL, MONEY = ITEMS["I.1.1"], ITEMS["I.2.1"], ITEMS["II.3.2"]
         (PERCENT, "1", 100),
         (PERCENT, "15/11", None),
         (LEVEL, "Không", None),
+        (MONEY, "45.000.000/50", None),
     ],
 )
 def test_a_probable_slip_is_doubted(item, typed, likely):
@@ -37,6 +38,7 @@ def test_a_probable_slip_is_doubted(item, typed, likely):
         (LEVEL, "2"),
         (LEVEL, LEVEL.tiers[-1].vi),
         (MONEY, "15/11"),
+        (MONEY, "400/50"),
     ],
 )
 def test_plausible_and_unreadable_texts_are_not_doubted(item, typed):
