@@ -45,6 +45,26 @@ async def test_the_check_list_names_what_is_missing_and_says_that_it_counts_0(st
     assert "I.1.2 · tối đa" in phone.card
 
 
+async def test_the_check_calls_an_item_that_was_not_assigned_neither_short_nor_full(stage):
+    phone = await at_item(stage, 1)
+    await phone.tap("95%")
+    await go_to(phone, 6)
+    await phone.tap("Không giao")
+    await to_check(phone)
+
+    assert "1 mục dưới mức tối đa · I.1.1 (95/100)" in phone.card
+    assert "1 mục đạt tối đa" not in phone.card
+
+
+async def test_an_item_of_a_submitted_sheet_offers_the_withdrawal(stage):
+    phone = await submits(stage)
+    await phone.tap_data(f"sheet.item:{sheet_of(phone)}:1")
+    await phone.tap("Rút lại để chỉnh sửa")
+    await phone.tap("Rút lại")
+
+    assert state_of(stage, phone) is SheetState.DRAFT
+
+
 @pytest.mark.by_page_too
 async def test_everyone_of_the_unit_gets_the_receipt_once(stage):
     colleague = await stage.joins("Cục Hải quan", Role.OFFICER)

@@ -267,7 +267,9 @@ def _offer_links(view: SheetView, state: ItemState, t: Translator) -> Rows:
         label = t("Evidence") + (f" ({count})" if count else "")
         usual.append(button(label, "evidence.show", sheet_id, state.number))
     if not view.status.editable:
-        return set_button_role("link", [(*usual, onward)])
+        if view.status.withdrawable:
+            rare.append(button(t("↩️ Withdraw to change"), "sheet.recall", sheet_id))
+        return set_button_role("link", (rare, (*usual, onward)))
     usual.append(button(t("Note"), "sheet.note", sheet_id, state.number))
     if state.item.counted and state.answer and state.answer.actual is not None:
         rare.append(button(t("Change deductions"), "sheet.faults", sheet_id, state.number))

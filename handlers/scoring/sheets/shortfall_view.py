@@ -18,11 +18,13 @@ ITEMS_NAMED = 2
 
 
 def list_scored(view: SheetView) -> list[ItemState]:
-    """Return the standard items whose points are known."""
+    """Return the standard items whose points are known, without those that were not assigned."""
     return [
         state
         for code in view.loaded.table.standard_codes
-        if (state := view.items[code]).points is not None and code not in view.totals.pending
+        if (state := view.items[code]).points is not None
+        and code not in view.totals.pending
+        and not (state.answer and state.answer.not_assigned)
     ]
 
 
