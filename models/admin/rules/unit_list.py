@@ -25,20 +25,24 @@ _SLUG_LIMIT = 26
 _BODY = (
     r"(?:Sở|Ban|Phòng|Cục|Chi cục|Chi nhánh|Văn phòng|UBND|Ủy ban|Uỷ ban|Trường|Trung tâm|Viện"
     r"|Bệnh viện|Công ty|Ngân hàng|Kho bạc|Bảo hiểm|Thanh tra|Tòa án|Toà án|Công an|Đài|Báo"
-    r"|Hội(?! đồng)|Liên đoàn|Liên minh|Bưu điện|Điện lực|Xã|Phường|Huyện)\b"
+    r"|Hội(?! đồng)|Liên đoàn|Liên minh|Bưu điện|Điện lực|Xã|Phường|Huyện"
+    r"|Thị trấn|Tổng [cC]ông ty|Xí nghiệp|Nhà máy|Hợp tác xã)\b"
 )
 """Words with which the name of a public body begins."""
 _NEXT_BODY = re.compile(rf"(?:, |(?<!HĐND) và )(?:và )?(?=(?:[Cc]ác )?{_BODY})")
 _INTRODUCTION = re.compile(rf"(?:[^:]*(?::| gồm(?: có)?:?) ?|{_LABEL.pattern})?(?={_BODY})")
+_NUMBER_WORDS = ("hai", "ba", "bốn", "năm", "sáu", "bảy", "tám", "chín", "mười")
+_NUMBERS = {fold(word): number for number, word in enumerate(_NUMBER_WORDS, 2)}
 _COUNT = re.compile(
-    r"\b(?:gồm|có|là)(?: có)?:? ([0-9]{1,2})(?: \(\w+(?: \w+)?\))?"
-    r" (?:đơn vị|cơ quan|thành viên|sở)\b",
+    rf"\b(?:gồm|có|là)(?: có)?:? ([0-9]{{1,2}}|{'|'.join(_NUMBER_WORDS)})(?: \(\w+(?: \w+)?\))?"
+    r" (?:đơn vị|cơ quan|thành viên|sở|trường(?! hợp)|xã|phường|công ty|doanh nghiệp)\b",
     re.IGNORECASE,
 )
 _LIST_BEGINS = re.compile(r"[^:]*: ?|.*? (?:gồm(?: có)?|là) ")
 _NEXT_SENTENCE = re.compile(r"(?<=\w[a-zà-ỹ])\. ")
 _PLURAL = re.compile(r"[Cc]ác (sở|ban|phòng|xã|phường|huyện|trường|tỉnh|cục):? ", re.IGNORECASE)
 _DIVIDER = re.compile(r", (?:và )?| và ")
+_LIKELY_COMMA = re.compile(r", (?:và |(?![^,]* và ))")
 _NO_UNIT = re.compile(
     r"(?:[ivx]+\W+)?(?:(?:cum|khoi)(?: thi dua| so| \d| [ivx]+\b| cac )|danh sach|tong (?:cong|so)"
     r"|noi nhan|(?:gom|giao(?! duc| thong)|phan cong)\b|dieu \d|cac (?:don vi|thanh vien))"
@@ -130,8 +134,11 @@ def _sounds_like_unit(text: str) -> bool:
 def _split_sentences(rows: Sequence[Cells]) -> list[Cells]:
     """Give a row to each unit of a sentence: “Gồm: Sở Nội vụ, Sở Tư pháp và Sở Y tế”."""
     split: list[Cells] = []
+    above = (" ".join(filter(None, row)) for row in rows[:-1])
+    has_one_line = all(text.endswith(":") or _NO_UNIT.match(fold(text)) for text in above)
     for row in rows:
         text = " ".join(filter(None, row))
+        is_whole_list = has_one_line and row is rows[-1] and sum(map(bool, row)) == 1
         start = _INTRODUCTION.match(text) if sum(map(bool, row)) == 1 else None
         names = _NEXT_BODY.split(text[start.end() :]) if start else []
         is_introduced = start and not _LABEL.fullmatch(start[0] or "-")
@@ -140,14 +147,30 @@ def _split_sentences(rows: Sequence[Cells]) -> list[Cells]:
         elif start and len(names) > (1 if is_introduced or not rows[1:] else 2):
             office = start[0] if find_office(start[0]) else ""
             split += [[f"- {office}{name}" if rows[1:] else name] for name in names]
+        elif is_whole_list and text.count(", ") > 1 and not names[1:]:
+            opening = _LIST_BEGINS.match(text)
+            listed = text[opening.end() if opening else 0 :]
+            split += [[f"- {name}"] for name in _divide_fully([listed], at_last_and=True)]
         else:
             split.append(row)
     return split
 
 
+def _divide_fully(parts: Sequence[str], *, at_last_and: bool) -> list[str]:
+    """Divide the parts of a list at every comma and, if asked, at the “và” before its last name."""
+    groups = [re.split(", (?:và )?", part) for part in parts]
+    if at_last_and and groups and ", và " not in parts[-1]:
+        groups[-1][-1:] = groups[-1][-1].rsplit(" và ", 1)
+    return [name[:1].upper() + name[1:] for group in groups for name in _spread_kind(group)]
+
+
+def _read_count(written: str) -> int:
+    return int(written) if written.isdecimal() else _NUMBERS.get(fold(written), 0)
+
+
 def find_stated_count(rows: Sequence[Cells]) -> int | None:
     """Return how many units the list says it has: “Cụm gồm 5 đơn vị”. None unless it says one."""
-    counts = {int(count) for row in rows for count in _COUNT.findall(" ".join(row))}
+    counts = {_read_count(count) for row in rows for count in _COUNT.findall(" ".join(row))}
     return counts.pop() if len(counts) == 1 else None
 
 
@@ -164,8 +187,10 @@ def _split_counted(text: str) -> list[str]:
     parts = [part.strip(" .").removeprefix("và ") for part in listed.split(";")]
     certain = [name for part in parts if part for name in _NEXT_BODY.split(part)]
     # In “Sở Văn hóa, Thể thao và Du lịch” the last two belong to the first.
-    likely = [name for part in certain for name in _spread_kind(re.split(r", (?![^,]* và )", part))]
-    names = likely if len(likely) == int(count[1]) else certain
+    likely = [name for part in certain for name in _spread_kind(_LIKELY_COMMA.split(part))]
+    readings = [likely, *(_divide_fully(certain, at_last_and=x) for x in (False, True))]
+    fallback = certain if certain[1:] or listed.count(", ") <= 1 else readings[-1]
+    names = next((x for x in readings if len(x) == _read_count(count[1])), fallback)
     opening = text[: begins.end()].rstrip(": ") + ":"
     return (
         [opening, *(f"- {name}" for name in names), *rest]

@@ -238,3 +238,39 @@ def test_another_count_is_pointed_out_and_one_press_divides_a_name():
         "Sở Văn hóa, Thể thao",
         "Sở Nội vụ",
     ]
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "Cụm gồm 5 đơn vị: {}, {}, {}, {} và {}",
+        "Cụm có năm đơn vị là {}, {}, {}, {} và {}.",
+        "Khối có 05 thành viên, gồm {}, {}, {}, {}, và {}.",
+        "Cụm gồm 5 đơn vị:\n{}, {}, {}, {} và {}.",
+        "Các đơn vị trong cụm là {}, {}, {}, {} và {}.",
+        "{}, {}, {}, {}, {}.",
+    ],
+)
+@pytest.mark.parametrize(
+    "kinds",
+    [
+        ["Trường Tiểu học "] * 5,
+        ["THCS "] * 5,
+        ["xã "] * 5,
+        [""] * 5,
+        ["Công ty ", "Xí nghiệp ", "Nhà máy ", "Tổng công ty ", "Hợp tác xã "],
+    ],
+)
+def test_five_units_of_any_kind_are_read_from_one_sentence(sentence, kinds):
+    places = ("Tân Phú", "Hòa Bình", "An Lạc", "Long Hải", "Lê Lợi")
+    names = [kind + place for kind, place in zip(kinds, places, strict=True)]
+
+    units = read_units(split_pasted(sentence.format(*names)))
+
+    assert [unit.name.lower() for unit in units] == [name.lower() for name in names]
+
+
+def test_a_count_in_words_is_held_against_the_list():
+    form = UnitForm.read(split_pasted("Cụm có năm xã: Tân Phú, An Lạc, Long Hải và Phú Mỹ."))
+
+    assert form.build_grid(T).status.label == "Đọc được 4 đơn vị, danh sách ghi 5"
