@@ -59,6 +59,15 @@ COUNT_ROWS_IN_SIGHT = """() => {
   const boxes = rows.map((row) => row.getBoundingClientRect());
   return boxes.filter((box) => box.height && box.top >= top && box.bottom <= bottom).length;
 }"""
+MEASURE_SPARE_WIDTH = """(select, label) => {
+  const copy = select.cloneNode();
+  copy.add(new Option(label));
+  copy.style.width = "auto";
+  select.after(copy);
+  const spare = select.offsetWidth - copy.offsetWidth;
+  copy.remove();
+  return spare;
+}"""
 
 
 def split_table(text):
@@ -123,3 +132,5 @@ async def test_a_pc_shows_twelve_rows_and_gives_the_wording_half_the_width(stage
 
         assert await page.evaluate(COUNT_ROWS_IN_SIGHT) >= 12
         assert 2 * name["width"] >= table["width"]
+        kind = page.locator(".kind select").first
+        assert await kind.evaluate(MEASURE_SPARE_WIDTH, "Điểm thưởng") >= 0
