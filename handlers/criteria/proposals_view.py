@@ -39,7 +39,7 @@ def summarize_rule(proposal: Proposal, t: Translator) -> str:
     times = (t.n("%(count)s time", "%(count)s times", example.times or 0) for example in examples)
     cases = [f"{case} → {t.points(x.points)}" for case, x in zip(times, examples, strict=True)]
     for at, loss in enumerate(item.violations, 1):
-        cases[at] += _describe_limit(loss.points, loss.cap, t)
+        cases[at] += _describe_limit(loss.points, loss.cap, t, is_loss=True)
     if item.kind in ADDED:
         cases[-1] += _describe_limit(item.per_unit, item.max, t)
     if not item.violations[1:]:
@@ -48,10 +48,17 @@ def summarize_rule(proposal: Proposal, t: Translator) -> str:
     return "\n".join(f"{name}: {x}" if name else x for name, x in zip(named, cases, strict=True))
 
 
-def _describe_limit(price: Decimal | None, limit: Decimal | None, t: Translator) -> str:
+def _describe_limit(
+    price: Decimal | None, limit: Decimal | None, t: Translator, *, is_loss: bool = False
+) -> str:
     if not limit:
         return ""
-    words = t("only once") if limit == price else t("at most %(points)s", points=t.points(limit))
+    if is_loss and limit != price:  # beside the points that remain, “at most” would mean those
+        words = t("takes away at most %(points)s points", points=t.points(limit))
+    else:
+        words = (
+            t("only once") if limit == price else t("at most %(points)s", points=t.points(limit))
+        )
     return f" ({words})"
 
 

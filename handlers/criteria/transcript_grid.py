@@ -276,7 +276,9 @@ class _Builder:
         chosen = self.review.table.marks.get(f"price.{at}")
         is_free = chosen == Direction.FREE or at in self.declined
         examples = "\n".join(summarize_rule(rule, t) for rule in row.rules)
-        if (row.kind is Kind.CEILING or row.is_block) and row.points:
+        # A bonus or deduction that is scored itself names its limit in its example.
+        is_block = row.is_block and not (row.rules or row.free)
+        if (row.kind is Kind.CEILING or is_block) and row.points:
             ceiling = t("Count at most %(given)s", given=t.points(row.points))
             examples = f"{ceiling}\n{examples}".strip()
         if row.free and row.free.max:

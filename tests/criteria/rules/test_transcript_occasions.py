@@ -174,3 +174,79 @@ def test_without_numbering_a_negative_row_takes_from_the_item_above():
 
     assert [score(owner, "Bảo mật", x) for x in ("2 0", "0 2", "9 1")] == [-6, -8, -10]
     assert owner.data["bonus"]["items"][0]["name_vi"] == "Đề tài"
+
+
+def list_rules(owner):
+    return [row.cells[-1].text for row in owner.grid.sections[0].rows]
+
+
+@pytest.mark.parametrize(("heading", "sign"), [("Điểm thưởng", 1), ("Điểm trừ", -1)])
+@pytest.mark.parametrize(
+    "row",
+    [
+        "Việc khác do cụm xét, đến 4 điểm | 4 |",
+        "Việc khác, tới 4 điểm | |",
+        "Việc khác | 4 | Không quá 4 điểm",
+        "Việc khác | 4 | Từ 1 đến 4 điểm",
+        "Việc khác | | Tùy mức độ, 1-4 điểm",
+    ],
+)
+def test_an_upper_bound_or_a_range_is_scored_freely(heading, sign, row):
+    owner = Owner(f"{HEADINGS} | Cách chấm", PARTS, TOTAL, f"III | {heading} |\n1 | {row}")
+
+    assert (list_rules(owner)[-1], owner.is_ticked) == ("Tự nhập điểm, tối đa 4", True)
+    assert score(owner, "Việc khác", "2,5") == sign * 2.5
+
+
+def test_a_price_beside_its_bound_is_still_counted():
+    rows = "III | Điểm trừ |\n1 | Bỏ trực trừ 2/buổi, tối đa 7 điểm |"
+
+    assert score(Owner(HEADINGS, PARTS, TOTAL, rows), "Bỏ trực", "2") == -4
+
+
+def test_a_bound_below_an_item_is_not_taken_in_full():
+    owner = Owner(HEADINGS, PARTS, "- | Sai sót, trừ đến 4 điểm | -4", TOTAL)
+
+    assert (owner.list_kinds(), owner.is_ticked) == (["points"] * 4, False)
+
+
+@pytest.mark.parametrize("formula", ["Điểm còn lại = A + B - C", "Kết quả = I + II - III"])
+def test_a_formula_of_the_parts_is_a_row_of_sums(formula):
+    owner = Owner(HEADINGS, PARTS, f"III | Điểm trừ |\n1 | Mất con dấu | 4\n | {formula} |")
+
+    assert owner.data["deductions"]["items"][0]["name_vi"] == "Mất con dấu"
+    assert owner.grid.sections[0].rows[-1].kind.present == "Dòng tổng"
+
+
+def test_an_explained_amount_that_repeats_shows_no_ceiling():
+    rows = "III | Điểm trừ |\n1 | Mất con dấu | 4\n | Theo biên bản của cụm |"
+    owner = Owner(HEADINGS, PARTS, TOTAL, rows).press("Mỗi lần")
+
+    assert list_rules(owner)[-2] == "0 lần → 0; 2 lần → -8"
+
+
+def test_a_block_that_the_owner_calls_a_bonus_is_not_reported_as_unused():
+    rows = "III | Vượt trội (không quá 3 điểm) |\n1 | Đề tài | 2/đề tài\n2 | Bài báo | 1/bài"
+    owner = Owner(HEADINGS, PARTS, rows, TOTAL).correct(("kind.7", "bonus"))
+
+    assert (owner.data["bonus"]["max"], list_unused(owner.data, "row")) == (3, [])
+
+
+def test_one_word_may_head_bonuses_or_deductions():
+    blocks = """
+        * | Thưởng (không quá 3 điểm) |
+        + | Bài báo: 2 điểm/bài |
+        + | Đề tài: 1 điểm/đề tài |
+        * | Phạt |
+        - | Sai số liệu: 6 điểm/lần |
+    """
+    owner = Owner(HEADINGS, PARTS.replace("II |", f"{blocks}\nII |"), TOTAL)
+
+    assert [score(owner, x, "2") for x in ("Bài báo", "Sai số")] == [3, -12]
+    assert owner.is_ticked
+
+
+def test_the_limit_of_a_violation_is_worded_as_what_is_taken_away():
+    owner = read_rule("Bỏ trực trừ 2 điểm/buổi, tối đa 7")
+
+    assert list_rules(owner)[0] == "0 lần → 20; 2 lần → 16 (trừ tối đa 7 điểm)"

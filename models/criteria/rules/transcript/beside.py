@@ -14,6 +14,7 @@ from models.criteria.rules.transcript.scoring import (
 )
 from models.criteria.rules.transcript.tree import ZERO, Node
 from models.criteria.rules.transcript.wording import (
+    find_upper_bound,
     has_other_numbers,
     is_beside,
     is_bonus,
@@ -244,9 +245,17 @@ def _list_rules(node: Node) -> list[str]:
     return [rule for each in node.walk() for rule in split_rules(each.line.text)]
 
 
+def _has_only_bounds(node: Node) -> bool:
+    """Tell whether each amount of a line, in its words and its cells, is only an upper bound."""
+    bounds = {find_upper_bound(rule) for rule in _list_rules(node) if find_points(rule)}
+    cells = {_get_cell_points(row) for row in node.walk()} - {ZERO}
+    is_rate = any(row.line.each for row in node.walk())
+    return bool(bounds) and None not in bounds and cells <= bounds and not is_rate
+
+
 def price(node: Node) -> Decimal:
     """Return what one occasion gives or takes; 0 unless there is exactly one price."""
-    if node.whole or node.levels:
+    if node.whole or node.levels or _has_only_bounds(node):
         return ZERO
     prices = {_get_cell_points(each) for each in node.details if not each.line.up_to}
     for rule in _list_rules(node):

@@ -318,6 +318,12 @@ class _Writer:
         items = self._write_beside_rows(leaves(nodes), kind, cap, 2)
         head = nodes[0]
         if len(nodes) > 1 or not is_beside(head.line.name):
+            for node in nodes:
+                # The name of a block that the owner has marked is in those of its rows.
+                is_applied = len(nodes) > 1 or node.line.points in (None, cap)
+                is_bare = not (node.line.more or node.line.proof)
+                if node.line.marked and node.children and is_applied and is_bare:
+                    self.used.add(node.at)
             return {"code": code, "name_vi": name, "items": items}
         if items[0][_LINE] == head.at:
             items[0]["code"] = "1"

@@ -19,6 +19,7 @@ from models.criteria.rules.transcript.wording import (
     Priced,
     clean,
     find_reference,
+    find_upper_bound,
     is_each,
     is_minus,
     limits_losses,
@@ -145,7 +146,8 @@ def _list_rules(line: Line) -> list[str]:
 
 
 def _is_range(line: Line) -> bool:
-    return line.up_to and not most_in(line.text)
+    is_bound = not line.each and find_upper_bound(line.text) == get_loss(line)
+    return is_bound or (line.up_to and not most_in(line.text))
 
 
 def _names_other_row(note: Line, item: Line) -> bool:

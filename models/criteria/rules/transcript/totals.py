@@ -40,6 +40,11 @@ _TOTAL = re.compile(
 _LIKELY_TOTAL = re.compile(
     r"tong (?:cong|(?:so )?diem)\b|diem (?:cong )?toi da (?:cua |cho )?(?:muc|phan)"
 )
+_FORMULA = re.compile(
+    rf"diem (?:con lai|cuoi cung) ?[=(] ?{_PART}(?: ?[-+–−] ?{_PART})+\)?"
+    r"|(?:diem|ket qua|tong)\b[^=]*= ?[ivx]+(?: ?\+ ?[ivx]+)* ?[-–−] ?[ivx]+(?: ?[-+–−] ?[ivx]+)*"
+)
+"""The result after the deductions. A mere sum of parts may be the heading above them."""
 _CLOSING = re.compile(r"xep loai|phan loai|xep hang")
 _COLUMN = 20
 """Levels between one column of words and the next; more than any numbering has."""
@@ -61,7 +66,8 @@ def read_total(entry: Entry) -> Decimal | None:
     line, name = entry.line, fold(entry.line.name)
     if line.marked:
         return abs(line.points or ZERO) if line.marked == Kind.TOTAL else None
-    likely = _LIKELY_TOTAL.match(name) and not line.number[-1:].isdigit()
+    is_called = _LIKELY_TOTAL.match(name) or _FORMULA.fullmatch(name)
+    likely = is_called and not line.number[-1:].isdigit()
     if not (likely or _TOTAL.fullmatch(name)) or limits_losses(line.text):
         return None
     return abs(line.points or next(iter(find_points(line.name)), ZERO))

@@ -81,6 +81,7 @@ _SPAN = re.compile(
     re.IGNORECASE,
 )
 _SPAN_OF_POINTS = re.compile(rf"{_SPAN.pattern}(?<=[mđ])(?!\w)", re.IGNORECASE)
+_UP_TO = re.compile(rf"(?<!dẫn )\b(?:đến|tới) {_POINTS}(?! nóng| đen)", re.IGNORECASE)
 _OUTCOME = re.compile(
     rf"(?::|(?:thì )?điểm(?: \w+){{0,2}} (?:là|bằng):?|thì(?: được| đạt)?)"
     rf"\s*{_N}\s*(?:điểm|đ)?[.;]?$",
@@ -314,6 +315,22 @@ def is_up_to(text: str) -> bool:
     return not is_each(text) and bool(_SPAN_OF_POINTS.search(text) or _AT_MOST.search(text))
 
 
+def find_upper_bound(clause: str) -> Decimal | None:
+    """Return the top of a sentence's only amount, if that is a limit or a range: “đến 3 điểm”."""
+    if _TAKEN.search(clause):  # “trừ 2/buổi, tối đa 7 điểm” has a price
+        return None
+    if span := _SPAN_OF_POINTS.search(clause):
+        low, high = amount(span[1]), amount(span[2])
+        is_range = low is not None and high is not None and low < high
+        return (
+            high if is_range and not mentions(remove_limit(clause.replace(span[0], ""))) else None
+        )
+    found = _UP_TO.search(clause) or _AT_MOST.search(clause)
+    if found is None or mentions(remove_limit(clause.replace(found[0], ""))):
+        return None
+    return amount(found[1])
+
+
 def is_each(text: str) -> bool:
     """Tell whether a text's points are for each event."""
     return _EACH.search(text) is not None
@@ -340,8 +357,13 @@ def limits_losses(text: str) -> bool:
     return "trừ" in text.lower() and _capped(text) and len(mentions(text)) == 1
 
 
-_ADDS = r"(?:điểm|phần|mục) (?:thưởng|cộng|khuyến khích)|(?:cộng|thưởng) điểm|thưởng$|diem thuong"
-_TAKES = r"(?:điểm|phần|mục) (?:bị )?(?:trừ|phạt)|trừ điểm|diem tru"
+_ALONE = r"(?=:?$| \((?:không quá|tối đa) [^()]*\):?$)"
+"""Nothing follows a word but its limit."""
+_ADDS = (
+    r"(?:điểm|phần|mục) (?:thưởng|cộng|khuyến khích)|(?:cộng|thưởng) điểm|thưởng$|diem thuong"
+    rf"|^thưởng{_ALONE}"
+)
+_TAKES = rf"(?:điểm|phần|mục) (?:bị )?(?:trừ|phạt)|trừ điểm|diem tru|^phạt{_ALONE}"
 _LEAD_IN = (
     r"(?:(?:phần|mục|nhóm|tiêu chí|tiêu chuẩn|điều) \w{1,4}\W+)?"
     r"(?:(?:các|những|bảng|khung|phần|nhóm|nội dung|tiêu chí|trường hợp"
