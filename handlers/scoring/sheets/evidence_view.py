@@ -217,10 +217,13 @@ def render_list(
     t: Translator,
     fresh: Sequence[Piece] = (),
     other: int = 0,
+    *,
+    folds: bool = True,
 ) -> Screen:
     """List an item's evidence, with the ways to add more and to go on.
 
     The `fresh` pieces were just sent. One press removes them, or moves them to item `other`.
+    Who sent each piece, and when, is said only on a channel that `folds` details away.
     """
     state, status = view.items[code], view.status
     item_args = (status.sheet_id, state.number)
@@ -242,6 +245,7 @@ def render_list(
             _make_entry(number, piece, uses, "evidence.piece", t) for number, piece in shown
         ),
         attachments=preview_files(current_page.rows),
+        details=Details(t("Details"), _name_senders(shown, t)) if shown and folds else None,
         footnote=explain_adding_evidence(t) if is_open and not pieces else "",
         section=t("Evidence of %(code)s", code=code),
         file_hint=name_file_target(state, t) if is_open else "",
