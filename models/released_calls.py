@@ -1,7 +1,7 @@
 """Functions and values of `models` that only the scripts of released versions use."""
 
 from collections.abc import Sequence
-from datetime import datetime
+from datetime import date, datetime
 
 from sqlalchemy import bindparam, update
 from sqlmodel import Session, col
@@ -18,9 +18,10 @@ from models.scoring.tables import Exchange, ExchangeKind
 from models.shared.tables import CLUSTERS, YEARS, columns, fetch
 from models.voting.queries.honours import _ground, proposals_of
 from models.voting.queries.minutes import NOBODY, Member
-from models.voting.queries.motion import _check_elector, _load_votable
+from models.voting.queries.motion import _check_elector, _load_seats, _load_votable
 from models.voting.rules.honours import judge
 from models.voting.rules.motion import Terms
+from models.voting.rules.voters import choose_voters
 from models.voting.tables import Elector, Motion
 from models.year.queries.calendar import Key, group_done
 from models.year.queries.meeting import ROLL_AFTER, ROLL_BEFORE
@@ -105,6 +106,12 @@ def require_elector(
     """Return the unit's row on the roll; refuse unless the actor may cast its vote now."""
     _check_elector(session, me, motion, terms, unit_id, now)
     return session.get_one(Elector, (motion.id, unit_id))
+
+
+def find_units_with_voters(session: Session, cluster_id: int, today: date) -> set[int]:
+    """Find the units whose leader can vote on a phone."""
+    seats, home_units = _load_seats(session, cluster_id, today)
+    return set(choose_voters(seats, {}, home_units))
 
 
 def units_done(

@@ -25,6 +25,7 @@ from models.people.rules.features import Feature
 from models.people.tables import Bell, BellKind
 from models.shared.days import local_date
 from models.shared.refusals import UnknownButton
+from models.voting.queries import motion as motion_queries
 from models.voting.queries.dossier import dossier_state
 from models.voting.queries.honour_plan import load_plan
 from models.voting.queries.running import board_of
@@ -339,3 +340,12 @@ def test_a_script_ends_the_personal_codes_in_a_text(flat):
     flat.do(lambda session: zalo_group.end_personal_codes(session, f"mã {code}"))
 
     assert flat.rows(Bell)[0].code_hash == ""
+
+
+async def test_a_script_finds_the_units_whose_leader_has_joined(stage):
+    user_id = (await stage.joins("Kho bạc")).user_id
+    today = local_date(stage.clock())
+
+    units = stage.do(lambda session: motion_queries.find_units_with_voters(session, 1, today))
+
+    assert units == {stage.do(lambda session: actor(session, user_id, today)).seat.unit_id}

@@ -96,13 +96,13 @@ class SheetGrid(Grid):
             "maximum": format_standard_points(node, self.t),
         }
 
-    def write_subtotals(self, by_code: Mapping[str, Decimal]) -> dict[str, str]:
+    def write_subtotals(self, by_part: Mapping[str, Decimal]) -> dict[str, str]:
         """Return the points of parts and limited groups by their keys; deductions are negative."""
         return {
             make_key(group): self.t.points(-points if part is self.table.deductions else points)
             for part in self.table.parts
             for group in (part, *part.limited)
-            for points in [by_code.get(group.code, Decimal(0))]
+            for points in [by_part.get(group.code, Decimal(0))]
         }
 
     def count_evidence(self, state: ItemState) -> str | Status:
