@@ -74,10 +74,11 @@ async def test_the_next_unit_of_a_roll_call_is_not_noted_as_present(stage):
     hall = Hall(stage, await stage.head())
     await hall.arrive()
     await hall.tap("Điểm danh từng")
+    assert len(stage.rows(Presence)) == 1  # the chair's own unit
     stage.mind_reading()
     await hall.phone.tap("⬜")
     await tap_soon(hall.phone, "⬜")
-    assert len(stage.rows(Presence)) == 1
+    assert len(stage.rows(Presence)) == 2
 
     await hall.tap("⬜")
-    assert len(stage.rows(Presence)) == 2
+    assert len(stage.rows(Presence)) == 3
