@@ -210,7 +210,8 @@ async def test_unsent_text_survives_a_second_tab_and_stays_with_its_question(sta
         await expect(page.locator("#card")).to_contain_text("80%")
         await expect(other).not_to_have_url(page.url)
 
-        await expect(other.get_by_role("textbox")).to_have_value("")
+        await expect(other.locator("#text")).to_have_value("")
+        await expect(other.get_by_label("Kết quả")).to_have_value("")
         await expect(page.get_by_role("textbox")).to_have_value("92,5")
 
         await page.reload()

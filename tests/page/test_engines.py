@@ -59,6 +59,9 @@ class Representative:
         for _ in range(MOST_STEPS):
             if self.find(selector):
                 return
+            for field in self.find("#card input[name^='line.']"):
+                field.clear()
+                field.send_keys("100")
             if offered := next(filter(self.find, (PRIMARY, "#card .choice", "#card .option")), ""):
                 self.press(offered)
             else:

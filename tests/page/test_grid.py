@@ -42,7 +42,7 @@ async def test_a_cell_is_saved_once_and_its_reply_is_small(either_stage):
         for _ in range(2):
             assert await grid.save(FIRST, result="92.50", note="Theo  báo cáo\r\nquý IV") is None
 
-        assert len(grid.answer.content) < 3000
+        assert len(grid.answer.content) < 4000  # its row, and the one with the part's buttons
         assert grid.answer.json()["subtotals"][grid.key("I")] == "92,5"
         assert office.read_entries()[FIRST].version == 2  # the answer and the note
         await grid.load()
@@ -123,7 +123,7 @@ async def test_a_script_saves_one_edit_and_gets_its_fault_raised(office):
     with pytest.raises(NotSavedError, match="doubt"):
         office.stage.do(lambda session: save(session, "950"))
     assert office.read_entries() == {}
-    (row,) = office.stage.do(lambda session: save(session, "95")).rows
+    row, _with_buttons = office.stage.do(lambda session: save(session, "95")).rows
     assert row.cells["result"].value == "95"
 
 
