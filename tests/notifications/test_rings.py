@@ -264,7 +264,7 @@ async def test_the_longest_names_fit_and_the_deadline_stays(stage, locale):
 
         for subject, text in stage.do(said):
             assert len(text) <= MAX_ALERT_LENGTH
-            assert re.search(rf"{page}(/s/sheet\.show:\d+)?$", text)
+            assert re.search(rf"{page}(/s/sheet\.next:\d+)?$", text)
             assert text.startswith(name[:30])
             assert subject.rpartition(" (")[0] in text
         assert re.search(r"23:59", dict(zip(ABOUT, stage.do(said), strict=True))["opened"][1])

@@ -54,6 +54,8 @@ async def test_a_talk_has_the_same_words_and_buttons_as_in_telegram(stage, visit
         rows = [[{"label": label, "to": phone.data(each)} for each, label in labels.items()]]
         text = phone.card.removesuffix(visitor.tree.xpath("string(//*[@id='text']/@placeholder)"))
         card = visitor.tree.get_element_by_id("card")
+        if card.xpath(".//input[starts-with(@name, 'line.')]"):  # fields need no hint
+            text = text.rpartition("\n")[0]
         assert_shows(card, {"text": text, "rows": rows}, "press")
         compared += 1
 
@@ -83,7 +85,7 @@ async def test_a_talk_has_the_same_words_and_buttons_as_in_telegram(stage, visit
     await both_say("/start")
 
     assert visitor.letters
-    assert compared == 9
+    assert compared == 8
     answered = [each.new for each in stage.rows(Audit) if each.verb == "answered"]
     assert answered == [each.new for each in telegram.rows(Audit) if each.verb == "answered"]
     assert answered

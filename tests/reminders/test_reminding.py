@@ -35,7 +35,7 @@ async def test_the_button_opens_the_sheet_and_the_old_message_then_says_that_it_
     message = officer.from_bot[-1].id
     await officer.tap("Tự chấm điểm", message_id=message)
 
-    assert "Kho bạc" in officer.card
+    assert "I.1.1 · tối đa 100 điểm" in officer.card
 
     await submits(stage, "Kho bạc")
 
