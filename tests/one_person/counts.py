@@ -61,6 +61,12 @@ class CountRules(VoteRules):
         entries = self.stage.rows(RecordEntry, cluster_id=self.cluster_id, kind="hands-confirmed")
         return next((entry.at for entry in entries if motion.seal in entry.body), motion.closed_at)
 
+    def _never_became_final(self, motion):
+        """Say whether another vote replaced this one while its result was provisional."""
+        entries = self.stage.rows(RecordEntry, cluster_id=self.cluster_id)
+        kinds = {entry.kind for entry in entries if motion.seal in entry.body}
+        return {"hands-pending", "vote-corrected"} <= kinds and "hands-confirmed" not in kinds
+
     def _check_entries_can_be_replaced(self):
         now = self.stage.clock()
         for motion in self.list_open_votes(Form.OPEN):
@@ -78,7 +84,7 @@ class CountRules(VoteRules):
         }
         provisional = {motion.id for motion in self.list_provisional()}
         for motion in self.stage.rows(Motion, state=MotionState.CLOSED):
-            if motion.id not in self.judged | provisional:
+            if motion.id not in self.judged | provisional and not self._never_became_final(motion):
                 self.judged.add(motion.id)
                 self._reach(motion.form.value, motion.kind.value)
                 entries = self.stage.rows(RecordEntry, cluster_id=self.cluster_id, kind="closed")

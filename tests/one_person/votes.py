@@ -350,6 +350,10 @@ class VoteRules(SeatRules):
             for unit, phone in self.list_real_voters(motion).items():
                 self._take_part(motion, unit, phone, answer)
         self._count(motion)
+        chair, before = self.find_chair(), {x.id for x in self.list_provisional()}
+        if before and chair in self.real.values():  # she entered nothing, and so is a witness
+            self.press_offered(chair, "hands.confirm")
+            self.witnessed |= before - {x.id for x in self.list_provisional()}
 
     def a_leader_joins(self):
         """The real leader of a unit that is still as the cluster began joins, by the operator."""
