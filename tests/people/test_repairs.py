@@ -99,7 +99,8 @@ async def test_a_unit_leaves_from_the_ranking_and_is_marked_there(stage, answer,
 
     assert head.card.count("rời cụm từ 09/11/2026") == 1
     assert ("–. Cục Hải quan" in head.card) == (ranked == 7)
-    assert f"/{ranked}" in head.card
+    await deputy.tap_data(f"ranking.show:{way.period_id}")
+    assert f"/{ranked}" in deputy.card
 
 
 async def test_a_misspelt_unit_is_corrected_from_the_sent_dossier(stage):

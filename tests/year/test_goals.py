@@ -11,6 +11,7 @@ from models.year.rules.agreement import Content
 from models.year.rules.goal import Standing, percent, planned, read_standing
 from models.year.tables import GoalReport, UnitReport
 from tests.sample_files import picture
+from tests.scoring.sheet_helpers import open_overview
 from tests.year.agreement_helpers import put_up
 from tests.year.calendar_helpers import Year
 from tests.year.registration_helpers import types
@@ -139,7 +140,7 @@ async def test_targets_are_told_where_movements_and_the_sheet_ask_and_owe_no_rem
 
     stage.open_period()
     await leader.send("/start")
-    await leader.tap("chấm điểm")
+    await open_overview(leader)
     await leader.tap("🎯 Báo kết quả chỉ tiêu (3)")
 
     assert "0/3 chỉ tiêu đã báo" in leader.card

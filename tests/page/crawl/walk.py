@@ -211,6 +211,7 @@ class Walk:
             letter.kind: letter.id
             for letter in waiting
             if letter.person_id and letter.kind not in self.letter_kinds
+            if not letter.params.get("is_last")  # a second request for a witness, due later
         }
         if not fresh:
             return
