@@ -35,6 +35,8 @@ def describe_milestone(each: Milestone, t: Translator) -> Markup:
         "void": t("Vote declared void: %(title)s", title=title),
         "closed": t("Votes counted: %(title)s", title=title),
         "hands-checked": t("Check of the hands noted: %(title)s", title=title),
+        "hands-pending": t("Hands counted provisionally: %(title)s", title=title),
+        "hands-confirmed": t("The results of the shows of hands became final"),
         "hand-disputed": t("A unit disputes its hand: %(title)s", title=title),
         "vote-corrected": t("Vote corrected: %(title)s", title=title),
         "lot-committed": t("Lot announced: %(title)s", title=title),
