@@ -197,7 +197,7 @@ async def test_one_command_and_a_browser_lead_to_the_first_sheet(installed, tmp_
             process.terminate()
             await process.communicate()
 
-    assert [each.taps for each in (admin, head, member)] == [16, 6, 9]
+    assert [each.taps for each in (admin, head, member)] == [16, 6, 8]
 
 
 async def test_a_secret_vote_is_counted_and_survives_a_restore(installed, tmp_path):

@@ -479,10 +479,12 @@ def _offer_closing_times(
 def _list_detail_links(state: Opening, t: Translator) -> tuple[Button, ...]:
     voters_link = button(t("👥 Who votes"), "voting.voters", state.session_id, 0, role="link")
     choice = button(t("☑️ Choose motions"), "voting.choose", state.session_id, 0, role="link")
+    # The rows about absent voters stand in for the link, which keeps the menu short.
+    voters = () if state.absent_voters else (voters_link,)
     if len(state.drafts) > 1:
-        return choice, voters_link
+        return choice, *voters
     quick = [draft.motion_id for draft in state.drafts if draft.kind is MotionKind.QUICK]
-    return voters_link, *(
+    return *voters, *(
         link
         for motion_id in quick
         for link in (

@@ -208,7 +208,15 @@ class EarlyClosing(MistakeOfTheHall):
     async def make(self, user):
         if not self.is_at(user, self.mishap.moment):
             return False
-        await user.tap("Cả chương trình", "Bế mạc", "Bế mạc dù còn")
+        await user.tap("Cả chương trình", "Bế mạc")
+        if "Mời xác nhận kết quả giơ tay" in user.browser.text:
+            await user.tap("Mời xác nhận kết quả giơ tay")
+            closing = user.browser.tree.base_url
+            await user.cluster.stage.later(seconds=5)
+            for other in (x for x in user.cluster.users if x is not user):
+                await other.run_errands(is_in_meeting=True)
+            await user.browser.open(closing)
+        await user.tap("Bế mạc dù còn")
         return True
 
     async def mend(self, user):
