@@ -78,8 +78,8 @@ SECRET_TRIES = 5
 class NotifierContacts(Mapping[str, str]):
     """Maps each configured kind of notification to its contact, which may be learned late."""
 
-    def __init__(self, bells: Mapping[AddressKind, Notifier], *, pushes: bool = False) -> None:
-        self._bells = bells
+    def __init__(self, notifiers: Mapping[AddressKind, Notifier], *, pushes: bool = False) -> None:
+        self._notifiers = notifiers
         self._push = (PUSH,) if pushes else ()
 
     def __getitem__(self, kind: str) -> str:
@@ -92,8 +92,10 @@ class NotifierContacts(Mapping[str, str]):
         return len(self._collect())
 
     def _collect(self) -> dict[str, str]:
-        contacts: dict[str, str] = {kind: bell.contact for kind, bell in self._bells.items()}
-        if invitation := getattr(self._bells.get(AddressKind.ZALO_BOT), "group_invitation", ""):
+        contacts: dict[str, str] = {
+            kind: notifier.contact for kind, notifier in self._notifiers.items()
+        }
+        if invitation := getattr(self._notifiers.get(AddressKind.ZALO_BOT), "group_invitation", ""):
             contacts[GROUP_INVITATION] = invitation
         return contacts | dict.fromkeys(self._push, "")
 
@@ -116,7 +118,7 @@ class App:
         reading: timedelta = MIN_READING_TIME,
         page: DirectChannel | None = None,
         address: str = "",
-        bells: Mapping[AddressKind, Notifier] | None = None,
+        notifiers: Mapping[AddressKind, Notifier] | None = None,
         zalo: Channel | None = None,
         pusher: Pusher | None = None,
     ) -> None:
@@ -126,7 +128,7 @@ class App:
             self._data_paths.append(Path(str(database.engine.url.database)))
         self.holder = holder or uuid.uuid4().hex
         rng = rng or SystemRandom()
-        self.traffic = TrafficLog(database, clock, bells or {})
+        self.traffic = TrafficLog(database, clock, notifiers or {})
         ways = self.ways = ChannelRouter(keys, telegram, page, zalo, self._note_telegram_send)
         self.shown: BatchWriter[cards.CardResult] = BatchWriter(self._record_card_results, gather)
         self.posted: BatchWriter[outbox.LetterResult] = BatchWriter(
@@ -152,13 +154,13 @@ class App:
             pace or RateLimiter(),
             address,
         )
-        self.bells = bells or {}
+        self.notifiers = notifiers or {}
         notifications = self.notification_sender = NotificationSender(
-            database, self.bells, clock, rng, self.holder, address
+            database, self.notifiers, clock, rng, self.holder, address
         )
         self.push_sender = PushSender(database, pusher, clock, rng, address)
-        self.group_sender = GroupSender(database, self.bells, clock, rng, address)
-        places = NotifierContacts(self.bells, pushes=pusher is not None)
+        self.group_sender = GroupSender(database, self.notifiers, clock, rng, address)
+        places = NotifierContacts(self.notifiers, pushes=pusher is not None)
         self.dispatcher = Dispatcher(ways, rng, self.holder, keys, reading, address, places)
         self._page = page
         self._token_is_valid = True
@@ -245,8 +247,8 @@ class App:
         except TimeoutError:
             log_error("stop", TimeoutError())
         await self.ways.stop()
-        for bell in self.bells.values():
-            await bell.stop()
+        for notifier in self.notifiers.values():
+            await notifier.stop()
         await self.push_sender.stop()
         self.database.close()
 

@@ -71,7 +71,7 @@ def schedule_silence_alarm(app: App, config: Config) -> SilenceAlarm:
         app.clock,
         app.holder,
         config.list_channels(),
-        app.bells.get(AddressKind.MAIL),
+        app.notifiers.get(AddressKind.MAIL),
         config.push_contact,
         translator(config.language),
     )
@@ -147,9 +147,9 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
         else None
     )
     address = config.public_url or ("" if token else f"http://{config.web_listen}")
-    bells = create_notifiers(config, database, system_clock)
+    notifiers = create_notifiers(config, database, system_clock)
     quota = Quota(config.zalo_bot_monthly)
-    chats = ZaloChats(database, system_clock, address, bells, quota)
+    chats = ZaloChats(database, system_clock, address, notifiers, quota)
     app = App(
         database,
         None,
@@ -158,7 +158,7 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
         reading=timedelta(seconds=config.reading_seconds),
         page=page,
         address=address,
-        bells=chats.bells,
+        notifiers=chats.notifiers,
         zalo=chats,
         pusher=WebPusher(address, contact=config.choose_push_contact())
         if config.offers_push
@@ -182,7 +182,7 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
                     keys,
                     system_clock,
                     config.public_url,
-                    mails=AddressKind.MAIL in bells and app.dispatcher.mail_signs_in,
+                    mails=AddressKind.MAIL in notifiers and app.dispatcher.mail_signs_in,
                     store=store,
                     more_routes=list_admin_routes(admin),
                     plain_http=config.allows_plain_http,
@@ -190,7 +190,9 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
                 try:
                     url = await stack.enter_async_context(
                         serve_page(
-                            add_webhooks(site.app(), select_webhook_channels(config, bells), door),
+                            add_webhooks(
+                                site.app(), select_webhook_channels(config, notifiers), door
+                            ),
                             page,
                             config.web_listen,
                             config.trusted_proxies,
@@ -208,7 +210,9 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
             if await _started(app, stop):
                 schedule_silence_alarm(app, config)
                 schedule_preloading(app)
-                await stack.enter_async_context(receive_zalo_messages(bells, door, zalo_webhook))
+                await stack.enter_async_context(
+                    receive_zalo_messages(notifiers, door, zalo_webhook)
+                )
                 await stack.enter_async_context(schedule_backups(config, database, system_clock))
                 if telegram is not None:
                     await telegram.listen(make_callbacks(app), stop, hook)

@@ -119,7 +119,7 @@ class Edit:
 
     key: str
     values: dict[str, str] = field(default_factory=dict, repr=False)
-    seen: dict[str, str] = field(default_factory=dict)
+    expected: dict[str, str] = field(default_factory=dict)
     confirmed: bool = False
     """The person stands by a value that looked like a slip."""
     pressed: str = ""
@@ -266,7 +266,7 @@ class Grid(ABC):
 
     def _find_conflict(self, edit: Edit, before: Row) -> NotSavedError | None:
         for name, cell in before.cells.items():
-            is_unseen = edit.seen.get(name, cell.stamp) != cell.stamp
+            is_unseen = edit.expected.get(name, cell.stamp) != cell.stamp
             if is_unseen and self.read_row(edit.key).cells[name].value != cell.value:
                 why = self.t(
                     "%(who)s has just changed this to “%(value)s”.",

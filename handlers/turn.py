@@ -58,7 +58,7 @@ class Turn:
     """The keys of open secret ballots."""
     page: str = ""
     """The page's public address; empty if it has none."""
-    bells: Mapping[str, str] = field(default_factory=dict)
+    notifier_contacts: Mapping[str, str] = field(default_factory=dict)
     """The configured kinds of notification, each with the contact at which people subscribe."""
     read: dict[tuple[int, ...], Any] = field(default_factory=dict, repr=False)
     """A cache of clusters' duties, shared by letters that are rendered together."""

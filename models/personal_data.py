@@ -172,7 +172,7 @@ def load_personal_data(
         .where(col(Device.user_id).in_(numbers), col(Device.until).is_(None))
         .order_by(col(Device.seen_at).desc())
     ).all()
-    bells = session.exec(
+    address_rows = session.exec(
         select(NotificationAddress).where(NotificationAddress.person_id == person_id)
     ).all()
     endpoints = (
@@ -191,7 +191,7 @@ def load_personal_data(
         _seats(session, person_id, now),
         tuple(WayIn(a.channel, a.user_id, a.made_at, a.unreachable_at) for a in accounts),
         tuple((device.kind, device.made_at, device.seen_at) for device in devices),
-        (*((bell.kind.value, bell.address or bell.asked) for bell in bells), *pushed),
+        (*((row.kind.value, row.address or row.asked) for row in address_rows), *pushed),
         session.get(Pin, person_id) is not None,
         tuple(
             MessageSummary(

@@ -62,7 +62,7 @@ class Stage:
         self.keys = KeyStore(self._folder / "keys")
         self.rng = Random(7)  # noqa: S311 - the same chances each time
         self._lives = 0
-        self.bells = {}
+        self.notifiers = {}
         self.pusher = None
         self.address = ""
         self.quota, self.talks_in_zalo = Quota(), False
@@ -80,7 +80,7 @@ class Stage:
         self.page = PageChannel(self.database, self.clock, self._folder / "page")
         self._lives += 1
         pace = RateLimiter(per_second=10_000, chat_seconds=0.0)
-        chats = ZaloChats(self.database, self.clock, self.address, self.bells, self.quota)
+        chats = ZaloChats(self.database, self.clock, self.address, self.notifiers, self.quota)
         app = App(
             self.database,
             Telegram(self.bot),
@@ -95,7 +95,7 @@ class Stage:
             # Where steps are remembered, the rows must not differ by chance.
             holder=f"{self._lives:032x}" if self.database.is_sqlite else "",
             reading=timedelta(),  # the clock stands still between two presses
-            bells=chats.bells if self.talks_in_zalo else self.bells,
+            notifiers=chats.notifiers if self.talks_in_zalo else self.notifiers,
             zalo=chats,
             pusher=self.pusher,
             address=self.address,

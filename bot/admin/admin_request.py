@@ -54,7 +54,7 @@ class Services:
 
 @dataclass(slots=True)
 class Visit:
-    """A request to an admin page. `typed` holds the form, `trouble` the message of a refusal."""
+    """A request to an admin page. `typed` holds the form, `error` the message of a refusal."""
 
     request: Request
     services: Services
@@ -63,7 +63,7 @@ class Visit:
     t: Translator
     typed: Mapping[str, str] = field(default_factory=dict, repr=False)
     files: Sequence[tuple[str, bytes]] = field(default=(), repr=False)
-    trouble: str = ""
+    error: str = ""
 
     def get(self, name: str) -> str:
         """Return a field of the form; empty if it was not sent."""
@@ -85,11 +85,11 @@ class Visit:
             "now": self.now,
             "path": self.request.url.path,
             "typed": self.typed,
-            "trouble": self.trouble,
+            "error": self.error,
             "form_id": secrets.token_hex(16),
         }
         text = render_template(f"admin/{template}.html", self.t, **common | values)
-        return respond_with_html(text, REFUSED if self.trouble else 200)
+        return respond_with_html(text, REFUSED if self.error else 200)
 
 
 Handler = Callable[[Visit], Awaitable[Response]]
@@ -145,12 +145,12 @@ class AdminPage:
                 raise excess
             return await self.act(visit)
         except Refusal as refusal:
-            visit.trouble = refusal.said(visit.t)
+            visit.error = refusal.said(visit.t)
         return await self._show(visit)
 
     async def _show(self, visit: Visit) -> Response:
         try:
             return await self.show(visit)
         except Refusal as refusal:
-            visit.trouble = refusal.said(visit.t)
+            visit.error = refusal.said(visit.t)
             return await self.fallback(visit) if self.fallback else visit.page("refused")

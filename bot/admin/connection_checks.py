@@ -110,10 +110,10 @@ async def _try_telegram(config: Config) -> str:
 
 
 async def _try_notifier(services: Services, config: Config, kind: AddressKind) -> str:
-    bells = create_notifiers(config, services.database, services.clock)
+    notifiers = create_notifiers(config, services.database, services.clock)
     try:
-        answer = await bells[kind].check_connection()
+        answer = await notifiers[kind].check_connection()
     finally:
-        for bell in bells.values():
-            await bell.stop()
+        for notifier in notifiers.values():
+            await notifier.stop()
     return config.smtp_host if kind is AddressKind.MAIL else answer

@@ -141,13 +141,13 @@ async def _try_and_save(visit: Visit, config: Config, group: str) -> Response:
     # An empty field clears the secret, so a stored password never goes to a newly typed server.
     values = {name: visit.get(name) for name in GROUPS[group]}
     if wrong := _find_wrong(config, group, values):
-        visit.trouble = visit.t("Please check “%(field)s”.", field=visit.t(LABELS[wrong]))
+        visit.error = visit.t("Please check “%(field)s”.", field=visit.t(LABELS[wrong]))
         return await show_group(visit)
     trial = None
     if (group, visit.get("do")) != ("address", "force"):  # some cannot reach their own address
         trial = await try_group(visit.services, config.with_values(values), group, visit.t)
         if not trial.good:
-            visit.trouble = visit.t("Nothing was saved. %(why)s", why=trial.said)
+            visit.error = visit.t("Nothing was saved. %(why)s", why=trial.said)
             return await show_group(visit, trial)
     await asyncio.to_thread(_save, config, group, values)
     await visit.run(partial(forget_proof, channel=group))
@@ -162,7 +162,7 @@ async def _prove_mail(visit: Visit, config: Config) -> Response:
             visit, await try_mail_delivery(visit.services, config, address, visit.t)
         )
     if not await confirm_trial_mail(visit.services, visit.get("code")):
-        visit.trouble = visit.t("That is not the code of the last trial mail.")
+        visit.error = visit.t("That is not the code of the last trial mail.")
     return await show_group(visit)
 
 

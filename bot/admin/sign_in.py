@@ -22,7 +22,7 @@ async def sign_in_by_link(visit: Visit) -> Response:
     """Redeem the one-time link and sign this browser in."""
     request, visits = visit.request, visit.services.visits
     if visits.is_insecure(request):
-        visit.trouble = visit.t(
+        visit.error = visit.t(
             "A browser cannot stay signed in at this address, as it is not HTTPS. Open the link on "
             "the server itself, or at its HTTPS address. The link is still unused."
         )

@@ -308,7 +308,7 @@ def _describe_telegram_webhook(state: WebhookState) -> list[Finding]:
     return [Finding(t("Telegram's webhook"), not is_stuck, message, mend)]
 
 
-BELLS = {
+NOTIFIER_NAMES = {
     AddressKind.MAIL: (
         N_("mail"),
         N_("check SMTP_HOST, SMTP_PORT, SMTP_SECURITY, SMTP_USER, SMTP_PASSWORD"),
@@ -327,30 +327,30 @@ BELLS = {
 async def _check_notifiers(config: Config) -> list[Finding]:
     """Check the notification channels (mail, Zalo) without sending anything."""
     database = Database(config.database_url)
-    bells = create_notifiers(config, database, system_clock)
+    notifiers = create_notifiers(config, database, system_clock)
     try:
-        findings = [*await check_notifiers(bells), *await examine_zalo_webhook(bells)]
+        findings = [*await check_notifiers(notifiers), *await examine_zalo_webhook(notifiers)]
     finally:
-        for bell in bells.values():
-            await bell.stop()
+        for notifier in notifiers.values():
+            await notifier.stop()
         database.close()
     if config.telegram_token is None:  # otherwise the clock is compared with Telegram's
-        skews = (getattr(bell, "clock_skew", None) for bell in bells.values())
+        skews = (getattr(notifier, "clock_skew", None) for notifier in notifiers.values())
         findings += [_judge_clock(skew) for skew in skews if skew is not None][:1]
-    if AddressKind.ZALO_OA in bells and not config.public_url.startswith("https://"):
+    if AddressKind.ZALO_OA in notifiers and not config.public_url.startswith("https://"):
         message = t("Zalo cannot call us")
         mend = t("put the page behind HTTPS, its address into PUBLIC_URL")
         findings.append(Finding(t("Zalo's webhook"), good=False, said=message, mend=mend))
     return findings
 
 
-async def check_notifiers(bells: Mapping[AddressKind, Notifier]) -> list[Finding]:
+async def check_notifiers(notifiers: Mapping[AddressKind, Notifier]) -> list[Finding]:
     """Check the connection of each notification channel."""
     findings = []
-    for kind, bell in bells.items():
-        what, mend = (t(text) for text in BELLS[kind])
+    for kind, notifier in notifiers.items():
+        what, mend = (t(text) for text in NOTIFIER_NAMES[kind])
         try:
-            good, message = True, await bell.check_connection()
+            good, message = True, await notifier.check_connection()
         except NotConfigured as error:
             good, message = False, error.words
         except ChannelError:
@@ -364,9 +364,9 @@ async def check_notifiers(bells: Mapping[AddressKind, Notifier]) -> list[Finding
     return findings
 
 
-async def examine_zalo_webhook(bells: Mapping[AddressKind, Notifier]) -> list[Finding]:
+async def examine_zalo_webhook(notifiers: Mapping[AddressKind, Notifier]) -> list[Finding]:
     """Have Zalo call the bot's webhook, if it has one and the day's tests are not used up."""
-    bot, outcome = bells.get(AddressKind.ZALO_BOT), ""
+    bot, outcome = notifiers.get(AddressKind.ZALO_BOT), ""
     with suppress(ChannelError):  # the check of the bot itself reports that
         outcome = await bot.test_webhook() if isinstance(bot, ZaloBot) else ""
     mend = t(

@@ -30,7 +30,7 @@ class DemoChannels:
     """What the app needs to reach the people without Telegram."""
 
     page: PageChannel
-    bells: Mapping[AddressKind, Notifier]
+    notifiers: Mapping[AddressKind, Notifier]
     address: str
     """The URL of the page to which the links in messages lead."""
     zalo: ZaloChats | None = None
@@ -57,7 +57,7 @@ class DemoBot:
             Telegram(telegram),
             *self._parts,
             page=ways.page,
-            bells=ways.bells,
+            notifiers=ways.notifiers,
             address=ways.address,
             zalo=ways.zalo,
         )

@@ -70,7 +70,7 @@ async def run_pages_mail_and_zalo(
     came[AddressKind.ZALO_OA] = office.arrivals
     async with AsyncExitStack() as stack:
         port = await stack.enter_async_context(post.listening())
-        bells: dict[AddressKind, Notifier] = {
+        notifiers: dict[AddressKind, Notifier] = {
             AddressKind.MAIL: Mail(MailServer("127.0.0.1", port, SENDER, security="none")),
             AddressKind.ZALO_BOT: ZaloBot(TOKEN, "http://zalo", httpx.ASGITransport(platform.app)),
             AddressKind.ZALO_OA: account,
@@ -107,9 +107,9 @@ async def run_pages_mail_and_zalo(
             )
         door = Doorway(database, clock, address, accept)
         office.deliver = partial(_delivered, account, door)
-        await stack.enter_async_context(receive_zalo_messages(bells, door))
-        chats = ZaloChats(database, clock, address, bells, Quota())
-        yield DemoChannels(pages.channel, chats.bells, address, chats)
+        await stack.enter_async_context(receive_zalo_messages(notifiers, door))
+        chats = ZaloChats(database, clock, address, notifiers, Quota())
+        yield DemoChannels(pages.channel, chats.notifiers, address, chats)
 
 
 def _open_group(platform: BotPlatform, window: Window, person: str) -> Window:

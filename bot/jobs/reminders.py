@@ -36,7 +36,7 @@ class ReminderJobs:
 
     def __init__(self, database: Database, channel: Channel, clock: Clock, rng: Random) -> None:
         self._database, self._channel = database, channel
-        self._clock, self._chance = clock, rng
+        self._clock, self._rng = clock, rng
         self._not_before = 0.0
         self._retry_at: dict[int, datetime] = {}
 
@@ -104,7 +104,7 @@ class ReminderJobs:
         return asyncio.get_running_loop().time() < self._not_before
 
     def _claim_outdated(self, session: Session) -> list[OutgoingLetter]:
-        return claim_outdated_letters(session, self._clock(), self._chance, self._channel.username)
+        return claim_outdated_letters(session, self._clock(), self._rng, self._channel.username)
 
     async def _edit_letter(self, letter: OutgoingLetter) -> bool:
         """Edit a letter's messages; return False if this should be retried."""

@@ -32,7 +32,7 @@ class PushSender:
         self, database: Database, pusher: Pusher | None, clock: Clock, rng: Random, address: str
     ) -> None:
         self._database, self._pusher, self._clock = database, pusher, clock
-        self._chance, self._address = rng, address
+        self._rng, self._address = rng, address
         self._key: VapidKey | None = None
 
     async def load_key(self) -> None:
@@ -61,7 +61,7 @@ class PushSender:
 
     def _claim_batch(self, session: Session) -> list[push_queue.OutgoingPush]:
         t = translator("vi")
-        blank = Turn(session, self._clock(), t, self._chance, "", 0, page=self._address)
+        blank = Turn(session, self._clock(), t, self._rng, "", 0, page=self._address)
         return push_queue.claim_due_pushes(blank)
 
     async def _send_and_record(

@@ -90,14 +90,14 @@ class NotificationQueue:
 
     def claim_due(self, session: Session, now: datetime, most: int) -> list[OutgoingNotification]:
         """Hold and render the notifications that are due, dropping those no longer true."""
-        bells = session.exec(
+        rows = session.exec(
             select(NotificationAddress)
             .where(_is_due(NotificationAddress, now), col(NotificationAddress.kind).in_(self.kinds))
             .order_by(col(NotificationAddress.due_at))
             .limit(most)
             .with_for_update(skip_locked=True)
         ).all()
-        rings = session.exec(
+        due_rows = session.exec(
             select(PendingNotification)
             .where(_is_due(PendingNotification, now))
             .order_by(col(PendingNotification.due_at))
@@ -105,60 +105,69 @@ class NotificationQueue:
             .with_for_update(skip_locked=True)
         ).all()
         blank = Turn(session, now, translator("vi"), self.rng, "", 0, page=self.page)
-        own = [self._prepare_code_or_test(blank, bell) for bell in bells]
-        owed = [notification for ring in rings for notification in self._prepare_alert(blank, ring)]
-        return [*own, *owed]
+        own = [self._prepare_code_or_test(blank, address_row) for address_row in rows]
+        alerts = [
+            notification
+            for pending in due_rows
+            for notification in self._prepare_alert(blank, pending)
+        ]
+        return [*own, *alerts]
 
-    def _prepare_code_or_test(self, blank: Turn, bell: NotificationAddress) -> OutgoingNotification:
+    def _prepare_code_or_test(
+        self, blank: Turn, address_row: NotificationAddress
+    ) -> OutgoingNotification:
         """Render a sign-in code, the code that confirms an address, or a test message."""
-        turn = make_reader_turn(blank, bell.person_id)
-        if bell.wants_in:
-            address = bell.address
-            number = ensure_page_account(blank.session, bell.person_id, blank.now, self.rng)
+        turn = make_reader_turn(blank, address_row.person_id)
+        if address_row.wants_in:
+            address = address_row.address
+            number = ensure_page_account(blank.session, address_row.person_id, blank.now, self.rng)
             code = create_sign_in_code(blank.session, number, blank.now, self.rng, MAIL_CODE_LASTS)
             words = logins_view.write_recovery_mail(code, self.page, turn.t)
-        elif bell.asked:
-            address, code = bell.asked, new_mail_code(bell, blank.now, self.rng)
+        elif address_row.asked:
+            address, code = address_row.asked, new_mail_code(address_row, blank.now, self.rng)
             words = notifications_view.write_code_mail(code, turn.t)
         else:
-            address, words = bell.address, notifications_view.write_trial_message(self.page, turn.t)
-        bell.due_at = blank.now + HOLD
-        key = f"bell-{bell.person_id}-{blank.now:%Y%m%d%H%M%S%f}"
+            address, words = (
+                address_row.address,
+                notifications_view.write_trial_message(self.page, turn.t),
+            )
+        address_row.due_at = blank.now + HOLD
+        key = f"bell-{address_row.person_id}-{blank.now:%Y%m%d%H%M%S%f}"
         return OutgoingNotification(
-            bell.person_id, bell.kind, Notification(address, *words, key, blank.now)
+            address_row.person_id, address_row.kind, Notification(address, *words, key, blank.now)
         )
 
     def _prepare_alert(
-        self, blank: Turn, ring: PendingNotification
+        self, blank: Turn, pending: PendingNotification
     ) -> Iterator[OutgoingNotification]:
         now, session = blank.now, blank.session
-        letters = load_letters(session, ring.letters)
-        turn = make_reader_turn(blank, ring.person_id)
+        letters = load_letters(session, pending.letters)
+        turn = make_reader_turn(blank, pending.person_id)
         alert = render_alert(turn, letters)
         if alert is None:
-            finish_notification(ring, ring.letters, now)
+            finish_notification(pending, pending.letters, now)
             return
-        later = find_quiet_hours_end(session, ring.person_id, now)
+        later = find_quiet_hours_end(session, pending.person_id, now)
         if later > now and all(letter.kind in DAYTIME_LETTERS for letter in letters):
-            ring.due_at = later
+            pending.due_at = later
             return
         doubted = {letter.params.get("doubts") for letter in letters}
-        bell = self._choose_address(session, ring, now, doubted)
-        if bell is None:
-            finish_notification(ring, ring.letters, now)
-            if not is_pushed(session, ring.person_id):
-                ask_to_tell_by_hand(session, ring.person_id, now)
+        address_row = self._choose_address(session, pending, now, doubted)
+        if address_row is None:
+            finish_notification(pending, pending.letters, now)
+            if not is_pushed(session, pending.person_id):
+                ask_to_tell_by_hand(session, pending.person_id, now)
             return
-        ring.due_at = now + HOLD
-        key = f"ring-{ring.person_id}-{ring.number}-{ring.since:%Y%m%d%H%M%S}"
-        ids = tuple(ring.letters)
-        content = Notification(bell.address, *alert.to_text(turn.t), key, now, letters=ids)
-        yield OutgoingNotification(ring.person_id, bell.kind, content, ids)
+        pending.due_at = now + HOLD
+        key = f"ring-{pending.person_id}-{pending.number}-{pending.since:%Y%m%d%H%M%S}"
+        ids = tuple(pending.letters)
+        content = Notification(address_row.address, *alert.to_text(turn.t), key, now, letters=ids)
+        yield OutgoingNotification(pending.person_id, address_row.kind, content, ids)
 
     def _choose_address(
         self,
         session: Session,
-        ring: PendingNotification,
+        pending: PendingNotification,
         now: datetime,
         doubted: Collection[object],
     ) -> NotificationAddress | None:
@@ -167,12 +176,12 @@ class NotificationQueue:
         A `doubted` kind, whose silence the letters tell of, comes last.
         """
         # By its due time, so that one which a sleeping machine has missed is still tried.
-        if ring.since <= min(ring.due_at or now, now) - GIVE_UP_AFTER:
+        if pending.since <= min(pending.due_at or now, now) - GIVE_UP_AFTER:
             return None
-        bells = session.exec(
+        rows = session.exec(
             select(NotificationAddress)
             .where(
-                NotificationAddress.person_id == ring.person_id,
+                NotificationAddress.person_id == pending.person_id,
                 NotificationAddress.address != "",
                 col(NotificationAddress.trouble).is_(None),
                 col(NotificationAddress.kind).in_(self.kinds),
@@ -181,10 +190,10 @@ class NotificationQueue:
                 col(NotificationAddress.rang_at).desc().nulls_last(), col(NotificationAddress.kind)
             )
         ).all()
-        fresh = [bell for bell in bells if bell.kind not in ring.passed]
+        fresh = [address_row for address_row in rows if address_row.kind not in pending.passed]
         if not fresh:
-            ring.passed = []
-        return min(fresh or bells, key=lambda bell: bell.kind in doubted, default=None)
+            pending.passed = []
+        return min(fresh or rows, key=lambda address_row: address_row.kind in doubted, default=None)
 
 
 def make_reader_turn(blank: Turn, person_id: int) -> Turn:
@@ -244,18 +253,18 @@ def _lock_source_row(
 def record_delivery(session: Session, outgoing: OutgoingNotification, now: datetime) -> None:
     """Record that a notification was sent."""
     row = _lock_source_row(session, outgoing)
-    bell = session.get_one(
+    address_row = session.get_one(
         NotificationAddress, (outgoing.person_id, outgoing.kind), with_for_update=True
     )
     if isinstance(row, PendingNotification):
         finish_notification(row, outgoing.letters, now)
-    elif outgoing.content.address == (bell.asked or bell.address):
-        bell.due_at, bell.attempts, bell.wants_in = None, 0, False
-        invalidate_screens(session, addresses_topic(bell.person_id))
-    if outgoing.content.address == bell.address:
-        record_address_delivery(session, bell, now)
-    elif not bell.address:
-        bell.fault, bell.fault_at = "", None
+    elif outgoing.content.address == (address_row.asked or address_row.address):
+        address_row.due_at, address_row.attempts, address_row.wants_in = None, 0, False
+        invalidate_screens(session, addresses_topic(address_row.person_id))
+    if outgoing.content.address == address_row.address:
+        record_address_delivery(session, address_row, now)
+    elif not address_row.address:
+        address_row.fault, address_row.fault_at = "", None
     session.flush()  # the channel's shared row is locked last
     record_traffic(session, outgoing.kind.value, "sent_at", now)
 
@@ -273,11 +282,11 @@ def record_fault(
     session: Session, outgoing: OutgoingNotification, fault: str, now: datetime
 ) -> None:
     """Store why an attempt failed. A code for a new address says nothing about the old one."""
-    bell = session.get_one(
+    address_row = session.get_one(
         NotificationAddress, (outgoing.person_id, outgoing.kind), with_for_update=True
     )
-    if (bell.address or bell.asked) == outgoing.content.address:
-        note_fault(session, bell, fault, now)
+    if (address_row.address or address_row.asked) == outgoing.content.address:
+        note_fault(session, address_row, fault, now)
 
 
 def reschedule_notification(
@@ -302,17 +311,17 @@ def record_no_answer(session: Session, outgoing: OutgoingNotification, now: date
 def record_unreachable(
     session: Session,
     outgoing: OutgoingNotification,
-    trouble: AddressProblem,
+    problem: AddressProblem,
     now: datetime,
     again_at: datetime | None,
 ) -> None:
     """Suspend an address that cannot be reached; the next one is tried at once."""
     row = _lock_source_row(session, outgoing)
     row.due_at = now if isinstance(row, PendingNotification) else None
-    bell = session.get_one(
+    address_row = session.get_one(
         NotificationAddress, (outgoing.person_id, outgoing.kind), with_for_update=True
     )
-    if outgoing.content.address == bell.address:
-        suspend_address(session, bell, trouble, now, again_at)
-    elif outgoing.content.address == bell.asked:
-        cancel_undelivered_code(session, bell)
+    if outgoing.content.address == address_row.address:
+        suspend_address(session, address_row, problem, now, again_at)
+    elif outgoing.content.address == address_row.asked:
+        cancel_undelivered_code(session, address_row)

@@ -158,11 +158,11 @@ class NotificationSender:
             later = now + timedelta(seconds=min(error.seconds, LONGEST_WAIT))
             fault = ASKED_TO_WAIT
         except ChatUnreachable:
-            return partial(silenced, trouble=AddressProblem.GONE, again_at=None)
+            return partial(silenced, problem=AddressProblem.GONE, again_at=None)
         except ConversationClosed:
-            return partial(silenced, trouble=AddressProblem.CLOSED, again_at=None)
+            return partial(silenced, problem=AddressProblem.CLOSED, again_at=None)
         except QuotaExhausted:
-            return partial(silenced, trouble=AddressProblem.SPENT, again_at=now + QUOTA_RETRY_AFTER)
+            return partial(silenced, problem=AddressProblem.SPENT, again_at=now + QUOTA_RETRY_AFTER)
         except NotConfigured as error:
             LOG.error("bells kind=%s: %s; see `thidua doctor`", kind.value, error.words)
             fault = error.words

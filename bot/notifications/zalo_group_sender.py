@@ -80,7 +80,7 @@ class GroupSender:
         page: str,
     ) -> None:
         self._database, self._notifiers = database, notifiers
-        self._clock, self._chance, self._page = clock, rng, page
+        self._clock, self._rng, self._page = clock, rng, page
 
     async def send_due(self) -> int:
         """Send every group its due posts, and return how many messages were tried."""
@@ -107,7 +107,7 @@ class GroupSender:
         topics = [topic for topic in PostTopic if topic not in read_topics(group.muted)]
         posts = {post.id: post for post in _select_posts(session, group, cluster, topics, now)}
         t = translator(cluster.locale)
-        turn = Turn(session, now, t, self._chance, "", 0, private=False, page=self._page)
+        turn = Turn(session, now, t, self._rng, "", 0, private=False, page=self._page)
         waiting = [(post.id, post.kind, post.params) for post in posts.values()]
         written = [
             MessageSection(
@@ -129,20 +129,20 @@ class GroupSender:
         """Send once, and return the database work that records the outcome."""
         record = partial(_record_outcome, outgoing=outgoing, now=self._clock())
         if (notifier := self._notifiers.get(AddressKind.ZALO_BOT)) is None:
-            return partial(record, trouble=GroupProblem.UNANSWERED)
+            return partial(record, problem=GroupProblem.UNANSWERED)
         try:
             await notifier.notify(outgoing.content)
         except RateLimited as error:
             return partial(record, retry_after=timedelta(seconds=error.seconds))
         except QuotaExhausted:
-            return partial(record, trouble=GroupProblem.SPENT, retry_after=QUOTA_RETRY_AFTER)
+            return partial(record, problem=GroupProblem.SPENT, retry_after=QUOTA_RETRY_AFTER)
         except (ChannelUnavailable, NotConfigured):
             pause = RETRY_AFTER[min(outgoing.attempts, len(RETRY_AFTER) - 1)]
-            trouble = GroupProblem.UNANSWERED if pause == RETRY_AFTER[-1] else None
-            return partial(record, trouble=trouble, retry_after=pause)
+            problem = GroupProblem.UNANSWERED if pause == RETRY_AFTER[-1] else None
+            return partial(record, problem=problem, retry_after=pause)
         except Exception as error:  # noqa: BLE001 - Zalo does not say how a removal is reported
             log_error("zalo-group", error)
-            return partial(record, trouble=GroupProblem.REFUSED)
+            return partial(record, problem=GroupProblem.REFUSED)
         return record
 
 
@@ -221,12 +221,12 @@ def _record_outcome(
     session: Session,
     outgoing: OutgoingPost,
     now: datetime,
-    trouble: GroupProblem | None = None,
+    problem: GroupProblem | None = None,
     retry_after: timedelta | None = None,
 ) -> None:
     """Finish the posts of a message, or set their next attempt."""
-    if trouble or not retry_after:
-        record_posting(session, outgoing.cluster_id, trouble, now)
+    if problem or not retry_after:
+        record_posting(session, outgoing.cluster_id, problem, now)
     posts = update(GroupPost).where(col(GroupPost.id).in_(outgoing.post_ids))
     if retry_after:
         later = now + retry_after
@@ -234,4 +234,4 @@ def _record_outcome(
             posts.values(due_at=later, not_before=later, attempts=outgoing.attempts + 1)
         )
     else:
-        session.execute(posts.values(due_at=None, sent_at=None if trouble else now))
+        session.execute(posts.values(due_at=None, sent_at=None if problem else now))

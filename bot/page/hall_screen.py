@@ -95,9 +95,9 @@ class Hall:
 
     def _ask(self, *, is_wrong: bool, typed: str = "", status: int = 200) -> Response:
         t = translator("vi")
-        trouble = t("This code is wrong, expired or revoked.") if is_wrong else ""
+        error = t("This code is wrong, expired or revoked.") if is_wrong else ""
         return respond_with_html(
-            render_template("hall/entry.html", t, path=PATH, trouble=trouble, typed=typed), status
+            render_template("hall/entry.html", t, path=PATH, error=error, typed=typed), status
         )
 
     def _find_topics(self, session: Session, code: str) -> set[str] | None:

@@ -71,7 +71,7 @@ class PushRoutes:
 
 
 def _require_push(turn: Turn) -> None:
-    if PUSH not in turn.bells:
+    if PUSH not in turn.notifier_contacts:
         raise HTTPException(404)
 
 

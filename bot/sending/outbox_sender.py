@@ -121,7 +121,7 @@ class LetterSender:
     ) -> None:
         self._database, self._channel, self._clock = database, channel, clock
         self._address = address
-        self._chance, self._holder, self._results = rng, holder, results
+        self._rng, self._holder, self._results = rng, holder, results
         self._on_gone, self._on_migrated, self._limiter = on_gone, on_migrated, limiter
         self._running = asyncio.Lock()
         self._slots = asyncio.Semaphore(IN_FLIGHT)
@@ -173,7 +173,7 @@ class LetterSender:
         if not take_lease(session, SENDING, self._holder, now):
             return []
         return claim_due_letters(
-            session, now, self._chance, self._channel.username, AT_ONCE, self._address, but
+            session, now, self._rng, self._channel.username, AT_ONCE, self._address, but
         )
 
     async def _send_batch(self, batch: list[OutgoingLetter]) -> set[asyncio.Task[None]]:

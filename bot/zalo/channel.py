@@ -62,13 +62,13 @@ class ZaloChats(TextOnlyChannel):
         database: Database,
         clock: Clock,
         page: str,
-        bells: Mapping[AddressKind, Notifier],
+        notifiers: Mapping[AddressKind, Notifier],
         quota: Quota,
     ) -> None:
         self._database, self._clock, self._page, self._quota = database, clock, page, quota
-        self._messengers = {kind: x for kind, x in bells.items() if isinstance(x, Messenger)}
-        self.bells: Mapping[AddressKind, Notifier] = {
-            **bells,
+        self._messengers = {kind: x for kind, x in notifiers.items() if isinstance(x, Messenger)}
+        self.notifiers: Mapping[AddressKind, Notifier] = {
+            **notifiers,
             **{
                 kind: _Reminders(self, kind, messenger)
                 for kind, messenger in self._messengers.items()

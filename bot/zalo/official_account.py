@@ -51,7 +51,7 @@ OLD, NEW = "/v2.0/oa/message", "/v3.0/oa/message/cs"
 OTHER_KIND = (-235, -240)
 DEAD_TOKEN = (-216, -220, -124)
 MINUTE, HOUR = 60.0, 3600.0
-TROUBLES: dict[int, Callable[[], ChannelError]] = {
+ERRORS: dict[int, Callable[[], ChannelError]] = {
     **dict.fromkeys((-32, -200), partial(RateLimited, MINUTE)),
     **dict.fromkeys((-234, -133), partial(RateLimited, HOUR)),
     **dict.fromkeys((-213, -217, -227, -230, -232, -244), ConversationClosed),
@@ -140,7 +140,7 @@ class OfficialAccount:
         except httpx.HTTPError:
             raise ChannelUnavailable from None
         reply, self.clock_skew = read_json(answer.content), measure_clock_skew(answer)
-        is_expected = get_json_path(reply, "error") in (0, *TROUBLES, *OTHER_KIND, *DEAD_TOKEN)
+        is_expected = get_json_path(reply, "error") in (0, *ERRORS, *OTHER_KIND, *DEAD_TOKEN)
         if not (is_expected or answer.is_server_error):
             self.reports.append(describe_reply(path, reply, answer.status_code))
         if not isinstance(reply, dict):
@@ -251,7 +251,7 @@ def read_event(event: object) -> ZaloMessage | None:
 def _convert_error(reply: dict[str, Any]) -> ChannelError:
     """Convert an API error to a ChannelError, keeping only its code: its text may hold anything."""
     code = reply["error"]
-    known = TROUBLES.get(code) if isinstance(code, int) else None
+    known = ERRORS.get(code) if isinstance(code, int) else None
     return known() if known else NotConfigured(f"Zalo answers with error {code!r:.10}")
 
 

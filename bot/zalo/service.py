@@ -39,11 +39,15 @@ def _allows_zalo_webhook(config: Config) -> bool:
 
 
 def select_webhook_channels(
-    config: Config, bells: Mapping[AddressKind, Notifier]
+    config: Config, notifiers: Mapping[AddressKind, Notifier]
 ) -> dict[AddressKind, Notifier]:
     """Return the channels whose webhook calls may be accepted."""
     allowed = _allows_zalo_webhook(config)
-    return {kind: bell for kind, bell in bells.items() if allowed or kind != AddressKind.ZALO_BOT}
+    return {
+        kind: notifier
+        for kind, notifier in notifiers.items()
+        if allowed or kind != AddressKind.ZALO_BOT
+    }
 
 
 async def choose_zalo_webhook(config: Config) -> str:
@@ -68,13 +72,15 @@ async def _is_on_internet(url: str) -> bool:
     return any(ip_address(address[4][0]).is_global for address in addresses)
 
 
-def add_webhooks(page: ASGIApp, bells: Mapping[AddressKind, Notifier], door: Doorway) -> ASGIApp:
+def add_webhooks(
+    page: ASGIApp, notifiers: Mapping[AddressKind, Notifier], door: Doorway
+) -> ASGIApp:
     """Wrap the page's application so that it also takes Zalo's calls for these channels."""
-    if bot := bells.get(AddressKind.ZALO_BOT):
+    if bot := notifiers.get(AddressKind.ZALO_BOT):
         from bot.zalo.zalo_bot import HOOK
 
         page = Webhook(page, HOOK, partial(cast("ZaloBot", bot).receive, door=door))
-    if account := bells.get(AddressKind.ZALO_OA):
+    if account := notifiers.get(AddressKind.ZALO_OA):
         from bot.zalo.official_account import Hooked
 
         page = Hooked(page, cast("OfficialAccount", account), door)
@@ -102,13 +108,13 @@ async def _receive(bot: "ZaloBot", door: Doorway, webhook: str) -> None:
 
 @asynccontextmanager
 async def receive_zalo_messages(
-    bells: Mapping[AddressKind, Notifier], door: Doorway, webhook: str = ""
+    notifiers: Mapping[AddressKind, Notifier], door: Doorway, webhook: str = ""
 ) -> AsyncIterator[None]:
     """Receive Zalo's messages during a block. Without the URL `webhook`, the bot is polled."""
     tasks = []
-    if bot := bells.get(AddressKind.ZALO_BOT):
+    if bot := notifiers.get(AddressKind.ZALO_BOT):
         tasks.append(asyncio.create_task(_receive(cast("ZaloBot", bot), door, webhook)))
-    if account := bells.get(AddressKind.ZALO_OA):
+    if account := notifiers.get(AddressKind.ZALO_OA):
         tasks.append(asyncio.create_task(cast("OfficialAccount", account).listen(door)))
     try:
         yield

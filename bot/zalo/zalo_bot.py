@@ -55,7 +55,7 @@ REFUSED, NO_ANSWER = "Zalo refuses the address", "Zalo does not answer"
 TRIES = 4
 EXPECTED_ERRORS = (401, 403, 408, 410, 422, 429)
 _OUTCOME = re.compile(r"webhook(\.\w{1,20}){1,3}")
-TROUBLES: dict[object, Callable[[], ChannelError]] = {
+ERRORS: dict[object, Callable[[], ChannelError]] = {
     400: MessageRejected,
     401: partial(NotConfigured, "Zalo does not know ZALO_BOT_TOKEN"),
     404: partial(NotConfigured, "Zalo has changed the calls of its bots"),
@@ -146,8 +146,8 @@ class ZaloBot:
                 return None
             if number not in EXPECTED_ERRORS and method not in ("deleteWebhook", "testWebhook"):
                 self.reports.append(describe_reply(method, reply, answer.status_code))
-            trouble = TROUBLES.get(number, ChannelUnavailable)()
-            raise trouble
+            error = ERRORS.get(number, ChannelUnavailable)()
+            raise error
         return reply.get("result")
 
     # -- incoming messages --------------------------------------------------------------------

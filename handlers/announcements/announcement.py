@@ -159,7 +159,7 @@ def send_announcement(turn: Turn, cluster_id: int, draft_id: str) -> Screen:
     announcement_id = find_announcement_by_key(turn.session, turn.me, draft_id)
     if announcement_id is None:
         draft = draft_view.read_draft(turn.kept, cluster_id)
-        if draft is None or draft.stamp != draft_id:
+        if draft is None or draft.draft_id != draft_id:
             raise UnknownButton
         announcement_id = act.send_announcement(
             turn.session, turn.me, cluster_id, _to_send(draft), turn.now
@@ -175,7 +175,7 @@ def _to_send(draft: AnnouncementDraft) -> act.ToSend:
         else None
     )
     units = None if draft.units is None else frozenset(draft.units)
-    return act.ToSend(draft.stamp, draft.said, file, units)
+    return act.ToSend(draft.draft_id, draft.said, file, units)
 
 
 @on.show("announce.show")

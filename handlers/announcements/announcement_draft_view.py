@@ -31,7 +31,7 @@ class AnnouncementDraft:
     """An unsent announcement, which the head's screen keeps."""
 
     cluster_id: int
-    stamp: str
+    draft_id: str
     said: str = ""
     sha256: str = ""
     file_name: str = ""
@@ -48,7 +48,7 @@ class AnnouncementDraft:
         """Serialize the draft for the screen to keep."""
         return {
             "cluster": self.cluster_id,
-            "stamp": self.stamp,
+            "stamp": self.draft_id,
             "said": self.said,
             "file": [self.sha256, self.file_name, self.file_kind],
             "units": None if self.units is None else list(self.units),
@@ -112,7 +112,11 @@ def render_preview(
     rows = make_rows(
         bool(audience.units)
         and button(
-            t("📤 Send the announcement"), "announce.send", cluster_id, draft.stamp, style="primary"
+            t("📤 Send the announcement"),
+            "announce.send",
+            cluster_id,
+            draft.draft_id,
+            style="primary",
         ),
         choose if audience.units else replace(choose, style="primary", role=""),
         bool(draft.sha256)

@@ -57,8 +57,8 @@ def save_wording(turn: Turn, consultation_id: int, key: int, comment_id: int, se
     rewording = _load_rewording(turn, consultation_id, key, comment_id)
     if seal != rewording.seal and rewording.wording != rewording.row.wording:
         raise TableChanged
-    stamp = rewording.table.stamp
-    reword_row(turn.session, turn.me, consultation_id, key, stamp, rewording.wording, turn.now)
+    checksum = rewording.table.stamp
+    reword_row(turn.session, turn.me, consultation_id, key, checksum, rewording.wording, turn.now)
     _answer_comment(turn, rewording)
     notice = turn.t("✅ Row %(code)s of the draft table has been changed.", code=rewording.row.code)
     if comment_id and rewording.state.ended_at is None:

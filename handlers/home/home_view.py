@@ -115,7 +115,7 @@ def _list_other_tasks(situation: Situation, tasks: Sequence[Task], room: int) ->
         replace(restyle_button(task.action), badge=task.layout.status) for task in tasks[:room]
     ]
     if room > 1 and any(task.duty for task in tasks[room:]):
-        label = situation.t("To do (%(count)s)", count=len(situation.owed))
+        label = situation.t("To do (%(count)s)", count=len(situation.open_duties))
         lines[-1] = button(label, "reminders.mine", role="menu")
     return lines
 

@@ -43,10 +43,10 @@ class Situation:
         has_unit = any(held.unit_id for held in turn.me.everywhere)
         self.all_duties = collect_duties(self.survey) if has_unit else []
         """Those of all units in the reader's clusters."""
-        self.owed = sort_duties_by_priority(
+        self.open_duties = sort_duties_by_priority(
             select_own_duties(self.all_duties, turn.me, turn.now), turn.now
         )
-        self.duties = tuple(duty for duty in self.owed if self._is_task(duty))
+        self.duties = tuple(duty for duty in self.open_duties if self._is_task(duty))
         self.glance = load_glance(session, seat.cluster_id, seat.unit_id, turn.now)
         self.period = self.glance.period if self.glance else None
         self.sheet = self.glance.sheet if self.glance else None

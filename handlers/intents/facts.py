@@ -59,7 +59,7 @@ class Facts:
         self.cluster = self.seat.cluster_id if self.seat else 0
         self.unit = self.seat.unit_id if self.seat else None
         self.year = review_year(turn.today)
-        self.has_bells = turn.by_page and bool(turn.bells)
+        self.offers_notifications = turn.by_page and bool(turn.notifier_contacts)
         self.named_unit = self.named_item = 0
         """The id of the unit and the number of the item that the request names."""
         self.named_units: tuple[int, ...] = ()

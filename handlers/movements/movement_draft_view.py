@@ -24,7 +24,7 @@ def serialize_draft(draft: MovementDraft) -> Mapping[str, Any]:
     """Serialize the draft for the screen to keep until it is launched."""
     return {
         "movement-in": draft.cluster_id,
-        "stamp": draft.stamp,
+        "stamp": draft.draft_id,
         "words": [draft.theme, draft.name, draft.goal],
         "days": [str(day or "") for day in (draft.starts, draft.ends, draft.register)],
         "report_on": [str(day) for day in draft.reports],
@@ -128,7 +128,11 @@ def render_preview(
         draft,
         replace(lay_out_launch(draft.plan(), cluster_name, t), question=question),
         button(
-            t("🚩 Launch the movement"), "movement.launch", cluster_id, draft.stamp, style="primary"
+            t("🚩 Launch the movement"),
+            "movement.launch",
+            cluster_id,
+            draft.draft_id,
+            style="primary",
         ),
         button(t("◀️ Do not launch"), "movement.list", cluster_id, role="back"),
         today,
@@ -165,7 +169,7 @@ def render_proposal_preview(
             t("📤 Propose it to the head"),
             "movement.propose",
             cluster_id,
-            draft.stamp,
+            draft.draft_id,
             style="primary",
         ),
         button(t("◀️ Do not propose it"), "movement.list", cluster_id, role="back"),

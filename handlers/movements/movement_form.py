@@ -18,10 +18,10 @@ OFFERED_DAYS = (7, 14, 30)
 
 @dataclass(frozen=True, slots=True)
 class MovementDraft:
-    """A movement that is not launched yet; `stamp` tells a person's drafts apart."""
+    """A movement that is not launched yet; `draft_id` tells a person's drafts apart."""
 
     cluster_id: int
-    stamp: str
+    draft_id: str
     theme: str = ""
     name: str = ""
     goal: str = ""
@@ -35,7 +35,7 @@ class MovementDraft:
         if not (self.starts and self.ends and self.register):
             raise UnknownButton
         days = (self.starts, self.ends, self.register, self.reports)
-        return MovementPlan(self.stamp, self.name, self.goal, self.theme, *days)
+        return MovementPlan(self.draft_id, self.name, self.goal, self.theme, *days)
 
 
 # -- offered dates ---------------------------------------------------------------------------------

@@ -269,7 +269,7 @@ def render_former_unit(cluster_id: int, unit: MemberUnit, left_on: date, t: Tran
 
 
 def _describe_reach(speaker: Speaker, t: Translator) -> Status:
-    if speaker.has_bell or speaker.reachable:
+    if speaker.has_notifications or speaker.reachable:
         return Status(t("has joined"), "good")
     if speaker.joined:
         return Status(t("has blocked the bot"), "bad")
@@ -278,7 +278,7 @@ def _describe_reach(speaker: Speaker, t: Translator) -> Status:
 
 def _describe_role(speaker: Speaker, t: Translator) -> Markup:
     role = role_name(speaker.role, t)
-    if speaker.reachable and not speaker.has_bell:
+    if speaker.reachable and not speaker.has_notifications:
         return t("%(role)s; uses the page, where nothing sounds", role=role)
     return role
 

@@ -400,7 +400,7 @@ def send_for_signing(turn: Turn, cluster_id: int, year: int, draft_id: str) -> S
     agreement_id = find_agreement_by_key(turn.session, f"{turn.me.person_id}:{draft_id}")
     if agreement_id is None:
         draft = draft_view.read_draft(turn.kept, cluster_id, year)
-        if draft is None or draft.stamp != draft_id or draft.sign_by is None:
+        if draft is None or draft.draft_id != draft_id or draft.sign_by is None:
             raise UnknownButton
         args = (turn.session, turn.me, cluster_id, year, draft_id)
         agreement_id = act.publish_agreement(*args, draft.contents, draft.sign_by, turn.now)

@@ -39,14 +39,14 @@ class AgreementDraft:
 
     cluster_id: int
     year: int
-    stamp: str
+    draft_id: str
     contents: tuple[AgreementItem, ...] = ()
     sign_by: datetime | None = None
 
     def kept(self) -> dict[str, Any]:
         """Serialize the draft for the screen to keep."""
         sign_by = self.sign_by.isoformat() if self.sign_by else ""
-        header = [self.cluster_id, self.year, self.stamp, sign_by]
+        header = [self.cluster_id, self.year, self.draft_id, sign_by]
         return {"agreement": {"at": header, "contents": serialize_contents(self.contents)}}
 
 
@@ -55,9 +55,9 @@ def read_draft(kept: Any, cluster_id: int, year: int) -> AgreementDraft | None:
     values = kept.get("agreement")
     if not values or values["at"][:2] != [cluster_id, year]:
         return None
-    stamp, sign_by_text = values["at"][2:]
+    draft_id, sign_by_text = values["at"][2:]
     sign_by = datetime.fromisoformat(sign_by_text) if sign_by_text else None
-    return AgreementDraft(cluster_id, year, stamp, as_contents(values["contents"]), sign_by)
+    return AgreementDraft(cluster_id, year, draft_id, as_contents(values["contents"]), sign_by)
 
 
 def render_draft(
@@ -195,7 +195,7 @@ def confirm_sending(
             "%(count)s unit is asked to sign.", "%(count)s units are asked to sign.", units
         ),
     )
-    send = button(t("📤 Have it signed"), "agreement.put", *args, each.stamp, style="primary")
+    send = button(t("📤 Have it signed"), "agreement.put", *args, each.draft_id, style="primary")
     return _compose_sending(each, layout, send, t)
 
 

@@ -142,8 +142,10 @@ def _load_draft(
     if draft := draft_view.read_draft(turn.kept, (cluster_id, year, unit_id)):
         return draft, unit
     titles, targets = unit.last.said if unit.last else ((), ())
-    seen = unit.last.registration_id if unit.last else 0
-    draft = RegistrationDraft(cluster_id, year, unit_id, turn.draft_id, titles, targets, seen=seen)
+    expected_version = unit.last.registration_id if unit.last else 0
+    draft = RegistrationDraft(
+        cluster_id, year, unit_id, turn.draft_id, titles, targets, expected_version=expected_version
+    )
     return draft, unit
 
 
@@ -310,9 +312,9 @@ def _show_next_step(turn: Turn, draft: RegistrationDraft, unit: UnitRegistration
     if act.needs_reason(turn.me, draft.cluster_id, unit, turn.now) and not draft.why:
         return draft_view.ask_change_reason(draft, turn.t)
     confirms = act.counts_at_once(turn.me, draft.cluster_id, unit)
-    other = unit.last if unit.last and unit.last.registration_id != draft.seen else None
+    other = unit.last if unit.last and unit.last.registration_id != draft.expected_version else None
     if other is not None:  # it is on screen now, and may be replaced
-        draft = replace(draft, seen=other.registration_id)
+        draft = replace(draft, expected_version=other.registration_id)
     return draft_view.confirm_sending(draft, unit, turn.t, confirms=confirms, other=other)
 
 
@@ -338,11 +340,11 @@ def submit_registration(
     registration_id = registered_before(turn.session, f"{turn.me.person_id}:{draft_id}")
     if registration_id is None:
         draft = draft_view.read_draft(turn.kept, (cluster_id, year, unit_id))
-        if draft is None or draft.stamp != draft_id:
+        if draft is None or draft.draft_id != draft_id:
             raise UnknownButton
         args = (*draft.at, draft_id, draft.titles, draft.targets, turn.now)
         registration_id = act.register_unit(
-            turn.session, turn.me, *args, why=draft.why, expected_version=draft.seen
+            turn.session, turn.me, *args, why=draft.why, expected_version=draft.expected_version
         )
     return _show_outcome(turn, registration_id)
 

@@ -31,16 +31,16 @@ TITLES_PER_PAGE = 5
 
 @dataclass(frozen=True, slots=True)
 class RegistrationDraft:
-    """An unsent registration. `seen` is the id of the one that it replaces, 0 for none."""
+    """An unsent registration. `expected_version`: the id of the one it replaces, or 0."""
 
     cluster_id: int
     year: int
     unit_id: int
-    stamp: str
+    draft_id: str
     titles: tuple[str, ...] = ()
     targets: tuple[AgreementItem, ...] = ()
     why: str = ""
-    seen: int = 0
+    expected_version: int = 0
 
     @property
     def at(self) -> tuple[int, int, int]:
@@ -54,7 +54,9 @@ class RegistrationDraft:
             "targets": serialize_contents(self.targets),
             "why": self.why,
         }
-        return {"registration": {"at": [*self.at, self.stamp, self.seen], **contents}}
+        return {
+            "registration": {"at": [*self.at, self.draft_id, self.expected_version], **contents}
+        }
 
 
 def read_draft(kept: Mapping[str, Any], at: tuple[int, int, int]) -> RegistrationDraft | None:
@@ -63,8 +65,8 @@ def read_draft(kept: Mapping[str, Any], at: tuple[int, int, int]) -> Registratio
     if not values or tuple(values["at"][:3]) != at:
         return None
     contents = (tuple(values["titles"]), as_contents(values["targets"]), values["why"])
-    stamp, seen = values["at"][3:]
-    return RegistrationDraft(*at, stamp, *contents, seen)
+    draft_id, expected_version = values["at"][3:]
+    return RegistrationDraft(*at, draft_id, *contents, expected_version)
 
 
 def hash_title(name: str) -> str:
@@ -249,7 +251,7 @@ def confirm_sending(
     )
     label = t("✅ Confirm the registration") if confirms else t("📤 Send it to the leader")
     rows = make_rows(
-        button(label, "registration.put", *draft.at, draft.stamp, style="primary"),
+        button(label, "registration.put", *draft.at, draft.draft_id, style="primary"),
         button(t("◀️ Back to the targets"), "registration.targets", *draft.at, role="back"),
     )
     return compose(layout, rows, route=pack("registration.sending", *draft.at), kept=draft.kept())

@@ -204,7 +204,7 @@ def publish_practice(turn: Turn, cluster_id: int, draft_id: str) -> Screen:
     practice_id = find_practice_by_key(turn.session, draft_key(turn.me, draft_id))
     if practice_id is None:
         draft = view.read_draft(turn.kept, cluster_id)
-        if draft is None or draft.stamp != draft_id or PRACTICE.missing(draft):
+        if draft is None or draft.draft_id != draft_id or PRACTICE.missing(draft):
             raise UnknownButton
         practice_id = act.share_practice(
             turn.session, turn.me, cluster_id, draft.to_tell(), turn.now

@@ -10,10 +10,10 @@ from models.shared.text import many_lines
 
 @dataclass(frozen=True, slots=True)
 class PracticeDraft:
-    """An unsent practice; `stamp` tells a person's drafts apart."""
+    """An unsent practice; `draft_id` tells a person's drafts apart."""
 
     cluster_id: int
-    stamp: str
+    draft_id: str
     name: str = ""
     said: str = ""
     results: str = ""
@@ -24,7 +24,7 @@ class PracticeDraft:
 
     def to_tell(self) -> ToTell:
         """Convert the draft into the input of the action that publishes it."""
-        texts = (self.stamp, self.name, self.said, self.results)
+        texts = (self.draft_id, self.name, self.said, self.results)
         return ToTell(*texts, self.sha256, self.file_name, self.file_kind, self.file_size)
 
 

@@ -264,7 +264,9 @@ def render_preview(draft: PracticeDraft, unit_name: str, t: Translator) -> Scree
     """Show the draft as other units will read it, with the button that publishes it."""
     cluster_id = draft.cluster_id
     rows = make_rows(
-        button(t("💡 Tell all units"), "practice.tell", cluster_id, draft.stamp, style="primary"),
+        button(
+            t("💡 Tell all units"), "practice.tell", cluster_id, draft.draft_id, style="primary"
+        ),
         *list_change_links(PRACTICE, t, "practice.ask", cluster_id),
         _make_list_button(cluster_id, t),
     )

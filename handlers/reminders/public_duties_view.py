@@ -29,30 +29,30 @@ class PublicDuties:
     """The address of the page, if others can open it."""
 
 
-def describe_public_duties(owed: PublicDuties, now: datetime, t: Translator) -> Markup:
+def describe_public_duties(public: PublicDuties, now: datetime, t: Translator) -> Markup:
     """Say what is due, by when, and from which units; never a person, points or a choice."""
     tasks: dict[tuple[str, datetime], list[Duty]] = {}
-    for duty in owed.duties:
+    for duty in public.duties:
         tasks.setdefault((duty.thing, duty.due_at), []).append(duty)
     if not tasks:
         return Markup()
     shown = [*tasks.values()][:TASKS_SHOWN]
     more = len(tasks) - len(shown)
     return join_paragraphs(
-        *(_describe_task(duties, owed, NAMES_ROOM // len(shown), now, t) for duties in shown),
+        *(_describe_task(duties, public, NAMES_ROOM // len(shown), now, t) for duties in shown),
         more > 0 and t.n("And %(count)s more thing.", "And %(count)s more things.", more),
-        format_link(owed.page, _find_shared_route(shown[0][0]) if len(tasks) == 1 else "", t),
+        format_link(public.page, _find_shared_route(shown[0][0]) if len(tasks) == 1 else "", t),
     )
 
 
 def _describe_task(
-    duties: Sequence[Duty], owed: PublicDuties, room: int, now: datetime, t: Translator
+    duties: Sequence[Duty], public: PublicDuties, room: int, now: datetime, t: Translator
 ) -> Markup:
     owing = {duty.unit_id for duty in duties}
-    names = [name for unit_id, name in owed.units.items() if unit_id in owing]
+    names = [name for unit_id, name in public.units.items() if unit_id in owing]
     if duties[0].is_expected:
         missing = t("The units can already gather their figures and evidence.")
-    elif len(names) == len(owed.units):
+    elif len(names) == len(public.units):
         missing = t("This concerns all units.")
     else:
         missing = t.n(

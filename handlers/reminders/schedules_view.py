@@ -96,7 +96,7 @@ class ScheduleState:
 
     desk: ReminderScope
     kind: DutyKind
-    ladder: ReminderSchedule
+    schedule: ReminderSchedule
     own: bool
     """Whether the cluster has changed the usual steps."""
 
@@ -140,13 +140,13 @@ def _format_overdue_rule(schedule: ReminderSchedule, t: Translator) -> Markup:
 
 def render_reminder_schedules(
     desk: ReminderScope,
-    ladders: Mapping[DutyKind, ReminderSchedule],
+    schedules: Mapping[DutyKind, ReminderSchedule],
     own: Collection[DutyKind],
     page: int,
     t: Translator,
 ) -> Screen:
     """List the kinds of duty, each with the days on which it is reminded of."""
-    current = page_menu([*ladders], page, "ladders.list", desk.cluster_id)
+    current = page_menu([*schedules], page, "ladders.list", desk.cluster_id)
     layout = Layout(
         t("Steps of the reminders"),
         context=desk.cluster_name,
@@ -154,7 +154,7 @@ def render_reminder_schedules(
             Entry(
                 format_duty_kind(kind, t),
                 status=Status(t("changed")) if kind in own else None,
-                note=_summarize(ladders[kind], t),
+                note=_summarize(schedules[kind], t),
                 to=pack("ladders.show", desk.cluster_id, kind.value),
             )
             for kind in current.rows
@@ -166,7 +166,7 @@ def render_reminder_schedules(
 
 
 def _summarize(schedule: ReminderSchedule, t: Translator) -> Markup:
-    days = ", ".join(str(step.days) for step in schedule.rungs)
+    days = ", ".join(str(step.days) for step in schedule.steps)
     summary = t("%(days)s days before the deadline", days=days)
     if not schedule.after_days:
         return summary
@@ -181,7 +181,7 @@ def render_reminder_schedule(state: ScheduleState, t: Translator) -> Screen:
     """Render a schedule's steps; for the head, each leads to its change."""
     may_run = state.desk.may_run
     overdue = Entry(
-        _format_overdue_rule(state.ladder, t),
+        _format_overdue_rule(state.schedule, t),
         to=pack("ladders.afters", *state.at) if may_run else "",
         short=t("After the deadline"),
     )
@@ -189,7 +189,7 @@ def render_reminder_schedule(state: ScheduleState, t: Translator) -> Screen:
         _format_title(state, t),
         context=state.desk.cluster_name,
         entries=(
-            *(_make_step_entry(step, state, t, opens=may_run) for step in state.ladder.rungs),
+            *(_make_step_entry(step, state, t, opens=may_run) for step in state.schedule.steps),
             overdue,
         ),
         footnote=t("A step that falls on a day off comes on the last working day before it.")
@@ -225,7 +225,7 @@ def _make_back_row(state: ScheduleState, t: Translator) -> tuple[Button, ...]:
 
 def ask_days(state: ScheduleState, most: int, furthest: int, t: Translator) -> Screen:
     """Ask the head to type the days before the deadline on which to remind."""
-    current_days = ", ".join(str(step.days) for step in state.ladder.rungs)
+    current_days = ", ".join(str(step.days) for step in state.schedule.steps)
     layout = Layout(
         _format_title(state, t),
         context=t("Days before the deadline now: %(days)s", days=current_days),
@@ -244,7 +244,7 @@ def ask_days(state: ScheduleState, most: int, furthest: int, t: Translator) -> S
 
 def ask_hour(state: ScheduleState, t: Translator) -> Screen:
     """Ask at which hour of the reader's day reminders are sent."""
-    current_hours = {step.hour for step in state.ladder.rungs}
+    current_hours = {step.hour for step in state.schedule.steps}
     choices = [
         make_choice(f"{hour}:00", "ladders.hour", *state.at, hour, selected={hour} == current_hours)
         for hour in range(EARLIEST_HOUR, LATEST_HOUR + 1)
@@ -260,7 +260,7 @@ def ask_hour(state: ScheduleState, t: Translator) -> Screen:
 
 def ask_overdue_days(state: ScheduleState, t: Translator) -> Screen:
     """Ask how often reminders come after the deadline, and for how long."""
-    schedule = state.ladder
+    schedule = state.schedule
     durations = [
         make_choice(
             t.n("for %(count)s day", "for %(count)s days", days) if days else t("No reminder"),
@@ -296,7 +296,7 @@ def ask_overdue_days(state: ScheduleState, t: Translator) -> Screen:
 
 def render_reminder_step(state: ScheduleState, number: int, t: Translator) -> Screen:
     """Render one step, with its recipients as a tick list and a choice of tones."""
-    step = state.ladder.rungs[number]
+    step = state.schedule.steps[number]
     layout = Layout(
         Markup("{}, {}:00").format(format_step_day(step.days, state.kind, t), step.hour),
         context=_format_title(state, t),
@@ -342,7 +342,7 @@ def _encode_audience(audience: Iterable[Audience]) -> str:
 
 def confirm_reset(state: ScheduleState, usual: ReminderSchedule, t: Translator) -> Screen:
     """Ask before replacing the cluster's own steps by the usual ones."""
-    steps = (_make_step_entry(step, state, t, opens=False) for step in usual.rungs)
+    steps = (_make_step_entry(step, state, t, opens=False) for step in usual.steps)
     layout = Layout(
         t("Return to the usual steps?"),
         context=_format_title(state, t),

@@ -114,8 +114,8 @@ def load_reminder_schedule(session: Session, cluster_id: int, kind: DutyKind) ->
 
 def list_changed_schedules(session: Session, cluster_id: int) -> frozenset[DutyKind]:
     """Return the kinds of duty whose reminder schedule differs from the default in this cluster."""
-    ladders = load_reminder_schedules(session, [cluster_id]).get(cluster_id, {})
-    return frozenset(kind for kind, schedule in ladders.items() if schedule != USUAL[kind])
+    schedules = load_reminder_schedules(session, [cluster_id]).get(cluster_id, {})
+    return frozenset(kind for kind, schedule in schedules.items() if schedule != USUAL[kind])
 
 
 def _book(session: Session, cluster_id: int, now: datetime) -> ReminderSnapshot:
@@ -189,7 +189,7 @@ def _steps(
     session: Session, book: ReminderSnapshot, now: datetime, until: datetime
 ) -> tuple[StepState, ...]:
     """List the steps before `until` that are not done, not begun, and nobody's duty."""
-    owed = {duty.thing for duty in book.duties}
+    open_keys = {duty.thing for duty in book.duties}
     return tuple(
         step
         for year in years_under_way(session, book.cluster_id, local_date(now))
@@ -197,5 +197,5 @@ def _steps(
         if now <= step.at < until
         and not step.done
         and step.link is None
-        and f"step:{year}:{step.step.value}" not in owed
+        and f"step:{year}:{step.step.value}" not in open_keys
     )

@@ -29,7 +29,11 @@ from tests.stage import MONDAY
 WORDS = "Theo biên bản cuộc họp của cụm"
 """Good as a name, a reason or a comment."""
 PHOTO = picture()
-BELLS = {"mail": "", "zalo-bot": "https://zalo.example/bot", "zalo-group": "https://zalo.example/g"}
+NOTIFIER_CONTACTS = {
+    "mail": "",
+    "zalo-bot": "https://zalo.example/bot",
+    "zalo-group": "https://zalo.example/g",
+}
 
 
 @dataclass
@@ -201,7 +205,7 @@ class Play:
             person=access.find_actor(session, account, local_date(self.now)),
             keys=self.keys,
             page="https://thidua.example",
-            bells=BELLS,
+            notifier_contacts=NOTIFIER_CONTACTS,
             read_sample_table=read_sample_criteria,
             **request,
         )

@@ -305,7 +305,7 @@ async def test_a_waiting_mail_is_sent_once_after_a_step(stage, step):
     person = await with_bells(stage, AddressKind.MAIL)
     owe_all(stage, [person], "one")
     await stage.settle()
-    mail = stage.bells[AddressKind.MAIL]
+    mail = stage.notifiers[AddressKind.MAIL]
     assert not mail.arrived
 
     await reboot_with_step(stage, step)

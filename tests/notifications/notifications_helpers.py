@@ -18,14 +18,14 @@ class Ringer:
     pause, contact = 0.0, "https://zalo.me/1"
 
     def __init__(self):
-        self.arrived, self.troubles = [], []
+        self.arrived, self.errors = [], []
 
     async def notify(self, sound):
-        if self.troubles and self.troubles[0] is not ChannelUnavailable:
-            raise self.troubles.pop(0)
+        if self.errors and self.errors[0] is not ChannelUnavailable:
+            raise self.errors.pop(0)
         self.arrived.append(sound)
-        if self.troubles:  # it has arrived, and nobody says so
-            raise self.troubles.pop(0)
+        if self.errors:  # it has arrived, and nobody says so
+            raise self.errors.pop(0)
 
     async def stop(self):
         """Nothing is held."""
@@ -38,7 +38,7 @@ async def with_bells(stage, *kinds):
     stage.open_period(DUE_IN)
     await stage.settle()
     moves_to_the_page(stage, phone)
-    stage.bells = {kind: Ringer() for kind in kinds}
+    stage.notifiers = {kind: Ringer() for kind in kinds}
     await stage.restart()
 
     def add(session):

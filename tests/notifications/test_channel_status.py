@@ -119,9 +119,9 @@ def test_a_report_holds_no_text_and_no_id_at_any_depth(field, depth):
 
 async def test_the_doctor_has_zalo_call_the_webhook(stage):
     zalo = await start(stage)
-    (reached,) = await examine_zalo_webhook(stage.bells)
+    (reached,) = await examine_zalo_webhook(stage.notifiers)
     zalo.platform.webhook_outcome = "webhook.err.tls"
-    (failed,) = await examine_zalo_webhook(stage.bells)
+    (failed,) = await examine_zalo_webhook(stage.notifiers)
 
     assert reached.good
     assert (failed.good, failed.said) == (False, "webhook.err.tls")

@@ -36,7 +36,7 @@ async def post(stage):
         sender = "Thi đua tỉnh <thidua@tinh.gov.vn>"
         mail = Mail(MailServer("127.0.0.1", port, sender, "thidua", "mat khau", "none"))
         mail.pause = 0.0
-        stage.bells, stage.address = {AddressKind.MAIL: mail}, PAGE
+        stage.notifiers, stage.address = {AddressKind.MAIL: mail}, PAGE
         await stage.restart()
         yield server
 

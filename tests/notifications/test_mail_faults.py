@@ -115,7 +115,7 @@ async def test_a_fault_is_shown_to_the_operator_and_ends_when_the_server_is_mend
         return "\n".join(status_lines(state, Room(0, 0), 0, translator("en")))
 
     person = await with_bells(stage, AddressKind.MAIL)
-    async with mailing(handler) as stage.bells[AddressKind.MAIL]:
+    async with mailing(handler) as stage.notifiers[AddressKind.MAIL]:
         await stage.restart()
         await until(stage, 20, 9)
         await stage.later(seconds=20)

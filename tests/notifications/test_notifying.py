@@ -56,7 +56,7 @@ async def hears(stage, person, key="one"):
 @pytest.mark.parametrize("step", range(1, 15))
 async def test_a_kill_between_any_two_steps_loses_nothing(stage, step):
     person = await with_bells(stage, AddressKind.MAIL)
-    bell = stage.bells[AddressKind.MAIL]
+    bell = stage.notifiers[AddressKind.MAIL]
     steps, real, answered = [], stage.database.run, []
 
     def at_step():
@@ -92,9 +92,9 @@ async def test_a_kill_between_any_two_steps_loses_nothing(stage, step):
 async def test_two_processes_send_one_notification(postgresql_stage):
     stage = postgresql_stage
     person = await with_bells(stage, AddressKind.MAIL)
-    bell = stage.bells[AddressKind.MAIL]
+    bell = stage.notifiers[AddressKind.MAIL]
     database = Database(stage.url)
-    other = NotificationSender(database, stage.bells, stage.clock, stage.rng, "b" * 32, "")
+    other = NotificationSender(database, stage.notifiers, stage.clock, stage.rng, "b" * 32, "")
     for number in range(5):
         stage.do(
             lambda session, number=number: enqueue_notifications(
@@ -111,7 +111,7 @@ async def test_two_processes_send_one_notification(postgresql_stage):
 async def test_letters_that_arrive_during_a_notification_cause_another(either_stage):
     stage = either_stage
     person = await with_bells(stage, AddressKind.MAIL)
-    bell = stage.bells[AddressKind.MAIL]
+    bell = stage.notifiers[AddressKind.MAIL]
     real = bell.notify
 
     async def slowly(sound):
@@ -142,8 +142,8 @@ async def test_letters_that_arrive_during_a_notification_cause_another(either_st
 )
 async def test_the_next_address_is_used_when_one_fails(stage, trouble, kept):
     person = await with_bells(stage, AddressKind.MAIL, AddressKind.ZALO_BOT)
-    mail, zalo = stage.bells.values()
-    mail.troubles = [trouble] * (TRIES if kept is None else 1)
+    mail, zalo = stage.notifiers.values()
+    mail.errors = [trouble] * (TRIES if kept is None else 1)
     await hears(stage, person)
     await stage.later(minutes=5)
     await stage.later(minutes=5)
@@ -155,8 +155,8 @@ async def test_the_next_address_is_used_when_one_fails(stage, trouble, kept):
 
 async def test_a_failed_address_works_again_after_a_successful_test(stage):
     person = await with_bells(stage, AddressKind.MAIL)
-    [mail] = stage.bells.values()
-    mail.troubles = [ChatUnreachable()]
+    [mail] = stage.notifiers.values()
+    mail.errors = [ChatUnreachable()]
     await hears(stage, person)
 
     assert stage.rows(NotificationAddress)[0].trouble is AddressProblem.GONE
@@ -175,7 +175,7 @@ async def test_a_failed_address_works_again_after_a_successful_test(stage):
 
 async def test_a_database_that_is_away_for_a_moment_doubles_nothing(stage):
     person = await with_bells(stage, AddressKind.MAIL)
-    [mail] = stage.bells.values()
+    [mail] = stage.notifiers.values()
     real, failures = stage.database.run, [OperationalError("", {}, Exception())] * 2
 
     async def run(work):
@@ -193,8 +193,8 @@ async def test_a_database_that_is_away_for_a_moment_doubles_nothing(stage):
 
 async def test_an_address_with_a_spent_quota_is_retried_the_next_day(stage):
     person = await with_bells(stage, AddressKind.ZALO_BOT)
-    [zalo] = stage.bells.values()
-    zalo.troubles = [QuotaExhausted()]
+    [zalo] = stage.notifiers.values()
+    zalo.errors = [QuotaExhausted()]
     await hears(stage, person)
 
     assert stage.rows(NotificationAddress)[0].trouble is AddressProblem.SPENT
@@ -208,9 +208,9 @@ async def test_an_address_with_a_spent_quota_is_retried_the_next_day(stage):
 async def test_an_address_that_fails_for_a_day_is_reported_to_the_head(stage):
     head = await stage.head()
     person = await with_bells(stage, AddressKind.MAIL)
-    [mail] = stage.bells.values()
+    [mail] = stage.notifiers.values()
     await until(stage, 20, 8)
-    mail.troubles = [RateLimited(60)] * 1000
+    mail.errors = [RateLimited(60)] * 1000
     await until(stage, 20, 10)
 
     assert stage.rows(PendingNotification)[0].due_at
@@ -229,7 +229,7 @@ async def test_a_person_without_the_page_gets_no_notification(stage):
     phone = await stage.joins("Kho bạc", Role.OFFICER)
     person = person_of(stage, phone)
     stage.open_period()
-    stage.bells = {AddressKind.MAIL: Ringer()}
+    stage.notifiers = {AddressKind.MAIL: Ringer()}
     await stage.restart()
     stage.do(
         lambda session: session.add(
@@ -243,7 +243,7 @@ async def test_a_person_without_the_page_gets_no_notification(stage):
 
 async def test_an_address_of_a_switched_off_channel_does_not_count(stage):
     person = await with_bells(stage, AddressKind.MAIL)
-    kept, stage.bells = stage.bells, {}
+    kept, stage.notifiers = stage.notifiers, {}
     await stage.restart()
 
     assert stage.rows(NotificationAddress)[0].trouble is AddressProblem.OFF
@@ -252,7 +252,7 @@ async def test_an_address_of_a_switched_off_channel_does_not_count(stage):
 
     assert stage.rows(PendingNotification) == []
 
-    stage.bells = kept
+    stage.notifiers = kept
     await stage.restart()
 
     assert stage.rows(NotificationAddress)[0].trouble is None

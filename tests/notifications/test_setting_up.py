@@ -86,14 +86,14 @@ async def test_the_doctor_tries_both_ways_of_zalo(stage):
 
     async def findings(token, refresh):
         app, wire = OaApp("413", "secret", "key", refresh), httpx.ASGITransport(oa.app)
-        bells = {
+        notifiers = {
             AddressKind.ZALO_BOT: ZaloBot(token, "http://bots", httpx.ASGITransport(bots.app)),
             AddressKind.ZALO_OA: OfficialAccount(
                 app, stage.database, stage.clock, "http://oa", "http://oauth", wire
             ),
         }
-        bell_findings = await check_notifiers(bells)
-        for bell in bells.values():
+        bell_findings = await check_notifiers(notifiers)
+        for bell in notifiers.values():
             await bell.stop()
         return bell_findings
 

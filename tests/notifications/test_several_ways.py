@@ -56,7 +56,7 @@ async def test_a_person_who_blocked_the_bot_gets_the_letter_on_the_page_and_is_n
     stage, both
 ):
     _visitor, phone, person = both
-    stage.bells = {AddressKind.MAIL: Ringer()}
+    stage.notifiers = {AddressKind.MAIL: Ringer()}
     await stage.restart()
     stage.do(
         lambda session: session.add(
@@ -83,7 +83,7 @@ async def test_a_person_who_blocked_the_bot_gets_the_letter_on_the_page_and_is_n
 async def test_notifications_are_sent_while_telegram_is_unavailable(stage, both):
     _visitor, phone, person = both
     mail = Ringer()
-    stage.bells = {AddressKind.MAIL: mail}
+    stage.notifiers = {AddressKind.MAIL: mail}
     await stage.restart()
     stage.do(
         lambda session: session.add(

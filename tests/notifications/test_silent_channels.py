@@ -64,7 +64,7 @@ async def add_mail(stage, port, person_id):
     """Set up mail beside Zalo, and give the head an address that has never been used."""
     mail = Mail(MailServer("127.0.0.1", port, "thidua@tinh.gov.vn", "", "", "none"))
     mail.pause = 0.0
-    stage.bells[AddressKind.MAIL] = mail
+    stage.notifiers[AddressKind.MAIL] = mail
     await stage.restart()
     bell = NotificationAddress(person_id=person_id, kind=AddressKind.MAIL, address=HEAD)
     stage.do(lambda session: session.add(bell))

@@ -33,7 +33,7 @@ async def served(stage, address="", *, plain_http=False):
         stage.clock,
         address,
         at_once,
-        mails=AddressKind.MAIL in stage.bells,
+        mails=AddressKind.MAIL in stage.notifiers,
         store=stage.store,
         plain_http=plain_http,
     )

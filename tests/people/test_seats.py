@@ -298,7 +298,7 @@ async def test_a_person_who_loses_a_seat_is_told_by_mail_or_zalo(stage, kind, ta
     stage.do(lambda s: give_consent(s, None, 1, stage.clock()))
     await stage.settle()
     await stage.later(**GATHERED_BY)
-    asked, lost = (notification.text for notification in stage.bells[kind].arrived)
+    asked, lost = (notification.text for notification in stage.notifiers[kind].arrived)
 
     assert "chờ xác nhận" in asked
     assert ("người khác thay đồng chí" if taken else "Đồng chí thôi đại diện") in lost

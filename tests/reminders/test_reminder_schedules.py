@@ -45,7 +45,7 @@ async def test_reminders_come_on_the_days_that_the_head_typed(either_stage):
 
     assert "Đã thay đổi các mốc nhắc" in head.card
     assert "Trước hạn 5 ngày: 9:00" in head.card
-    assert [rung.days for rung in stored(stage).rungs] == [12, 5, 0]
+    assert [step.days for step in stored(stage).steps] == [12, 5, 0]
 
     await until(stage, 11, 9)
     await until(stage, 16, 9)
@@ -83,15 +83,15 @@ async def test_a_steps_tone_and_readers_are_toggled(stage):
 
     chosen = [label for label in head.buttons if label[0] in "●☑"]
     assert chosen == ["☑️ cán bộ phụ trách", "☑️ thủ trưởng đơn vị", "● khẩn trương, có chuông"]
-    rung = stored(stage).rungs[1]
-    assert (rung.tone, rung.audience) == (Tone.URGENT, {Audience.OFFICER, Audience.LEADER})
+    step = stored(stage).steps[1]
+    assert (step.tone, step.audience) == (Tone.URGENT, {Audience.OFFICER, Audience.LEADER})
     assert len(stage.rows(Audit, verb="ladder changed")) == 2, "pressed twice, changed once"
 
     await head.tap("☑️ thủ trưởng")
     await head.tap("☑️ cán bộ")
 
     assert "Cần có ít nhất một lần nhắc và người nhận" in head.card
-    assert stored(stage).rungs[1].audience == {Audience.OFFICER}
+    assert stored(stage).steps[1].audience == {Audience.OFFICER}
 
 
 async def test_hour_and_days_after_are_chosen_and_the_usual_steps_come_back(stage):
@@ -107,7 +107,7 @@ async def test_hour_and_days_after_are_chosen_and_the_usual_steps_come_back(stag
     await head.tap("○ Không nhắc")
 
     assert "Sau hạn: không nhắc." in head.card
-    assert ({rung.hour for rung in stored(stage).rungs}, stored(stage).after_days) == ({15}, 0)
+    assert ({step.hour for step in stored(stage).steps}, stored(stage).after_days) == ({15}, 0)
 
     await head.tap("Các loại việc")
 

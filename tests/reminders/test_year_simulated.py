@@ -38,14 +38,14 @@ def test_every_reminder_comes_exactly_once_though_the_bot_dies_again_and_again(e
 
 def _a_day_early(monkeypatch):
     usual = dict(rules.USUAL)
-    ladder = usual[DutyKind.SHEET]
-    rungs = tuple(_moved(rung) if rung.days == 3 else rung for rung in ladder.rungs)
-    usual[DutyKind.SHEET] = ReminderSchedule(rungs, ladder.after_days)
+    schedule = usual[DutyKind.SHEET]
+    steps = tuple(_moved(step) if step.days == 3 else step for step in schedule.steps)
+    usual[DutyKind.SHEET] = ReminderSchedule(steps, schedule.after_days)
     monkeypatch.setattr(plan, "USUAL", MappingProxyType(usual))
 
 
-def _moved(rung):
-    return type(rung)(4, rung.hour, rung.tone, rung.audience)
+def _moved(step):
+    return type(step)(4, step.hour, step.tone, step.audience)
 
 
 def _again_and_again(monkeypatch):

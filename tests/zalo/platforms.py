@@ -46,7 +46,7 @@ class Zalo:
             )
             await self.ours.check_connection()
         self.ours.pause = 0.0
-        stage.bells = {self.kind: self.ours}
+        stage.notifiers = {self.kind: self.ours}
         await stage.restart()
 
     async def run(self, work):
@@ -56,7 +56,7 @@ class Zalo:
     async def call_webhook(self, body, headers):
         stage = self.stage
         door = Doorway(stage.database, stage.clock, PAGE, stage.app.accept, stage.quota)
-        transport = httpx.ASGITransport(add_webhooks(stage.site, stage.bells, door))
+        transport = httpx.ASGITransport(add_webhooks(stage.site, stage.notifiers, door))
         async with httpx.AsyncClient(transport=transport) as wire:
             response = await wire.post(PAGE + self.path, content=body, headers=headers)
         await asyncio.gather(*getattr(self.ours, "_under_way", ()))

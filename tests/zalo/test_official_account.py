@@ -62,10 +62,10 @@ class Official:
 
 @pytest.fixture(params=[False, True], ids=["business", "government"])
 async def official(stage, request):
-    stage.bells, stage.address = {AddressKind.ZALO_OA: Ringer()}, PAGE
+    stage.notifiers, stage.address = {AddressKind.ZALO_OA: Ringer()}, PAGE
     await stage.restart()
     new_official = Official(stage, government=request.param)
-    stage.bells[AddressKind.ZALO_OA] = new_official.account
+    stage.notifiers[AddressKind.ZALO_OA] = new_official.account
     return new_official
 
 

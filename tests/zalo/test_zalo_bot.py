@@ -23,9 +23,9 @@ async def zalo(stage):
     platform = BotPlatform(stage.clock, TOKEN, idle=0.05)
     bot = ZaloBot(TOKEN, "http://zalo", httpx.ASGITransport(platform.app))
     bot.pause = 0.0
-    stage.bells, stage.address = {AddressKind.ZALO_BOT: bot}, PAGE
+    stage.notifiers, stage.address = {AddressKind.ZALO_BOT: bot}, PAGE
     await stage.restart()
-    async with receive_zalo_messages(stage.bells, Doorway(stage.database, stage.clock, PAGE)):
+    async with receive_zalo_messages(stage.notifiers, Doorway(stage.database, stage.clock, PAGE)):
         await sees(lambda: bot.contact)
         yield platform
 

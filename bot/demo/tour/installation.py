@@ -88,14 +88,14 @@ async def install(language: str) -> AsyncIterator[Installation]:
                 sign_in_with_address, cluster.in_zalo, kind, ZALO_ADDRESS, zalo.cookie[1], clock
             )
         )
-        bells = {kind: ZaloBot(ZALO_TOKEN, "http://zalo", httpx.ASGITransport(platform.app))}
-        chats = ZaloChats(database, clock, address, bells, Quota())
+        notifiers = {kind: ZaloBot(ZALO_TOKEN, "http://zalo", httpx.ASGITransport(platform.app))}
+        chats = ZaloChats(database, clock, address, notifiers, Quota())
 
         url = await stack.enter_async_context(serve(world))
-        ways = DemoChannels(pages.channel, chats.bells, address, chats)
+        ways = DemoChannels(pages.channel, chats.notifiers, address, chats)
         app = await stack.enter_async_context(bot.running(url, ways))
         await stack.enter_async_context(
-            receive_zalo_messages(bells, Doorway(database, clock, address, bot.accept))
+            receive_zalo_messages(notifiers, Doorway(database, clock, address, bot.accept))
         )
         stack.push_async_exit(page_servers)  # open pages must not outlast the database
         yield Installation(app, world, pages, cluster, head, zalo)

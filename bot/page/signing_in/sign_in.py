@@ -79,7 +79,7 @@ class Door:
     ) -> None:
         self._database, self._clock, self._say, self._press = database, clock, say, press
         self._visits, self._mails = Visits(database, clock), mails
-        self._chance, self._tries = SystemRandom(), WrongTries(database, clock, sleep)
+        self._rng, self._tries = SystemRandom(), WrongTries(database, clock, sleep)
 
     def routes(self) -> list[Route]:
         """Return the routes; that for lost access only if codes can be sent by mail."""
@@ -187,10 +187,10 @@ class Door:
                 return None
             if known is not None:
                 return known, f"/start {code}", False
-            number = devices.new_number(self._chance)
+            number = devices.new_number(self._rng)
             devices.sign_in(session, number, token, now, kind)
             return number, f"/start {code}", True
-        same = logins.redeem_sign_in_code(session, typed, now, self._chance)
+        same = logins.redeem_sign_in_code(session, typed, now, self._rng)
         if same is None:
             return None
         devices.sign_in(session, same, token, now, kind)
@@ -244,7 +244,7 @@ class Door:
         )
 
         def work(session: Session) -> int:
-            number = pins.restore_seat_by_pin(session, code, person_id, now, self._chance)
+            number = pins.restore_seat_by_pin(session, code, person_id, now, self._rng)
             devices.sign_in(session, number, token, now, kind)
             pins.record_pin_entry(session, token, now)
             logins.notify_of_new_browser(session, number, token, now)
@@ -324,16 +324,12 @@ class Door:
             return RedirectResponse("/", 303)
         return await self._choosing(request)
 
-    async def _choosing(self, request: Request, trouble: Any = "", status: int = 200) -> Response:
+    async def _choosing(self, request: Request, error: Any = "", status: int = 200) -> Response:
         token, t = self._visits.token(request), await self._t(request)
         if await self._database.run(partial(pins.needs_pin, token=token, now=self._clock())):
-            return respond_with_html(
-                drawing.render_pin_prompt({"next": "/pin"}, t, trouble), status
-            )
+            return respond_with_html(drawing.render_pin_prompt({"next": "/pin"}, t, error), status)
         pin = await self._database.run(partial(pins.load_stored_pin, token=token))
-        return respond_with_html(
-            drawing.render_pin_form(t, trouble, has_one=pin is not None), status
-        )
+        return respond_with_html(drawing.render_pin_form(t, error, has_one=pin is not None), status)
 
     async def change_pin(self, request: Request) -> Response:
         """Set or remove the PIN, or check one that was entered in a new browser."""
@@ -384,7 +380,7 @@ class Door:
         """Show the browsers and chats in which the person is signed in."""
         return await self._devices(request, "")
 
-    async def _devices(self, request: Request, code: str, trouble: Markup | str = "") -> Response:
+    async def _devices(self, request: Request, code: str, error: Markup | str = "") -> Response:
         who = await self._visits.who(request)
         if who is None:
             return RedirectResponse("/", 303)
@@ -394,11 +390,9 @@ class Door:
         # A code is made by a form, whose origin is the address as the browser knows it.
         place = request.headers.get("origin", "")
         links = await self._database.run(partial(list_links, number=who))
-        shown = drawing.Devices(
-            browsers, chats, here, code, place, in_zalo(request), links, trouble
-        )
+        shown = drawing.Devices(browsers, chats, here, code, place, in_zalo(request), links, error)
         return respond_with_html(
-            drawing.render_devices(shown, await self._t(request)), 422 if trouble else 200
+            drawing.render_devices(shown, await self._t(request)), 422 if error else 200
         )
 
     async def change_devices(self, request: Request) -> Response:
@@ -418,7 +412,7 @@ class Door:
             return await self._choose_zalo(request, who, AddressKind(which), agrees=kind == "talk")
         if what == "code":
             now = self._clock()
-            work = partial(devices.create_sign_in_code, user_id=who, now=now, rng=self._chance)
+            work = partial(devices.create_sign_in_code, user_id=who, now=now, rng=self._rng)
             return await self._devices(request, await self._database.run(work))
         if what in ("others", "this"):
             end = partial(devices.sign_out, user_id=who, token=token, others=what == "others")

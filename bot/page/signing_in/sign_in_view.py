@@ -29,7 +29,7 @@ def render_code_form(
     `mails` says whether codes can be sent by e-mail, and `in_zalo` that Zalo's app shows the page.
     `was_signed_out`: the browser has a cookie that opens nothing any more.
     """
-    trouble = wrong and t(
+    error = wrong and t(
         "This code does not open anything. Please compare it letter by letter, or ask whoever "
         "gave it to you for a new one."
     )
@@ -39,7 +39,7 @@ def render_code_form(
         arrival=arrival,
         mails=mails,
         signed_in=signed_in,
-        trouble=trouble,
+        error=error,
         typed=typed,
         in_zalo=in_zalo,
         was_signed_out=was_signed_out,
@@ -62,17 +62,15 @@ def render_identity_question(code: str, here: str, invited: str, t: Translator) 
 
 
 def render_returning_member_form(
-    code: str, arrival: Arrival, t: Translator, trouble: Markup | str = ""
+    code: str, arrival: Arrival, t: Translator, error: Markup | str = ""
 ) -> str:
     """Render the form in which a seat's earlier holder enters their PIN to regain their account."""
-    return render_template(
-        "sign_in/came_before.html", t, code=code, arrival=arrival, trouble=trouble
-    )
+    return render_template("sign_in/came_before.html", t, code=code, arrival=arrival, error=error)
 
 
-def render_pin_form(t: Translator, trouble: Markup | str = "", *, has_one: bool) -> str:
+def render_pin_form(t: Translator, error: Markup | str = "", *, has_one: bool) -> str:
     """Render the form to set, change or remove the PIN."""
-    return render_template("sign_in/choose_pin.html", t, trouble=trouble, has_one=has_one)
+    return render_template("sign_in/choose_pin.html", t, error=error, has_one=has_one)
 
 
 def render_pin_offer(t: Translator) -> Markup:
@@ -85,9 +83,9 @@ def render_pin_saved(t: Translator) -> str:
     return render_template("sign_in/pin_saved.html", t)
 
 
-def render_pin_prompt(onward: Mapping[str, str], t: Translator, trouble: Markup | str = "") -> str:
+def render_pin_prompt(onward: Mapping[str, str], t: Translator, error: Markup | str = "") -> str:
     """Render the PIN prompt of a new browser; `onward` holds the request to resume afterwards."""
-    return render_template("sign_in/ask_pin.html", t, onward=onward, trouble=trouble)
+    return render_template("sign_in/ask_pin.html", t, onward=onward, error=error)
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,7 +102,7 @@ class Devices:
     """The page's own address."""
     in_zalo: bool
     zalo: Sequence[ZaloLink] = ()
-    trouble: Markup | str = ""
+    error: Markup | str = ""
 
     def draw_qr(self) -> Markup:
         """Draw the link for the other device. The code is its fragment, which no log sees."""
@@ -114,4 +112,4 @@ class Devices:
 
 def render_devices(shown: Devices, t: Translator) -> str:
     """Render the list of devices, with buttons to sign each out and to add another."""
-    return render_template("sign_in/devices.html", t, shown=shown, trouble=shown.trouble)
+    return render_template("sign_in/devices.html", t, shown=shown, error=shown.error)

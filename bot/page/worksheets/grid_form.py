@@ -19,7 +19,7 @@ def read_edits(form: Mapping[str, object]) -> list[Edit]:
         value, seen = str(sent).replace("\r\n", "\n").strip(), str(form.get(f"s.{key}.{name}"))
         if make_change_digest(value) != seen:
             edit = edits.setdefault(key, Edit(key, confirmed=f"sure.{key}" in form))
-            edit.values[name], edit.seen[name] = value, seen
+            edit.values[name], edit.expected[name] = value, seen
     key, _, payload = str(form.get("press", "")).partition(".")
     if payload:
         edits.setdefault(key, Edit(key)).pressed = payload

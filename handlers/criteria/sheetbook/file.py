@@ -72,7 +72,7 @@ class OpenedWorkbook:
 
     sheet_id: int
     unit_id: int
-    stamp: str
+    checksum: str
     rows: Mapping[str, Mapping[str, WorkbookCell]]
     criteria: str = ""
     """The hash of the criteria table that it was made from."""

@@ -16,7 +16,7 @@ from models.shared.refusals import UnknownButton
 
 def _require_channel(turn: Turn, kind: AddressKind) -> None:
     """Raise UnknownButton unless the operator has set up this channel."""
-    if kind not in turn.bells:
+    if kind not in turn.notifier_contacts:
         raise UnknownButton
 
 
@@ -31,7 +31,7 @@ def show_notification_settings(turn: Turn) -> Screen:
     devices = _list_devices(turn)
     return view.render_notification_settings(
         addresses,
-        turn.bells,
+        turn.notifier_contacts,
         _get_topic(turn),
         turn.t,
         devices,
@@ -41,7 +41,9 @@ def show_notification_settings(turn: Turn) -> Screen:
 
 
 def _list_devices(turn: Turn) -> tuple[PushDevice, ...]:
-    return list_push_devices(turn.session, turn.me.person_id) if PUSH in turn.bells else ()
+    return (
+        list_push_devices(turn.session, turn.me.person_id) if PUSH in turn.notifier_contacts else ()
+    )
 
 
 @on.show("bells.device")
@@ -87,10 +89,10 @@ def confirm_mail_code(turn: Turn) -> Screen:
 def connect_zalo(turn: Turn, kind: AddressKind) -> Screen:
     """Show a code that connects the Zalo account from which it is sent."""
     _require_channel(turn, kind)
-    if not turn.bells[kind]:
+    if not turn.notifier_contacts[kind]:
         return show_notification_settings(turn).with_notice(view.say_zalo_unavailable(turn.t))
     code = act.code_for_zalo(turn.session, turn.me, kind, turn.now, turn.rng)
-    return view.render_zalo_code(kind, turn.bells[kind], code, _get_topic(turn), turn.t)
+    return view.render_zalo_code(kind, turn.notifier_contacts[kind], code, _get_topic(turn), turn.t)
 
 
 @on.act("bells.try")
@@ -98,7 +100,9 @@ def send_trial_notification(turn: Turn, kind: AddressKind) -> Screen:
     """Send a trial notification, unless one was sent a moment ago."""
     _require_channel(turn, kind)
     is_queued = act.queue_test_message(turn.session, turn.me, kind, turn.now)
-    return show_notification_settings(turn).with_notice(view.say_trial_sent(turn.t, owed=is_queued))
+    return show_notification_settings(turn).with_notice(
+        view.say_trial_sent(turn.t, is_queued=is_queued)
+    )
 
 
 @on.act("bells.remove")
@@ -111,9 +115,9 @@ def remove_notification_address(turn: Turn, kind: AddressKind) -> Screen:
 @on.show("bells.login")
 def ask_sign_in(turn: Turn) -> Screen:
     """Say what signing in by mail means, before it is allowed."""
-    for bell in list_notification_addresses(turn.session, turn.me.person_id):
-        if bell.kind is AddressKind.MAIL and bell.address:
-            return view.ask_sign_in(bell.address, turn.t)
+    for state in list_notification_addresses(turn.session, turn.me.person_id):
+        if state.kind is AddressKind.MAIL and state.address:
+            return view.ask_sign_in(state.address, turn.t)
     raise NoSuchAddress
 
 

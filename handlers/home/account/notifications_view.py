@@ -25,7 +25,7 @@ def name_channel(kind: AddressKind, t: Translator) -> Markup:
 
 
 def render_notification_settings(
-    bells: Sequence[AddressState],
+    addresses: Sequence[AddressState],
     places: Mapping[str, str],
     topic: str,
     t: Translator,
@@ -35,28 +35,28 @@ def render_notification_settings(
     offers_sign_in: bool = True,
 ) -> Screen:
     """Render the person's addresses and devices with their states, and what can be added."""
-    by_kind = {bell.kind: bell for bell in bells}
+    by_kind = {state.kind: state for state in addresses}
     awaits_code = AddressKind.MAIL in by_kind and by_kind[AddressKind.MAIL].asked
     current = next((device for device in devices if device.id == this_device), None)
     subscribed = [device for device in devices if device.state is not PushState.OFF]
-    is_set_up = any(bell.address for bell in bells) or any(
+    is_set_up = any(state.address for state in addresses) or any(
         device.state is PushState.WORKING for device in devices
     )
     is_in_app = current is not None and _is_in_app(current.kind)
     layout = Layout(
         t("Being told of news"),
         body=t("🔑 Signing in by e-mail is on: whoever reads that mailbox can act in your name.")
-        if any(bell.signs_in for bell in bells)
+        if any(state.signs_in for state in addresses)
         else "",
         entries=(
             *(_describe_device(device, t, is_here=device is current) for device in subscribed),
-            *(_describe_address(bell, t) for bell in bells if bell.address),
+            *(_describe_address(state, t) for state in addresses if state.address),
         ),
         footnote=_advise_on_push("Zalo", t) if is_in_app and not is_set_up else "",
     )
     if awaits_code:
         layout = replace(layout, question=_ask_for_code(by_kind[AddressKind.MAIL], t))
-    elif not (bells or subscribed):
+    elif not (addresses or subscribed):
         question = t("Choose where reminders of deadlines, meetings and votes should come.")
         layout = replace(layout, question=question)
     choices = [
@@ -77,9 +77,9 @@ def render_notification_settings(
     rows: list[tuple[Button, ...]] = [(choice,) for choice in choices]
     rows += [
         row
-        for bell in bells
-        if bell.address
-        for row in _list_address_buttons(bell, t, offers_sign_in)
+        for state in addresses
+        if state.address
+        for row in _list_address_buttons(state, t, offers_sign_in)
     ]
     for device in subscribed:
         label = t("Switch off: %(name)s", name=_name_device(device, t, is_here=device is current))
@@ -149,58 +149,58 @@ def _label_setup_button(kind: AddressKind, t: Translator) -> Markup:
     }[kind]
 
 
-def _describe_address(bell: AddressState, t: Translator) -> Entry:
-    notes = [bell.address] if bell.kind is AddressKind.MAIL else []
-    if bell.trouble is not None:
+def _describe_address(state: AddressState, t: Translator) -> Entry:
+    notes = [state.address] if state.kind is AddressKind.MAIL else []
+    if state.problem is not None:
         status = Status(t("paused"), "bad")
-        notes.append(_describe_problem(bell.trouble, t))
-    elif bell.fault:
+        notes.append(_describe_problem(state.problem, t))
+    elif state.fault:
         status = Status(t("the last text could not be sent"), "bad")
-    elif bell.on_its_way:
+    elif state.on_its_way:
         status = Status(t("a text is on its way"), "waiting")
     else:
         status = Status(t("ready for texts"), "good")
-        if bell.rang_at is not None:
-            notes.append(t("last used at %(when)s", when=t.moment(bell.rang_at)))
-    return Entry(name_channel(bell.kind, t), status=status, note=Markup(" · ").join(notes))
+        if state.rang_at is not None:
+            notes.append(t("last used at %(when)s", when=t.moment(state.rang_at)))
+    return Entry(name_channel(state.kind, t), status=status, note=Markup(" · ").join(notes))
 
 
-def _describe_problem(trouble: AddressProblem, t: Translator) -> Markup:
+def _describe_problem(problem: AddressProblem, t: Translator) -> Markup:
     return {
         AddressProblem.GONE: t("takes no messages any more"),
         AddressProblem.CLOSED: t("please write a word there in Zalo, then it works again"),
         AddressProblem.SPENT: t("the day's or the month's messages are used up"),
         AddressProblem.OFF: t("switched off by the administrator"),
-    }[trouble]
+    }[problem]
 
 
-def _ask_for_code(bell: AddressState, t: Translator) -> Markup:
-    if bell.undelivered:
+def _ask_for_code(state: AddressState, t: Translator) -> Markup:
+    if state.undelivered:
         return t(
             "⚠️ No code could be sent to %(address)s. Please check the address and enter it again.",
-            address=bell.asked,
+            address=state.asked,
         )
     return t(
         "A code of 6 digits is on its way to <b>%(address)s</b>. Please type it here. If it does "
         "not come, please look among the unwanted mail, too.",
-        address=bell.asked,
+        address=state.asked,
     )
 
 
 def _list_address_buttons(
-    bell: AddressState, t: Translator, offers_sign_in: bool
+    state: AddressState, t: Translator, offers_sign_in: bool
 ) -> list[tuple[Button, ...]]:
-    name, kind = name_channel(bell.kind, t), bell.kind.value
+    name, kind = name_channel(state.kind, t), state.kind.value
     trial = button(t("Try %(name)s", name=name), "bells.try", kind, role="link")
     remove = button(t("Remove %(name)s", name=name), "bells.remove", kind, role="link")
     change = button(t("Another address"), "bells.mail", role="link")
     login = (
         button(t("Switch off signing in by e-mail"), "bells.allow", 0, role="link")
-        if bell.signs_in
+        if state.signs_in
         else button(t("Sign in by e-mail"), "bells.login", role="link")
     )
-    mail_rows = [(change,), (login,)] if offers_sign_in or bell.signs_in else [(change,)]
-    return [(trial, remove), *(mail_rows if bell.kind is AddressKind.MAIL else [])]
+    mail_rows = [(change,), (login,)] if offers_sign_in or state.signs_in else [(change,)]
+    return [(trial, remove), *(mail_rows if state.kind is AddressKind.MAIL else [])]
 
 
 def _make_back_row(t: Translator) -> tuple[Button]:
@@ -275,9 +275,9 @@ def say_code_wrong(t: Translator) -> Markup:
     )
 
 
-def say_trial_sent(t: Translator, *, owed: bool) -> Markup:
-    """Say that a trial is being sent (`owed`), or that one was sent a moment ago."""
-    if owed:
+def say_trial_sent(t: Translator, *, is_queued: bool) -> Markup:
+    """Say that a trial is being sent (`is_queued`), or that one was sent a moment ago."""
+    if is_queued:
         return t("A short text is being sent. It may take a minute to arrive.")
     return t("One was sent a moment ago. Please wait a minute.")
 

@@ -31,12 +31,12 @@ def render_settings(
     t: Translator,
     *,
     by_page: bool = False,
-    bells: bool = False,
+    offers_notifications: bool = False,
 ) -> Screen:
     """Render the settings, each as a row with its present value.
 
     `seats` names the reader's seats by mandate id. `by_page` omits the choice of notices, which
-    always stay on the page. `bells`: a notification channel is set up.
+    always stay on the page. `offers_notifications`: a notification channel is set up.
     """
     seat = me.body or me.seat
     entries = [
@@ -46,7 +46,7 @@ def render_settings(
         Entry(t("Open on another device"), to="ways.code"),
         Entry(t("My data"), to="personal.show"),
     ]
-    if bells:
+    if offers_notifications:
         entries.insert(1, Entry(t("Being told of news"), to="bells.show"))
     if seat and len(me.everywhere) > 1:
         entries.insert(

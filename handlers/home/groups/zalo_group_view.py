@@ -35,7 +35,7 @@ _TOPICS = {
         N_("Usually below other news. With it any unit can show that nothing was changed."),
     ),
 }
-_TROUBLES = {
+_PROBLEMS = {
     GroupProblem.REFUSED: N_("Zalo refused the last post. Is the bot still in the group?"),
     GroupProblem.SPENT: N_("The day's or the month's Zalo messages are used up."),
     GroupProblem.UNANSWERED: N_("Zalo does not answer. Please tell the administrator."),
@@ -52,8 +52,8 @@ def render_group(group: GroupState, t: Translator, *, can_join: bool) -> Screen:
             if can_join
             else t("The bot cannot join Zalo groups here. You can send its reminder yourself.")
         )
-    elif group.trouble:
-        status, body = Status(t("Posts do not arrive"), "bad"), t(_TROUBLES[group.trouble])
+    elif group.problem:
+        status, body = Status(t("Posts do not arrive"), "bad"), t(_PROBLEMS[group.problem])
     elif group.posted_at is None:
         status, body = Status(t("Linked"), "waiting"), t("The bot is about to greet the group.")
     else:
@@ -84,12 +84,12 @@ def render_group(group: GroupState, t: Translator, *, can_join: bool) -> Screen:
 
 def _list_actions(group: GroupState, t: Translator, *, can_join: bool) -> list[Button]:
     cluster_id = group.cluster_id
-    needs_link = can_join and (not group.is_linked or group.trouble is GroupProblem.REFUSED)
+    needs_link = can_join and (not group.is_linked or group.problem is GroupProblem.REFUSED)
     by_hand = button(t("Send a reminder yourself"), "zalo.text", cluster_id, role="link")
     if needs_link:
         link = button(t("Link the Zalo group"), "zalo.code", cluster_id, style="primary")
         actions = [link, by_hand]
-    elif group.is_linked and not group.trouble:
+    elif group.is_linked and not group.problem:
         actions = [button(t("Done"), "home.show", style="primary"), by_hand]
     else:
         actions = [replace(by_hand, role="", style="primary")]

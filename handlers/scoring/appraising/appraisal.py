@@ -218,11 +218,11 @@ def show_proposed_points(
 
 @on.act("appraisal.save")
 def save_proposed_points(
-    turn: Turn, sheet_id: int, number: int, version: int, stamp: str
+    turn: Turn, sheet_id: int, number: int, version: int, checksum: str
 ) -> Screen:
     """Save the points and the reason on screen, and go on to the next item."""
     item = _load_appraisal(turn, sheet_id).by_number(number)
-    ruling = load_confirmed_ruling(turn, stamp)
+    ruling = load_confirmed_ruling(turn, checksum)
     code = _change_item(
         turn, sheet_id, item.code, TypedVerdict(ruling.value, ruling.reason), version
     )

@@ -78,10 +78,10 @@ def _render_answer(
 
 
 @on.act("appraisal.reply")
-def send_answer(turn: Turn, exchange_id: int, stamp: str) -> Screen:
+def send_answer(turn: Turn, exchange_id: int, checksum: str) -> Screen:
     """Accept or decline the explanation with the answer on screen."""
     _load_exchange(turn, exchange_id)  # a stranger learns nothing from a wrong stamp
-    ruling = load_confirmed_ruling(turn, stamp)
+    ruling = load_confirmed_ruling(turn, checksum)
     if ruling.lacks_points:
         raise PointsNeeded
     if ruling.value:

@@ -170,10 +170,12 @@ def show_proposed_points(
 
 
 @on.act("cross.save")
-def save_proposed_points(turn: Turn, task_id: int, number: int, version: int, stamp: str) -> Screen:
+def save_proposed_points(
+    turn: Turn, task_id: int, number: int, version: int, checksum: str
+) -> Screen:
     """Save the points and the comment on screen, and go on to the next item."""
     item = _load_task(turn, task_id).by_number(number)
-    ruling = load_confirmed_ruling(turn, stamp)
+    ruling = load_confirmed_ruling(turn, checksum)
     code = _score_item(turn, task_id, item.code, TypedVerdict(ruling.value, ruling.reason), version)
     return _show_next_item(turn, task_id, code)
 

@@ -259,7 +259,7 @@ def _describe_speaker(speaker: Speaker, t: Translator) -> Status:
         return Status(t("has not joined"), "waiting")
     if not speaker.reachable:
         return Status(t("has blocked the bot"), "bad")
-    if not speaker.has_bell:
+    if not speaker.has_notifications:
         return Status(t("gets no reminders"), "waiting")
     return Status(t("has joined"), "good")
 

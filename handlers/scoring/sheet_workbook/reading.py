@@ -110,7 +110,7 @@ def compare_workbook(book: OpenedWorkbook, view: SheetView) -> Filled:
     if book.sheet_id != view.status.sheet_id:
         same_unit = book.unit_id == view.status.unit_id
         raise OtherSheetsWorkbook(book.sheet_id, book.unit_id, same_unit)
-    is_old = book.stamp != compute_sheet_stamp(view)
+    is_old = book.checksum != compute_sheet_stamp(view)
     is_released = not book.before and not book.criteria  # 0.1.0 stored no earlier answers
     if is_old and not is_released and book.criteria != view.loaded.content_hash:
         raise OldWorkbook

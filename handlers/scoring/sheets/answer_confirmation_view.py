@@ -195,22 +195,22 @@ def _cover_item(
 
 
 def confirm_doubtful_answer(
-    view: SheetView, code: str, typed: str, doubt: Doubt, seen: int, t: Translator
+    view: SheetView, code: str, typed: str, doubt: Doubt, expected_version: int, t: Translator
 ) -> Screen:
-    """Ask whether an implausible answer was meant; `seen` is the version it was typed on."""
+    """Ask whether an implausible answer was meant; it was typed on `expected_version`."""
     state = view.items[code]
     item_args = (view.status.sheet_id, state.number)
     reading = explain_how_answer_was_read(state, doubt, t)
     question = t("I read this as <b>%(answer)s</b>. Is that right?", answer=reading)
-    choices = [button(t("Yes, save it"), "sheet.meant", *item_args, seen, 0)]
+    choices = [button(t("Yes, save it"), "sheet.meant", *item_args, expected_version, 0)]
     if doubt.likely is not None:
         likely = format_answer(state.item, replace(doubt.answer, actual=doubt.likely), t)
         question = t(
             "Did you mean <b>%(likely)s</b> or <b>%(answer)s</b>?", likely=likely, answer=reading
         )
         choices = [
-            button(likely, "sheet.meant", *item_args, seen, 1),
-            button(reading, "sheet.meant", *item_args, seen, 0),
+            button(likely, "sheet.meant", *item_args, expected_version, 1),
+            button(reading, "sheet.meant", *item_args, expected_version, 0),
         ]
     layout = replace(
         lay_out_item(view, state, t),
@@ -226,10 +226,10 @@ def confirm_doubtful_answer(
             *set_button_role("choice", [choices]),
             (make_secondary_button(t("Answer again"), "sheet.item", *item_args, *TO_EDIT),),
         ),
-        route=pack("sheet.doubt", *item_args, seen),
+        route=pack("sheet.doubt", *item_args, expected_version),
         topic=sheet_topic(view.status.sheet_id),
-        asks=pack("sheet.typed", *item_args, seen),
-        takes=pack("evidence.take", *item_args, state.number, seen),
+        asks=pack("sheet.typed", *item_args, expected_version),
+        takes=pack("evidence.take", *item_args, state.number, expected_version),
         kept={make_doubt_key(*item_args): typed},
     )
 

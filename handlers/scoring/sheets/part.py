@@ -80,8 +80,8 @@ def confirm_rest(
     t, sheet = turn.t, load_sheet(turn, sheet_id)
     place = _check_place(sheet, part_index, page)
     claims = list_claims(sheet, list_page_items(sheet, place))
-    seen = [claim.stamp for claim in claims] if identify_batch(claims) == batch else []
-    if stored := act.confirm_together(turn.session, turn.me, sheet_id, seen, turn.now):
+    checksums = [claim.stamp for claim in claims] if identify_batch(claims) == batch else []
+    if stored := act.confirm_together(turn.session, turn.me, sheet_id, checksums, turn.now):
         batch = identify_batch(stored)  # a colleague may have been quicker at one of them
         turn = _choose_way(turn, sheet_id, item_by_item=False)
     sheet = load_sheet(turn, sheet_id)

@@ -31,7 +31,7 @@ def save_choice(
     sheet_id: int,
     key: str,
     answer: str,
-    seen: int,
+    expected_version: int,
     fault: int = 0,
     with_note: bool = False,
 ) -> Screen:
@@ -40,8 +40,8 @@ def save_choice(
     `with_note` adds the remark that was typed beside the answer to the item's note.
     """
     if fault:
-        return save_count(turn, sheet_id, key, answer, seen, fault)
-    saved = save_answer(turn, sheet_id, key, answer, seen)
+        return save_count(turn, sheet_id, key, answer, expected_version, fault)
+    saved = save_answer(turn, sheet_id, key, answer, expected_version)
     if not (
         with_note and (remark := turn.kept_text(answer_confirmation_view.make_remark_key(key)))
     ):
@@ -53,15 +53,19 @@ def save_choice(
 
 
 @on.act("sheet.step")
-def save_plus_minus_count(turn: Turn, sheet_id: int, number: int, answer: str, seen: int) -> Screen:
+def save_plus_minus_count(
+    turn: Turn, sheet_id: int, number: int, answer: str, expected_version: int
+) -> Screen:
     """Save a count that a plus or minus button carries, and stay on the item."""
-    saved = save_answer(turn, sheet_id, str(number), answer, seen)
+    saved = save_answer(turn, sheet_id, str(number), answer, expected_version)
     sheet = my_sheet(turn.session, turn.me, sheet_id, turn.now, saved.rows)
     return render_item(turn, sheet, get_item_code(sheet, number))
 
 
 @on.act("sheet.goal")
-def copy_goal_result(turn: Turn, sheet_id: int, number: int, result: str, seen: int) -> Screen:
+def copy_goal_result(
+    turn: Turn, sheet_id: int, number: int, result: str, expected_version: int
+) -> Screen:
     """Copy a goal's result with its comment and files, if it is still the one that was shown."""
     sheet = load_sheet(turn, sheet_id)
     code = get_item_code(sheet, number)
@@ -69,16 +73,16 @@ def copy_goal_result(turn: Turn, sheet_id: int, number: int, result: str, seen: 
     if offer is None or offer.typed != result:
         raise StaleCard
     saved = goal_items.copy_result_to_item(
-        turn.session, turn.me, sheet_id, code, offer, seen, turn.now
+        turn.session, turn.me, sheet_id, code, offer, expected_version, turn.now
     )
     return confirm_and_advance(turn, sheet_id, saved)
 
 
 @on.act("sheet.midyear")
-def copy_midyear_answer(turn: Turn, sheet_id: int, number: int, seen: int) -> Screen:
+def copy_midyear_answer(turn: Turn, sheet_id: int, number: int, expected_version: int) -> Screen:
     """Answer an item as at mid-year, with its note and evidence, and go on."""
     code = get_item_code(load_sheet(turn, sheet_id), number)
-    saved = midyear.copy_answer(turn.session, turn.me, sheet_id, code, seen, turn.now)
+    saved = midyear.copy_answer(turn.session, turn.me, sheet_id, code, expected_version, turn.now)
     return confirm_and_advance(turn, sheet_id, saved)
 
 
@@ -91,7 +95,9 @@ def copy_midyear_attachments(turn: Turn, sheet_id: int, number: int) -> Screen:
     return screen.with_notice(turn.t("✅ The mid-year note and evidence have been taken over."))
 
 
-def save_count(turn: Turn, sheet_id: int, key: str, text: str, seen: int, fault: int) -> Screen:
+def save_count(
+    turn: Turn, sheet_id: int, key: str, text: str, expected_version: int, fault: int
+) -> Screen:
     """Save how often one deduction applies, then ask about the next one or go on."""
     state = find_state(load_sheet(turn, sheet_id), key)
     item = state.item
@@ -101,13 +107,15 @@ def save_count(turn: Turn, sheet_id: int, key: str, text: str, seen: int, fault:
         violation = item.counted[fault - 1]
         counts = {violation.code: partial_answers.read_count(item, violation, text)}
         text = partial_answers.write_with_counts(item, state.answer, counts)
-    saved = replace(save_answer(turn, sheet_id, key, text, seen), had_one=False)
+    saved = replace(save_answer(turn, sheet_id, key, text, expected_version), had_one=False)
     return confirm_and_advance(turn, sheet_id, saved, next_fault=fault + 1)
 
 
-def save_answer(turn: Turn, sheet_id: int, key: str, text: str, seen: int | None) -> act.Saved:
-    """Save an answer to the item with this number or code; `seen` is the version on screen."""
-    return act.record_answer(turn.session, turn.me, sheet_id, key, text, seen, turn.now)
+def save_answer(
+    turn: Turn, sheet_id: int, key: str, text: str, expected_version: int | None
+) -> act.Saved:
+    """Save an answer to the item with this number or code; `expected_version` is on screen."""
+    return act.record_answer(turn.session, turn.me, sheet_id, key, text, expected_version, turn.now)
 
 
 def confirm_and_advance(turn: Turn, sheet_id: int, saved: act.Saved, next_fault: int = 0) -> Screen:

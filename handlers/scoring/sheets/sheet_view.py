@@ -273,9 +273,9 @@ def _offer_goals(view: SheetView, unreported: int, t: Translator) -> Rows:
     return ((button(label, *to),),)
 
 
-def _offer_secondary(view: SheetView, now: datetime, owed: Rows, t: Translator) -> Rows:
+def _offer_secondary(view: SheetView, now: datetime, missing_papers: Rows, t: Translator) -> Rows:
     """Offer files and withdrawing; on a receipt, first the buttons for the `missing` papers."""
-    sheet_id, asked = view.status.sheet_id, {paper.to for row in owed for paper in row}
+    sheet_id, asked = view.status.sheet_id, {paper.to for row in missing_papers for paper in row}
     links = [
         link
         for row in (*_offer_attaching(view, t), *_offer_extension(view, now, t))
@@ -290,7 +290,11 @@ def _offer_secondary(view: SheetView, now: datetime, owed: Rows, t: Translator) 
         return set_button_role("link", split_into_rows(links, 2))
     review = button(t("Review the whole sheet"), "sheet.parts", sheet_id)
     paper = button(t("Download the PDF"), "sheet.paper", sheet_id)
-    return (*owed, (paper,), *set_button_role("menu", split_into_rows([review, *links], 2)))
+    return (
+        *missing_papers,
+        (paper,),
+        *set_button_role("menu", split_into_rows([review, *links], 2)),
+    )
 
 
 def list_downloads(view: SheetView, t: Translator) -> Screen:

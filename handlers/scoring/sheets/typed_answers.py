@@ -58,7 +58,7 @@ def save_typed_answer(
     turn: Turn,
     sheet_id: int,
     key: str | None = None,
-    seen: int | None = None,
+    expected_version: int | None = None,
     fault: int = 0,
     result: str = "",
     is_guarded: bool = False,
@@ -77,10 +77,10 @@ def save_typed_answer(
         if item is None:
             raise UnknownItem(turn.text)
         return render_item(turn, sheet, item.code, is_edit=True)
-    if seen is None:
+    if expected_version is None:
         raise UnknownButton
     if fault:
-        return save_count(turn, sheet_id, key, turn.text, seen, fault)
+        return save_count(turn, sheet_id, key, turn.text, expected_version, fault)
     text = turn.text
     needs_press = is_guarded or (not result and not _is_bare_answer(turn, sheet_id, key))
     if needs_press and not result and (question := ask_which_figure(turn, sheet_id, key)):
@@ -91,15 +91,15 @@ def save_typed_answer(
         state = find_state(load_sheet(turn, sheet_id), key)
         if target := partial_answers.read_lone_amount(state.item, text, None):
             text = f"{result}/{target}"
-    return _save_or_ask(turn, sheet_id, key, text, seen, fills_target=not needs_press)
+    return _save_or_ask(turn, sheet_id, key, text, expected_version, fills_target=not needs_press)
 
 
 @on.form("sheet.entered")
 def save_fields(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Save the result and the target that were entered in an item's card."""
     get_item_code(load_sheet(turn, sheet_id), number)
-    text, seen = read_item_fields(turn.filled)
-    return _save_or_ask(turn, sheet_id, str(number), text, seen, fills_target=False)
+    text, expected_version = read_item_fields(turn.filled)
+    return _save_or_ask(turn, sheet_id, str(number), text, expected_version, fills_target=False)
 
 
 def _add_known_target(turn: Turn, sheet_id: int, key: str, text: str) -> str | None:
@@ -112,15 +112,17 @@ def _add_known_target(turn: Turn, sheet_id: int, key: str, text: str) -> str | N
 
 
 def _save_or_ask(
-    turn: Turn, sheet_id: int, key: str, text: str, seen: int, *, fills_target: bool
+    turn: Turn, sheet_id: int, key: str, text: str, expected_version: int, *, fills_target: bool
 ) -> Screen:
     """Save a typed answer; ask first if it is only a part of one, or looks like a slip."""
     try:
-        saved = act.answer_if_plausible(turn.session, turn.me, sheet_id, key, text, seen, turn.now)
+        saved = act.answer_if_plausible(
+            turn.session, turn.me, sheet_id, key, text, expected_version, turn.now
+        )
     except Refusal as refusal:  # raised before anything is written
         may_fill = fills_target and isinstance(refusal, TargetNeeded)
         if may_fill and (whole := _add_known_target(turn, sheet_id, key, text)):
-            return _save_or_ask(turn, sheet_id, key, whole, seen, fills_target=False)
+            return _save_or_ask(turn, sheet_id, key, whole, expected_version, fills_target=False)
         if question := ask_for_rest(turn, sheet_id, key, text):
             return question
         if isinstance(refusal, NotANumber):
@@ -134,4 +136,4 @@ def _save_or_ask(
         return confirm_and_advance(turn, sheet_id, saved)
     if not key.isdecimal():  # screens name their item by its number
         raise UnknownButton
-    return confirm_doubtful_answer(turn, sheet_id, int(key), text, seen)
+    return confirm_doubtful_answer(turn, sheet_id, int(key), text, expected_version)

@@ -116,10 +116,10 @@ def _show_step(turn: Turn, session_id: int, step: str) -> Screen | None:
 
 
 @on.act("hands.confirm", idempotent=True)
-def attest_hand_lists(turn: Turn, session_id: int, stamp: str) -> Screen:
+def attest_hand_lists(turn: Turn, session_id: int, checksum: str) -> Screen:
     """Confirm the lists on screen, which makes their results final."""
     try:
-        final = act.confirm_hands(turn.session, turn.keys, turn.me, session_id, stamp, turn.now)
+        final = act.confirm_hands(turn.session, turn.keys, turn.me, session_id, checksum, turn.now)
     except HandsChanged:
         return _show_changed(turn, session_id)
     screen = find_chair_screen(turn, session_id)
@@ -138,20 +138,22 @@ def _show_changed(turn: Turn, session_id: int) -> Screen:
 
 
 @on.act("hands.object", idempotent=True)
-def object_to_lists(turn: Turn, session_id: int, stamp: str, motion_id: int = 0) -> Screen:
+def object_to_lists(turn: Turn, session_id: int, checksum: str, motion_id: int = 0) -> Screen:
     """Tell the chair that a list is wrong; of several, first ask which.
 
     If the list has a provisional result, ask before that is annulled.
     """
     reader, lists = _load_reader(turn, session_id), _list_to_witness(turn, session_id)
-    meant = [x for x in lists if motion_id in (0, x.motion_id) and stamp == hash_hand_lists(lists)]
+    meant = [
+        x for x in lists if motion_id in (0, x.motion_id) and checksum == hash_hand_lists(lists)
+    ]
     if len(meant) > 1:
         return view.ask_which_list(lists, reader, turn.t)
     if meant and meant[0].is_counted:
         titles = _list_dependent_titles(turn, meant[0].motion_id)
-        return view.confirm_denial(meant[0], stamp, titles, reader, turn.t)
+        return view.confirm_denial(meant[0], checksum, titles, reader, turn.t)
     try:
-        act.object_to_hands(turn.session, turn.me, session_id, stamp, turn.now, motion_id)
+        act.object_to_hands(turn.session, turn.me, session_id, checksum, turn.now, motion_id)
     except HandsChanged:
         return _show_changed(turn, session_id)
     notice = turn.t("The chair now sees your objection. Please tell the hall what is wrong.")
@@ -164,10 +166,10 @@ def _list_dependent_titles(turn: Turn, motion_id: int) -> list[str]:
 
 
 @on.act("hands.deny")
-def deny_list(turn: Turn, session_id: int, stamp: str, motion_id: int) -> Screen:
+def deny_list(turn: Turn, session_id: int, checksum: str, motion_id: int) -> Screen:
     """Annul a provisional result; then ask about the lists that remain."""
     try:
-        act.deny_hands(turn.session, turn.me, session_id, stamp, motion_id, turn.now)
+        act.deny_hands(turn.session, turn.me, session_id, checksum, motion_id, turn.now)
     except HandsChanged:
         return _show_changed(turn, session_id)
     return _show_after_denial(turn, session_id, motion_id)

@@ -109,7 +109,7 @@ def render_witness_request(
 
 
 def list_objections(
-    lists: Sequence[HandList], stamp: str, reader: WitnessReader, t: Translator
+    lists: Sequence[HandList], checksum: str, reader: WitnessReader, t: Translator
 ) -> Rows:
     """Return a button for each list that says that this one is wrong."""
     objections = [
@@ -117,7 +117,7 @@ def list_objections(
             t("Not right: %(title)s", title=_name_list(hand_list, t)),
             "hands.object",
             reader.session_id,
-            stamp,
+            checksum,
             hand_list.motion_id,
         )
         for hand_list in lists
@@ -139,13 +139,17 @@ def render_provisional_lists(
 
 
 def confirm_denial(
-    hand_list: HandList, stamp: str, dependents: Sequence[str], reader: WitnessReader, t: Translator
+    hand_list: HandList,
+    checksum: str,
+    dependents: Sequence[str],
+    reader: WitnessReader,
+    t: Translator,
 ) -> Screen:
     """Ask before a witness annuls a provisional result; `dependents` are the titles that follow."""
     layout = replace(
         _lay_out_lists([hand_list], reader, t), question=_explain_denial(dependents, t)
     )
-    args = (reader.session_id, stamp, hand_list.motion_id)
+    args = (reader.session_id, checksum, hand_list.motion_id)
     rows = (
         (button(t("Wrong: vote again"), "hands.deny", *args, style="danger"),),
         (button(t("◀️ Back"), "hands.check", reader.session_id, role="link"),),

@@ -238,7 +238,7 @@ def open_votes(
     """Open the motions on screen; a second press shows the votes that the first one opened."""
     state = _load_opening(turn, session_id)
     plan = get_vote_opening_plan(turn.kept, session_id)
-    if plan is None or plan.stamp != stamp:
+    if plan is None or plan.checksum != stamp:
         if state.openings > before:
             return follow_session(turn, session_id)
         raise MotionChanged
@@ -255,14 +255,16 @@ def open_votes(
 
 
 @on.act("voting.hands")
-def open_by_hands(turn: Turn, session_id: int, stamp: str) -> Screen:
+def open_by_hands(turn: Turn, session_id: int, checksum: str) -> Screen:
     """Turn the votes on screen that lack voters into shows of hands, and open them."""
     state = _load_opening(turn, session_id)
     plan = get_vote_opening_plan(turn.kept, session_id)
     if plan is None:  # a second press
         return follow_session(turn, session_id)
     chosen = plan.list_chosen(state)
-    if plan.stamp != stamp or plan.versions != {draft.motion_id: draft.version for draft in chosen}:
+    if plan.checksum != checksum or plan.versions != {
+        draft.motion_id: draft.version for draft in chosen
+    }:
         raise MotionChanged
     short = [draft.motion_id for draft in chosen if state.needs_hands(draft)]
     apply_manner(turn.session, turn.me, short, Manner.HANDS, turn.now)

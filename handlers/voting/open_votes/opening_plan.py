@@ -33,7 +33,7 @@ class OpeningPlan:
         }
 
     @property
-    def stamp(self) -> str:
+    def checksum(self) -> str:
         """A checksum of the plan on screen, so that a button opens this plan and no other."""
         content = repr((sorted(self.versions.items()), self.minutes, self.until))
         return f"{crc32(content.encode()):08x}"

@@ -161,14 +161,14 @@ def _list_remedies(
         remedies.append(button(t("Change to paper and open"), "voting.paper", session_id, 1))
     if all(map(state.needs_hands, short)):
         remedies.append(
-            button(t("Change to hands and open"), "voting.hands", session_id, plan.stamp)
+            button(t("Change to hands and open"), "voting.hands", session_id, plan.checksum)
         )
     # One remedy for attendance at a time keeps the menu short.
     if state.meeting_id and state.present < len(state.units) and not handovers:
         remedies.append(button(t("📝 Roll call"), "rollcall.show", state.meeting_id))
     if any(unit.must_join for unit in state.units):
         remedies.append(button(t("Invite the rest by QR code"), "voting.missing", session_id))
-    args = (session_id, state.openings, plan.stamp, 1)
+    args = (session_id, state.openings, plan.checksum, 1)
     anyway = button(t("Open anyway"), "voting.opened", *args, role="link")
     return split_into_rows(
         [*(replace(remedy, style="primary") for remedy in remedies[:1]), *remedies[1:], anyway], 1
@@ -229,7 +229,7 @@ def _offer_opening(
     if not chosen:
         return ()
     label = t.n("🗳 Open voting: %(count)s motion", "🗳 Open voting: %(count)s motions", len(chosen))
-    args = (state.session_id, state.openings, plan.stamp)
+    args = (state.session_id, state.openings, plan.checksum)
     return ((button(label, "voting.opened", *args, style="primary"),),)
 
 

@@ -60,30 +60,30 @@ def ask_stand_in(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
 
 
 @on.act("standin.invite")
-def invite_named_stand_in(turn: Turn, meeting_id: int, unit_id: int, stamp: str) -> Screen:
+def invite_named_stand_in(turn: Turn, meeting_id: int, unit_id: int, checksum: str) -> Screen:
     """Bring in the person whose name was pressed."""
-    return _bring_in(turn, meeting_id, unit_id, _find_name(turn, meeting_id, unit_id, stamp))
+    return _bring_in(turn, meeting_id, unit_id, _find_name(turn, meeting_id, unit_id, checksum))
 
 
-def _find_name(turn: Turn, meeting_id: int, unit_id: int, stamp: str) -> str:
+def _find_name(turn: Turn, meeting_id: int, unit_id: int, checksum: str) -> str:
     _, names = _load_candidates(turn, meeting_id, unit_id)
     for name in names:
-        if view.hash_person_name(name) == stamp:
+        if view.hash_person_name(name) == checksum:
             return name
     raise StaleCard
 
 
 @on.show("standin.rename")
-def ask_correct_name(turn: Turn, meeting_id: int, unit_id: int, stamp: str) -> Screen:
+def ask_correct_name(turn: Turn, meeting_id: int, unit_id: int, checksum: str) -> Screen:
     """Ask how a substitute's name is really written."""
-    name = _find_name(turn, meeting_id, unit_id, stamp)
+    name = _find_name(turn, meeting_id, unit_id, checksum)
     return replace(view.ask_correct_name(meeting_id, unit_id, name, turn.t), kept=turn.kept)
 
 
 @on.text("standin.renamed", kind=OwnValue(is_name))
-def save_correct_name(turn: Turn, meeting_id: int, unit_id: int, stamp: str) -> Screen:
+def save_correct_name(turn: Turn, meeting_id: int, unit_id: int, checksum: str) -> Screen:
     """Correct a substitute's name, and show a code again."""
-    old_name = _find_name(turn, meeting_id, unit_id, stamp)
+    old_name = _find_name(turn, meeting_id, unit_id, checksum)
     correct_stand_in_name(turn.session, turn.me, meeting_id, unit_id, old_name, turn.text, turn.now)
     return _bring_in(turn, meeting_id, unit_id, turn.text)
 

@@ -110,12 +110,12 @@ def compose_agenda_screen(
 
 
 def ask_session_kind(
-    cluster_id: int, meeting_id: int, about: str, stamp: str, t: Translator
+    cluster_id: int, meeting_id: int, about: str, draft_id: str, t: Translator
 ) -> Screen:
     """Ask whether a new session begins with the usual motions or with none."""
     args = (cluster_id, meeting_id)
-    usual = button(t("📋 Usual session"), "agenda.make", *args, 1, stamp, style="primary")
-    empty = button(t("✍️ Motion by motion"), "agenda.make", *args, 0, stamp)
+    usual = button(t("📋 Usual session"), "agenda.make", *args, 1, draft_id, style="primary")
+    empty = button(t("✍️ Motion by motion"), "agenda.make", *args, 0, draft_id)
     layout = Layout(
         t("New scoring session"),
         context=about,

@@ -62,7 +62,7 @@ class AddressState:
 
     kind: AddressKind
     address: str
-    trouble: AddressProblem | None
+    problem: AddressProblem | None
     rang_at: datetime | None
     asked: str
     undelivered: bool
@@ -80,12 +80,13 @@ def list_notification_addresses(session: Session, person_id: int) -> tuple[Addre
     ).all()
     return tuple(
         AddressState(
-            **same_fields(AddressState, bell),
-            undelivered=bool(bell.asked) and bell.due_at is None and bell.code_until is None,
-            on_its_way=bell.due_at is not None and not bell.asked,
+            **same_fields(AddressState, row),
+            problem=row.trouble,
+            undelivered=bool(row.asked) and row.due_at is None and row.code_until is None,
+            on_its_way=row.due_at is not None and not row.asked,
         )
-        for bell in sorted(rows, key=lambda bell: order.index(bell.kind))
-        if bell.address or bell.asked
+        for row in sorted(rows, key=lambda row: order.index(row.kind))
+        if row.address or row.asked
     )
 
 

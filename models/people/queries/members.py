@@ -48,7 +48,7 @@ class Speaker:
     unit_id: int | None
     joined: bool
     reachable: bool
-    has_bell: bool = False
+    has_notifications: bool = False
     """The person is notified of new letters; the page alone makes no sound."""
 
 
@@ -159,7 +159,7 @@ def _speaker(
     unit_id: int | None,
     accounts: int,
     unreachable: int,
-    has_bell: bool,
+    has_notifications: bool,
 ) -> Speaker:
     return Speaker(
         mandate_id,
@@ -170,7 +170,7 @@ def _speaker(
         unit_id,
         joined=accounts > 0,
         reachable=accounts > unreachable,
-        has_bell=bool(has_bell),
+        has_notifications=bool(has_notifications),
     )
 
 

@@ -83,7 +83,7 @@ def is_pushed(session: Session, person_id: int) -> bool:
 
 def list_delivery_faults(session: Session, since: datetime) -> tuple[DeliveryFault, ...]:
     """Return the faults that were met since then and that no delivery has ended."""
-    bells = session.execute(
+    address_rows = session.execute(
         select_columns(
             NotificationAddress.kind,
             NotificationAddress.fault,
@@ -93,7 +93,7 @@ def list_delivery_faults(session: Session, since: datetime) -> tuple[DeliveryFau
         .where(col(NotificationAddress.fault_at) > since)
         .group_by(col(NotificationAddress.kind), col(NotificationAddress.fault))
     )
-    faults = [DeliveryFault(kind.value, *rest) for kind, *rest in bells]
+    faults = [DeliveryFault(kind.value, *rest) for kind, *rest in address_rows]
     pushes = session.execute(
         select_columns(PushSubscription.fault, func.count(), func.max(PushSubscription.fault_at))
         .where(col(PushSubscription.fault_at) > since)

@@ -30,7 +30,7 @@ def list_links(session: Session, number: int) -> tuple[ZaloLink, ...]:
     """Return the Zalo addresses of the person who has the account with this number."""
     person = select(Account.person_id).where(Account.user_id == number).scalar_subquery()
     accounts = session.exec(select(Account.user_id).where(Account.person_id == person)).all()
-    bells = session.exec(
+    address_rows = session.exec(
         select(NotificationAddress)
         .where(
             NotificationAddress.person_id == person,
@@ -40,8 +40,8 @@ def list_links(session: Session, number: int) -> tuple[ZaloLink, ...]:
         .order_by(col(NotificationAddress.kind))
     )
     return tuple(
-        ZaloLink(bell.kind, bell.address, number_chat(bell.kind, bell.address) in accounts)
-        for bell in bells
+        ZaloLink(row.kind, row.address, number_chat(row.kind, row.address) in accounts)
+        for row in address_rows
     )
 
 

@@ -22,12 +22,12 @@ class GroupState:
     cluster_id: int
     is_linked: bool = False
     muted: frozenset[PostTopic] = frozenset()
-    trouble: GroupProblem | None = None
+    problem: GroupProblem | None = None
     posted_at: datetime | None = None
 
     def gets(self, topic: PostTopic) -> bool:
         """Say whether posts about a topic arrive in the group."""
-        return self.is_linked and self.trouble is None and topic not in self.muted
+        return self.is_linked and self.problem is None and topic not in self.muted
 
 
 def get_topic(cluster_id: int) -> str:

@@ -121,4 +121,4 @@ def ask_to_tell_by_hand(session: Session, person_id: int, now: datetime) -> None
 def list_office_recipients(book: ReminderSnapshot) -> list[Recipient]:
     """Return the head's and secretary's people who get notifications; all of them if none does."""
     desk = [person for person in book.people if person.unit_id in book.desk]
-    return [recipient for recipient in desk if recipient.has_bell] or desk
+    return [recipient for recipient in desk if recipient.has_notifications] or desk

@@ -42,7 +42,7 @@ def _plan_for_duty(
     zone = min(book.zones)
     if duty.kind in (DutyKind.INVITATION, DutyKind.MEETING):
         starts = datetime.fromisoformat(duty.about["starts"])
-        schedule = book.ladders.get(DutyKind.MEETING, USUAL[DutyKind.MEETING])
+        schedule = book.schedules.get(DutyKind.MEETING, USUAL[DutyKind.MEETING])
         for eve in list_reminder_times(schedule, starts, zone)[-1:]:
             if eve.at > now + JUST_TOLD:
                 params = {"meeting": int(duty.ref), "starts": duty.about["starts"]}

@@ -47,7 +47,7 @@ class Recipient:
     zone: str
     quiet_from: int
     quiet_to: int
-    has_bell: bool = True
+    has_notifications: bool = True
     """Whether the person is notified when a message arrives."""
 
 
@@ -70,7 +70,7 @@ class ReminderSnapshot:
     people: tuple[Recipient, ...]
     desk: frozenset[int]
     """Units whose people see who is behind: the head's and the secretary's."""
-    ladders: Mapping[DutyKind, ReminderSchedule] = field(default_factory=dict)
+    schedules: Mapping[DutyKind, ReminderSchedule] = field(default_factory=dict)
     held: frozenset[tuple[str, datetime]] = frozenset()
     more_at: datetime | None = None
     """When a new duty will next arise merely because time passes."""
@@ -96,7 +96,7 @@ class ReminderSnapshot:
         return tuple(slot for slot in duty_slots if (duty.thing, slot.at) not in self.held)
 
     def _steps(self, duty: Duty, zone: str) -> tuple[ReminderTime, ...]:
-        schedule = self.ladders.get(duty.kind, USUAL[duty.kind])
+        schedule = self.schedules.get(duty.kind, USUAL[duty.kind])
         if duty.is_expected:
             schedule = UNITS_FOREWARNED if duty.is_members else HEAD_FOREWARNED
         duty_slots = list_reminder_times(schedule, duty.due_at, zone)
@@ -203,7 +203,7 @@ def find_latest_reminders(
 def is_unreached(book: ReminderSnapshot, duty: Duty, slot: ReminderTime) -> bool:
     """Return whether that slot of a member's duty notifies nobody of the unit."""
     told = (person for person, own in book.addressed(duty, slot) if own)
-    return duty.is_members and not any(person.has_bell for person in told)
+    return duty.is_members and not any(person.has_notifications for person in told)
 
 
 def find_step_to_pass_on(book: ReminderSnapshot, since: datetime, now: datetime) -> datetime | None:
@@ -345,11 +345,11 @@ def ignore_holds(book: ReminderSnapshot) -> ReminderSnapshot:
 def plan_reminders(book: ReminderSnapshot, now: datetime) -> tuple[Planned, ...]:
     """List every future reminder of the duties that are open at `now`, in order of time."""
     groups: dict[tuple[datetime, str], list[_PlannedReminder]] = defaultdict(list)
-    for ring in _list_planned_reminders(ignore_holds(book), now):
-        groups[ring.slot.at, ring.duty.thing].append(ring)
+    for reminder in _list_planned_reminders(ignore_holds(book), now):
+        groups[reminder.slot.at, reminder.duty.thing].append(reminder)
     return tuple(
-        _planned(rings, held=(thing, at) in book.held)
-        for (at, thing), rings in sorted(groups.items(), key=lambda group: group[0])
+        _planned(reminders, held=(thing, at) in book.held)
+        for (at, thing), reminders in sorted(groups.items(), key=lambda group: group[0])
     )
 
 
@@ -390,12 +390,12 @@ def _is_over(duty: Duty, at: datetime) -> bool:
     return duty.until is not None and at > duty.until
 
 
-def _planned(rings: list[_PlannedReminder], *, held: bool) -> Planned:
-    duties = {ring.duty.key: ring.duty for ring in rings}
-    own = frozenset(ring.person_id for ring in rings if ring.own)
-    told = _units(ring.duty for ring in rings if ring.own)
-    desk = frozenset(ring.person_id for ring in rings if not ring.own)
-    return Planned(rings[0].slot, tuple(duties.values()), own, told, desk, held)
+def _planned(reminders: list[_PlannedReminder], *, held: bool) -> Planned:
+    duties = {reminder.duty.key: reminder.duty for reminder in reminders}
+    own = frozenset(reminder.person_id for reminder in reminders if reminder.own)
+    told = _units(reminder.duty for reminder in reminders if reminder.own)
+    desk = frozenset(reminder.person_id for reminder in reminders if not reminder.own)
+    return Planned(reminders[0].slot, tuple(duties.values()), own, told, desk, held)
 
 
 def _units(duties: Iterable[Duty]) -> tuple[int, ...]:

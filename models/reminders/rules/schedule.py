@@ -67,7 +67,7 @@ class ReminderSchedule:
     audience of the last step.
     """
 
-    rungs: tuple[ReminderStep, ...]
+    steps: tuple[ReminderStep, ...]
     after_days: int
     daily: bool = False
     """Whether overdue reminders come on each working day, instead of about once a week."""
@@ -81,12 +81,12 @@ class ReminderSchedule:
                 "tone": step.tone.value,
                 "audience": sorted(step.audience),
             }
-            for step in self.rungs
+            for step in self.steps
         ]
 
 
 def parse_reminder_schedule(
-    rungs: Sequence[Mapping[str, Any]], after_days: int, *, daily: bool = False
+    steps: Sequence[Mapping[str, Any]], after_days: int, *, daily: bool = False
 ) -> ReminderSchedule:
     """Rebuild a schedule from the steps that `ReminderSchedule.stored` serialized."""
     return ReminderSchedule(
@@ -97,7 +97,7 @@ def parse_reminder_schedule(
                 Tone(step["tone"]),
                 frozenset(Audience(name) for name in step["audience"]),
             )
-            for step in rungs
+            for step in steps
         ),
         after_days,
         daily,
@@ -164,14 +164,14 @@ def list_reminder_times(
 
 def _steps(schedule: ReminderSchedule, due_at: datetime, zone: ZoneInfo) -> Iterator[ReminderTime]:
     due_on = due_at.astimezone(zone).date()
-    for step in sorted(schedule.rungs, key=lambda step: -step.days):
+    for step in sorted(schedule.steps, key=lambda step: -step.days):
         day = working_day_by(due_on - timedelta(days=step.days))
         at = local_moment(day, step.hour, zone)
         if at < due_at:
             yield ReminderTime(at, step.days, step.tone, step.audience)
-    if not schedule.rungs:
+    if not schedule.steps:
         return
-    last, day = schedule.rungs[-1], due_on
+    last, day = schedule.steps[-1], due_on
     chosen = list_overdue_days(schedule.after_days, daily=schedule.daily)
     for count in range(1, schedule.after_days + 1):
         day = working_day_from(day + timedelta(days=1))
@@ -227,14 +227,14 @@ def with_days(schedule: ReminderSchedule, days: Collection[int]) -> ReminderSche
     """Return the schedule with steps on these days; a new step copies the nearest old one."""
     return replace(
         schedule,
-        rungs=tuple(
+        steps=tuple(
             _copy_nearest_step(schedule, day_count) for day_count in sorted(days, reverse=True)
         ),
     )
 
 
 def _copy_nearest_step(schedule: ReminderSchedule, days: int) -> ReminderStep:
-    nearest = min(schedule.rungs, key=lambda step: (abs(step.days - days), step.days))
+    nearest = min(schedule.steps, key=lambda step: (abs(step.days - days), step.days))
     return replace(nearest, days=days)
 
 
@@ -242,7 +242,7 @@ def with_hour(schedule: ReminderSchedule, hour: int) -> ReminderSchedule:
     """Return the schedule with all steps at that hour; raise UnknownButton if out of range."""
     if not EARLIEST_HOUR <= hour <= LATEST_HOUR:
         raise UnknownButton
-    return replace(schedule, rungs=tuple(replace(step, hour=hour) for step in schedule.rungs))
+    return replace(schedule, steps=tuple(replace(step, hour=hour) for step in schedule.steps))
 
 
 def with_overdue_days(schedule: ReminderSchedule, days: int) -> ReminderSchedule:
@@ -275,12 +275,12 @@ def with_audience(
 
 
 def _step(schedule: ReminderSchedule, days: int) -> ReminderStep:
-    step = next((rung for rung in schedule.rungs if rung.days == days), None)
+    step = next((other for other in schedule.steps if other.days == days), None)
     if step is None:
         raise StaleCard
     return step
 
 
 def _with_step(schedule: ReminderSchedule, changed: ReminderStep) -> ReminderSchedule:
-    rungs = (changed if step.days == changed.days else step for step in schedule.rungs)
-    return replace(schedule, rungs=tuple(rungs))
+    steps = (changed if step.days == changed.days else step for step in schedule.steps)
+    return replace(schedule, steps=tuple(steps))

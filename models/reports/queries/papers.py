@@ -54,7 +54,7 @@ class SheetPaper:
     """The total that an outdated signed copy shows."""
 
     @property
-    def is_owed(self) -> bool:
+    def is_missing(self) -> bool:
         """Whether the unit still has to send it."""
         return self.state is PaperState.OUTDATED or (
             self.required and self.state is not PaperState.PRESENT
@@ -93,7 +93,7 @@ def select_missing_papers(status: SheetStatus, papers: Sequence[SheetPaper]) -> 
     """Return the papers to ask the unit for. A sheet entered on its behalf came with its own."""
     if status.proxy or status.period.stage.is_fixed:
         return []
-    return [paper for paper in papers if paper.is_owed]
+    return [paper for paper in papers if paper.is_missing]
 
 
 def _list_asked(view: SheetView, files: Sequence[SheetFile]) -> Iterator[SheetPaper]:

@@ -216,8 +216,8 @@ class Run:
             return alarm_count
 
         if len(self.databases) > 1 and self.rng.random() < 0.3:
-            rung = [self.threads.submit(database.do, work) for database in self.databases]
-            ends = [future.exception() for future in rung]
+            step = [self.threads.submit(database.do, work) for database in self.databases]
+            ends = [future.exception() for future in step]
             if any(ends):
                 raise next(end for end in ends if end)
         while self.database.do(work):

@@ -87,7 +87,7 @@ def user_of(person_id):
 
 
 def ladder_row(cluster, by):
-    rungs = [
+    steps = [
         {
             "days": days,
             "hour": hour,
@@ -99,7 +99,7 @@ def ladder_row(cluster, by):
     return {
         "cluster_id": cluster.id,
         "kind": "sheet",
-        "rungs": rungs,
+        "rungs": steps,
         "after_days": OWN_AFTER,
         "by": by,
         "at": datetime(2026, 1, 1, tzinfo=UTC),

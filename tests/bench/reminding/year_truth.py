@@ -52,11 +52,11 @@ def working_days_after(moment, count):
 @lru_cache(maxsize=100_000)
 def steps(kind, own, due, zone):
     """(moment, whether before the deadline, audience) in order of time."""
-    rungs, after = (OWN_LADDER, OWN_AFTER) if own and kind == "sheet" else LADDERS[kind]
+    steps, after = (OWN_LADDER, OWN_AFTER) if own and kind == "sheet" else LADDERS[kind]
     there = ZoneInfo(zone)
     due_on = due.astimezone(there).date()
     steps_by_moment = {}
-    for days, hour, audience in rungs:
+    for days, hour, audience in steps:
         day = due_on - timedelta(days=days)
         while closed(day):
             day -= timedelta(days=1)
@@ -67,10 +67,10 @@ def steps(kind, own, due, zone):
     while count < after:
         day += timedelta(days=1)
         if not closed(day):
-            moment = datetime.combine(day, time(rungs[-1][1]), there).astimezone(UTC)
+            moment = datetime.combine(day, time(steps[-1][1]), there).astimezone(UTC)
             count += 1
             if count in (1, 5, 10, 15, after):
-                steps_by_moment[moment] = (False, rungs[-1][2])
+                steps_by_moment[moment] = (False, steps[-1][2])
     return tuple((moment, *steps_by_moment[moment]) for moment in sorted(steps_by_moment))
 
 
@@ -164,9 +164,9 @@ class Oracle:
     def _rings(self, span, over, moment, before):
         """Whether a step of a debt's span comes while it is owed, and the bot can still tell."""
         since, due, until = span
-        rung = self.up(moment)
-        in_time = since < moment and rung < over and not (until and rung > until)
-        return in_time and not (before and rung > due)
+        step = self.up(moment)
+        in_time = since < moment and step < over and not (until and step > until)
+        return in_time and not (before and step > due)
 
     def _latest(self, person, debt, span, moment):
         """The step of the ladder at which the debt stands."""

@@ -172,7 +172,7 @@ class Walk:
             kept=kept,
             keys=self.keys,
             page=ADDRESS,
-            bells={"mail": "", "push": "key", "zalo_bot": "https://zalo.example/bot"},
+            notifier_contacts={"mail": "", "push": "key", "zalo_bot": "https://zalo.example/bot"},
         )
 
     def respond(self, card, kind, text):

@@ -33,7 +33,7 @@ def said(found, zone=HANOI):
 
 
 def test_the_usual_steps_of_a_sheet_before_and_after_its_deadline():
-    steps = list_reminder_times(ReminderSchedule(SHEET.rungs, 3), DUE, HANOI)
+    steps = list_reminder_times(ReminderSchedule(SHEET.steps, 3), DUE, HANOI)
 
     assert said(steps) == [
         (14, "30/10 09:00"),
@@ -52,7 +52,7 @@ def test_the_usual_steps_of_a_sheet_before_and_after_its_deadline():
 def test_a_step_on_a_closed_day_comes_on_the_working_day_before_and_two_become_the_later():
     monday = end_of_day(date(2026, 11, 16))  # three days before is a Friday, one day a Sunday
 
-    assert said(list_reminder_times(ReminderSchedule(SHEET.rungs, 0), monday, HANOI))[-2:] == [
+    assert said(list_reminder_times(ReminderSchedule(SHEET.steps, 0), monday, HANOI))[-2:] == [
         (1, "13/11 09:00"),
         (0, "16/11 09:00"),
     ]
@@ -84,20 +84,20 @@ def test_a_step_after_the_hour_of_the_deadline_is_dropped():
 @pytest.mark.parametrize("zone", ["Europe/Berlin", "America/New_York", "Australia/Lord_Howe"])
 def test_the_hour_stays_the_hour_over_the_change_of_clocks(zone):
     due = datetime(2026, 11, 2, 16, 0, tzinfo=UTC)  # clocks change in October and on 1 November
-    ladder = ReminderSchedule(
+    schedule = ReminderSchedule(
         tuple(ReminderStep(days, 9, Tone.PLAIN, OFFICERS) for days in range(14, -1, -1)), 0
     )
 
     assert {
         f"{slot.at.astimezone(ZoneInfo(zone)):%H:%M}"
-        for slot in list_reminder_times(ladder, due, zone)
+        for slot in list_reminder_times(schedule, due, zone)
     } == {"09:00"}
 
 
 START = datetime(2024, 1, 1, tzinfo=UTC)
 moments = st.integers(0, 6 * 365 * 24 * 60).map(lambda minutes: START + timedelta(minutes=minutes))
 zones = st.sampled_from([HANOI, "Europe/Berlin", "America/New_York", "Pacific/Apia", "UTC"])
-ladders = st.builds(
+schedules = st.builds(
     ReminderSchedule,
     st.lists(
         st.builds(
@@ -108,15 +108,15 @@ ladders = st.builds(
             st.just(OFFICERS),
         ),
         max_size=8,
-        unique_by=lambda rung: rung.days,
-    ).map(lambda rungs: tuple(sorted(rungs, key=lambda rung: -rung.days))),
+        unique_by=lambda step: step.days,
+    ).map(lambda steps: tuple(sorted(steps, key=lambda step: -step.days))),
     st.integers(0, 20),
 )
 
 
-@given(ladders, moments, zones)
-def test_steps_stand_in_order_on_working_days_and_never_twice(ladder, due, zone):
-    steps = list_reminder_times(ladder, due, zone)
+@given(schedules, moments, zones)
+def test_steps_stand_in_order_on_working_days_and_never_twice(schedule, due, zone):
+    steps = list_reminder_times(schedule, due, zone)
     moments = [slot.at for slot in steps]
 
     assert moments == sorted(set(moments))
@@ -124,9 +124,9 @@ def test_steps_stand_in_order_on_working_days_and_never_twice(ladder, due, zone)
     assert all(slot.at < due for slot in steps if slot.days >= 0)
 
 
-@given(ladders, moments, zones, moments)
-def test_the_last_step_and_the_next_leave_none_between_them(ladder, due, zone, now):
-    steps = list_reminder_times(ladder, due, zone)
+@given(schedules, moments, zones, moments)
+def test_the_last_step_and_the_next_leave_none_between_them(schedule, due, zone, now):
+    steps = list_reminder_times(schedule, due, zone)
     last, following = find_last_due_reminder(steps, now), next_after(steps, now)
 
     if last is not None:
@@ -141,9 +141,9 @@ def test_the_last_step_and_the_next_leave_none_between_them(ladder, due, zone, n
     )
 
 
-@given(ladders)
-def test_a_schedule_reads_as_it_was_stored(ladder):
-    assert parse_reminder_schedule(ladder.stored(), ladder.after_days) == ladder
+@given(schedules)
+def test_a_schedule_reads_as_it_was_stored(schedule):
+    assert parse_reminder_schedule(schedule.stored(), schedule.after_days) == schedule
 
 
 @given(moments, zones, st.integers(0, 23), st.integers(0, 23))

@@ -26,8 +26,8 @@ from models.shared.refusals import StaleCard, UnknownButton
 SHEET = USUAL[DutyKind.SHEET]
 
 
-def days_of(ladder):
-    return [rung.days for rung in ladder.rungs]
+def days_of(schedule):
+    return [step.days for step in schedule.steps]
 
 
 @pytest.mark.parametrize(
@@ -66,8 +66,8 @@ def test_steps_that_stay_are_as_they_were_and_a_new_one_is_like_its_nearest():
     changed = with_days(SHEET, (10, 3, 0))
 
     assert days_of(changed) == [10, 3, 0]
-    assert changed.rungs[1:] == (SHEET.rungs[2], SHEET.rungs[4])
-    assert changed.rungs[0].tone is SHEET.rungs[1].tone, "that of seven days"
+    assert changed.steps[1:] == (SHEET.steps[2], SHEET.steps[4])
+    assert changed.steps[0].tone is SHEET.steps[1].tone, "that of seven days"
 
 
 @given(st.sets(st.integers(0, LONGEST_AHEAD), min_size=1, max_size=MOST_STEPS))
@@ -79,7 +79,7 @@ def test_any_valid_days_make_a_schedule_that_reads_as_it_was_stored(days):
 
 
 def test_one_hour_holds_for_all_steps_within_the_day():
-    assert {rung.hour for rung in with_hour(SHEET, 15).rungs} == {15}
+    assert {step.hour for step in with_hour(SHEET, 15).steps} == {15}
     for hour in (6, 21, -1):
         with pytest.raises(UnknownButton):
             with_hour(SHEET, hour)
@@ -98,7 +98,7 @@ def test_a_step_changes_alone_and_twice_is_once():
     both = with_audience(once, 7, frozenset({Audience.HEAD}))
 
     assert with_tone(once, 7, Tone.URGENT) == once
-    assert [rung for rung in both.rungs if rung not in SHEET.rungs] == [both.rungs[1]]
+    assert [step for step in both.steps if step not in SHEET.steps] == [both.steps[1]]
 
 
 def test_a_step_for_nobody_is_refused_and_so_is_one_that_is_gone():

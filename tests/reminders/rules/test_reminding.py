@@ -157,8 +157,8 @@ def test_each_step_is_sent_exactly_once_however_often_it_is_checked(due_days, lo
     reminders, since = [], start
     for minutes in sorted(looks):
         now = start + timedelta(minutes=minutes)
-        rung = find_latest_reminders(book(*duties, people=people), since, now)
-        reminders += [(recipient.person_id, slot) for recipient, slot in rung.items()]
+        step = find_latest_reminders(book(*duties, people=people), since, now)
+        reminders += [(recipient.person_id, slot) for recipient, slot in step.items()]
         since = now
 
     assert len(reminders) == len(set(reminders))

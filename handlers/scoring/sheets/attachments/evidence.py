@@ -122,7 +122,7 @@ def attach_file(
 ) -> Screen:
     """Attach a file to item `number`; the text sent with it stays under the same item.
 
-    `asked` is the item whose question is on screen, at version `seen`. A text that answers it is
+    `asked` is the item that is asked on screen, at version `seen`. A text that answers it is
     stored as the answer and takes the file there. Any other text describes the file. A `result`
     waits for its target, which is asked for again. The file can be moved to `asked`, or else to
     item `other`, by one press.
@@ -150,7 +150,7 @@ def attach_file(
 
 
 def _answer_with_file(
-    turn: Turn, sheet_id: int, state: ItemState, upload: Upload, seen: int
+    turn: Turn, sheet_id: int, state: ItemState, upload: Upload, expected_version: int
 ) -> Screen:
     code, text = state.item.code, upload.caption
     attached = act.attach_file(
@@ -158,7 +158,7 @@ def _answer_with_file(
     )
     try:
         saved = answer_if_plausible(
-            turn.session, turn.me, sheet_id, str(state.number), text, seen, turn.now
+            turn.session, turn.me, sheet_id, str(state.number), text, expected_version, turn.now
         )
     except (
         ChangedMeanwhile
@@ -168,15 +168,17 @@ def _answer_with_file(
         )
         return acknowledge_evidence(turn, sheet_id, attached).with_notice(refusal.said(turn.t))
     if saved is None:
-        return _confirm_answer(turn, sheet_id, state.number, text, seen)
+        return _confirm_answer(turn, sheet_id, state.number, text, expected_version)
     confirmation = answer_confirmation_view.confirm_answer(
         _load_own_sheet(turn, sheet_id)[1], code, turn.t
     )
     return acknowledge_evidence(turn, sheet_id, attached).with_notice(confirmation)
 
 
-def _confirm_answer(turn: Turn, sheet_id: int, number: int, text: str, seen: int) -> Screen:
-    screen = confirm_doubtful_answer(turn, sheet_id, number, text, seen)
+def _confirm_answer(
+    turn: Turn, sheet_id: int, number: int, text: str, expected_version: int
+) -> Screen:
+    screen = confirm_doubtful_answer(turn, sheet_id, number, text, expected_version)
     return screen.with_notice(turn.t("✅ The evidence has been received."))
 
 

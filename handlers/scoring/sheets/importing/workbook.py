@@ -252,10 +252,10 @@ def _read_changes(kept: Mapping[str, Any], key: str = "changes") -> dict[str, ac
 
 
 @on.act("workbook.apply")
-def apply_changes(turn: Turn, sheet_id: int, stamp: str, scope: str = "") -> Screen:
+def apply_changes(turn: Turn, sheet_id: int, checksum: str, scope: str = "") -> Screen:
     """Save exactly the previewed changes; with the scope `all`, also over a colleague's changes."""
     kept = turn.kept
-    if kept.get("workbook") != sheet_id or kept.get("stamp") != stamp:
+    if kept.get("workbook") != sheet_id or kept.get("stamp") != checksum:
         raise StaleCard
     wanted = _read_changes(kept)
     if scope == "all":

@@ -48,7 +48,7 @@ class CellFault:
 class Preview:
     """What a workbook would change in the sheet with this stamp, and its invalid cells."""
 
-    stamp: str
+    checksum: str
     changes: tuple[WorkbookChange, ...]
     faults: tuple[CellFault, ...]
     both: tuple[WorkbookChange, ...] = ()
@@ -198,7 +198,7 @@ def _shorten_answer(item: Item, answer: Answer | None, t: Translator) -> str:
 
 def _offer_applying(view: SheetView, preview: Preview, t: Translator) -> Rows:
     count, total = len(preview.changes), len(preview.changes) + len(preview.both)
-    args = (view.status.sheet_id, preview.stamp)
+    args = (view.status.sheet_id, preview.checksum)
     rows: list[tuple[Button, ...]] = []
     if count:
         label = (

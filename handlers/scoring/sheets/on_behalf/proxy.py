@@ -222,7 +222,7 @@ def _import_workbook(
     if book.criteria not in ("", blank.loaded.content_hash):
         raise OldWorkbook
     # Compared with a blank sheet, everything in the file is a change.
-    filled = compare_workbook(replace(book, stamp=compute_sheet_stamp(blank)), blank)
+    filled = compare_workbook(replace(book, checksum=compute_sheet_stamp(blank)), blank)
     answers = {change.code: change.new for change in filled.changes if change.new}
     refused = [(error.code, error.cell, error.refusal) for error in filled.faults]
     draft.take_table(FilledTable(answers, refused=refused), turn.t)
@@ -281,10 +281,10 @@ def _parse_past_day(text: str, today: date) -> date:
 
 
 @on.act("proxy.save")
-def save_draft(turn: Turn, sheet_id: int, stamp: str) -> Screen:
+def save_draft(turn: Turn, sheet_id: int, checksum: str) -> Screen:
     """Save what was read back, then offer the next unit."""
     opened, draft = open_draft(turn, sheet_id)
-    if draft.stamp != stamp:
+    if draft.checksum != checksum:
         raise ProxyChanged if "proxy" in turn.kept else StaleCard
     received = _convert_draft(_load_table(turn, opened), draft)
     act.enter_sheet(turn.session, turn.me, sheet_id, received, draft.seen, turn.now)

@@ -56,7 +56,7 @@ class ProxyDraft(BaseModel):
     """Why points were not accepted, by item code or by the label of an unmatched row."""
 
     @property
-    def stamp(self) -> str:
+    def checksum(self) -> str:
         """A digest for the save button, so that only what was read back is saved."""
         return sha256(self.model_dump_json().encode()).hexdigest()[:12]
 

@@ -81,10 +81,10 @@ def preview_move(turn: Turn, sheet_id: int, target_id: int) -> Screen:
         ],
         stays=t("The points, the day received and the original go with the sheet."),
     )
-    seen = (sheet_id, source.entry_number, target_id, target.entry_number)
+    args = (sheet_id, source.entry_number, target_id, target.entry_number)
     return preview_correction(
         correction,
-        button(t("Move the sheet"), "proxy.move", *seen),
+        button(t("Move the sheet"), "proxy.move", *args),
         pack("proxy.show", sheet_id),
         t,
         route=pack("proxy.moving", sheet_id, target_id),
@@ -92,9 +92,13 @@ def preview_move(turn: Turn, sheet_id: int, target_id: int) -> Screen:
 
 
 @on.act("proxy.move")
-def move_sheet(turn: Turn, sheet_id: int, seen: int, target_id: int, target_seen: int) -> Screen:
+def move_sheet(
+    turn: Turn, sheet_id: int, entry_number: int, target_id: int, target_number: int
+) -> Screen:
     """Move the entry as it was shown."""
-    move_entry(turn.session, turn.me, (sheet_id, seen), (target_id, target_seen), turn.now)
+    move_entry(
+        turn.session, turn.me, (sheet_id, entry_number), (target_id, target_number), turn.now
+    )
     target = access.proxy_sheet(turn.session, turn.me, target_id, turn.today)
     notice = turn.t(
         "✅ Entered for %(unit)s: %(points)s points.",

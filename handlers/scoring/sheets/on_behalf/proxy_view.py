@@ -163,7 +163,7 @@ def render_draft(
         t("✅ Save %(points)s points", points=t.points(view.points)),
         "proxy.save",
         status.sheet_id,
-        draft.stamp,
+        draft.checksum,
         style="" if warnings else "primary",
     )
     return compose(

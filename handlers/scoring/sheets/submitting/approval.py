@@ -45,12 +45,12 @@ def send_for_approval(turn: Turn, sheet_id: int, hundredths: int) -> Screen:
 
 
 @on.act("approval.submit", idempotent=True)
-def approve_and_submit(turn: Turn, sheet_id: int, stamp: str) -> Screen:
+def approve_and_submit(turn: Turn, sheet_id: int, checksum: str) -> Screen:
     """Submit the sheet that the leader was shown; if it has changed since, show it first."""
     state = _load_sheet(turn, sheet_id)
     if not state.status.editable:
         return sheet.show_sheet(turn, sheet_id)
-    if compute_sheet_stamp(state) != stamp:
+    if compute_sheet_stamp(state) != checksum:
         notice = turn.t("⚠️ The sheet has changed since it was sent to you. Please check it again.")
         return show_checklist(turn, sheet_id).with_notice(notice)
     submit_with_report(turn.session, turn.me, state, turn.now)

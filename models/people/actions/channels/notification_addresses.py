@@ -42,8 +42,8 @@ def addresses_topic(person_id: int) -> str:
 def _lock_address(session: Session, person_id: int, kind: AddressKind) -> NotificationAddress:
     """Lock and return the person's address of this kind, creating an empty one if needed."""
     key = (person_id, kind)
-    bell = session.get(NotificationAddress, key, with_for_update=True)
-    if bell is None:
+    row = session.get(NotificationAddress, key, with_for_update=True)
+    if row is None:
         insert_new(
             session,
             NotificationAddress,
@@ -53,8 +53,8 @@ def _lock_address(session: Session, person_id: int, kind: AddressKind) -> Notifi
             codes=0,
             attempts=0,
         )
-        bell = session.get_one(NotificationAddress, key, with_for_update=True)
-    return bell
+        row = session.get_one(NotificationAddress, key, with_for_update=True)
+    return row
 
 
 _BLANK = {"address": "", "asked": "", "code_hash": "", "wrong": 0}
@@ -88,20 +88,20 @@ def ask_mail(session: Session, me: Actor, typed: str, now: datetime) -> None:
     confirmed. Raises NotAnAddress, TooManyCodes.
     """
     address = read_address(typed)
-    bell = _lock_address(session, me.person_id, AddressKind.MAIL)
-    _count_code(bell, now)
-    bell.asked, bell.code_hash, bell.code_until, bell.wrong = address, "", None, 0
-    bell.due_at, bell.attempts = now, 0
+    row = _lock_address(session, me.person_id, AddressKind.MAIL)
+    _count_code(row, now)
+    row.asked, row.code_hash, row.code_until, row.wrong = address, "", None, 0
+    row.due_at, row.attempts = now, 0
 
 
-def _count_code(bell: NotificationAddress, now: datetime) -> None:
+def _count_code(row: NotificationAddress, now: datetime) -> None:
     """Count a requested code against the daily limit. Raises TooManyCodes."""
-    since = bell.codes_since
+    since = row.codes_since
     if since is None or not since <= now < since + CODES_WITHIN:
-        bell.codes_since, bell.codes = now, 0
-    elif bell.codes >= MOST_CODES:
+        row.codes_since, row.codes = now, 0
+    elif row.codes >= MOST_CODES:
         raise TooManyCodes(since + CODES_WITHIN)
-    bell.codes += 1
+    row.codes += 1
 
 
 def ask_way_back(session: Session, typed: str, now: datetime) -> None:
@@ -118,11 +118,11 @@ def ask_way_back(session: Session, typed: str, now: datetime) -> None:
     mine = select(NotificationAddress).where(
         NotificationAddress.kind == AddressKind.MAIL, same, NotificationAddress.signs_in
     )
-    for bell in session.exec(mine.with_for_update()).all():
+    for row in session.exec(mine.with_for_update()).all():
         with suppress(TooManyCodes):
-            _count_code(bell, now)
-            _works(bell)
-            bell.wants_in, bell.due_at = True, now
+            _count_code(row, now)
+            _works(row)
+            row.wants_in, row.due_at = True, now
 
 
 def allow_sign_in(session: Session, me: Actor, now: datetime, *, allowed: bool) -> None:
@@ -131,13 +131,13 @@ def allow_sign_in(session: Session, me: Actor, now: datetime, *, allowed: bool) 
     Who: its owner. When: the address is confirmed. Does: stores the choice for this address only;
     a no also ends a code that is on its way. Refuses: NoSuchAddress.
     """
-    bell = session.get(NotificationAddress, (me.person_id, AddressKind.MAIL), with_for_update=True)
-    if bell is None or not bell.address:
+    row = session.get(NotificationAddress, (me.person_id, AddressKind.MAIL), with_for_update=True)
+    if row is None or not row.address:
         raise NoSuchAddress
-    bell.signs_in = allowed
+    row.signs_in = allowed
     if not allowed:
-        if bell.wants_in:
-            bell.wants_in, bell.due_at = False, None
+        if row.wants_in:
+            row.wants_in, row.due_at = False, None
         mine = select(Account.user_id).where(Account.person_id == me.person_id)
         session.execute(
             delete(Device).where(col(Device.user_id).in_(mine), col(Device.until).is_not(None))
@@ -145,10 +145,10 @@ def allow_sign_in(session: Session, me: Actor, now: datetime, *, allowed: bool) 
     _changed(session, me.person_id, now, me.chat)
 
 
-def new_mail_code(bell: NotificationAddress, now: datetime, rng: Random) -> str:
+def new_mail_code(row: NotificationAddress, now: datetime, rng: Random) -> str:
     """Make the confirmation code that is about to be mailed; its hash replaces an earlier one."""
     code = "".join(rng.choice("0123456789") for _ in range(MAIL_CODE_LENGTH))
-    bell.code_hash, bell.code_until, bell.wrong = hash_code(code), now + MAIL_CODE_LASTS, 0
+    row.code_hash, row.code_until, row.wrong = hash_code(code), now + MAIL_CODE_LASTS, 0
     return code
 
 
@@ -157,27 +157,27 @@ def confirm_mail(session: Session, me: Actor, typed: str, now: datetime) -> bool
 
     A code lasts half an hour and allows five wrong tries. Raises NoSuchAddress.
     """
-    bell = session.get(NotificationAddress, (me.person_id, AddressKind.MAIL), with_for_update=True)
-    if bell is None or not bell.asked:
+    row = session.get(NotificationAddress, (me.person_id, AddressKind.MAIL), with_for_update=True)
+    if row is None or not row.asked:
         raise NoSuchAddress
-    good = bell.code_until is not None and now < bell.code_until and bell.wrong < MOST_WRONG
+    good = row.code_until is not None and now < row.code_until and row.wrong < MOST_WRONG
     digits = "".join(letter for letter in typed if letter.isascii() and letter.isdigit())
-    if not good or not hmac.compare_digest(hash_code(digits), bell.code_hash):
-        bell.wrong += 1
+    if not good or not hmac.compare_digest(hash_code(digits), row.code_hash):
+        row.wrong += 1
         return False
-    bell.signs_in = bell.signs_in and bell.address == bell.asked
-    bell.address = bell.asked
-    _works(bell)
+    row.signs_in = row.signs_in and row.address == row.asked
+    row.address = row.asked
+    _works(row)
     _changed(session, me.person_id, now, me.chat)
     record_traffic(session, AddressKind.MAIL.value, "heard_at", now)
     return True
 
 
-def _works(bell: NotificationAddress) -> None:
-    bell.asked, bell.code_hash, bell.code_until, bell.wrong = "", "", None, 0
-    bell.trouble, bell.again_at, bell.due_at, bell.attempts = None, None, None, 0
-    bell.wants_in = False
-    bell.fault, bell.fault_at = "", None
+def _works(row: NotificationAddress) -> None:
+    row.asked, row.code_hash, row.code_until, row.wrong = "", "", None, 0
+    row.trouble, row.again_at, row.due_at, row.attempts = None, None, None, 0
+    row.wants_in = False
+    row.fault, row.fault_at = "", None
 
 
 # -- Zalo -----------------------------------------------------------------------------------------
@@ -191,8 +191,8 @@ def code_for_zalo(
     Anybody with a seat may do this. Only its hash is stored, and it replaces an earlier code.
     """
     code = "".join(rng.choice(CODE_LETTERS) for _ in range(ZALO_CODE_LENGTH))
-    bell = _lock_address(session, me.person_id, kind)
-    bell.code_hash, bell.code_until = hash_code(code), now + ZALO_CODE_LASTS
+    row = _lock_address(session, me.person_id, kind)
+    row.code_hash, row.code_until = hash_code(code), now + ZALO_CODE_LASTS
     return f"{code[:4]}-{code[4:]}"
 
 
@@ -215,7 +215,7 @@ def link_zalo_address(
     digits = "".join(text.split())
     if not ZALO_CODE_LENGTH <= len(digits) <= ZALO_CODE_LENGTH + 4:
         return False
-    bell = session.exec(
+    row = session.exec(
         select(NotificationAddress)
         .where(
             NotificationAddress.kind == kind,
@@ -224,13 +224,13 @@ def link_zalo_address(
         )
         .with_for_update()
     ).first()
-    if bell is None:
+    if row is None:
         return False
-    if bell.address != address:
-        end_chat(session, bell.person_id, kind, now)
-    bell.address = address
-    _works(bell)
-    _changed(session, bell.person_id, now)
+    if row.address != address:
+        end_chat(session, row.person_id, kind, now)
+    row.address = address
+    _works(row)
+    _changed(session, row.person_id, now)
     return True
 
 
@@ -239,11 +239,11 @@ def unlink_zalo_address(session: Session, kind: AddressKind, address: str, now: 
     query = select(NotificationAddress).where(
         NotificationAddress.kind == kind, NotificationAddress.address == (address or None)
     )
-    for bell in session.exec(query.with_for_update()).all():
-        end_chat(session, bell.person_id, kind, now)
-        bell.address = ""
-        _works(bell)
-        _changed(session, bell.person_id, now)
+    for row in session.exec(query.with_for_update()).all():
+        end_chat(session, row.person_id, kind, now)
+        row.address = ""
+        _works(row)
+        _changed(session, row.person_id, now)
 
 
 # -- both -----------------------------------------------------------------------------------------
@@ -254,49 +254,49 @@ def queue_test_message(session: Session, me: Actor, kind: AddressKind, now: date
 
     Returns False if one was sent a moment ago or is pending. Raises NoSuchAddress.
     """
-    bell = session.get(NotificationAddress, (me.person_id, kind), with_for_update=True)
-    if bell is None or not bell.address:
+    row = session.get(NotificationAddress, (me.person_id, kind), with_for_update=True)
+    if row is None or not row.address:
         raise NoSuchAddress
-    lately = bell.rang_at is not None and bell.rang_at <= now < bell.rang_at + TRIED_EVERY
-    if lately or bell.due_at is not None:
+    lately = row.rang_at is not None and row.rang_at <= now < row.rang_at + TRIED_EVERY
+    if lately or row.due_at is not None:
         return False
-    bell.due_at, bell.attempts = now, 0
+    row.due_at, row.attempts = now, 0
     return True
 
 
 def remove_address(session: Session, me: Actor, kind: AddressKind, now: datetime) -> None:
     """Delete the actor's notification address of this kind, and any pending code for it."""
-    bell = session.get(NotificationAddress, (me.person_id, kind), with_for_update=True)
-    if bell is not None:
+    row = session.get(NotificationAddress, (me.person_id, kind), with_for_update=True)
+    if row is not None:
         end_chat(session, me.person_id, kind, now)
-        bell.address, bell.rang_at, bell.signs_in = "", None, False
-        _works(bell)
+        row.address, row.rang_at, row.signs_in = "", None, False
+        _works(row)
         _changed(session, me.person_id, now, me.chat)
 
 
-def record_address_delivery(session: Session, bell: NotificationAddress, now: datetime) -> None:
+def record_address_delivery(session: Session, row: NotificationAddress, now: datetime) -> None:
     """Record a delivery to the address, and clear its problem and fault."""
-    bell.rang_at = now
-    if bell.trouble is not None or bell.fault:
-        bell.trouble = bell.again_at = bell.fault_at = None
-        bell.fault = ""
-        _changed(session, bell.person_id, now)
+    row.rang_at = now
+    if row.trouble is not None or row.fault:
+        row.trouble = row.again_at = row.fault_at = None
+        row.fault = ""
+        _changed(session, row.person_id, now)
 
 
-def note_fault(session: Session, bell: NotificationAddress, fault: str, now: datetime) -> None:
+def note_fault(session: Session, row: NotificationAddress, fault: str, now: datetime) -> None:
     """Record a delivery failure that is not the address's fault.
 
     The reason is kept for the operator. Until a message arrives, the person does not count as
     reached there.
     """
-    if not bell.fault:
-        _changed(session, bell.person_id, now)
-    bell.fault, bell.fault_at = fault[:FAULT_LENGTH], now
+    if not row.fault:
+        _changed(session, row.person_id, now)
+    row.fault, row.fault_at = fault[:FAULT_LENGTH], now
 
 
 def suspend_address(
     session: Session,
-    bell: NotificationAddress,
+    row: NotificationAddress,
     trouble: AddressProblem,
     now: datetime,
     again_at: datetime | None = None,
@@ -305,8 +305,8 @@ def suspend_address(
 
     The reason is kept for its owner and the heads to see.
     """
-    bell.trouble, bell.again_at, bell.due_at, bell.wants_in = trouble, again_at, None, False
-    _changed(session, bell.person_id, now)
+    row.trouble, row.again_at, row.due_at, row.wants_in = trouble, again_at, None, False
+    _changed(session, row.person_id, now)
 
 
 def resume_spent(session: Session, kind: AddressKind) -> None:
@@ -318,11 +318,11 @@ def resume_spent(session: Session, kind: AddressKind) -> None:
     session.execute(update(NotificationAddress).where(*spent).values(trouble=None, again_at=None))
 
 
-def cancel_undelivered_code(session: Session, bell: NotificationAddress) -> None:
+def cancel_undelivered_code(session: Session, row: NotificationAddress) -> None:
     """Cancel a code that could not be sent; its owner sees that, with the address typed."""
-    bell.code_hash, bell.code_until, bell.due_at, bell.attempts = "", None, None, 0
-    bell.wants_in = False
-    invalidate_screens(session, addresses_topic(bell.person_id))
+    row.code_hash, row.code_until, row.due_at, row.attempts = "", None, None, 0
+    row.wants_in = False
+    invalidate_screens(session, addresses_topic(row.person_id))
 
 
 def refresh_address_suspensions(

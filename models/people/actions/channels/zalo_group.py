@@ -116,19 +116,19 @@ def switch_topic(
 
 
 def record_posting(
-    session: Session, cluster_id: int, trouble: GroupProblem | None, now: datetime
+    session: Session, cluster_id: int, problem: GroupProblem | None, now: datetime
 ) -> None:
     """Record that a post arrived, or why not. The head then learns whom to remind by hand."""
     group = session.get(ZaloGroup, cluster_id, with_for_update=True)
     if group is None or group.address is None:
         return
-    if trouble is None:
+    if problem is None:
         group.posted_at = now
     elif group.trouble is None:
         today = local_date(now)
         key, params = f"{cluster_id}:group:{today}", {"cluster": cluster_id, "people": []}
         for head in office_people(session, cluster_id, today):
             enqueue_letter_at(session, now, now, "pass-on", key, head, params)
-    if trouble is not group.trouble:
-        group.trouble = trouble
+    if problem is not group.trouble:
+        group.trouble = problem
         _redraw(session, cluster_id)
