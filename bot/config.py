@@ -20,7 +20,7 @@ from pydantic import (
 )
 from pydantic_settings import BaseSettings, SettingsConfigDict
 
-from bot.installation_folder import detect_env_encoding, find_home_folder
+from bot.installation_folder import detect_env_encoding, find_installation_folder
 from bot.stored_settings import GROUPS, SERVER_ONLY, read_groups
 from models.shared.dates import enter_days, read_days
 
@@ -386,7 +386,7 @@ def load_config(needed: Collection[str] | None = None) -> Config:
     If only some settings are `needed`, invalid others get their defaults. Raises ConfigError, which
     names all invalid settings at once.
     """
-    config = read_config(find_home_folder(), needed).placed(find_home_folder())
+    config = read_config(find_installation_folder(), needed).placed(find_installation_folder())
     enter_days(read_days(config.days_off), read_days(config.days_at_work))
     return config.with_stored()
 

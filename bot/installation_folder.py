@@ -27,14 +27,14 @@ TRACES = (".env", DATABASE, RELOCATION_JOURNAL)
 """The files by which an installation's folder is recognised."""
 
 
-def find_home_folder() -> Path:
+def find_installation_folder() -> Path:
     """Return the installation's folder, against which relative paths in settings are resolved."""
     if given := os.environ.get(HOME):
         return Path(given).expanduser().resolve()
-    return find_home()
+    return find_default_installation_folder()
 
 
-def find_home() -> Path:
+def find_default_installation_folder() -> Path:
     """Return the installation's folder for a command that names none."""
     here = Path.cwd()
     if "DATABASE_URL" in os.environ:  # set up by its environment, as containers are
@@ -45,14 +45,14 @@ def find_home() -> Path:
 
 
 def choose_safe_home() -> Path:
-    """Return a folder that no tool deletes; if possible, one that `find_home` looks in."""
+    """Return a folder that no tool deletes; if possible, one that is searched by default."""
     safe = [folder for folder in _around_the_program() if not is_tool_folder(folder)]
     return safe[-1] if safe else locate_user_folder()
 
 
 def list_endangered_folders() -> list[Path]:
     """List the folders of tools and caches that hold data: the one in use, and others found."""
-    used = find_home_folder().resolve()
+    used = find_installation_folder().resolve()
     folders = [used] if is_lived_in(used) and is_tool_folder(used) else []
     return folders + [folder for folder in _list_left_with_tools() if folder != used]
 
@@ -70,7 +70,11 @@ def is_relocating(folder: Path) -> bool:
 def is_chosen() -> bool:
     """Say whether the home folder is evidently intended, so a database may be created there."""
     named = any(name in os.environ for name in (HOME, "DATABASE_URL", "TELEGRAM_TOKEN"))
-    return named or is_lived_in(find_home_folder()) or find_home_folder() in _around_the_program()
+    return (
+        named
+        or is_lived_in(find_installation_folder())
+        or find_installation_folder() in _around_the_program()
+    )
 
 
 def choose_empty_folder() -> None:
@@ -90,7 +94,7 @@ def find_overlooked_database() -> Path | None:
 def detect_env_encoding(folder: Path | None = None) -> str:
     """Tell how `.env` is encoded: Notepad and PowerShell write UTF-16, or UTF-8 with a BOM."""
     try:
-        start = ((folder or find_home_folder()) / ".env").read_bytes()[:2]
+        start = ((folder or find_installation_folder()) / ".env").read_bytes()[:2]
     except OSError:
         start = b""
     return "utf-16" if start in (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE) else "utf-8-sig"
@@ -101,7 +105,7 @@ def read_raw_setting(name: str) -> str | None:
     if name in os.environ:
         return os.environ[name]
     try:
-        text = (find_home_folder() / ".env").read_text(detect_env_encoding())
+        text = (find_installation_folder() / ".env").read_text(detect_env_encoding())
     except (OSError, UnicodeDecodeError):
         return None
     matches = re.findall(

@@ -144,7 +144,7 @@ class PersonalData:
     """The keys of `NAMED_IN` whose papers name the person."""
 
 
-def people_called(session: Session, words: str) -> list[int]:
+def find_people_by_name(session: Session, words: str) -> list[int]:
     """Find the ids of people by words of their name, ignoring case and accents, or by `#12`."""
     if words.startswith("#") and words[1:].isdecimal():
         return [int(words[1:])] if session.get(Person, int(words[1:])) else []

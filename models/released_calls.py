@@ -17,7 +17,7 @@ from models.people.access import Actor
 from models.people.actions.channels.zalo_group import _hash_codes
 from models.people.rules.unit_change import SHORT_NAME_LIMIT
 from models.people.tables import NotificationAddress
-from models.scoring.queries.sheets.evidence import count_evidence, unproven_in
+from models.scoring.queries.sheets.evidence import count_evidence, find_items_lacking_evidence
 from models.scoring.tables import Exchange, ExchangeKind
 from models.shared.tables import CLUSTERS, YEARS, fetch_prepared, select_columns
 from models.voting.queries.minutes import NOBODY, Signatory
@@ -53,7 +53,7 @@ def unproven(session: Session, loaded: Loaded, sheet_id: int) -> frozenset[str]:
     """Load the items that lack required evidence, without a query if none requires any."""
     if not loaded.evidence_required:
         return frozenset()
-    return unproven_in(loaded, count_evidence(session, sheet_id))
+    return find_items_lacking_evidence(loaded, count_evidence(session, sheet_id))
 
 
 def waiting_in(session: Session, period_id: int) -> dict[int, int]:

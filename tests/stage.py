@@ -220,7 +220,7 @@ class Stage:
         """What using an invitation does, without the talk about it (which has tests of its own)."""
         now, mandate = self.clock(), self._mandate(session, unit, role, cluster)
         code = mandates.create_invitation(session, None, mandate, now, self.rng)
-        invitation = joining.present_code(session, user_id, code, now, local_date(now))
+        invitation = joining.load_invitation_for_code(session, user_id, code, now, local_date(now))
         joining.accept_invitation(session, user_id, invitation.invitation_id, now)
         session.execute(
             delete(Letter).where(col(Letter.key).startswith(f"seat-changed:{mandate}:"))

@@ -11,13 +11,13 @@ from bot.commands.terminal import (
     exit_on_error,
     get_translator,
     load_config_or_exit,
-    need_home,
     open_database,
     print_line,
     read_revision,
+    require_installation_folder,
     show_progress,
 )
-from bot.installation_folder import find_home_folder
+from bot.installation_folder import find_installation_folder
 
 backups = typer.Typer()
 
@@ -110,7 +110,7 @@ def restore(
         from bot.clock import system_clock
         from bot.commands.startup_checks import lock_sqlite_file
 
-        need_home()
+        require_installation_folder()
         t = get_translator()
         with lock_sqlite_file(config.sqlite_path), show_progress(t("Restoring")) as progress:
             void = restore_backup(
@@ -131,7 +131,7 @@ def _database(url: str) -> str:
     from bot.config import normalize_database_url, resolve_sqlite_path
 
     try:
-        return resolve_sqlite_path(normalize_database_url(url), find_home_folder())
+        return resolve_sqlite_path(normalize_database_url(url), find_installation_folder())
     except ValueError as error:
         raise typer.BadParameter(str(error)) from None
 

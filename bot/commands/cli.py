@@ -25,11 +25,11 @@ from bot.commands.terminal import (
     exit_on_error,
     get_translator,
     load_config_or_exit,
-    need_home,
     open_database,
     open_migrated_database,
     out,
     print_line,
+    require_installation_folder,
 )
 from bot.installation_folder import HOME, choose_empty_folder
 from bot.system.garbage_collector import pause_collector
@@ -74,7 +74,7 @@ def _say_version(wanted: bool) -> None:
 
 
 @app.callback()
-def everywhere(
+def apply_global_options(
     *,
     home: Annotated[
         Path | None,
@@ -102,20 +102,20 @@ def demo(
     ] = None,
 ) -> None:
     """Play three clusters in the browser: no token, no database, nothing to prepare."""
-    from bot.commands.startup_checks import need_port
+    from bot.commands.startup_checks import require_free_port
     from bot.logs import set_up
     from bot.system.event_loop import run_server
 
     set_up("WARNING")
     with exit_on_error():
-        need_port(f"127.0.0.1:{port}", "--port")
+        require_free_port(f"127.0.0.1:{port}", "--port")
         from bot.demo.startup import run_demo
 
         run_server(run_demo(port, keep, out))
 
 
-@app.command()
-def run(
+@app.command("run")
+def run_bot(
     webhook: Annotated[
         str | None, typer.Option(help="Receive at this public HTTPS address instead of polling.")
     ] = None,
@@ -133,7 +133,11 @@ def run(
     choose_empty_folder()
     config = load_config_or_exit()
     with exit_on_error():
-        from bot.commands.startup_checks import lock_sqlite_file, need_port, need_webhook
+        from bot.commands.startup_checks import (
+            lock_sqlite_file,
+            require_free_port,
+            require_usable_webhook_url,
+        )
         from bot.refusals import PortTaken
 
         t = get_translator()
@@ -145,17 +149,17 @@ def run(
             print_line(nobody, to=err)
             raise typer.Exit(2)
         if webhook:
-            need_webhook(webhook, config.telegram_api_url)
-            need_port(config.webhook_listen, "WEBHOOK_LISTEN")
+            require_usable_webhook_url(webhook, config.telegram_api_url)
+            require_free_port(config.webhook_listen, "WEBHOOK_LISTEN")
         try:
             if config.web_listen:
-                need_port(config.web_listen, "WEB_LISTEN")
+                require_free_port(config.web_listen, "WEB_LISTEN")
         except PortTaken as taken:
             if config.telegram_token is None:
                 raise
             print_line(taken.said(t), to=err)  # people still come by Telegram
         if config.sqlite_path and not config.sqlite_path.exists():
-            need_home()
+            require_installation_folder()
         with lock_sqlite_file(config.sqlite_path):
             with pause_collector():
                 with open_database(config, begin=True) as database:
@@ -180,11 +184,11 @@ def run(
 @app.command()
 def playground(port: Port = 8081) -> None:
     """Run the local Bot API server alone; a bot reaches it with TELEGRAM_API_URL."""
-    from bot.commands.startup_checks import need_port
+    from bot.commands.startup_checks import require_free_port
     from bot.system.event_loop import run_server
 
     with exit_on_error():
-        need_port(f"127.0.0.1:{port}", "--port")
+        require_free_port(f"127.0.0.1:{port}", "--port")
         from bot.demo.startup import run_playground
 
         run_server(run_playground(port, out))

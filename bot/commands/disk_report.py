@@ -8,7 +8,7 @@ from sqlmodel import Session, col, select
 from bot.config import Config
 from bot.database import Database
 from bot.files.store import Store
-from bot.installation_folder import find_home_folder
+from bot.installation_folder import find_installation_folder
 from handlers.i18n import Translator
 from models.people.tables import Cluster
 from models.schema import known_files
@@ -39,7 +39,7 @@ def disk_report(database: Database, config: Config, t: Translator) -> list[str]:
     ]
     papers = [size for name, size in sizes.items() if name in known - proofs]
     stray = [size for name, size in sizes.items() if name not in known]
-    free = shutil.disk_usage(store.root if store.root.exists() else find_home_folder()).free
+    free = shutil.disk_usage(store.root if store.root.exists() else find_installation_folder()).free
     most = config.files_most_gb
     return [
         *lines,

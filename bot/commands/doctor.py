@@ -17,13 +17,13 @@ from bot.backups.schedule import OVERDUE_AFTER, find_newest_backup
 from bot.channel import ChannelError, NotConfigured, Notifier
 from bot.clock import system_clock
 from bot.commands.multi_process_checks import check_folders, check_pooling
-from bot.commands.startup_checks import need_port
+from bot.commands.startup_checks import require_free_port
 from bot.commands.status import describe_backup
 from bot.commands.terminal import describe_endangered, describe_public_path, get_translator
 from bot.config import Config, ConfigError, load_config
 from bot.database import NEWEST, Database
 from bot.disk_space import LOW_BELOW, measure_database_and_disk
-from bot.installation_folder import find_home_folder, is_relocating, list_endangered_folders
+from bot.installation_folder import find_installation_folder, is_relocating, list_endangered_folders
 from bot.notifiers import create_notifiers
 from bot.outbound_proxy import make_client, measure_clock_skew
 from bot.page.public_address import find_proxy_fault
@@ -60,8 +60,8 @@ class Finding:
 
 async def run_checks() -> list[Finding]:
     """Run all checks, skipping those that depend on something broken."""
-    if is_relocating(find_home_folder()):
-        message = RelocationUnfinished(find_home_folder()).said(get_translator()).unescape()
+    if is_relocating(find_installation_folder()):
+        message = RelocationUnfinished(find_installation_folder()).said(get_translator()).unescape()
         return [Finding(t("folder"), good=False, said=message)]
     try:
         config = load_config()
@@ -78,7 +78,7 @@ async def run_checks() -> list[Finding]:
         Finding(
             t("configuration"),
             good=True,
-            said=t("complete, in %(folder)s", folder=find_home_folder()),
+            said=t("complete, in %(folder)s", folder=find_installation_folder()),
         ),
         *(
             Finding(t("folder"), good=False, said=describe_endangered(folder))
@@ -248,7 +248,7 @@ def _push_contact(config: Config) -> list[Finding]:
 def _is_listening(config: Config) -> bool:
     try:
         with suppress(OSError):  # an address that this machine does not have
-            need_port(config.web_listen, "WEB_LISTEN")
+            require_free_port(config.web_listen, "WEB_LISTEN")
     except PortTaken:
         return True
     return False

@@ -108,10 +108,10 @@ def cluster_import(
     config, now = load_config_or_exit(), system_clock()
     with exit_on_error():
         from bot.commands.cluster_import import Take
-        from bot.files.import_export import documents_in, read_cluster
+        from bot.files.import_export import expand_document_paths, read_cluster
         from handlers.i18n import translator
 
-        files = documents_in(paths)
+        files = expand_document_paths(paths)
         t = translator(config.language)
         read = list[dict[str, Any]]()
         with show_progress(t("Checking")) as told_to:
@@ -135,11 +135,11 @@ def cluster_export(
         exit_on_error(),
         open_migrated_database(load_config_or_exit(storage_only=True), read_only=True) as database,
     ):
-        from bot.files.import_export import cluster_data
+        from bot.files.import_export import export_roster_data
         from handlers.people.roster_workbook import build_roster_workbook
 
         chosen = year or local_date(system_clock()).year
-        data = database.do(lambda session: cluster_data(session, code, chosen))
+        data = database.do(lambda session: export_roster_data(session, code, chosen))
         _give(data, form, output, build_roster_workbook)
 
 
@@ -187,14 +187,14 @@ def criteria_import(
     """
     config, now = load_config_or_exit(), system_clock()
     with exit_on_error():
-        from bot.files.import_export import import_criteria, last_criteria, read_criteria
+        from bot.files.import_export import import_criteria, load_latest_criteria, read_criteria
         from bot.files.own_criteria_tables import report_import
         from handlers.i18n import translator
 
         t, today = translator(config.language), local_date(now)
         ask = _choice if sys.stdin.isatty() else None
         with open_migrated_database(config) as database:
-            before = database.do(lambda session: last_criteria(session, cluster, today.year))
+            before = database.do(lambda session: load_latest_criteria(session, cluster, today.year))
             data = read_criteria(path, t, today, before, ask)
             row = database.do(
                 lambda session: import_criteria(session, cluster, data, now, adopted=adopt)
@@ -237,10 +237,10 @@ def criteria_export(
         exit_on_error(),
         open_migrated_database(load_config_or_exit(storage_only=True), read_only=True) as database,
     ):
-        from bot.files.import_export import criteria_data
+        from bot.files.import_export import export_criteria_data
         from handlers.criteria.criteria_workbook import write_criteria_workbook
 
-        data = database.do(lambda session: criteria_data(session, cluster, chosen))
+        data = database.do(lambda session: export_criteria_data(session, cluster, chosen))
         _give(data, form, output, write_criteria_workbook)
 
 

@@ -12,7 +12,7 @@ from markupsafe import Markup
 from bot.commands.terminal import get_translator, print_line
 from bot.database import Database
 from handlers.home.account.data_export_view import describe_person, describe_retained_data
-from models.personal_data import PersonalData, erase_person, load_personal_data, people_called
+from models.personal_data import PersonalData, erase_person, find_people_by_name, load_personal_data
 
 SHOWN_AT_MOST = 20
 """How many people who match one name are listed."""
@@ -80,7 +80,7 @@ class PersonRequest:
         return dossiers[0]
 
     def _found(self, name: str, *, brief: bool = False) -> list[PersonalData]:
-        ids = self.database.do(partial(people_called, words=name))[:SHOWN_AT_MOST]
+        ids = self.database.do(partial(find_people_by_name, words=name))[:SHOWN_AT_MOST]
         look = partial(load_personal_data, now=self.now, brief=brief)
         # One transaction each: on SQLite a long one would block the running bot.
         dossiers = [self.database.do(partial(look, person_id=person_id)) for person_id in ids]

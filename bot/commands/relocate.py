@@ -14,8 +14,8 @@ from bot.commands.terminal import (
 )
 from bot.installation_folder import (
     choose_safe_home,
-    find_home,
-    find_home_folder,
+    find_default_installation_folder,
+    find_installation_folder,
     is_lived_in,
     is_relocating,
 )
@@ -32,7 +32,7 @@ def relocate(
     ] = None,
 ) -> None:
     """Move .env, database, files, keys and backups to another folder. Stop the bot first."""
-    source, t = find_home_folder().resolve(), get_translator()
+    source, t = find_installation_folder().resolve(), get_translator()
     if folder is not None:
         target = folder.expanduser().resolve()
     else:
@@ -47,7 +47,7 @@ def relocate(
         elif not is_lived_in(target):
             raise NothingToRelocate(source)
     print_line(t("The data is in %(folder)s.", folder=target).unescape())
-    if find_home().resolve() != target:
+    if find_default_installation_folder().resolve() != target:
         words = t('Name it from now on: thidua --home "%(folder)s" run', folder=target)
         print_line(words.unescape())
     warn_of_endangered_data()

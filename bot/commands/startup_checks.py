@@ -20,7 +20,7 @@ SERVED_SUFFIX = "-served"
 WEBHOOK_PORTS = {80, 88, 443, 8443}
 
 
-def need_port(place: str, setting: str) -> None:
+def require_free_port(place: str, setting: str) -> None:
     """Check that host:port can be bound. Raises PortTaken, OSError."""
     try:
         bind_socket(place).close()
@@ -30,7 +30,7 @@ def need_port(place: str, setting: str) -> None:
         raise
 
 
-def need_webhook(url: str, api_url: str) -> None:
+def require_usable_webhook_url(url: str, api_url: str) -> None:
     """Check that Telegram would accept the URL as a webhook. Raises WebhookUnusable.
 
     A self-hosted Bot API server accepts any address if it was started with `--local`.

@@ -13,7 +13,7 @@ from rich.console import Console
 from rich.markup import escape
 
 from bot.installation_folder import (
-    find_home_folder,
+    find_installation_folder,
     find_overlooked_database,
     is_chosen,
     is_relocating,
@@ -47,9 +47,10 @@ def load_config_or_exit(*, storage_only: bool = False) -> "Config":
     from bot.logs import set_up
     from bot.refusals import RelocationUnfinished
 
-    if is_relocating(find_home_folder()):
+    if is_relocating(find_installation_folder()):
         print_line(
-            RelocationUnfinished(find_home_folder()).said(get_translator()).unescape(), to=err
+            RelocationUnfinished(find_installation_folder()).said(get_translator()).unescape(),
+            to=err,
         )
         raise typer.Exit(2)
     warn_of_endangered_data()
@@ -100,12 +101,12 @@ def describe_public_path() -> str:
     )
 
 
-def need_home() -> None:
+def require_installation_folder() -> None:
     """Raise NoHome if nothing marks the home folder as the installation's."""
     from bot.refusals import NoHome
 
     if not is_chosen():
-        raise NoHome(find_home_folder())
+        raise NoHome(find_installation_folder())
 
 
 @contextmanager
@@ -144,7 +145,7 @@ def open_database(config: "Config", *, begin: bool = False) -> "Iterator[Databas
         _refuse_second_database()
         if not begin:
             raise NoDatabaseYet(path)
-        need_home()
+        require_installation_folder()
         path.parent.mkdir(0o700, parents=True, exist_ok=True)
         t = get_translator()
         print_line(t("A new database: %(path)s", path=path), to=err)
@@ -172,7 +173,7 @@ def _refuse_second_database() -> None:
     from bot.refusals import DatabaseElsewhere
 
     if database_path := find_overlooked_database():
-        raise DatabaseElsewhere(database_path, find_home_folder())
+        raise DatabaseElsewhere(database_path, find_installation_folder())
 
 
 @contextmanager

@@ -29,7 +29,7 @@ from bot.demo.cluster import (
     play_first_week,
 )
 from bot.demo.conference import play_conference
-from bot.demo.personas import PROVINCES, Cast, let_join
+from bot.demo.personas import PROVINCES, Cast, invite_and_join_everybody
 from bot.demo.year import play_year
 from bot.files.import_export import (
     CRITERIA_SAMPLE,
@@ -120,7 +120,7 @@ def _gather(session: Session, world: World, now: datetime, rng: Random) -> Cast:
         import_criteria(session, code, fitting, begun, adopted=True)
     for cluster in session.exec(select(Cluster)).all():
         set_features(session, cluster.id, *Feature)
-    return let_join(session, world, begun, now, rng)
+    return invite_and_join_everybody(session, world, begun, now, rng)
 
 
 async def _play(

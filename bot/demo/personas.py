@@ -148,7 +148,9 @@ class Cast:
         raise LookupError(unit)
 
 
-def let_join(session: Session, world: World, begun: datetime, now: datetime, rng: Random) -> Cast:
+def invite_and_join_everybody(
+    session: Session, world: World, begun: datetime, now: datetime, rng: Random
+) -> Cast:
     """Invite everybody and join them at `begun`, except those who keep a code to try."""
     personas = []
     for seat in _seats(session, local_date(now)):
@@ -162,7 +164,7 @@ def let_join(session: Session, world: World, begun: datetime, now: datetime, rng
         if waits:
             world.person(user_id).note += f" · mã tham gia {code}"
             continue
-        state = joining.present_code(session, user_id, code, moment, local_date(moment))
+        state = joining.load_invitation_for_code(session, user_id, code, moment, local_date(moment))
         joining.accept_invitation(session, user_id, state.invitation_id, moment)
         personas.append(Persona(user_id, seat))
     # They joined long before the story begins, so nobody is told of it now.

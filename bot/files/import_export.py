@@ -63,7 +63,7 @@ class Taken:
     units: int
 
 
-def documents_in(paths: list[Path]) -> list[Path]:
+def expand_document_paths(paths: list[Path]) -> list[Path]:
     """Expand folders into the documents that they hold. Raises OSError if one holds none."""
     documents: list[Path] = []
     for path in paths:
@@ -229,7 +229,7 @@ def import_criteria(
     return version
 
 
-def last_criteria(session: Session, code: str, year: int) -> Mapping[str, Any]:
+def load_latest_criteria(session: Session, code: str, year: int) -> Mapping[str, Any]:
     """Return the cluster's table of this or the latest earlier year; empty if there is none."""
     return latest_content(session, cluster_by_code(session, code).id, year)
 
@@ -257,12 +257,12 @@ def cluster_by_code(session: Session, code: str) -> Cluster:
     return cluster
 
 
-def cluster_data(session: Session, code: str, year: int) -> dict[str, Any]:
+def export_roster_data(session: Session, code: str, year: int) -> dict[str, Any]:
     """Return the cluster's roster in the format of an import."""
     return build_roster(session, cluster_by_code(session, code), year)
 
 
-def criteria_data(session: Session, code: str, year: int) -> dict[str, Any]:
+def export_criteria_data(session: Session, code: str, year: int) -> dict[str, Any]:
     """Return the year's adopted table. Raises NoCriteria if there is none."""
     cluster = cluster_by_code(session, code)
     return dict(read_table_document(current_set(session, cluster.id, year)))

@@ -93,7 +93,7 @@ def _prepare_push(turn: Turn, row: PushSubscription) -> Iterator[OutgoingPush]:
     mine = select(Letter).where(col(Letter.id).in_(row.letters), Letter.person_id == person_id)
     letters = session.exec(mine.order_by(col(Letter.id))).all()
     alert = (
-        render_alert(turn, letters) if row.letters else notifications_view.word_trial_push(turn.t)
+        render_alert(turn, letters) if row.letters else notifications_view.render_trial_push(turn.t)
     )
     if alert is None or (row.attempts and row.since <= now - GIVE_UP_AFTER):
         row.letters, row.due_at, row.attempts = [], None, 0

@@ -23,7 +23,7 @@ T = TypeVar("T")
 
 
 @contextmanager
-def rolled_back(session: Session) -> Iterator[None]:
+def roll_back_afterwards(session: Session) -> Iterator[None]:
     """Undo all that the block writes."""
     if is_sharing_reads(session):  # a snapshot keeps no write either
         yield
@@ -40,7 +40,7 @@ def reading_snapshot(session: Session) -> Iterator[None]:
     """Begin a transaction that sees one moment and reads nothing twice. Its work must not write."""
     with ExitStack() as stack:
         if session.get_bind().dialect.name == "sqlite":
-            stack.enter_context(rolled_back(session))
+            stack.enter_context(roll_back_afterwards(session))
         else:
             session.execute(text("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY"))
         stack.enter_context(sharing_reads(session))
@@ -79,7 +79,7 @@ class PageReader:
         """Run work and return its result, rolling back whatever it writes."""
 
         def read(turn: Turn) -> T:
-            with rolled_back(turn.session):
+            with roll_back_afterwards(turn.session):
                 return work(turn)
 
         return await self.run(request, read)

@@ -88,7 +88,9 @@ class Connection:
         """Receive updates until told to stop: by webhook if one is given, else by polling."""
         try:
             if hook is not None:
-                await listen_at(self._bot, hook.url, hook.listener, callbacks, stop)
+                await serve_and_register_webhook(
+                    self._bot, hook.url, hook.listener, callbacks, stop
+                )
             else:
                 await connect_and_poll(self._bot, callbacks, stop)
         except TokenUnknownError:
@@ -169,7 +171,7 @@ def webhook_secret(token: str) -> str:
     return hmac.new(token.encode(), b"webhook secret", hashlib.sha256).hexdigest()
 
 
-async def listen_at(
+async def serve_and_register_webhook(
     bot: Bot, url: str, listener: socket.socket, callbacks: Callbacks, stop: asyncio.Event
 ) -> None:
     """Serve the webhook on `listener`, and register its public URL, until told to stop.

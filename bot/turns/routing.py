@@ -38,7 +38,7 @@ from handlers.scoring.sheets.attachments import unassigned_files
 from handlers.scoring.sheets.importing import workbook
 from handlers.screen import Button, Screen
 from handlers.turn import Turn
-from handlers.voting.conference.back_to_chair import hide_way_back, keep_way_back
+from handlers.voting.conference.back_to_chair import keep_way_back, strip_return_route
 from handlers.voting.conference.chair import return_to_chair_screen
 from models.shared.messaging_tables import Card
 from models.shared.refusals import (
@@ -84,7 +84,7 @@ def handle_event(turn: Turn, event: Event, card: Card) -> HandlerResult:
     if event.kind == "text" and (result := _handle_typed_request(turn, event, card)):
         return result
     turn = hide_conversation(turn, {"tap": event.text, "text": card.asks}.get(event.kind, ""))
-    drafts = Drafts(hide_way_back(turn), card, event.text if event.kind == "tap" else "")
+    drafts = Drafts(strip_return_route(turn), card, event.text if event.kind == "tap" else "")
     result = _dispatch_by_kind(drafts.turn, event, card)
     request = {"tap": event.text, "file": card.takes}.get(event.kind, "")
     return replace(
@@ -113,8 +113,8 @@ def render_card_route(turn: Turn, card: Card) -> Screen:
     try:
         name, args = unpack(card.route)
         shown = replace(turn, args=args, kept=card.kept)
-        screen = ROUTES.get(name, home.show_home)(hide_way_back(shown))
-        return keep_way_back(shown, keep_conversation(hide_way_back(shown), screen))
+        screen = ROUTES.get(name, home.show_home)(strip_return_route(shown))
+        return keep_way_back(shown, keep_conversation(strip_return_route(shown), screen))
     except Refusal:
         return home.show_home(turn)
 
@@ -202,7 +202,7 @@ def _describe_place(turn: Turn, card: Card) -> TypingPlace:
         showing,
         [button.label for button in buttons if button not in showing],
         takes_date=card.screen.get("expects") in ("date", "moment"),
-        holds_input=bool(hide_way_back(turn).kept.keys() - CONVERSATION_KEYS - {"cast"}),
+        holds_input=bool(strip_return_route(turn).kept.keys() - CONVERSATION_KEYS - {"cast"}),
         redraw=partial(render_card_route, turn, card),
         actions=[button for button in buttons if button not in showing],
         is_interrupted=card.screen.get("zalo", {}).get("was_interrupted", False),

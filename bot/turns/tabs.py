@@ -23,7 +23,7 @@ from handlers.route import get_route_name, unpack
 from handlers.routing_tables import ACTS, ROUTES
 from handlers.screen import Screen
 from handlers.turn import Turn
-from handlers.voting.conference.back_to_chair import hide_way_back, keep_way_back
+from handlers.voting.conference.back_to_chair import keep_way_back, strip_return_route
 from models.shared.messaging_tables import Card
 from models.shared.refusals import UnknownButton
 
@@ -58,8 +58,8 @@ def render_route(turn: Turn, card: Card, route: str) -> tuple[Screen, str]:
     carried = drafts.turn.kept if _CHOICES.isdisjoint(drafts.turn.kept) else {}
     kept = here[0] if here else carried
     shown = replace(turn, args=args, kept=kept)
-    screen = drafts.add_resume_buttons(ROUTES[name](hide_way_back(shown)))
-    screen = keep_way_back(shown, keep_conversation(hide_way_back(shown), screen))
+    screen = drafts.add_resume_buttons(ROUTES[name](strip_return_route(shown)))
+    screen = keep_way_back(shown, keep_conversation(strip_return_route(shown), screen))
     return screen, hash_unconfirmed_input(kept) if kept.keys() & screen.kept.keys() else ""
 
 

@@ -105,7 +105,9 @@ def refer_to_secret_ballot(turn: Turn, route: str) -> Screen:
         if match and match[1] != "list":
             state = ballot_state(turn.session, turn.me, int(match[2]), turn.now)
             if state.takes(turn.now):
-                return Screen(view.call_to_secret_ballots([state], turn.page, turn.t), route=route)
+                return Screen(
+                    view.render_secret_ballot_notice([state], turn.page, turn.t), route=route
+                )
     except Refusal:
         pass  # the page will say why
     return view.refer_secret_ballot(turn.page, route, turn.t)

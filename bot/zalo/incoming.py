@@ -145,7 +145,7 @@ class Doorway:
             return ""
         record_sent(session, kind, now)
         if is_known and not may_talk and self._accept is not None:
-            reply += "\n" + zalo_view.invite_to_talk(self._page, t)
+            reply += "\n" + zalo_view.explain_zalo_chat_consent(self._page, t)
         return reply
 
     def _answer_trial(self, session: Session, message: ZaloMessage, now: datetime) -> str:

@@ -77,7 +77,7 @@ def _ask_for_presence(turn: Turn, meeting_id: int) -> Screen | None:
 def _ask_witness(turn: Turn, session_id: int) -> Screen | None:
     screen = show_hands_to_witness(turn, session_id)
     is_asked = any(get_route_name(button.to) in ANSWERS for row in screen.rows for button in row)
-    return screen.with_notice(view.invite_to_witness(turn.t)) if is_asked else None
+    return screen.with_notice(view.render_witness_request_heading(turn.t)) if is_asked else None
 
 
 def _ask_for_vote(turn: Turn, question: str) -> Screen | None:
@@ -86,7 +86,9 @@ def _ask_for_vote(turn: Turn, question: str) -> Screen | None:
         return None
     state, line = named[0]
     notes = find_opening_notes(turn.session, state.session_id, state.opening)
-    notice = join_lines(view.invite_to_vote(len(named), turn.t), list_voter_lines(notes, turn.t))
+    notice = join_lines(
+        view.render_ballot_heading(len(named), turn.t), list_voter_lines(notes, turn.t)
+    )
     return show_ballot(turn, state.motion_id, line.unit_id).with_notice(notice)
 
 
@@ -109,7 +111,7 @@ def point_to_secret_ballots(turn: Turn, questions: Iterable[str]) -> Markup:
         except Refusal:
             continue
         states |= {state.motion_id: state for state, _ in votes if state.secret}
-    return view.call_to_secret_ballots([*states.values()], turn.page, turn.t)
+    return view.render_secret_ballot_notice([*states.values()], turn.page, turn.t)
 
 
 def ask_next_question(turn: Turn, answer: str, receipt: Screen, waiting: Iterable[str]) -> Screen:

@@ -116,7 +116,7 @@ def _serve_choice(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Scree
         screen = render_card_route(turn, card)
     else:
         screen = _follow_option(turn, event, card, route, label, is_way_on=key == WAY_ON)
-    return screen.with_notice(view.warn_of_crossing(turn.t)) if is_contested else screen
+    return screen.with_notice(view.warn_of_ambiguous_answer(turn.t)) if is_contested else screen
 
 
 def _is_ballot_option(card: Card, route: str) -> bool:

@@ -190,7 +190,7 @@ def withdraw_comment(turn: Turn, comment_id: int) -> Screen:
 @on.act("consult.second")
 def set_comment_seconded(turn: Turn, comment_id: int, seconded: bool) -> Screen:
     """Second a comment for the person's unit, or stop seconding it."""
-    act.second_comment(turn.session, turn.me, comment_id, turn.now, wanted=seconded)
+    act.set_comment_seconded(turn.session, turn.me, comment_id, turn.now, wanted=seconded)
     notice = turn.t("👍 Recorded: the unit seconds it.") if seconded else turn.t("↩️ Taken back.")
     return show_comment(turn, comment_id).with_notice(notice)
 

@@ -26,13 +26,15 @@ from models.honours.rules.honours import parse_past_day
 from models.people import access
 from models.people.access import Right
 from models.shared.refusals import FileNotExpected, UnknownButton
-from models.year.queries.half_years import dossier_sent
+from models.year.queries.half_years import find_dossier_sent_day
 from models.year.rules.steps import review_year
 
 
 def _read_dossier(turn: Turn, cluster_id: int, year: int) -> DossierState:
     access.seat_in(turn.me, cluster_id)
-    if abs(year - turn.today.year) > 1 and not dossier_sent(turn.session, cluster_id, year):
+    if abs(year - turn.today.year) > 1 and not find_dossier_sent_day(
+        turn.session, cluster_id, year
+    ):
         raise UnknownButton
     return dossier_state(turn.session, turn.me, cluster_id, year, turn.now)
 

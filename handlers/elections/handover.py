@@ -35,7 +35,7 @@ from models.people.refusals import NotForYou
 from models.people.rules.invitation_expiry import VALID_FOR
 from models.shared.refusals import UnknownButton
 from models.voting.tables import MotionState
-from models.year.queries.calendar import in_force, load_coming_term
+from models.year.queries.calendar import is_calendar_in_force, load_coming_term
 
 
 @on.show("handover.show")
@@ -77,7 +77,11 @@ def _load_outlook(turn: Turn, cluster_id: int, year: int) -> Outlook:
 def _offer_next_year(turn: Turn, cluster_id: int, year: int, head_id: int) -> Button | None:
     """Return the button with which the next year's head begins that year, until it has begun."""
     is_head = may(turn.me, cluster_id, Right.RUN) and speaks_for(turn.me, cluster_id, head_id)
-    if not is_head or year + 1 < turn.today.year or in_force(turn.session, cluster_id, year + 1):
+    if (
+        not is_head
+        or year + 1 < turn.today.year
+        or is_calendar_in_force(turn.session, cluster_id, year + 1)
+    ):
         return None
     label = turn.t("Begin the year %(year)s", year=year + 1)
     return button(label, "year.start", cluster_id, year + 1, style="primary")

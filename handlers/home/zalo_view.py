@@ -66,7 +66,7 @@ def refer_secret_ballot(page: str, route: str, t: Translator) -> Screen:
     return Screen(join_lines(warn_of_secrecy(t), build_screen_url(page, route)), route=route)
 
 
-def call_to_secret_ballots(states: Sequence[BallotState], page: str, t: Translator) -> Markup:
+def render_secret_ballot_notice(states: Sequence[BallotState], page: str, t: Translator) -> Markup:
     """Name secret ballots and their deadline, with the link to the first; never their options."""
     if not states:
         return Markup()
@@ -82,14 +82,14 @@ def call_to_secret_ballots(states: Sequence[BallotState], page: str, t: Translat
     )
 
 
-def invite_to_vote(uncast: int, t: Translator) -> Markup:
+def render_ballot_heading(uncast: int, t: Translator) -> Markup:
     """Head a ballot that comes unasked; `uncast` counts it and those that follow."""
     if uncast > 1:
         return t("🗳 Please vote (%(count)s motions are left):", count=uncast)
     return t("🗳 Please vote:")
 
 
-def invite_to_witness(t: Translator) -> Markup:
+def render_witness_request_heading(t: Translator) -> Markup:
     """Head a list of hands that comes unasked."""
     return Markup("✋ {}").format(t("Please confirm the results of the show of hands"))
 
@@ -100,7 +100,7 @@ def announce_next_question(question: Screen, t: Translator) -> Markup:
     return t("⏭ After the question below comes: %(title)s", title=title)
 
 
-def warn_of_crossing(t: Translator) -> Markup:
+def warn_of_ambiguous_answer(t: Translator) -> Markup:
     """Say why an answer is read back, and needs its code."""
     return t(
         "⚠️ Nothing is recorded yet: an earlier message also awaited an answer. Is this the one?"
@@ -224,7 +224,7 @@ def warn_of_secrecy(t: Translator) -> str:
     ).unescape()
 
 
-def invite_to_talk(page: str, t: Translator) -> str:
+def explain_zalo_chat_consent(page: str, t: Translator) -> str:
     """Tell somebody who is only reminded in Zalo where to agree to more."""
     words = t("To work right here in Zalo, agree to it at %(page)s", page=f"{page.rstrip('/')}/may")
     return words.unescape()

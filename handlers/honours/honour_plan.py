@@ -25,7 +25,7 @@ from models.people.access import Right, cluster_for, extend_head_rights_to_year,
 from models.shared.refusals import UnknownButton, WholeNumberNeeded
 from models.voting.refusals import NoAgreedTable
 from models.voting.rules.conference import StepKind, StepProgress
-from models.year.queries.half_years import dossier_sent
+from models.year.queries.half_years import find_dossier_sent_day
 
 MAX_DIGITS = 2
 
@@ -35,7 +35,7 @@ def _find_plan(turn: Turn, cluster_id: int, year: int, meeting_id: int = 0) -> H
     key = (turn.session, cluster_id, year)
     is_due = meeting_id or find_due_review(*key, turn.now)
     is_decided = not is_due and (list_proposals(*key) or votes_of_year(*key))
-    return load_plan(*key, suggests=not (is_decided or dossier_sent(*key)))
+    return load_plan(*key, suggests=not (is_decided or find_dossier_sent_day(*key)))
 
 
 def _require_plan(turn: Turn, cluster_id: int, year: int, meeting_id: int = 0) -> HonourPlan:

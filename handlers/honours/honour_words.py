@@ -8,7 +8,7 @@ from handlers.screen import (
 )
 from models.criteria.rules.settings import Honour
 from models.honours.queries.honours import HonourCard, ProposedHonour, UnproposedUnit, Vote
-from models.honours.rules.honours import Why, bare_name
+from models.honours.rules.honours import Why, strip_honour_prefix
 from models.honours.tables import HonourState
 
 REASON_LENGTH = 200
@@ -22,7 +22,7 @@ def name_proposed_honour(each: HonourCard | ProposedHonour, t: Translator) -> st
 
 def format_honour_name(honour: Honour, t: Translator) -> str:
     """Return an honour's name without the "propose" with which tables begin it."""
-    return bare_name(t.pick(honour.vi, honour.en))
+    return strip_honour_prefix(t.pick(honour.vi, honour.en))
 
 
 def describe_vote(vote: Vote | None, t: Translator) -> Markup:

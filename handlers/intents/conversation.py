@@ -15,13 +15,13 @@ from handlers.intents.current_screen import (
     Reply,
     TypingPlace,
     find_labelled_route,
-    obey_control,
+    handle_control_word,
     reply_aside,
 )
 from handlers.intents.definitions import UNIT
 from handlers.intents.facts import Facts
 from handlers.intents.fields.named_items import propose_named_items
-from handlers.intents.fields.open_field import catch_request
+from handlers.intents.fields.open_field import handle_request_in_open_field
 from handlers.intents.fields.sheet_shortcuts import serve_sheet_order
 from handlers.intents.fields.unconfirmed_text import (
     get_kind,
@@ -35,7 +35,7 @@ from handlers.intents.open_command import (
     cancel_open_command,
     change_command,
     choose_duration,
-    leaves_screen,
+    may_replace_confirmation,
     serve_beside_slot,
     serve_on_card,
 )
@@ -78,7 +78,7 @@ def interpret_text(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
         return confirmed
     words = extract_meaningful_words(turn.text)
     control = grammar.match_control_phrase(words)
-    if control and (obeyed := obey_control(turn, place, control)):
+    if control and (obeyed := handle_control_word(turn, place, control)):
         return obeyed
     if labelled := _serve_label(turn, place, words):
         return labelled
@@ -86,7 +86,11 @@ def interpret_text(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
         return _serve_request(turn, place, words, is_control=control is not None)
     if place.asks.startswith("ask.slot:"):
         return serve_beside_slot(turn, place)
-    return None if control or not any(map(str.isalpha, turn.text)) else catch_request(turn, place)
+    return (
+        None
+        if control or not any(map(str.isalpha, turn.text))
+        else handle_request_in_open_field(turn, place)
+    )
 
 
 def is_text_doubtful(turn: Turn, asks: str) -> bool:
@@ -156,7 +160,7 @@ def _serve_request(turn: Turn, place: TypingPlace, words: Words, *, is_control: 
 
 def _keeps_confirmation(facts: Facts, place: TypingPlace, request: Request) -> bool:
     """Say whether a screen that waits for its main button stays below the reply."""
-    if not place.is_confirmation or leaves_screen(facts, request):
+    if not place.is_confirmation or may_replace_confirmation(facts, request):
         return False
     return request.is_answered or not facts.votes  # any other text may be somebody's choice
 

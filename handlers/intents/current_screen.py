@@ -81,7 +81,9 @@ class TypingPlace:
         return replace(last, question="field") if self.asks else last
 
 
-def obey_control(turn: Turn, place: TypingPlace, control: ControlWord) -> str | Screen | None:
+def handle_control_word(
+    turn: Turn, place: TypingPlace, control: ControlWord
+) -> str | Screen | None:
     """Return the route or the reply for a control word; None if it is an answer here."""
     t, is_busy = turn.t, bool(place.asks or place.holds_input)
     match control:

@@ -92,7 +92,7 @@ def serve_on_card(turn: Turn, place: TypingPlace, requests: list[Request]) -> Re
         return _add_to_command(facts, place, present, command)
     # A message for others often reads like an order: “Đề nghị các đơn vị nộp bảng”.
     may_be_wording = is_written and command and command.verb is not present.verb
-    if leaves_screen(facts, first) and not may_be_wording:
+    if may_replace_confirmation(facts, first) and not may_be_wording:
         return serve_requests(turn, requests)
     return reply_aside(turn, place, requests)
 
@@ -119,7 +119,7 @@ def _add_to_command(
     return confirmation.render_command(facts, replace(present, remarks=addition.remarks, **changes))
 
 
-def leaves_screen(facts: Facts, request: Request) -> bool:
+def may_replace_confirmation(facts: Facts, request: Request) -> bool:
     """Say whether a request is so clear an order that it may replace an open confirmation."""
     if request.is_question or request.is_guess:
         return False

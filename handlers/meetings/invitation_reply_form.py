@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from handlers.forms import Field, Form, make_line_reader
 from handlers.i18n import N_
-from models.meetings.rules import NAME_LIMIT, clean_reason, person_name
+from models.meetings.rules import NAME_LIMIT, clean_reason, clean_substitute_name
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,7 +23,7 @@ ANSWER = Form[AnswerDraft](
     Field(
         "name",
         N_("Who comes in the leader's place? Please type the full name."),
-        lambda text, _draft, _now: person_name(text),
+        lambda text, _draft, _now: clean_substitute_name(text),
     ),
     Field(
         "title",

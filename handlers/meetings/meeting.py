@@ -19,15 +19,15 @@ from models.meetings.actions.invitation_reply import InvitationAnswer, answer_in
 from models.meetings.queries.meeting import (
     InvitedUnit,
     MeetingState,
+    find_next_repeatable_meeting,
     list_cluster_meetings,
     list_invited_units,
     lock_editable_meeting,
     meeting_for,
     meeting_state,
-    next_repeated,
     own_invitation,
 )
-from models.meetings.queries.rollcall import units_that_came
+from models.meetings.queries.rollcall import count_attending_units
 from models.meetings.refusals import MeetingCancelled
 from models.meetings.rules import MeetingField, clean_reason
 from models.meetings.tables import Meeting, MeetingKind, Reply
@@ -48,7 +48,9 @@ def list_meetings(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     is_head = may(turn.me, cluster_id, Right.RUN)
     meetings = list_cluster_meetings(turn.session, cluster_id, turn.now, runs=is_head)
     years = {kind: act.find_meeting_year(kind, turn.now) for kind in MeetingKind}
-    like = next_repeated(turn.session, cluster_id, years, turn.now) if is_head else None
+    like = (
+        find_next_repeatable_meeting(turn.session, cluster_id, years, turn.now) if is_head else None
+    )
     return view.render_list(
         cluster_id, name, meetings, page, turn.now, turn.t, runs=is_head, like=like
     )
@@ -70,7 +72,7 @@ def show_meeting(turn: Turn, meeting_id: int) -> Screen:
     if not may(turn.me, meeting.cluster_id, Right.SEE_BOARD):
         screen = invitation_reply_view.render_meeting(state, own, turn.now, turn.t, office=False)
     else:
-        came = units_that_came(turn.session, meeting_id)
+        came = count_attending_units(turn.session, meeting_id)
         powers = _find_powers(turn, meeting)
         screen = view.render_called_meeting(
             state, invited, own, powers, turn.now, turn.t, came=came
@@ -111,7 +113,7 @@ def preview_invitation(turn: Turn, meeting_id: int) -> Screen:
     members = member_units(turn.session, meeting.cluster_id, turn.today)
     left_out = [unit.short_name for unit in members if unit.unit_id not in unit_ids]
     people = list_reachable_people(turn.session, meeting.cluster_id, unit_ids, turn.today)
-    as_called = replace(state, answer_by=act.answers_until(meeting, turn.now))
+    as_called = replace(state, answer_by=act.compute_answer_deadline(meeting, turn.now))
     warnings = list_overrun_warnings(turn, meeting, meeting.starts_at)
     return view.render_preview(as_called, invited, left_out, len(people), turn.t, warnings)
 

@@ -19,7 +19,7 @@ from handlers.turn import Turn
 from models.meetings.actions.attendee_names import correct_attendee_name
 from models.people.actions import person_moves as act
 from models.people.actions.person_names import read_name
-from models.people.queries.members import MemberUnit, mandate_place, member_units
+from models.people.queries.members import MemberUnit, find_mandate_cluster_and_unit, member_units
 from models.people.refusals import ConsentNeeded, NotYourCluster
 from models.shared.refusals import UnknownButton
 
@@ -112,5 +112,5 @@ def write_move_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a person of their new unit, if they still hold that seat."""
     if all(seat.mandate_id != params["mandate"] for seat in turn.me.seats):
         return None
-    place = mandate_place(turn.session, params["mandate"], turn.today)
+    place = find_mandate_cluster_and_unit(turn.session, params["mandate"], turn.today)
     return view.render_move_letter(place[1], turn.t) if place else None

@@ -24,9 +24,9 @@ from models.people.queries.logins import list_unrepresented_units, map_unused_co
 from models.people.queries.members import (
     MemberUnit,
     Speaker,
+    find_mandate_cluster_and_unit,
     find_namesake,
     list_representatives,
-    mandate_place,
     member_units,
     unit_names,
 )
@@ -94,7 +94,7 @@ def show_unit(turn: Turn, cluster_id: int, unit_id: int) -> Screen:
 
 def load_managed_seat(turn: Turn, mandate_id: int) -> tuple[int, Speaker, str]:
     """Return the cluster's id, the holder and the unit's name of a seat that I may manage."""
-    place = mandate_place(turn.session, mandate_id, turn.today)
+    place = find_mandate_cluster_and_unit(turn.session, mandate_id, turn.today)
     if place is None:
         raise NotYourCluster
     cluster_id, unit_name = place

@@ -30,8 +30,8 @@ from models.pledges.queries.agreement import (
     UnitWord,
     agreement_for,
     find_agreement_by_key,
+    find_current_agreement_id,
     first_draft,
-    present_agreement,
 )
 from models.pledges.refusals import TooManyContents
 from models.pledges.rules.agreement import CONTENTS_AT_MOST, AgreementItem, read_contents
@@ -54,10 +54,10 @@ def open_year_agreement(turn: Turn, cluster_id: int, year: int | None = None) ->
     """Show a year's agreement, or that there is none; by default the year that is being signed."""
     year = signing_year(turn.today) if year is None else year
     name = access.seat_in(turn.me, cluster_id).cluster_name
-    if agreement_id := present_agreement(turn.session, cluster_id, year):
+    if agreement_id := find_current_agreement_id(turn.session, cluster_id, year):
         return show_agreement(turn, agreement_id)
     is_head = may(turn.me, cluster_id, Right.RUN)
-    previous_id = present_agreement(turn.session, cluster_id, year - 1)
+    previous_id = find_current_agreement_id(turn.session, cluster_id, year - 1)
     return view.render_no_agreement(cluster_id, name, year, previous_id, turn.t, runs=is_head)
 
 
@@ -139,7 +139,7 @@ def sign_agreement(turn: Turn, agreement_id: int, unit_id: int, text_hash: str) 
     """Sign the text that was on screen; if another has replaced it, show that one instead."""
     agreement = _load_agreement(turn, agreement_id)
     if agreement.replaced and (
-        new_id := present_agreement(turn.session, agreement.cluster_id, agreement.year)
+        new_id := find_current_agreement_id(turn.session, agreement.cluster_id, agreement.year)
     ):
         notice = turn.t("The text has been changed. Please read it below, then sign.")
         return show_agreement(turn, new_id).with_notice(notice)
@@ -382,7 +382,7 @@ def confirm_sending(turn: Turn, cluster_id: int, year: int) -> Screen:
     draft = _load_draft(turn, cluster_id, year)
     if not draft.contents:
         return _render_draft(turn, draft)
-    present_id = present_agreement(turn.session, cluster_id, year)
+    present_id = find_current_agreement_id(turn.session, cluster_id, year)
     signed = _load_agreement(turn, present_id).signed if present_id else 0
     consultation = find_open_consultation(
         turn.session, cluster_id, year, ConsultedKind.AGREEMENT, turn.now

@@ -9,7 +9,11 @@ from models.people import access
 from models.people.access import Right
 from models.pledges.actions import goal_items as act
 from models.pledges.queries.goal import GoalsState, load_goals
-from models.pledges.queries.goal_items import all_goals, get_linkable_item, list_linkable_items
+from models.pledges.queries.goal_items import (
+    collect_planned_goals,
+    get_linkable_item,
+    list_linkable_items,
+)
 
 
 def _load_goals(turn: Turn, cluster_id: int, year: int) -> GoalsState:
@@ -22,7 +26,7 @@ def list_linked_items(turn: Turn, cluster_id: int, year: int, page: PageNumber =
     """List the items that ask for a result, and what each is linked to."""
     state = _load_goals(turn, cluster_id, year)
     return view.render_item_goal_links(
-        state, list_linkable_items(turn.session, state), all_goals(state), page, turn.t
+        state, list_linkable_items(turn.session, state), collect_planned_goals(state), page, turn.t
     )
 
 
@@ -33,7 +37,7 @@ def ask_item_goal(
     """Ask which target an item is linked to."""
     state = _load_goals(turn, cluster_id, year)
     item = get_linkable_item(list_linkable_items(turn.session, state), item_code)
-    return view.ask_goal_for_criteria_item(state, item, all_goals(state), page, turn.t)
+    return view.ask_goal_for_criteria_item(state, item, collect_planned_goals(state), page, turn.t)
 
 
 @on.act("goal.bind")
@@ -43,6 +47,6 @@ def link_item_to_goal(
     """Link an item to a target or to good practices; the key "none" removes its link."""
     key = "" if goal_key == "none" else goal_key
     act.link_item(turn.session, turn.me, cluster_id, year, item_code, key, turn.now)
-    goals = all_goals(_load_goals(turn, cluster_id, year))
+    goals = collect_planned_goals(_load_goals(turn, cluster_id, year))
     notice = view.describe_saved_link(item_code, key, goals, turn.t)
     return list_linked_items(turn, cluster_id, year).with_notice(notice)

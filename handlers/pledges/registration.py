@@ -19,21 +19,21 @@ from handlers.pledges.registration_paper import render_registration_file
 from handlers.screen import File, Screen
 from handlers.turn import Turn
 from models.criteria.queries import find_current, get_cached_table
-from models.honours.rules.honours import bare_name
+from models.honours.rules.honours import strip_honour_prefix
 from models.people import access
 from models.people.access import Right, list_own_unit_ids, may
 from models.people.refusals import NotForYou
 from models.people.tables import Cluster
 from models.pledges.actions import registration as act
-from models.pledges.queries.agreement import agreement_for, present_agreement
+from models.pledges.queries.agreement import agreement_for, find_current_agreement_id
 from models.pledges.queries.registration import (
     Registered,
     RegistrationState,
     UnitRegistration,
+    find_registration_by_draft_key,
     has_leader,
     load_registrations,
     locate_registration,
-    registered_before,
 )
 from models.pledges.rules.agreement import AgreementItem
 from models.pledges.rules.registration import WHY_AT_MOST, read_targets, with_titles
@@ -191,7 +191,7 @@ def _list_offered_titles(turn: Turn, draft: RegistrationDraft) -> Sequence[str]:
     tables = (find_current(turn.session, draft.cluster_id, year) for year in years)
     row = next((table for table in tables if table is not None), None)
     honours = get_cached_table(turn.session, row.id, row.content_hash).table.honours if row else ()
-    awards = [bare_name(t.pick(honour.vi, honour.en)) for honour in honours] or [
+    awards = [strip_honour_prefix(t.pick(honour.vi, honour.en)) for honour in honours] or [
         str(t("Government's Emulation Flag")),
         str(t("Provincial or ministerial Emulation Flag")),
         str(t("Certificate of Merit")),
@@ -243,7 +243,7 @@ def _render_targets(
     turn: Turn, draft: RegistrationDraft, unit: UnitRegistration, page: int = 0
 ) -> Screen:
     common = 0
-    if agreement_id := present_agreement(turn.session, draft.cluster_id, draft.year):
+    if agreement_id := find_current_agreement_id(turn.session, draft.cluster_id, draft.year):
         agreement = agreement_for(turn.session, turn.me, agreement_id, turn.today)
         common = sum(bool(content.plan) for content in agreement.contents)
     return draft_view.ask_targets(draft, unit.name, common, page, turn.t)
@@ -337,7 +337,9 @@ def submit_registration(
     turn: Turn, cluster_id: int, year: int, unit_id: int, draft_id: str
 ) -> Screen:
     """Hand in the draft. A second press shows the registration that it became."""
-    registration_id = registered_before(turn.session, f"{turn.me.person_id}:{draft_id}")
+    registration_id = find_registration_by_draft_key(
+        turn.session, f"{turn.me.person_id}:{draft_id}"
+    )
     if registration_id is None:
         draft = draft_view.read_draft(turn.kept, (cluster_id, year, unit_id))
         if draft is None or draft.draft_id != draft_id:

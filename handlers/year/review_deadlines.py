@@ -16,7 +16,7 @@ from models.people.access import Right
 from models.scoring.tables import PeriodCode
 from models.shared.dates import end_of_day, local_date
 from models.shared.refusals import UnknownButton
-from models.year.queries.calendar import year_at_hand
+from models.year.queries.calendar import find_working_year
 from models.year.queries.review_deadlines import REVIEW_OF, load_current_schedule
 from models.year.refusals import ConferenceTooSoon
 
@@ -36,7 +36,7 @@ def show_conference_deadlines(turn: Turn, cluster_id: int) -> Screen:
     """Show the deadlines before the next conference; ask the head for its day."""
     access.seat_in(turn.me, cluster_id)
     is_head = access.may(turn.me, cluster_id, Right.RUN)
-    year = year_at_hand(turn.session, cluster_id, turn.today)
+    year = find_working_year(turn.session, cluster_id, turn.today)
     for code in REVIEW_OF:
         schedule = load_current_schedule(turn.session, cluster_id, year, code)
         at = schedule.conference_at

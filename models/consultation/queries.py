@@ -449,7 +449,7 @@ def find_year_consultation(
     ).first()
 
 
-def last_text(
+def load_previous_year_articles(
     session: Session, cluster_id: int, year: int, kind: ConsultedKind
 ) -> tuple[Article, ...]:
     """Return the text that a year's first draft starts from: the latest of an earlier year."""
@@ -483,7 +483,7 @@ def _signed_text(session: Session, cluster_id: int, year: int) -> tuple[Article,
     return read_articles(typed) if typed else ()
 
 
-def consulted_text(
+def load_published_articles(
     session: Session, cluster_id: int, year: int, kind: ConsultedKind
 ) -> tuple[Article, ...]:
     """Return the articles of the year's newest published draft; empty without one."""

@@ -146,7 +146,7 @@ def map_link(text: str) -> str:
     return url
 
 
-def person_name(text: str) -> str:
+def clean_substitute_name(text: str) -> str:
     """Return a substitute's cleaned name; raise DelegateNeeded if the text is no name."""
     if not text.strip():
         raise DelegateNeeded

@@ -17,9 +17,9 @@ from models.movements.rules import (
     REPORTS_AT_MOST,
     WHOLE,
     MovementPlan,
+    find_current_report_day,
     require_within,
     serialize_plan,
-    wanted_report,
 )
 from models.movements.tables import Movement, MovementReport, MovementUnit
 from models.people import access
@@ -187,7 +187,7 @@ def report_progress(
     if not 0 <= percent <= WHOLE:
         raise NotAPercent(str(percent))
     words = many_lines(said) if said.strip() else ""
-    due_on = wanted_report(movement.report_on, local_date(row.at), today) or today
+    due_on = find_current_report_day(movement.report_on, local_date(row.at), today) or today
     last = _last_report(session, movement_id, unit_id)
     if last is not None and (last.due_on, last.percent, last.said) == (due_on, percent, words):
         return

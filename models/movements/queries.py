@@ -11,7 +11,13 @@ from typing import Any
 from sqlalchemy import Row, bindparam
 from sqlmodel import Session, col
 
-from models.movements.rules import STILL_TAKEN, MovementPlan, as_plan, next_report, wanted_report
+from models.movements.rules import (
+    STILL_TAKEN,
+    MovementPlan,
+    as_plan,
+    find_current_report_day,
+    next_report,
+)
 from models.movements.tables import Movement, MovementReport, MovementUnit
 from models.people import access
 from models.people.access import Actor, Right, draft_key, list_own_unit_ids, may
@@ -88,7 +94,7 @@ class UnitProgress:
         """Return the report day that a report made today is for; None if none is near yet."""
         if self.registered_at is None:
             return None
-        return wanted_report(report_on, local_date(self.registered_at), today)
+        return find_current_report_day(report_on, local_date(self.registered_at), today)
 
     def next_report(self, report_on: Sequence[date], today: date) -> date | None:
         """Return the unit's next report day; None if it is not registered or none is left."""

@@ -118,7 +118,9 @@ def parse_percent(text: str) -> tuple[int, str]:
     return int(match[1]), (match[2] or "").strip()
 
 
-def wanted_report(report_on: Sequence[date], registered_on: date, today: date) -> date | None:
+def find_current_report_day(
+    report_on: Sequence[date], registered_on: date, today: date
+) -> date | None:
     """Return the current report day: the latest one since registration that is near or past."""
     near = [day for day in report_on if registered_on <= day <= today + COMES_NEAR]
     return max(near, default=None)
@@ -128,7 +130,7 @@ def next_report(
     report_on: Sequence[date], registered_on: date, today: date, reported: frozenset[date]
 ) -> date | None:
     """Return a unit's next report day: the current one if still unreported, else a coming one."""
-    wanted = wanted_report(report_on, registered_on, today)
+    wanted = find_current_report_day(report_on, registered_on, today)
     if wanted is not None and wanted not in reported and today <= wanted + STILL_TAKEN:
         return wanted
     return min((day for day in report_on if day >= today and day not in reported), default=None)

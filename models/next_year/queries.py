@@ -12,7 +12,7 @@ from models.consultation.rules.consultation import ConsultedKind
 from models.criteria.queries import (
     Outline,
     find_current,
-    newest_before,
+    find_previous_adopted_table,
     newest_version,
     summarize_version,
 )
@@ -83,4 +83,4 @@ def _find_table(
     newest = newest_version(session, cluster_id, year)
     if newest is not None and newest.state == SetState.DRAFT:
         return TableSource.DRAFT, newest
-    return TableSource.EARLIER, newest_before(session, cluster_id, year)
+    return TableSource.EARLIER, find_previous_adopted_table(session, cluster_id, year)

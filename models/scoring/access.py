@@ -50,7 +50,7 @@ from models.scoring.tables import (
     Sheet,
     SheetState,
 )
-from models.scoring.visibility import build_reader, charged_items
+from models.scoring.visibility import build_reader, list_outside_body_items
 from models.shared.tables import TODAY, inline, select_columns
 
 
@@ -59,7 +59,7 @@ def period_for(session: Session, me: Actor, period_id: int, right: Right | None 
     return _uncancelled(row_for(session, me, Period, period_id, right))
 
 
-def period_locked(session: Session, me: Actor, period_id: int, right: Right) -> Period:
+def lock_period_with_right(session: Session, me: Actor, period_id: int, right: Right) -> Period:
     """Lock and return the period if the actor has `right` in its cluster."""
     return _uncancelled(row_for(session, me, Period, period_id, right, lock=True))
 
@@ -76,7 +76,7 @@ def _uncancelled(period: Period) -> Period:
     return period
 
 
-def unfixed_period(session: Session, me: Actor, period_id: int) -> Period:
+def lock_unagreed_period(session: Session, me: Actor, period_id: int) -> Period:
     """Lock and return the period for its head. Raises WrongStage once the table is agreed."""
     period = period_to_finish(session, me, period_id, lock=True)
     if period.stage.is_fixed:
@@ -300,7 +300,7 @@ def part_of_sheet(
     return reader.charged if reader.sees_only_part(found.sheet) else None
 
 
-def judged_sheet(
+def require_sheet_to_judge(
     session: Session, me: Actor, sheet_id: int, today: date, *, lock: bool = False
 ) -> OpenSheet:
     """Return a sheet that the actor appraises, wholly or in part for an outside body."""
@@ -324,7 +324,7 @@ def _from_outside(
 def appraised_period(session: Session, me: Actor, period_id: int) -> Period:
     """Return the period if the actor has a seat in its cluster or scores for an outside body."""
     period = session.get(Period, period_id) if me.outside else None
-    if period is not None and charged_items(session, me, period):
+    if period is not None and list_outside_body_items(session, me, period):
         return _uncancelled(period)
     return period_for(session, me, period_id)
 
@@ -384,7 +384,7 @@ class OpenTask:
     crossing: CrossRound
 
 
-def crossed_task(
+def require_own_cross_task(
     session: Session, me: Actor, task_id: int, today: date, *, lock: bool = False
 ) -> OpenTask:
     """Return a cross-scoring task of a unit that the actor represents.

@@ -130,7 +130,9 @@ def build_reader(session: Session, me: Actor | None, period: Period, today: date
         appraises=any(has_right(s, Right.RUN) for s in seats) or _named(session, period, units),
         head_units=_heads(session, period, today) if any(s.offices for s in seats) else frozenset(),
         # A member's representative is a competitor, so cannot also score for an outside body.
-        charged=frozenset() if me is None or units else charged_items(session, me, period),
+        charged=frozenset()
+        if me is None or units
+        else list_outside_body_items(session, me, period),
     )
 
 
@@ -157,7 +159,7 @@ _HEADS = select_columns(OfficeTerm.unit_id).where(
 )
 
 
-def charged_items(session: Session, me: Actor, period: Period) -> frozenset[str]:
+def list_outside_body_items(session: Session, me: Actor, period: Period) -> frozenset[str]:
     """Return the codes of the period's items that the actor scores for outside bodies."""
     bodies = [seat.unit_id for seat in me.outside if seat.cluster_id == period.cluster_id]
     if not bodies:

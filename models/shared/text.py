@@ -98,7 +98,7 @@ def _is_hidden(character: str) -> bool:
 # -- comparing ------------------------------------------------------------------------------------
 
 
-def spell_alike(name: str) -> str:
+def make_spelling_key(name: str) -> str:
     """Return a key that is equal for one name in any case, and for “Hòa” and “Hoà”, not “Hóa”."""
     words = unicodedata.normalize("NFD", name.casefold()).split()
     return " ".join("".join(sorted(word, key=unicodedata.combining)) for word in words)

@@ -7,7 +7,7 @@ import pytest
 from pypdf import PdfReader
 from sqlalchemy import func, select
 
-from bot.files.import_export import cluster_data
+from bot.files.import_export import export_roster_data
 from models.criteria.tables import CriteriaSet, SetState
 from models.people.rules.consent import ESTABLISHED_AFTER
 from models.people.rules.roster_check import check_roster
@@ -43,7 +43,7 @@ async def test_the_head_of_a_cluster_set_up_here_only_has_to_open_the_period(eit
     await member.send("/start")
 
     assert any("Bắt đầu tự chấm" in label for label in member.buttons)
-    assert check_roster(stage.do(lambda session: cluster_data(session, CODE, 2026))) == []
+    assert check_roster(stage.do(lambda session: export_roster_data(session, CODE, 2026))) == []
     assert not stage.rows(Letter, state=LetterState.DEAD)
 
 

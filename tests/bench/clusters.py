@@ -102,7 +102,7 @@ def _cluster(session, number, table, codes, now, rng):
     for unit in member_units(session, cluster.id, today):
         (speaker,) = list_representatives(session, cluster.id, today, unit_id=unit.unit_id)
         code = mandates.create_invitation(session, None, speaker.mandate_id, now, rng)
-        state = invitation_act.present_code(session, user_id, code, now, today)
+        state = invitation_act.load_invitation_for_code(session, user_id, code, now, today)
         invitation_act.accept_invitation(session, user_id, state.invitation_id, now)
         session.flush()
         user_id += 1

@@ -11,7 +11,7 @@ from playwright.async_api import expect
 from bot.demo.tour import people
 from bot.demo.tour.autoplay import Helper
 from bot.demo.tour.background import play_background
-from bot.demo.tour.installation import install
+from bot.demo.tour.installation import run_tour_installation
 from bot.demo.tour.people import NoWayOnError
 from bot.demo.tour.progress import TourStep
 from bot.demo.tour.session import open_tour
@@ -202,7 +202,7 @@ async def test_a_visitor_who_strays_is_led_back_and_her_ticks_are_confirmed(url)
 
 
 async def test_steps_count_in_any_order_and_a_secret_ballot_is_cast_too():
-    async with install("en") as installation:
+    async with run_tour_installation("en") as installation:
         helper = Helper(installation, "en")
         with pytest.raises(NoWayOnError):
             await helper.play(TourStep.VOTE)

@@ -6,7 +6,7 @@ import pytest
 from telegram import error as of_telegram
 
 from bot import channel
-from bot.commands.startup_checks import need_webhook
+from bot.commands.startup_checks import require_usable_webhook_url
 from bot.config import TELEGRAM
 from bot.outbound_proxy import find_proxy
 from bot.playground.server import serve
@@ -97,9 +97,9 @@ def test_a_restricted_member_is_in_the_group_if_telegram_says_so(before, after, 
 )
 def test_a_webhook_that_telegram_would_refuse_is_refused_before_any_work(url):
     with pytest.raises(WebhookUnusable):
-        need_webhook(url, TELEGRAM)
+        require_usable_webhook_url(url, TELEGRAM)
 
-    need_webhook("https://bot.example.vn", TELEGRAM)
+    require_usable_webhook_url("https://bot.example.vn", TELEGRAM)
 
 
 async def test_telegram_is_reached_through_the_proxy_that_the_environment_names(monkeypatch):

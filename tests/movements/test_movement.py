@@ -29,12 +29,12 @@ from models.movements.refusals import (
     TooManyReportDays,
 )
 from models.movements.rules import (
+    find_current_report_day,
     next_report,
     parse_day,
     parse_days,
     parse_percent,
     quarter_ends,
-    wanted_report,
 )
 from models.movements.tables import Movement, MovementReport, MovementUnit
 from models.people.access import find_actor
@@ -741,11 +741,11 @@ def test_a_malformed_percentage_is_refused(text):
 def test_the_report_that_is_wanted_is_the_last_that_has_come_near():
     registered = date(2026, 11, 10)
 
-    assert wanted_report(REPORTS, registered, date(2026, 12, 16)) is None
-    assert wanted_report(REPORTS, registered, date(2026, 12, 17)) == REPORTS[0]
-    assert wanted_report(REPORTS, registered, date(2027, 3, 16)) == REPORTS[0]
-    assert wanted_report(REPORTS, registered, date(2027, 3, 17)) == REPORTS[1]
-    assert wanted_report(REPORTS, date(2027, 1, 1), date(2027, 1, 2)) is None
+    assert find_current_report_day(REPORTS, registered, date(2026, 12, 16)) is None
+    assert find_current_report_day(REPORTS, registered, date(2026, 12, 17)) == REPORTS[0]
+    assert find_current_report_day(REPORTS, registered, date(2027, 3, 16)) == REPORTS[0]
+    assert find_current_report_day(REPORTS, registered, date(2027, 3, 17)) == REPORTS[1]
+    assert find_current_report_day(REPORTS, date(2027, 1, 1), date(2027, 1, 2)) is None
 
 
 def test_the_next_report_is_what_is_owed_or_what_comes():

@@ -10,7 +10,7 @@ from sqlmodel import select
 
 from models.people.actions.signing_in import devices, logins, pins
 from models.people.actions.signing_in.invitation_codes import CODE_LETTERS, hash_code
-from models.people.queries.members import list_representatives, mandate_place
+from models.people.queries.members import find_mandate_cluster_and_unit, list_representatives
 from models.people.rules.pin import MOST_TRIES, hash_pin
 from models.people.tables import Account, Device, Invitation
 from models.shared.dates import local_date
@@ -157,7 +157,9 @@ class SeatRules(OnePerson):
 
     def _name_seat(self, mandate_id):
         today = local_date(self.stage.clock())
-        _, unit = self.stage.do(lambda session: mandate_place(session, mandate_id, today))
+        _, unit = self.stage.do(
+            lambda session: find_mandate_cluster_and_unit(session, mandate_id, today)
+        )
         return f"{unit}, seat {mandate_id}"
 
     def _join(self, data, code):

@@ -17,7 +17,7 @@ from bot.installation_folder import (
     DATABASE,
     HOME,
     RELOCATION_JOURNAL,
-    find_home_folder,
+    find_installation_folder,
     is_relocating,
 )
 from bot.system.tool_folders import locate_user_folder
@@ -101,7 +101,7 @@ def test_commits_in_a_killed_programs_wal_are_moved_too(old, tmp_path):
     assert (old / f"{DATABASE}-wal").stat().st_size
 
     assert run("relocate").exit_code == 0
-    assert write(find_home_folder() / DATABASE, "SELECT * FROM vote") == [("yes",), ("no",)]
+    assert write(find_installation_folder() / DATABASE, "SELECT * FROM vote") == [("yes",), ("no",)]
 
 
 def list_states(old, new):
@@ -145,8 +145,8 @@ def test_killed_at_any_line_it_loses_nothing_and_is_repeated(old, tmp_path, name
     for state in states:
         go_back(state, old, new)
         # A start in between finds all of the data, or refuses.
-        if not named and not is_relocating(find_home_folder()):
-            assert before.items() <= read_parts(find_home_folder()).items()
+        if not named and not is_relocating(find_installation_folder()):
+            assert before.items() <= read_parts(find_installation_folder()).items()
 
         assert run("relocate", *[new] * named).exit_code == 0
         assert (read_parts(new), read_parts(old), is_relocating(new)) == (before, {}, False)
@@ -178,7 +178,7 @@ def test_relocating_is_refused_while_the_database_is_in_use(old):
         idle.execute("SELECT * FROM vote").fetchall()
         assert "Stop it" in run("relocate").stderr
 
-    assert (find_home_folder(), read_parts(old)) == (old, before)
+    assert (find_installation_folder(), read_parts(old)) == (old, before)
 
 
 def test_relocating_is_refused_while_a_program_serves_postgresql(
@@ -213,7 +213,7 @@ def test_a_leftover_lock_file_does_not_block_the_target(old):
     assert "There is a database at" in run("migrate").stderr
 
     assert run("--home", old, "relocate").exit_code == 0
-    assert write(find_home_folder() / DATABASE, "SELECT * FROM vote") == [("yes",)]
+    assert write(find_installation_folder() / DATABASE, "SELECT * FROM vote") == [("yes",)]
 
 
 def test_no_target_is_taken_that_would_be_deleted(old, tmp_path):
@@ -243,7 +243,7 @@ def test_a_full_disk_leaves_the_source_in_use_and_no_copy(old, monkeypatch):
     monkeypatch.setattr("shutil.copyfileobj", fill)
 
     assert "No space left" in run("relocate").stderr
-    assert (find_home_folder(), read_parts(old)) == (old, before)
+    assert (find_installation_folder(), read_parts(old)) == (old, before)
     assert not (locate_user_folder() / ".thidua-relocating").exists()
 
 

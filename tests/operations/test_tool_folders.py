@@ -11,7 +11,7 @@ from bot.installation_folder import (
     DATABASE,
     HOME,
     choose_safe_home,
-    find_home_folder,
+    find_installation_folder,
     find_overlooked_database,
     is_chosen,
     list_endangered_folders,
@@ -54,20 +54,24 @@ def test_new_data_avoids_a_tools_folder_and_old_data_is_found_there(
     monkeypatch.setattr(sys, "platform", system)
     run_from(monkeypatch, user / environment, user / mark)
     safe, old = user / USER_FOLDER[system], (user / environment).parent
-    assert (find_home_folder(), is_chosen(), list_endangered_folders()) == (safe, True, [])
+    assert (find_installation_folder(), is_chosen(), list_endangered_folders()) == (safe, True, [])
 
     touch(old / DATABASE)
-    assert (find_home_folder(), list_endangered_folders(), choose_safe_home()) == (old, [old], safe)
+    assert (find_installation_folder(), list_endangered_folders(), choose_safe_home()) == (
+        old,
+        [old],
+        safe,
+    )
 
     run_from(monkeypatch, user / "tools/t", user / "tools/t" / UV)  # now installed in another way
-    assert (find_home_folder(), list_endangered_folders()) == (old, [old])
+    assert (find_installation_folder(), list_endangered_folders()) == (old, [old])
 
 
 def test_a_cache_anywhere_is_searched_from_its_other_entries(user, monkeypatch):
     touch(user / "uv/archive-v0" / DATABASE)
     run_from(monkeypatch, user / "uv/archive-v1/new", user / "uv" / TAG)
 
-    assert find_home_folder() == user / "uv/archive-v0"
+    assert find_installation_folder() == user / "uv/archive-v0"
 
 
 def test_data_left_with_a_tool_is_never_passed_over_in_silence(user, monkeypatch):
@@ -77,7 +81,7 @@ def test_data_left_with_a_tool_is_never_passed_over_in_silence(user, monkeypatch
     touch(old / DATABASE)
     touch(safe / ".env")
 
-    assert (find_home_folder(), find_overlooked_database()) == (safe, old / DATABASE)
+    assert (find_installation_folder(), find_overlooked_database()) == (safe, old / DATABASE)
     assert list_endangered_folders() == [old]
 
 
@@ -85,10 +89,10 @@ def test_the_working_folder_and_a_named_one_come_first(user, monkeypatch):
     run_from(monkeypatch, user / "tools/t", user / "tools/t" / UV)
     touch(user / "tools" / DATABASE)
     touch(Path(".env"))
-    assert find_home_folder() == user / "work"
+    assert find_installation_folder() == user / "work"
 
     monkeypatch.setenv(HOME, str(user / "named"))
-    assert find_home_folder() == user / "named"
+    assert find_installation_folder() == user / "named"
 
 
 @pytest.mark.parametrize("mark", ["pyvenv.cfg", TAG], ids=["venv", "uv venv"])
@@ -96,10 +100,10 @@ def test_a_plain_environment_keeps_its_data_beside_it(user, monkeypatch, mark):
     run_from(monkeypatch, user / "thidua/.venv", user / "thidua/.venv" / mark)
     touch(user / ".local/share/uv/tools" / DATABASE)
     touch(user / USER_FOLDER["linux"] / DATABASE)
-    assert find_home_folder() == user / "thidua"
+    assert find_installation_folder() == user / "thidua"
 
     touch(user / "thidua" / DATABASE)
-    assert (find_home_folder(), list_endangered_folders()) == (user / "thidua", [])
+    assert (find_installation_folder(), list_endangered_folders()) == (user / "thidua", [])
 
 
 def test_a_clone_keeps_its_data_whatever_runs_it(user, monkeypatch):
@@ -109,4 +113,4 @@ def test_a_clone_keeps_its_data_whatever_runs_it(user, monkeypatch):
     )
     run_from(monkeypatch, user / "tools/t", user / "tools/t" / UV)
 
-    assert find_home_folder() == choose_safe_home() == user / "clone"
+    assert find_installation_folder() == choose_safe_home() == user / "clone"

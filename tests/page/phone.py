@@ -50,7 +50,7 @@ class PagePhone(Phone):
 
     def sign_in(self):
         """With a seat already: what an invitation's code leads to, without the talk about it."""
-        self.user_id, token = devices.new_number(self.stage.rng), secrets.token_urlsafe(32)
+        self.user_id, token = devices.draw_account_number(self.stage.rng), secrets.token_urlsafe(32)
         self.wire.cookies.set(COOKIE, token, domain="127.0.0.1")
         self.stage.do(
             lambda session: devices.sign_in(session, self.user_id, token, self.stage.clock())

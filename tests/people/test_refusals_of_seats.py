@@ -93,7 +93,7 @@ class Seats(Units):
 
     def present(self, user_id, code):
         state = self.stage.do(
-            lambda s: joining.present_code(s, user_id, code, self.now, self.today)
+            lambda s: joining.load_invitation_for_code(s, user_id, code, self.now, self.today)
         )
         return state.invitation_id
 

@@ -16,7 +16,7 @@ from models.pledges.rules.goal_items import (
     COMMENDED,
     PRACTICES,
     asks_practices,
-    likely_practices,
+    guess_practice_source,
     practice_answer,
     result_answer,
     share_answer,
@@ -161,7 +161,7 @@ def test_items_that_ask_for_good_practices(name, kind, likely, typed):
     practice_item = asking(name, kind)
 
     assert asks_practices(practice_item)
-    assert likely_practices(practice_item) == likely
+    assert guess_practice_source(practice_item) == likely
     assert practice_answer(practice_item, None, 2) == typed
 
 

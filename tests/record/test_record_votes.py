@@ -85,7 +85,9 @@ async def test_a_run_off_is_the_one_that_was_asked_for(stage):
     sitting.cast_all(first, *([keys[0]] * 3 + [keys[1]] * 3 + [keys[2]] * 2))
     await sitting.run_out(first)
     second = stage.do(
-        lambda session: open_votes.further_round(session, sitting.actor(session, "Cục Thuế"), first)
+        lambda session: open_votes.draft_next_round(
+            session, sitting.actor(session, "Cục Thuế"), first
+        )
     )
     sitting.open(second)
     sitting.cast_all(second, *([keys[0]] * 5 + [keys[1]] * 3))

@@ -65,7 +65,7 @@ async def year_of_votes(year):
         tie_break_lots.hash_drawn_text("012 345"),
         who="Cục Quản lý thị trường",
     )
-    second = year.by(lambda session, me, _: open_votes.further_round(session, me, run_off))
+    second = year.by(lambda session, me, _: open_votes.draft_next_round(session, me, run_off))
     year.open(second)
     year.by(open_votes.extend_vote, second, year.stage.clock() + timedelta(hours=3))
     year.cast_all(second, *["a"] * 8)

@@ -238,7 +238,7 @@ async def test_a_person_who_speaks_for_two_units_objects_for_the_one_at_hand(sta
     def objects(session):
         first, second = actor_at(session, way, 3), actor_at(session, way, 4)
         me = replace(seated(first, second), seat=second.seats[0])
-        return review.speaking_unit(me, sheet_period(session, way)), second.seats[0].unit_id
+        return review.find_represented_unit(me, sheet_period(session, way)), second.seats[0].unit_id
 
     speaking_unit_id, at_hand = stage.do(objects)
 

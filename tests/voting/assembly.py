@@ -87,7 +87,7 @@ class Assembly(SessionDriver):
 
     def _sign_in(self, session):
         for name, token in self.tokens.items():
-            number = devices.new_number(self.stage.rng)
+            number = devices.draw_account_number(self.stage.rng)
             self.stage._seat(session, number, name, Role.LEADER, CODE)
             devices.sign_in(session, number, token, self.stage.clock() - timedelta(seconds=1))
 

@@ -333,7 +333,7 @@ async def tied(stage):
 
 def round_after(sitting, motion):
     return sitting.stage.do(
-        lambda session: open_votes.further_round(
+        lambda session: open_votes.draft_next_round(
             session, sitting.actor(session, sitting.head), motion
         )
     )

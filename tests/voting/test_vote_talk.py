@@ -76,7 +76,7 @@ async def test_a_further_round_is_told_from_the_first(stage):
     sitting.open()
     sitting.cast_all(first, *[options[0].key] * 4, *[options[1].key] * 4)
     await sitting.run_out(first)
-    stage.do(lambda s: run.further_round(s, sitting.actor(s, "Cục Thuế"), first))
+    stage.do(lambda s: run.draft_next_round(s, sitting.actor(s, "Cục Thuế"), first))
     await goes(head, f"agenda.show:{sitting.id}")
     assert "2. Bầu Cụm trưởng (vòng 2)" in living(head)
 
@@ -187,7 +187,7 @@ async def test_a_further_round_without_a_quorum_is_held_again(stage):
     sitting.open()
     sitting.cast_all(first, *[options[0].key] * 4, *[options[1].key] * 4)
     await sitting.run_out(first)
-    second = stage.do(lambda s: run.further_round(s, sitting.actor(s, "Cục Thuế"), first))
+    second = stage.do(lambda s: run.draft_next_round(s, sitting.actor(s, "Cục Thuế"), first))
     await no_quorum(sitting, second)
     await goes(head, f"results.show:{second}")
     await head.tap("🔁 Tổ chức bỏ phiếu lại")

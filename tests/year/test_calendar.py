@@ -20,7 +20,7 @@ from models.shared.dates import end_of_day, local_date
 from models.shared.messaging_tables import Alarm, Letter
 from models.shared.refusals import DateInPast, TextTooLong, UnknownButton
 from models.year.actions import calendar as act
-from models.year.queries.calendar import year_at_hand
+from models.year.queries.calendar import find_working_year
 from models.year.refusals import (
     CalendarInForce,
     CalendarNotMade,
@@ -666,7 +666,7 @@ async def test_last_years_calendar_stays_at_hand_until_its_last_step_is_over(sta
     year = Year(stage, 2026)
 
     def at_hand(day):
-        return stage.do(lambda s: year_at_hand(s, year.cluster_id, day))
+        return stage.do(lambda s: find_working_year(s, year.cluster_id, day))
 
     assert at_hand(date(2027, 1, 10)) == 2026, "it can still be reviewed"
     assert at_hand(date(2027, 2, 1)) == 2027, "it was never in force"

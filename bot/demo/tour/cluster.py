@@ -132,7 +132,7 @@ def seed_cluster(
 
 def _join(session: Session, user_id: int, seat: DemoSeat, now: datetime, rng: Random) -> Persona:
     code = mandates.create_invitation(session, None, seat.speaker.mandate_id, now, rng)
-    invitation = joining.present_code(session, user_id, code, now, local_date(now))
+    invitation = joining.load_invitation_for_code(session, user_id, code, now, local_date(now))
     joining.accept_invitation(session, user_id, invitation.invitation_id, now)
     return Persona(user_id, seat)
 

@@ -52,7 +52,7 @@ class Installation:
 
 
 @asynccontextmanager
-async def install(language: str) -> AsyncIterator[Installation]:
+async def run_tour_installation(language: str) -> AsyncIterator[Installation]:
     """Seed the tour's cluster in a new database, and run a bot on it during a block."""
     clock = MovableClock()
     clock.set(BEGINS)

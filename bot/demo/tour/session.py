@@ -13,7 +13,7 @@ from starlette.types import ASGIApp
 from bot.demo.personas import Persona
 from bot.demo.tour.autoplay import Helper
 from bot.demo.tour.background import play_background
-from bot.demo.tour.installation import Installation, install
+from bot.demo.tour.installation import Installation, run_tour_installation
 from bot.demo.tour.people import NoWayOnError
 from bot.demo.tour.progress import TourStep
 from bot.playground.bot_api.params import Json
@@ -31,7 +31,7 @@ PICTURE_SCALE = 1.6
 @asynccontextmanager
 async def open_tour(language: str, number: str) -> AsyncIterator[ASGIApp]:
     """Run a new tour during a block, and yield its application. `number` identifies it."""
-    async with install(language) as installation:
+    async with run_tour_installation(language) as installation:
         tour = Tour(installation, language, number)
         try:
             yield create_app(installation.world, tour.routes)

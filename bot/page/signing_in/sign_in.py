@@ -45,7 +45,7 @@ from models.people.queries.logins import (
 )
 from models.people.queries.zalo_consent import ZALO_KINDS, list_links
 from models.people.refusals import WrongPin
-from models.people.rules.pin import hash_pin, new_pin, read_pin, verify_pin
+from models.people.rules.pin import hash_pin, parse_new_pin, read_pin, verify_pin
 from models.people.tables import AddressKind
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Card
@@ -141,7 +141,7 @@ class Door:
             sent = {name: str(value)[:PASTED] for name, value in form.items()}
         typed, t = sent.get("code", ""), self._visits.words(request)
         known = None if "new" in sent else await self._visits.who(request)
-        code = invitation_codes.code_in(typed)
+        code = invitation_codes.extract_invitation_code(typed)
         if code and "new" not in sent and "same" not in sent:
             asked = await self._asked(request, code, known, sent.get("pin", ""), t)
             if asked is not None:
@@ -176,7 +176,7 @@ class Door:
         invitation is not used up here: the person accepts it with a button on the next card.
         """
         now = self._clock()
-        code = invitation_codes.code_in(typed)
+        code = invitation_codes.extract_invitation_code(typed)
         if code:
             state = invitation_state(
                 session, invitation_codes.hash_code(code), now, local_date(now)
@@ -187,7 +187,7 @@ class Door:
                 return None
             if known is not None:
                 return known, f"/start {code}", False
-            number = devices.new_number(self._rng)
+            number = devices.draw_account_number(self._rng)
             devices.sign_in(session, number, token, now, kind)
             return number, f"/start {code}", True
         same = logins.redeem_sign_in_code(session, typed, now, self._rng)
@@ -346,7 +346,7 @@ class Door:
             await self._database.run(partial(pins.delete_pin, token=token, now=now))
             return RedirectResponse("/pin", 303)
         try:
-            digits = new_pin(sent.get("pin", ""))
+            digits = parse_new_pin(sent.get("pin", ""))
         except Refusal as refusal:
             return await self._choosing(request, refusal.said(await self._t(request)), 422)
         rests = await asyncio.to_thread(hash_pin, digits, secrets.token_bytes(16))

@@ -11,8 +11,8 @@ from bot.playground.telegram.access_checks import (
 from bot.playground.telegram.chats import MEMBERS, Chat
 from bot.playground.telegram.state import World
 from bot.playground.telegram.update_builder import (
+    change_member_status,
     describe_membership,
-    member_changed,
     queue_message_update,
 )
 
@@ -121,7 +121,7 @@ def unpin_all_chat_messages(world: World, params: Params) -> bool:
 def leave_chat(world: World, params: Params) -> bool:
     """Remove the bot from a group."""
     chat = _group(world, params)
-    member_changed(world, chat, world.bot_id, "left", by=world.bot_id)
+    change_member_status(world, chat, world.bot_id, "left", by=world.bot_id)
     return True
 
 

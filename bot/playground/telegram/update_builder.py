@@ -75,7 +75,7 @@ def describe_membership(world: World, chat: Chat, user_id: int) -> Json:
     return place
 
 
-def member_changed(world: World, chat: Chat, user_id: int, status: str, by: int) -> None:
+def change_member_status(world: World, chat: Chat, user_id: int, status: str, by: int) -> None:
     """Change a user's status in a chat, with the resulting update and service message."""
     was, before = chat.present(user_id), describe_membership(world, chat, user_id)
     chat.members[user_id] = status

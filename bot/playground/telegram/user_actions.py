@@ -10,8 +10,8 @@ from bot.playground.telegram.files import StoredFile
 from bot.playground.telegram.formatting import normalize_entities
 from bot.playground.telegram.state import World
 from bot.playground.telegram.update_builder import (
+    change_member_status,
     describe_membership,
-    member_changed,
     queue_message_update,
     report_member,
 )
@@ -177,4 +177,4 @@ def set_member(world: World, chat: Chat, user_id: int, status: str, by: int | No
     if user_id != world.bot_id:
         world.person(user_id)
     actor = by if by is not None else next(iter(chat.members))
-    member_changed(world, chat, user_id, status, by=actor)
+    change_member_status(world, chat, user_id, status, by=actor)

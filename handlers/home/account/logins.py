@@ -11,7 +11,7 @@ from handlers.turn import Turn
 from models.people.actions.signing_in import logins, pins
 from models.people.actions.signing_in.devices import create_sign_in_code
 from models.people.queries.logins import list_browsers, list_channels
-from models.people.queries.members import mandate_place
+from models.people.queries.members import find_mandate_cluster_and_unit
 from models.people.rules.pin import WARN_AFTER
 from models.people.tables import Person, Pin
 
@@ -80,7 +80,7 @@ def write_pin_warning(turn: Turn, _params: Mapping[str, Any]) -> Screen | None:
 @on.letter("seat-taken", farewell=True)
 def write_seat_taken_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a person that somebody else has taken their seat by an invitation."""
-    place = mandate_place(turn.session, int(params["mandate"]), turn.today)
+    place = find_mandate_cluster_and_unit(turn.session, int(params["mandate"]), turn.today)
     inviter = turn.session.get(Person, params["by"]) if params["by"] else None
     at = datetime.fromisoformat(params["at"])
     return view.render_seat_taken_letter(

@@ -308,7 +308,7 @@ def write_trial_message(page: str, t: Translator) -> tuple[str, str]:
     return plain_subject, f"{plain_subject}. {to_plain_text(opens, 90)}".strip()
 
 
-def word_trial_push(t: Translator) -> Alert:
+def render_trial_push(t: Translator) -> Alert:
     """Return the notification that shows that a browser gets them."""
     return Alert(
         "", to_plain_text(t("Reminders will appear like this on this device."), 200), "", ""

@@ -53,7 +53,7 @@ def _write_opening(turn: Turn, _cluster_id: int, params: Params) -> Markup:
     running = [
         vote for vote in votes if vote.takes_votes(turn.now) and vote.form is not VotingForm.PAPER
     ]
-    return zalo_vote_posts_view.call_to_votes(running, turn.page, turn.t)
+    return zalo_vote_posts_view.render_opened_votes_post(running, turn.page, turn.t)
 
 
 def _write_results(turn: Turn, _cluster_id: int, params: Params) -> Markup:
@@ -69,7 +69,9 @@ def _write_lot_result(turn: Turn, _cluster_id: int, params: Params) -> Markup:
 def _write_checkpoint(turn: Turn, cluster_id: int, params: Params) -> Markup:
     entry = load_record_entry(turn.session, cluster_id, params["year"], params["seq"])
     return (
-        zalo_vote_posts_view.state_checkpoint(entry, params["year"], turn.t) if entry else Markup()
+        zalo_vote_posts_view.render_checkpoint_post(entry, params["year"], turn.t)
+        if entry
+        else Markup()
     )
 
 

@@ -22,7 +22,7 @@ _SHOWN, _OUTCOME = 3, 100
 _SHORTEST_TITLE = 20
 
 
-def call_to_votes(votes: Sequence[VoteProgress], page: str, t: Translator) -> Markup:
+def render_opened_votes_post(votes: Sequence[VoteProgress], page: str, t: Translator) -> Markup:
     """Give the questions of votes that were opened together, their deadline and their link."""
     if not votes:
         return Markup()
@@ -98,7 +98,7 @@ def _measure(post: Markup) -> int:
     )
 
 
-def state_checkpoint(entry: RecordEntryView, year: int, t: Translator) -> Markup:
+def render_checkpoint_post(entry: RecordEntryView, year: int, t: Translator) -> Markup:
     """Give a checkpoint of the record, and say in one line what it is for."""
     mark = format_checkpoint(entry.seq, entry.hash)
     return join_lines(

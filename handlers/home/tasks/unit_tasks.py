@@ -21,7 +21,7 @@ from models.people.queries.consent import find_approvers, list_hall_people, list
 from models.people.tables import Role
 from models.scoring.queries.appraisal_overview import AppraisalSummary
 from models.scoring.queries.latest_period import Glance
-from models.scoring.queries.period import is_of_periods, sheet_due, sheet_over
+from models.scoring.queries.period import is_of_periods, is_sheet_closed, sheet_due
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet, SheetState
 from models.shared.duties import DutyKind
@@ -58,7 +58,7 @@ def list_unit_tasks(here: Situation) -> Iterator[Task]:
         )
     if period and sheet and period.stage.is_running:
         unconfirmed = here.proxy and not here.proxy.confirmed_by
-        missed = sheet.state != SheetState.SUBMITTED and sheet_over(sheet, period, here.now)
+        missed = sheet.state != SheetState.SUBMITTED and is_sheet_closed(sheet, period, here.now)
         if unconfirmed or missed:
             yield make_sheet_task(here, period, sheet)
     for duty in here.duties:
@@ -198,7 +198,7 @@ def make_sheet_task(here: Situation, period: Period, sheet: Sheet) -> Task:
 
 def _make_scoring_button(situation: Situation, period: Period, sheet: Sheet) -> Button:
     t = situation.t
-    if sheet_over(sheet, period, situation.now):
+    if is_sheet_closed(sheet, period, situation.now):
         if period.stage.is_running and situation.is_head:
             return button(t("⏳ Give more time"), "extension.date", sheet.id)
         if period.stage.is_running:

@@ -28,7 +28,7 @@ from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.rulebook.subjects import find_item_subject
 from models.announcements.actions import clean_announcement_text
-from models.meetings.rules import PLACE_LIMIT, person_name
+from models.meetings.rules import PLACE_LIMIT, clean_substitute_name
 from models.meetings.tables import MeetingKind
 from models.shared.text import checked_reason, many_lines
 
@@ -74,7 +74,7 @@ def fill_slot(facts: Facts, command: Command, slot: CommandSlot, text: str) -> C
         return replace(command, name=capitalise(sentence.drop("(?:nhé|ạ)$").typed))
     if slot is CommandSlot.NAME:
         name, title = read_person(sentence)
-        return replace(command, name=person_name(name), title=title or command.title)
+        return replace(command, name=clean_substitute_name(name), title=title or command.title)
     filled = _read_value(facts, command, slot, sentence)
     if filled == command and not getattr(command, slot):
         return command.remark(facts.turn.t("I did not understand “%(words)s”.", words=text))

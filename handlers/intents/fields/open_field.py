@@ -10,7 +10,7 @@ from dataclasses import replace
 from handlers.field_kinds import ForOthers, OwnDraft, OwnValue
 from handlers.intents.answering.small_talk import Remark
 from handlers.intents.conversation_keys import GUESSED, PROPOSAL, SET_ASIDE
-from handlers.intents.current_screen import Reply, TypingPlace, obey_control, reply_aside
+from handlers.intents.current_screen import Reply, TypingPlace, handle_control_word, reply_aside
 from handlers.intents.facts import Facts
 from handlers.intents.fields.item_answers import (
     PROPOSING,
@@ -45,7 +45,7 @@ from models.criteria.rules.sentence_answers.answers import says_unknown
 from models.criteria.rules.sentence_answers.sentences import is_remark
 
 
-def catch_request(turn: Turn, place: TypingPlace) -> Reply | None:
+def handle_request_in_open_field(turn: Turn, place: TypingPlace) -> Reply | None:
     """Serve a text that is meant for the bot; None if it is for the open field."""
     text = turn.text.strip()
     is_structured = any(sign in text for sign in ("=", "\n", "@", "://"))
@@ -144,7 +144,7 @@ def _serve_at_sheet(turn: Turn, place: TypingPlace, requests: list[Request]) -> 
     if first.is_sure and first.intents == ("correct",) and place.exchange.answered:
         return serve_requests(turn, requests)
     if place.is_at_item and says_unknown(turn.text) and not first.is_answered:
-        return obey_control(turn, place, ControlWord.SKIP)
+        return handle_control_word(turn, place, ControlWord.SKIP)
     return None
 
 
@@ -184,7 +184,7 @@ def _reply_instead(turn: Turn, place: TypingPlace, requests: list[Request]) -> R
     """Reply above the open question; leave it for a clear command if nothing is lost by that."""
     first = requests[0]
     if first.is_skip:
-        return obey_control(turn, place, ControlWord.SKIP)
+        return handle_control_word(turn, place, ControlWord.SKIP)
     # In Zalo an offer costs a further message each way.
     may_leave = turn.by_zalo or turn.kept.get(GUESSED) == place.asks or _is_label(turn, first)
     may_leave = may_leave and not place.holds_input

@@ -19,7 +19,7 @@ from handlers.intents.rulebook.subjects import (
 )
 from handlers.route import pack
 from handlers.screen import Button, to_plain_text
-from models.consultation.queries import consulted_text
+from models.consultation.queries import load_published_articles
 from models.consultation.rules.consultation import ConsultedKind
 from models.criteria.rules.sentence_answers.answers import read_worded_answer
 from models.pledges.queries.agreement import load_current_contents
@@ -151,7 +151,9 @@ def load_articles(facts: Facts, topic: RuleTopic) -> tuple[int, list[str]]:
         contents = load_current_contents(facts.session, facts.cluster, facts.year)
         return facts.year, [f"{content.text} {content.planned}".strip() for content in contents]
     for year in range(facts.year, facts.year - _REGULATION_YEARS, -1):
-        if articles := consulted_text(facts.session, facts.cluster, year, ConsultedKind.REGULATION):
+        if articles := load_published_articles(
+            facts.session, facts.cluster, year, ConsultedKind.REGULATION
+        ):
             return year, [article.text for article in articles]
     return facts.year, []
 

@@ -33,7 +33,7 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from models.criteria.rules.settings import Layer
 from models.people.access import Right, may
-from models.scoring.access import judged_sheet
+from models.scoring.access import require_sheet_to_judge
 from models.scoring.actions import appraisal as act
 from models.scoring.actions import explanations
 from models.scoring.queries.appraisal import (
@@ -41,8 +41,8 @@ from models.scoring.queries.appraisal import (
     AppraisalView,
     AppraisedItem,
     ItemExchange,
-    exchange_in,
     load_appraisal,
+    load_exchange_with_item,
 )
 from models.scoring.queries.appraised_total import sum_appraised
 from models.scoring.queries.score_table.scores import gather_scores
@@ -94,7 +94,7 @@ def show_item(turn: Turn, sheet_id: int, number: int) -> Screen:
 
 def _render_item(turn: Turn, appraisal: AppraisalView, item: AppraisedItem) -> Screen:
     sheet_id = appraisal.sheet.status.sheet_id
-    opened = judged_sheet(turn.session, turn.me, sheet_id, turn.today)
+    opened = require_sheet_to_judge(turn.session, turn.me, sheet_id, turn.today)
     evidence = (
         list_evidence_pieces(turn.session, sheet_id, item.code) if item.state.proof.pieces else ()
     )
@@ -334,7 +334,7 @@ def send_result(turn: Turn, sheet_id: int) -> bool:
 
     Returns False if the unit has been sent this result already.
     """
-    period = judged_sheet(turn.session, turn.me, sheet_id, turn.today).period
+    period = require_sheet_to_judge(turn.session, turn.me, sheet_id, turn.today).period
     usual = end_of_working_day(turn.now, act.DAYS_TO_EXPLAIN)
     [until] = cap_deadlines_to_schedule(turn, period, Milestone.EXPLANATIONS, [usual])
     return act.send_appraisal(turn.session, turn.me, sheet_id, turn.now, until)
@@ -388,7 +388,7 @@ def send_question(turn: Turn, sheet_id: int, number: int) -> Screen:
 def _load_exchange(
     turn: Turn, exchange_id: int
 ) -> tuple[AppraisalView, AppraisedItem, ItemExchange]:
-    return exchange_in(turn.session, load_appraisal, turn.me, exchange_id, turn.now)
+    return load_exchange_with_item(turn.session, load_appraisal, turn.me, exchange_id, turn.now)
 
 
 @on.letter("replied")

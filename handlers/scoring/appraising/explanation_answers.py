@@ -20,8 +20,8 @@ from models.scoring.queries.appraisal import (
     AppraisalView,
     AppraisedItem,
     ItemExchange,
-    exchange_in,
     load_appraisal,
+    load_exchange_with_item,
 )
 from models.scoring.refusals import AnsweredAlready, PointsNeeded
 from models.scoring.rules.typed_points import Ruling
@@ -30,7 +30,7 @@ from models.scoring.rules.typed_points import Ruling
 def _load_exchange(
     turn: Turn, exchange_id: int
 ) -> tuple[AppraisalView, AppraisedItem, ItemExchange]:
-    return exchange_in(turn.session, load_appraisal, turn.me, exchange_id, turn.now)
+    return load_exchange_with_item(turn.session, load_appraisal, turn.me, exchange_id, turn.now)
 
 
 @on.show("appraisal.exchange")

@@ -17,7 +17,7 @@ from models.scoring.queries.appraisal import (
     AppraisalView,
     AppraisedItem,
     ItemExchange,
-    exchange_in,
+    load_exchange_with_item,
     load_own_appraisal,
 )
 from models.scoring.rules.stages import Stage
@@ -126,7 +126,7 @@ def accept_result(turn: Turn, sheet_id: int) -> Screen:
 def _load_exchange(
     turn: Turn, exchange_id: int
 ) -> tuple[AppraisalView, AppraisedItem, ItemExchange]:
-    return exchange_in(turn.session, load_own_appraisal, turn.me, exchange_id, turn.now)
+    return load_exchange_with_item(turn.session, load_own_appraisal, turn.me, exchange_id, turn.now)
 
 
 @on.show("explaining.question")

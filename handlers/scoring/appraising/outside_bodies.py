@@ -22,7 +22,7 @@ from models.scoring.queries.outside_bodies import Outside, load_outside_bodies
 from models.scoring.queries.progress_board import latest_period
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
-from models.scoring.visibility import build_reader, charged_items
+from models.scoring.visibility import build_reader, list_outside_body_items
 from models.shared.refusals import NothingTyped, UnknownButton
 
 CODES_AT_MOST = 60
@@ -122,7 +122,7 @@ def show_outside_scorer_home(turn: Turn, seat: Seat) -> Screen:
     period, unit_id = latest_period(turn.session, seat.cluster_id), seat.unit_id or 0
     body_name, _ = unit_names(turn.session, [unit_id], turn.today)[unit_id]
     state = None
-    if period is not None and charged_items(turn.session, turn.me, period):
+    if period is not None and list_outside_body_items(turn.session, turn.me, period):
         state = _load_overview(turn, period)
     return view.render_outside_scorer_home(turn.me, seat, body_name, state, turn.t)
 

@@ -29,7 +29,7 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from models.people.queries.members import unit_names
 from models.scoring import access
-from models.scoring.access import crossed_task
+from models.scoring.access import require_own_cross_task
 from models.scoring.actions import cross_scores as act
 from models.scoring.queries.cross_round import find_round
 from models.scoring.queries.cross_scores import CrossItem, TaskView, my_tasks, task_view
@@ -44,7 +44,7 @@ from models.shared.text import many_lines
 
 def _load_task(turn: Turn, task_id: int) -> TaskView:
     """Return a task, only to the unit that is to score it."""
-    opened = crossed_task(turn.session, turn.me, task_id, turn.today)
+    opened = require_own_cross_task(turn.session, turn.me, task_id, turn.today)
     return task_view(turn.session, opened, turn.now, turn.today)
 
 
@@ -149,7 +149,7 @@ def _propose_points(turn: Turn, task: TaskView, subject: Subject, version: int) 
 def _render_proposal(
     turn: Turn, task: TaskView, item: CrossItem, ruling: Ruling, version: int
 ) -> Screen:
-    is_far = item.needs_comment(act.points_for(item, ruling.value))
+    is_far = item.needs_comment(act.parse_cross_points(item, ruling.value))
     ruling = (
         check_reason(ruling)
         if is_far

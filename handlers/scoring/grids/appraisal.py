@@ -35,7 +35,9 @@ class AppraisalGrid(SheetGrid):
         turn, sheet_id = self.turn, self.subject_id
         if lock:
             access.hold_period(turn.session, sheet_id)
-        self.found = access.judged_sheet(turn.session, turn.me, sheet_id, turn.today, lock=lock)
+        self.found = access.require_sheet_to_judge(
+            turn.session, turn.me, sheet_id, turn.today, lock=lock
+        )
 
     @cached_property
     def view(self) -> AppraisalView:
@@ -145,7 +147,7 @@ class AppraisalGrid(SheetGrid):
             raise NotSavedError(self.t("Give the reason in the next cell."))
         if edit.values.get("note") and not recognition.differs:
             raise NotSavedError(self.t("A reason is kept only with changed points."))
-        reason = act.reason_for(appraised, recognition, reason)
+        reason = act.check_change_reason(appraised, recognition, reason)
         self._has_changed |= act.enter_judgement(self.desk, appraised, recognition, reason, None)
 
     def finish_writing(self) -> None:

@@ -85,7 +85,9 @@ class OwnGrid(SheetGrid):
     @cached_property
     def desk(self) -> act.LockedSheet:
         """The sheet as actions change it; the grid must have been opened with `lock`."""
-        return act.desk_for(self.turn.session, self.turn.me, self.found, self.turn.now)
+        return act.require_editable_sheet(
+            self.turn.session, self.turn.me, self.found, self.turn.now
+        )
 
     @property
     def table(self) -> CriteriaTable:

@@ -13,7 +13,7 @@ from handlers.scoring.sheets.on_behalf.proxy_words import describe_proxy
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Group, Item
 from models.criteria.rules.terms import UNCAPPED
-from models.honours.rules.honours import bare_name
+from models.honours.rules.honours import strip_honour_prefix
 from models.scoring.queries.score_table.scores import ScoreTable, TableItem, TableRow
 from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.rules.totals_only import WHOLE
@@ -176,7 +176,7 @@ def explain_run_offs(table: ScoreTable, t: Translator) -> list[str]:
                 "Of the units that share rank %(rank)s, a vote chose %(units)s for %(honour)s.",
                 rank=rank,
                 units=t.joined(names),
-                honour=bare_name(t.pick(honour.vi, honour.en)),
+                honour=strip_honour_prefix(t.pick(honour.vi, honour.en)),
             )
             for rank, names in winners.items()
         ]

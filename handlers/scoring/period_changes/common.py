@@ -7,7 +7,7 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.scoring.periods import progress_board_view
-from handlers.scoring.periods.schedule_words import warn_of_misfit
+from handlers.scoring.periods.schedule_words import warn_of_conference_conflict
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.people.access import seat_in
@@ -52,7 +52,7 @@ def warn_of_date(
 ) -> Markup:
     """Say why a deadline does not fit the period's conference; empty if it fits."""
     schedule = load_schedule(turn.session, period.cluster_id, period.year, period.code)
-    return warn_of_misfit(schedule, milestone, at, turn.now, turn.t)
+    return warn_of_conference_conflict(schedule, milestone, at, turn.now, turn.t)
 
 
 def fit_deadline_to_schedule(

@@ -128,7 +128,7 @@ def adopt_and_swap(
     turn: Turn, period_id: int, set_id: int, stamp: str, fingerprint: str, same: str
 ) -> Screen:
     """Adopt the draft and swap to it as it was previewed, or do neither."""
-    period = access.period_locked(turn.session, turn.me, period_id, Right.RUN)
+    period = access.lock_period_with_right(turn.session, turn.me, period_id, Right.RUN)
     adopt_draft(turn.session, turn.me, set_id, turn.now, stamp)
     due_at = _find_deadline(turn, period)
     return apply_criteria_table_swap(turn, period_id, fingerprint, due_at, same)

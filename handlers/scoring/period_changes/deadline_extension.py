@@ -43,7 +43,7 @@ def _show_request(turn: Turn, sheet_id: int, reason: str) -> Screen:
 
 
 @on.show("extension.ask")
-def show_extension_request(turn: Turn, sheet_id: int) -> Screen:
+def ask_extension_reason_or_show_request(turn: Turn, sheet_id: int) -> Screen:
     """Ask the unit why it needs more time, or show the request that waits."""
     return _show_request(turn, sheet_id, turn.kept_text(view.make_reason_draft_key(sheet_id)))
 

@@ -14,8 +14,8 @@ from handlers.screen import File, Screen
 from handlers.turn import Turn
 from models.criteria.queries import (
     find_current,
+    find_previous_adopted_table,
     get_cached_table,
-    newest_before,
     read_table_document,
     summarize_version,
 )
@@ -48,7 +48,7 @@ def show_current_criteria(turn: Turn, cluster_id: int) -> Screen:
     version = (
         find_current(turn.session, cluster_id, find_default_year(turn, cluster_id))
         or find_current(turn.session, cluster_id, year)
-        or newest_before(turn.session, cluster_id, year)
+        or find_previous_adopted_table(turn.session, cluster_id, year)
     )
     if version is None:
         raise NoCriteria(year)
@@ -86,7 +86,7 @@ def export_criteria(turn: Turn, set_id: int) -> Screen:
 
 def _compare_with_previous(turn: Turn, version: CriteriaSet) -> tuple[int, Comparison] | None:
     """Return the latest earlier year that has criteria, and the differences from them."""
-    before = newest_before(turn.session, version.cluster_id, version.year)
+    before = find_previous_adopted_table(turn.session, version.cluster_id, version.year)
     return (
         (before.year, compare_tables(read_table_document(before), read_table_document(version)))
         if before

@@ -13,7 +13,7 @@ from handlers.field_kinds import ForOthers
 from handlers.formatting import period_name
 from handlers.scoring.period_changes.common import read_period_state
 from handlers.scoring.periods import period_view as view
-from handlers.scoring.periods.schedule_words import warn_of_misfit
+from handlers.scoring.periods.schedule_words import warn_of_conference_conflict
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.criteria.actions import store_draft
@@ -44,7 +44,7 @@ from models.scoring.rules.periods import find_period_days
 from models.scoring.tables import REVIEWS, Period, PeriodCode
 from models.shared.dates import end_of_day, parse_moment
 from models.shared.refusals import DateInPast, UnknownButton
-from models.year.queries.calendar import planned_due, year_at_hand
+from models.year.queries.calendar import find_working_year, planned_due
 from models.year.queries.review_deadlines import load_schedule
 from models.year.rules.review_deadlines import Milestone
 
@@ -81,7 +81,7 @@ def _propose_period(
     for year in sorted(offered):
         if offered[year] and offered[year][0].is_week:
             return offered[year][0], year
-    first = year_at_hand(turn.session, cluster_id, turn.today)
+    first = find_working_year(turn.session, cluster_id, turn.today)
     timely = (
         (code, year)
         for year in sorted(offered)
@@ -150,7 +150,9 @@ def ask_deadline(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> Sc
     planned = planned_due(turn.session, cluster_id, year, code, turn.now)
     schedule = load_schedule(turn.session, cluster_id, year, code)
     offers = [
-        at for at in usual if not warn_of_misfit(schedule, Milestone.SCORING, at, turn.now, turn.t)
+        at
+        for at in usual
+        if not warn_of_conference_conflict(schedule, Milestone.SCORING, at, turn.now, turn.t)
     ]
     cancelled_id = find_cancelled(turn.session, cluster_id, year, code)
     return view.ask_due(cluster_id, year, code, offers, turn.t, planned, cancelled_id)
@@ -250,8 +252,10 @@ def _warn_of_deadline(
 ) -> Markup:
     """Say why a deadline, or else the end of its late days, does not fit the conference."""
     schedule = load_schedule(turn.session, period.cluster_id, period.year, period.code)
-    warning = warn_of_misfit(schedule, Milestone.SCORING, due_at, turn.now, turn.t)
-    return warning or warn_of_misfit(schedule, Milestone.LATE, late_until, turn.now, turn.t)
+    warning = warn_of_conference_conflict(schedule, Milestone.SCORING, due_at, turn.now, turn.t)
+    return warning or warn_of_conference_conflict(
+        schedule, Milestone.LATE, late_until, turn.now, turn.t
+    )
 
 
 @on.act("period.open")

@@ -8,7 +8,7 @@ from handlers.i18n import Translator
 from models.year.rules.review_deadlines import Milestone, Schedule, propose_deadlines
 
 
-def warn_of_misfit(
+def warn_of_conference_conflict(
     schedule: Schedule, milestone: Milestone, at: datetime, now: datetime, t: Translator
 ) -> Markup:
     """Say why a stage that ends `at` does not fit the coming conference; empty if it fits."""

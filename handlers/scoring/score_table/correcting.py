@@ -38,7 +38,7 @@ from models.shared.refusals import UnknownButton
 from models.shared.text import checked_reason
 from models.voting.actions.corrections.table_corrections import confirm_correction
 from models.voting.queries.score_table_votes import find_approval
-from models.year.queries.half_years import dossier_sent
+from models.year.queries.half_years import find_dossier_sent_day
 
 
 def _load_item(turn: Turn, sheet_id: int, number: int) -> tuple[OpenSheet, TableRow, Item]:
@@ -81,7 +81,8 @@ def _weigh_change(
         needs_vote=find_approval(session, period) is not TableApproval.NONE,
         has_honours=is_year_end
         and any(voted_honours(session, period.cluster_id, period.year).proposed.values()),
-        is_sent=is_year_end and dossier_sent(session, period.cluster_id, period.year) is not None,
+        is_sent=is_year_end
+        and find_dossier_sent_day(session, period.cluster_id, period.year) is not None,
         is_alone=may_correct_alone(session, asker, period.cluster_id),
     )
 

@@ -15,7 +15,7 @@ from handlers.scoring.typed_points import ANSWER_FIELD, load_ruling, read_answer
 from handlers.scoring.typed_points_view import say_unchanged
 from handlers.screen import Screen
 from handlers.turn import Turn
-from models.criteria.rules.items import given_points
+from models.criteria.rules.items import parse_given_points
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item
 from models.people.access import Right, has_right
@@ -131,7 +131,7 @@ def _load_judged_item(turn: Turn, opened: OpenSheet, code: str) -> JudgedItem:
 def _check_points(judged: JudgedItem, ruling: Ruling) -> None:
     """Refuse points that the item cannot have, before any preview."""
     if ruling.value and not judged.is_computed:
-        given_points(judged.item, ruling.value)
+        parse_given_points(judged.item, ruling.value)
 
 
 @on.text("objections.answer", kind=ANSWER_FIELD)

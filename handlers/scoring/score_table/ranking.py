@@ -26,7 +26,7 @@ from handlers.scoring.sheets.history_view import render_points_history
 from handlers.scoring.sheets.item_view import format_stated_answer
 from handlers.screen import Button, File, Rows, Screen, button
 from handlers.turn import Turn
-from models.criteria.rules.items import given_points
+from models.criteria.rules.items import parse_given_points
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item
 from models.honours.queries.proposed import Voted, voted_honours
@@ -387,7 +387,7 @@ def ask_what_if(turn: Turn, sheet_id: int, number: int) -> Screen:
 def show_what_if(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Show what the typed points would change in the table; nothing is saved."""
     state, row, item = _load_trial_item(turn, sheet_id, number)
-    points = given_points(item, turn.text)
+    points = parse_given_points(item, turn.text)
     opened = access.any_sheet(turn.session, turn.me, sheet_id, turn.today)
     trial = _build_table(turn, opened.period, {(sheet_id, item.code): points})
     premise = turn.t(

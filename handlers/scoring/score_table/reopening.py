@@ -23,7 +23,7 @@ from models.scoring.rules.stages import TableApproval
 from models.scoring.tables import Period, PeriodCode
 from models.shared.text import checked_reason
 from models.voting.queries.score_table_votes import find_approval
-from models.year.queries.half_years import dossier_sent
+from models.year.queries.half_years import find_dossier_sent_day
 
 
 @on.show("agreeing.reopen")
@@ -54,7 +54,7 @@ def _preview_request(turn: Turn, period_id: int, reason: str) -> Screen:
 
 def _warn_of_reopening(turn: Turn, period: Period, screen: Screen) -> Screen:
     """Add what rests on the agreed table: its vote, and the dossier that was sent."""
-    t, sent_on = turn.t, dossier_sent(turn.session, period.cluster_id, period.year)
+    t, sent_on = turn.t, find_dossier_sent_day(turn.session, period.cluster_id, period.year)
     warnings = list_warnings(
         find_approval(turn.session, period) is TableApproval.APPROVED
         and t("⚠️ A reopened table needs a new vote, even if no points change."),

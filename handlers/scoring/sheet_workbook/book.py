@@ -58,7 +58,11 @@ from handlers.scoring.sheets.item_view import describe_violation
 from handlers.scoring.sheets.on_behalf.proxy_words import describe_proxy
 from models.criteria.rules.answers import NOTE_LIMIT, to_json
 from models.criteria.rules.kinds.rule import Compared
-from models.scoring.queries.sheets.sheet import SheetView, compute_automatic_values, late_in_table
+from models.scoring.queries.sheets.sheet import (
+    SheetView,
+    compute_automatic_values,
+    has_lateness_deduction,
+)
 from models.shared.dates import to_local_time
 from models.shared.points import ZERO
 
@@ -97,7 +101,7 @@ def _list_totals(formulas: Formulas, style: Style, row: int) -> Iterator[Line]:
     yield label, formulas.rescaled(base, assigned), totals.rescaled_base, style.line
     label = strip_markup(t("With bonus and deductions"))
     yield label, formulas.final(rescaled), totals.final, style.total
-    penalty = ZERO if late_in_table(view.loaded) else view.status.late_points
+    penalty = ZERO if has_lateness_deduction(view.loaded) else view.status.late_points
     label = strip_markup(t("Deducted for lateness so far"))
     yield label, f"={format_formula_number(penalty)}", penalty, style.line
     total = max(totals.final - penalty, ZERO)

@@ -32,7 +32,7 @@ from handlers.criteria.sheetbook.layout import (
 from handlers.i18n import Translator
 from models.criteria.rules.points import counts_in_full
 from models.criteria.rules.table import Group, Item
-from models.scoring.queries.sheets.evidence import unproven_in
+from models.scoring.queries.sheets.evidence import find_items_lacking_evidence
 from models.scoring.queries.sheets.sheet import SheetView
 from models.shared.points import ZERO
 
@@ -79,7 +79,7 @@ class Formulas:
     def unproven(self) -> frozenset[str]:
         """The items that need evidence and have none."""
         proofs = {code: state.proof for code, state in self.view.items.items()}
-        return unproven_in(self.view.loaded, proofs)
+        return find_items_lacking_evidence(self.view.loaded, proofs)
 
     def _format_item_points(self, block: ItemBlock) -> str:
         """Return the item's formula; it gives 0 without evidence, which only the chat can add."""

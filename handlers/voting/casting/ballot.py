@@ -262,7 +262,7 @@ def toggle_option(turn: Turn, motion_id: int, unit_id: int, token: str) -> Scree
     previous = paper.so_far() or NOTHING
     marks = apply_toggle(previous.marks, choice)
     if len(marks) > paper.state.seats:
-        warning = choice_view.warn_of_too_many(paper.state, turn.t)
+        warning = choice_view.warn_of_choice_limit(paper.state, turn.t)
         return paper.choosing(replace(previous, nonce="")).with_notice(warning)
     return paper.choosing(replace(previous, marks=marks, nonce=""))
 

@@ -209,7 +209,7 @@ def _make_toggle(
     return _make_option(state, key, to, t, selected=on, sign="⬜")
 
 
-def warn_of_too_many(state: BallotState, t: Translator) -> Markup:
+def warn_of_choice_limit(state: BallotState, t: Translator) -> Markup:
     """Say that no further option can be marked."""
     return t(
         "⚠️ At most %(most)s may be chosen. Please take one back before choosing another.",

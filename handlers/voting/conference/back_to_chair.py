@@ -24,7 +24,7 @@ def get_meeting_to_return_to(turn: Turn) -> int | None:
     return int(meeting_id) if day == turn.today.isoformat() else None
 
 
-def hide_way_back(turn: Turn) -> Turn:
+def strip_return_route(turn: Turn) -> Turn:
     """Return the turn as a handler sees it, with only what handlers have kept."""
     if _KEY not in turn.kept:
         return turn

@@ -16,7 +16,7 @@ from models.elections.queries.election import OFFICE_OF, Election, load_election
 from models.people.access import Right
 from models.shared.dates import local_date
 from models.voting.queries.conferences.conference import find_won_elections
-from models.voting.queries.motion import on_ballot
+from models.voting.queries.motion import list_unit_ids_on_ballot
 from models.voting.queries.opening import list_members
 from models.voting.rules.motion import MotionKind
 from models.voting.rules.usual_motions import Member
@@ -58,7 +58,9 @@ def list_eligible(context: StepContext) -> list[Member]:
 
 def _render_nomination(context: StepContext, kind: MotionKind) -> Panel:
     t, votes, meeting = context.turn.t, context.next_votes, context.conference.meeting
-    nominees = {unit for draft in votes.drafts for unit in on_ballot(draft)} - votes.elected
+    nominees = {
+        unit for draft in votes.drafts for unit in list_unit_ids_on_ballot(draft)
+    } - votes.elected
     office = office_name(OFFICE_OF[kind], context.conference.cluster.kind, t)
     params = {"office": office, "year": meeting.year + 1}
     if not nominees:

@@ -12,7 +12,7 @@ from models.meetings.refusals import ReopeningTooLate
 from models.meetings.rules import can_reopen
 from models.people.access import Right, require
 from models.voting.rules.conference import StepProgress
-from models.year.queries.half_years import dossier_sent
+from models.year.queries.half_years import find_dossier_sent_day
 
 
 @on.show("chair.reopening")
@@ -26,7 +26,7 @@ def preview_reopening(turn: Turn, meeting_id: int) -> Screen:
     if not can_reopen(meeting.closed_at, turn.now):
         raise ReopeningTooLate
     unfinished = (step for step in conference.steps if step.state is not StepProgress.DONE)
-    is_sent = dossier_sent(turn.session, meeting.cluster_id, meeting.year)
+    is_sent = find_dossier_sent_day(turn.session, meeting.cluster_id, meeting.year)
     correction = Correction(
         t("Reopen the meeting"),
         meeting.title,

@@ -31,7 +31,7 @@ from models.voting.queries.results import Result
 from models.voting.rules.motion import MotionKind, read_options
 from models.voting.rules.usual_motions import Member, MotionDraft, unit_option
 from models.voting.tables import Motion
-from models.year.queries.half_years import dossier_sent
+from models.year.queries.half_years import find_dossier_sent_day
 
 ALL_UNITS, SAME_UNIT = "all", "same"
 
@@ -212,7 +212,7 @@ def list_consequences(vote: EarlierVote, mistake: Mistake, choice: str) -> Itera
         )
     yield t("The minutes give both votes and the reason")
     concerns_dossier = result.honour or (vote.is_election and list_winners(vote.motion))
-    if concerns_dossier and dossier_sent(turn.session, result.cluster_id, result.year):
+    if concerns_dossier and find_dossier_sent_day(turn.session, result.cluster_id, result.year):
         yield t("The dossier that was sent will need a correction")
 
 

@@ -15,7 +15,7 @@ from models.people.access import Right, may, seat_in
 from models.scoring import access
 from models.scoring.rules.stages import TableApproval
 from models.shared.refusals import StaleCard
-from models.voting.queries.motion import last_place
+from models.voting.queries.motion import find_last_agenda_position
 from models.voting.queries.score_table_votes import (
     find_approval,
     find_voted_version,
@@ -35,7 +35,7 @@ def put_score_table_on_agenda(turn: Turn, period_id: int) -> Screen:
         last.state is MotionState.OPEN and find_voted_version(turn.session, last) == period.version
     )
     if not is_pending:
-        place = last_place(turn.session, last.session_id)
+        place = find_last_agenda_position(turn.session, last.session_id)
         motion.add_motion(turn, last.session_id, last.kind, place)
         last = list_table_motions(turn.session, period)[-1]
     is_ready = last.state is MotionState.DRAFT and period.stage.is_fixed

@@ -17,7 +17,7 @@ from models.shared.refusals import FileNotExpected, UnknownButton
 from models.shared.text import fold_text
 from models.voting.actions import motion as act
 from models.voting.queries.agenda import Agenda, MotionItem, load_agenda, load_motion_item
-from models.voting.queries.motion import last_place, motion_for, session_for
+from models.voting.queries.motion import find_last_agenda_position, motion_for, session_for
 from models.voting.queries.opening import list_votable_honours
 from models.voting.refusals import NotADraft, SessionDropped, ShareNeeded
 from models.voting.rules.motion import MotionKind
@@ -97,7 +97,7 @@ def show_motion(turn: Turn, motion_id: int) -> Screen:
     """Show a motion with its options and rules."""
     motion = _load_motion(turn, motion_id)
     cluster = turn.session.get_one(Cluster, motion.cluster_id)
-    last = last_place(turn.session, motion.session_id)
+    last = find_last_agenda_position(turn.session, motion.session_id)
     units = len(member_units(turn.session, motion.cluster_id, turn.today))
     item = load_motion_item(turn.session, motion)
     return view.render_motion(item, cluster.kind, units, last, turn.t)

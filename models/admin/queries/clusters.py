@@ -16,7 +16,7 @@ from models.people.queries.members import MemberUnit, Speaker, list_representati
 from models.people.tables import Cluster, EmulationYear, Mandate, Office, has_account
 from models.shared.dates import local_date
 from models.shared.text import fold_text
-from models.year.queries.calendar import year_at_hand
+from models.year.queries.calendar import find_working_year
 from models.year.queries.review_deadlines import (
     REVIEW_OF,
     choose_conference,
@@ -93,7 +93,7 @@ def find_year(session: Session, cluster_id: int, today: date) -> int:
     newest = select(func.max(EmulationYear.year)).where(EmulationYear.cluster_id == cluster_id)
     if session.scalar(newest) == review_year(today) < today.year:
         return today.year - 1
-    return year_at_hand(session, cluster_id, today)
+    return find_working_year(session, cluster_id, today)
 
 
 def load_setup(session: Session, cluster_id: int, now: datetime) -> Setup:

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 
 from models.admin.rules.unit_line import find_office, read_personal_name, split_line
 from models.people.rules.unit_change import SHORT_NAME_LIMIT, shorten_name
-from models.shared.text import fold_text, has_hidden, spell_alike
+from models.shared.text import fold_text, has_hidden, make_spelling_key
 
 Cells = Sequence[str]
 
@@ -110,7 +110,7 @@ def read_list(rows: Sequence[Cells], roles: Mapping[int, str] | None = None) -> 
     _read_appointments(cleaned, units, taken)
     for at, unit in zip(taken, add_short_names([units[at] for at in taken]), strict=True):
         units[at] = unit
-    known = {spell_alike(units[at].name) for at in taken}
+    known = {make_spelling_key(units[at].name) for at in taken}
     members = set(taken)
     return [
         ListedRow(
@@ -118,7 +118,7 @@ def read_list(rows: Sequence[Cells], roles: Mapping[int, str] | None = None) -> 
             unit,
             at in members,
             any(
-                _sounds_like_unit(name) and spell_alike(name.strip(" .")) not in known
+                _sounds_like_unit(name) and make_spelling_key(name.strip(" .")) not in known
                 for name in (unit.name, " ".join(row).rpartition(": ")[2])
             )
             and not unit.office,
@@ -268,12 +268,12 @@ def _merge_offices(
     rows: Sequence[Cells], units: list[ListedUnit], taken: Sequence[int]
 ) -> set[int]:
     """Where a line such as “Cụm trưởng: …” repeats a unit, give it the office; return the line."""
-    plain = {spell_alike(units[at].name): at for at in taken if not units[at].office}
+    plain = {make_spelling_key(units[at].name): at for at in taken if not units[at].office}
     repeated = set()
     for at in taken:
         unit, before = units[at], " ".join(rows[at]).partition(units[at].name)[0]
-        if find_office(before) and not unit.person and spell_alike(unit.name) in plain:
-            own = plain[spell_alike(unit.name)]
+        if find_office(before) and not unit.person and make_spelling_key(unit.name) in plain:
+            own = plain[make_spelling_key(unit.name)]
             units[own] = replace(units[own], office=unit.office)
             repeated.add(at)
     return repeated
@@ -350,10 +350,10 @@ def _read_row(row: Cells, name_cell: str, person_cell: str) -> ListedUnit:
 def add_short_names(units: Sequence[ListedUnit]) -> list[ListedUnit]:
     """Fill in missing short names; where two would be equal, shorten the full names less."""
     proposals = [unit.short_name or _propose_short_name(unit.name) for unit in units]
-    counts = Counter(map(spell_alike, proposals))
+    counts = Counter(map(make_spelling_key, proposals))
     return [
         replace(unit, short_name=unit.short_name or shorten_name(unit.name))
-        if counts[spell_alike(proposal)] > 1
+        if counts[make_spelling_key(proposal)] > 1
         else replace(unit, short_name=proposal)
         for unit, proposal in zip(units, proposals, strict=True)
     ]

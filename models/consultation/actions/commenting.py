@@ -145,7 +145,7 @@ def _unsaid(session: Session, draft_id: int, unit_id: int) -> None:
         session.delete(word)
 
 
-def second_comment(
+def set_comment_seconded(
     session: Session, me: Actor, comment_id: int, now: datetime, *, wanted: bool
 ) -> None:
     """Second another unit's comment, or take that back.

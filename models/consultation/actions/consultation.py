@@ -10,7 +10,7 @@ from models.consultation.queries import (
     ConsultationState,
     consultation_state,
     find_year_consultation,
-    last_text,
+    load_previous_year_articles,
 )
 from models.consultation.refusals import (
     CommentsOpen,
@@ -84,7 +84,7 @@ def start_consultation(
         text = (
             last.articles
             if last
-            else serialize_articles(last_text(session, cluster_id, year, kind))
+            else serialize_articles(load_previous_year_articles(session, cluster_id, year, kind))
         )
         session.add(
             ConsultedDraft(

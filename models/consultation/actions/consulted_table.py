@@ -10,7 +10,7 @@ from models.consultation.refusals import RowGone
 from models.consultation.tables import Consultation
 from models.criteria.actions import copy_last_adopted_table, save_edit
 from models.criteria.queries import (
-    newest_before,
+    find_previous_adopted_table,
     newest_version,
     read_table_document,
     require_version,
@@ -29,7 +29,7 @@ def ensure_table(session: Session, me: Actor, cluster_id: int, year: int, now: d
     """
     access.require(me, cluster_id, Right.RUN)
     place = session, cluster_id, year
-    if newest_version(*place) is None and newest_before(*place) is not None:
+    if newest_version(*place) is None and find_previous_adopted_table(*place) is not None:
         copy_last_adopted_table(session, me, cluster_id, year, now)
 
 

@@ -164,7 +164,7 @@ def _unit(words: str) -> str:
     return fold_text(words).replace("y", "i")
 
 
-def without_times(typed: str) -> str:
+def strip_counting_words(typed: str) -> str:
     """Strip counting words such as “lần” from after numbers; “không có” becomes 0."""
     if fold_text(typed) in _NONE:
         return "0"
@@ -173,7 +173,7 @@ def without_times(typed: str) -> str:
 
 def read_times(typed: str, item: Terms | None = None) -> int:
     """Parse a count of events: "2", "2 lần", or "3 cuộc" if that is the item's unit."""
-    typed = without_times(typed if item is None else _without_unit(item, typed))
+    typed = strip_counting_words(typed if item is None else _without_unit(item, typed))
     if _WHOLE.fullmatch(typed):
         return int(parse_decimal(typed))
     parse_decimal(typed)

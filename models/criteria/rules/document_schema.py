@@ -9,7 +9,7 @@ from datetime import date
 from decimal import Decimal
 
 from models.criteria.rules import settings
-from models.criteria.rules.import_report import SOURCE, any_number
+from models.criteria.rules.import_report import SOURCE, check_quoted_number
 from models.criteria.rules.kinds import ADDED, RuleKind
 from models.criteria.rules.kinds.rule import DEDUCTIONS, MOST, NONE, POINTS, RATE, SECTIONS, Rule
 from models.criteria.rules.setting_origins import ORIGINS
@@ -121,7 +121,7 @@ _LEAVES: Mapping[str, Check] = {
 
 
 def _group(depth: int) -> Check:
-    own = {"stated_max": any_number, "ceiling": check_flag, "taken_max": MOST}
+    own = {"stated_max": check_quoted_number, "ceiling": check_flag, "taken_max": MOST}
     return expect_record(
         {
             "code": _CODE,

@@ -74,7 +74,7 @@ class StatedSum:
     actual: Decimal
 
 
-def any_number(path: Path, value: object) -> Iterator[Fault]:
+def check_quoted_number(path: Path, value: object) -> Iterator[Fault]:
     """Check a number quoted from a file, where it may be of any size."""
     if as_number(value) is None:
         yield make_fault(path, "not_a_number", value=abbreviate_value(value))
@@ -89,13 +89,13 @@ def _any_text(path: Path, value: object) -> Iterator[Fault]:
 
 _UNUSED = expect_record(
     {"kind": expect_choice(UnusedKind)},
-    {"text": _any_text, "after": _any_text, "number": _any_text, "points": any_number},
+    {"text": _any_text, "after": _any_text, "number": _any_text, "points": check_quoted_number},
 )
 SOURCE = expect_record(
     {},
     {
         "file": _any_text,
-        "total": any_number,
+        "total": check_quoted_number,
         "unused": expect_list(_UNUSED),
         "more": expect_integer(0, 10**9),
     },

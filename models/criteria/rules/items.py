@@ -67,7 +67,7 @@ def check_answer(item: Item, answer: Answer, assigned_target: Decimal | None = N
         raise NotAssignable(item.code)
 
 
-def given_points(item: Item, typed: str) -> Decimal:
+def parse_given_points(item: Item, typed: str) -> Decimal:
     """Parse the points that somebody gives an item, between its lowest and its highest.
 
     Raises what `parse_points` raises, OutOfRange and TooLow.

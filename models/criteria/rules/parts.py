@@ -24,7 +24,7 @@ def _under(node: Group | Item, codes: Collection[str], *, named: bool) -> Iterat
         yield from _under(child, codes, named=named)
 
 
-def bodies_named(data: Mapping[str, Any]) -> dict[str, list[str]]:
+def map_outside_bodies_to_codes(data: Mapping[str, Any]) -> dict[str, list[str]]:
     """Map each outside body that a document names in `scored_by` to the codes that it scores.
 
     A row that names nobody inherits the body named above it.

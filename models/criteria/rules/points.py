@@ -435,7 +435,7 @@ def _over_caps(
             yield part.code
 
 
-def late_rule(table: CriteriaTable) -> tuple[str, str, Decimal, Decimal | None] | None:
+def find_lateness_rule(table: CriteriaTable) -> tuple[str, str, Decimal, Decimal | None] | None:
     """Return the cost of lateness as (item code, violation code, points a day, cap), or None.
 
     It is the table's first violation that is counted from the submission log.

@@ -20,7 +20,7 @@ from models.shared.refusals import DateInFuture
 from models.shared.tables import insert_new
 from models.shared.topic_names import cluster_topic
 from models.year.actions.calendar import set_done
-from models.year.queries.calendar import in_force
+from models.year.queries.calendar import is_calendar_in_force
 from models.year.rules.steps import YearStep
 
 
@@ -37,7 +37,7 @@ def record_sent(
         return
     row = Dossier(cluster_id=cluster_id, year=year, sent_on=on, by=me.person_id, at=now)
     session.add(row)
-    if in_force(session, cluster_id, year):
+    if is_calendar_in_force(session, cluster_id, year):
         set_done(session, me, cluster_id, year, YearStep.DOSSIER, done=True, now=now)
     _noted(session, me, row, "dossier sent", now, new=str(on))
 
@@ -57,7 +57,7 @@ def undo_sent(session: Session, me: Actor, cluster_id: int, year: int, now: date
     session.delete(row)
     if draft := session.get(DossierDraft, (cluster_id, year)):
         draft.sent_numbers = {}  # nobody has received them, so they are free again
-    if in_force(session, cluster_id, year):
+    if is_calendar_in_force(session, cluster_id, year):
         set_done(session, me, cluster_id, year, YearStep.DOSSIER, done=False, now=now)
     _noted(session, me, row, "dossier not sent", now, old=str(row.sent_on))
     return True

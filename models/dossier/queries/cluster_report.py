@@ -24,7 +24,7 @@ from models.movements.queries import (
 from models.people.access import Actor
 from models.people.queries.members import member_units, unit_names
 from models.people.tables import EmulationYear, Office, OfficeTerm
-from models.pledges.queries.agreement import agreement_state, present_agreement
+from models.pledges.queries.agreement import agreement_state, find_current_agreement_id
 from models.pledges.queries.goal import GoalsState, load_goals
 from models.pledges.rules.agreement import AgreementItem, as_contents
 from models.pledges.tables import Agreement
@@ -201,7 +201,7 @@ def _movements(session: Session, cluster_id: int, year: int) -> list[MovementSta
 def _figures(session: Session, cluster_id: int, year: int, now: datetime) -> Figures:
     today = local_date(now)
     day = min(today, date(year, 12, 31))
-    agreement_id = present_agreement(session, cluster_id, year)
+    agreement_id = find_current_agreement_id(session, cluster_id, year)
     signed = None
     if agreement_id is not None:
         signed = agreement_state(session, session.get_one(Agreement, agreement_id), today).signed

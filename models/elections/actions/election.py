@@ -6,15 +6,15 @@ from datetime import date, datetime
 from sqlmodel import Session, col, select
 
 from models.elections.actions.handover import begin_handover
-from models.elections.actions.succession import yield_to_election
+from models.elections.actions.succession import remove_terms_blocking_election
 from models.elections.queries.election import (
     OFFICE_OF,
     day_before,
     find_elected_unit,
     find_office_holder,
+    find_secretary_for_head,
     find_term_of_vote,
     list_conflicting_terms,
-    secretary_with,
 )
 from models.elections.refusals import SameUnitTwice, TermTaken, WinnerLeft
 from models.elections.rules.terms_of_office import check_term
@@ -71,9 +71,9 @@ def record_elected_term(
     if all(member.unit_id != unit_id for member in members):
         raise WinnerLeft
     year = session.get_one(ReviewSession, motion.session_id).year
-    yield_to_election(session, me, motion.cluster_id, year, office, now)
+    remove_terms_blocking_election(session, me, motion.cluster_id, year, office, now)
     secretary = (
-        secretary_with(session, motion.cluster_id, unit_id, today)
+        find_secretary_for_head(session, motion.cluster_id, unit_id, today)
         if office is Office.HEAD
         else None
     )

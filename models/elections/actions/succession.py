@@ -10,8 +10,8 @@ from models.elections.actions.handover import begin_handover, drop_handover
 from models.elections.queries.election import (
     day_before,
     find_office_holder,
+    find_secretary_for_head,
     list_conflicting_terms,
-    secretary_with,
 )
 from models.elections.queries.handover import (
     find_absent_side,
@@ -141,7 +141,7 @@ def withdraw_naming(session: Session, me: Actor, cluster_id: int, year: int, now
     recheck_reminders(session, cluster_id, now)
 
 
-def yield_to_election(
+def remove_terms_blocking_election(
     session: Session, me: Actor, cluster_id: int, year: int, office: Office, now: datetime
 ) -> None:
     """Remove the terms that naming a successor added, where they block an elected unit.
@@ -167,7 +167,7 @@ def _add_terms(
     deputy = find_office_holder(session, cluster_id, Office.DEPUTY, today)
     renewed = {
         Office.DEPUTY: deputy.unit_id if deputy and deputy.unit_id != unit_id else None,
-        Office.SECRETARY: secretary_with(session, cluster_id, unit_id, today),
+        Office.SECRETARY: find_secretary_for_head(session, cluster_id, unit_id, today),
     }
     for term in list_conflicting_terms(session, cluster_id, Office.HEAD, unit_id, days):
         if term.from_on >= days[0]:

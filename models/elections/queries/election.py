@@ -135,7 +135,9 @@ def find_term_of_vote(session: Session, motion_id: int) -> OfficeTerm | None:
     return session.exec(query).first()
 
 
-def secretary_with(session: Session, cluster_id: int, unit_id: int, day: date) -> int | None:
+def find_secretary_for_head(
+    session: Session, cluster_id: int, unit_id: int, day: date
+) -> int | None:
     """Return the secretary unit for when `unit_id` is head; None if there is no secretary.
 
     A head that is its own secretary passes both offices to its successor.
@@ -168,7 +170,9 @@ def load_election(
     )
     states = _states(session, [*rows, *filter(None, (given, present))], today)
     secretary = (
-        secretary_with(session, cluster_id, unit_id, today) if office is Office.HEAD else None
+        find_secretary_for_head(session, cluster_id, unit_id, today)
+        if office is Office.HEAD
+        else None
     )
     units = [holder_id for holder_id in (unit_id, secretary) if holder_id is not None]
     names = unit_names(session, units, today)

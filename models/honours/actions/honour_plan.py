@@ -11,7 +11,7 @@ from models.honours.actions.honours import name_proposal, note_honours
 from models.honours.queries.honour_list import list_honour_motions
 from models.honours.queries.honour_plan import HonourPlan, Stand, draft_plan, load_plan
 from models.honours.rules.honour_plan import NAME_AT_MOST, UNNAMED, find_same, make_honour
-from models.honours.rules.honours import bare_name
+from models.honours.rules.honours import strip_honour_prefix
 from models.honours.tables import HonourChoice, NamedHonour
 from models.people import access
 from models.people.access import Actor, Right
@@ -19,7 +19,7 @@ from models.shared.refusals import NothingTyped, UnknownButton
 from models.shared.tables import insert_new
 from models.shared.text import one_line
 from models.voting.actions import agenda, motion
-from models.voting.queries.motion import last_place, on_ballot
+from models.voting.queries.motion import find_last_agenda_position, list_unit_ids_on_ballot
 from models.voting.refusals import NoAgreedTable, NothingToOpen, StillOpen
 from models.voting.rules.motion import MotionKind
 from models.voting.tables import MotionState, ReviewSession
@@ -73,7 +73,7 @@ def name_honour(
 
 
 def _keep_name(session: Session, cluster_id: int, year: int, honour: Honour) -> None:
-    name = bare_name(honour.vi)[:300]
+    name = strip_honour_prefix(honour.vi)[:300]
     insert_new(session, NamedHonour, cluster_id=cluster_id, year=year, code=honour.code, name=name)
 
 
@@ -126,7 +126,7 @@ def _delete_drafts(
     for draft in list_honour_motions(session, cluster_id, year):
         is_kept = draft.kind is MotionKind.HONOUR and code and draft.subject.get("honour") == code
         is_new = draft.state is MotionState.DRAFT and draft.round == 1
-        if is_new and not is_kept and not on_ballot(draft).isdisjoint(unit_ids):
+        if is_new and not is_kept and not list_unit_ids_on_ballot(draft).isdisjoint(unit_ids):
             motion.delete_motion(session, me, draft.session_id, draft.id, draft.version, now)
 
 
@@ -159,7 +159,7 @@ def prepare_votes(
         session_id = agenda.create_session(session, me, plan.cluster_id, None, title, stamp, now)
         review = session.get_one(ReviewSession, session_id)
         review.year = plan.year  # a dossier may be completed long after its year
-    for place, draft in enumerate(drafts, last_place(session, review.id) + 1):
+    for place, draft in enumerate(drafts, find_last_agenda_position(session, review.id) + 1):
         added = agenda.build_motion_row(me, review, draft, place, words(draft))
         session.add(added)
         session.flush()  # the audit log needs its id

@@ -23,7 +23,7 @@ from models.honours.queries.honours import (
     read_votes,
 )
 from models.honours.refusals import BallotNeeded, DecisionNeeded, HonourSettled, UnitIneligible
-from models.honours.rules.honours import BARRING, QUOTA_AT_MOST, bare_name, judge_unit
+from models.honours.rules.honours import BARRING, QUOTA_AT_MOST, judge_unit, strip_honour_prefix
 from models.honours.tables import HonourChoice, HonourProposal, HonourQuota, HonourState
 from models.people import access
 from models.people.access import Actor, Right
@@ -217,7 +217,11 @@ def _fill(
     now: datetime,
 ) -> HonourProposal:
     row.period_id, row.rank = _find_place(session, row)
-    row.code, row.vi, row.en = honour.code, bare_name(honour.vi)[:300], bare_name(honour.en)[:300]
+    row.code, row.vi, row.en = (
+        honour.code,
+        strip_honour_prefix(honour.vi)[:300],
+        strip_honour_prefix(honour.en)[:300],
+    )
     row.state, row.motion_id, row.by, row.at = HonourState.PROPOSED, motion_id, person_id, now
     row.decision_no, row.decided_on, row.decided_by, row.why = "", None, "", ""
     session.add(row)

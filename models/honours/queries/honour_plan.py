@@ -28,7 +28,7 @@ from models.scoring.queries.period import agreed_version
 from models.scoring.queries.score_table.departures import map_departures
 from models.scoring.tables import TableVersion
 from models.shared.dates import local_date
-from models.voting.queries.motion import has_roll, on_ballot
+from models.voting.queries.motion import has_roll, list_unit_ids_on_ballot
 from models.voting.queries.opening import load_agreed_table, load_voting_rules
 from models.voting.rules.motion import MotionKind, usual_form, usual_terms
 from models.voting.rules.usual_motions import MotionDraft, map_merits, unit_option
@@ -215,7 +215,7 @@ def _read_stands(
             stands[row.unit_id, row.code] = Stand.WITHDRAWN
     stands |= {pair: Stand.PLANNED for pair in choices.items() if pair[1]}
     for motion in list_honour_motions(session, cluster_id, year):
-        for unit_id in on_ballot(motion) if motion.subject.get("honour") else ():
+        for unit_id in list_unit_ids_on_ballot(motion) if motion.subject.get("honour") else ():
             pair = (unit_id, motion.subject["honour"])
             is_stale = pair in ground.votes and ground.votes[pair].motion_id > motion.id
             if motion.state is MotionState.OPEN:

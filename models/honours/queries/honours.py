@@ -20,9 +20,9 @@ from models.honours.rules.honours import (
     Contender,
     HonourVerdict,
     Why,
-    bare_name,
     judge_unit,
     judge_units,
+    strip_honour_prefix,
 )
 from models.honours.tables import HonourProposal, HonourQuota, HonourState
 from models.people import access
@@ -423,8 +423,8 @@ def _card(
     }
     return HonourCard(
         code=honour.code,
-        vi=bare_name(honour.vi),
-        en=bare_name(honour.en),
+        vi=strip_honour_prefix(honour.vi),
+        en=strip_honour_prefix(honour.en),
         quota=quota,
         source=ground.quotas.get(honour.code, (0, ""))[1],
         needs_ballot=honour.needs_ballot,

@@ -19,7 +19,7 @@ from models.honours.rules.honour_plan import make_honour
 from models.honours.tables import HonourProposal
 from models.voting.rules.motion import MotionKind
 from models.voting.tables import MotionState
-from models.year.queries.half_years import dossier_sent
+from models.year.queries.half_years import find_dossier_sent_day
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,7 +52,7 @@ def voted_honours(session: Session, cluster_id: int, year: int) -> Voted:
     """Return the year's proposals, or defer to the ranking while nothing has been decided."""
     key = (session, cluster_id, year)
     rows = list_proposals(*key)
-    if rows or dossier_sent(*key) or votes_of_year(*key) or read_choices(*key):
+    if rows or find_dossier_sent_day(*key) or votes_of_year(*key) or read_choices(*key):
         return group_proposals(row for row in rows if row.state is not GONE)
     return Voted()
 

@@ -7,7 +7,7 @@ from enum import StrEnum
 from hashlib import sha256
 
 from models.criteria.rules.settings import Honour
-from models.honours.rules.honours import bare_name
+from models.honours.rules.honours import strip_honour_prefix
 from models.scoring.rules.ties_and_honours import FLAG
 from models.shared.text import fold_text
 
@@ -29,7 +29,7 @@ class HonourSource(StrEnum):
 
 def make_honour(name: str, count: int = 0, *, code: str = "", english: str = "") -> Honour:
     """Make an honour that no table states. The same name gives the same code in every year."""
-    name = bare_name(name)
+    name = strip_honour_prefix(name)
     # Grounds that bar only flags recognise them by the code's prefix.
     prefix = FLAG if "cờ" in name.lower().split() else "KT"
     code = code or f"{prefix}_{sha256(fold_text(name).encode()).hexdigest()[:8].upper()}"
@@ -54,8 +54,10 @@ def read_honour_from_title(title: str) -> Honour:
 
 def find_same(honours: Iterable[Honour], wanted: Honour) -> Honour | None:
     """Find the honour of the same name, whatever its capitals and accents."""
-    name = fold_text(bare_name(wanted.vi))
-    return next((honour for honour in honours if fold_text(bare_name(honour.vi)) == name), None)
+    name = fold_text(strip_honour_prefix(wanted.vi))
+    return next(
+        (honour for honour in honours if fold_text(strip_honour_prefix(honour.vi)) == name), None
+    )
 
 
 def merge_honours(listed: Sequence[Honour], others: Iterable[Honour]) -> tuple[Honour, ...]:

@@ -89,7 +89,7 @@ def parse_past_day(text: str, today: date) -> date:
     return given
 
 
-def bare_name(name: str) -> str:
+def strip_honour_prefix(name: str) -> str:
     """Strip the prefix "Đề nghị tặng", which criteria tables use, from an honour's name."""
     bare = _PROPOSE.sub("", name)
     return bare[:1].upper() + bare[1:]

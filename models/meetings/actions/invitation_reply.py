@@ -19,7 +19,7 @@ from models.meetings.refusals import (
     MeetingMoved,
     MeetingNotCalled,
 )
-from models.meetings.rules import NAME_LIMIT, clean_reason, person_name
+from models.meetings.rules import NAME_LIMIT, clean_reason, clean_substitute_name
 from models.meetings.tables import Invitee, Meeting, Reply
 from models.people.access import Actor
 from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
@@ -166,7 +166,7 @@ def _values(given: InvitationAnswer, row: Invitee) -> dict[str, Any]:
     if given.reply is Reply.EXCUSED:
         values["why"] = clean_reason(given.why)
     if given.reply is Reply.SUBSTITUTE:
-        values["delegate"] = person_name(given.delegate)
+        values["delegate"] = clean_substitute_name(given.delegate)
         title = given.delegate_title
         values["delegate_title"] = one_line(title, NAME_LIMIT) if title.strip() else ""
         values |= _proof(given, row, values["delegate"])

@@ -100,7 +100,7 @@ def call_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) ->
     if meeting.called_at is not None:
         return False
     lock_editable_meeting(session, me, meeting_id, now)
-    meeting.answer_by = answers_until(meeting, now)
+    meeting.answer_by = compute_answer_deadline(meeting, now)
     check_times(meeting.starts_at, meeting.ends_at, meeting.answer_by, now)
     set_invited_units(session, me, meeting_id, invited_ids(session, meeting), now)
     units = invited_ids(session, meeting)
@@ -116,7 +116,7 @@ def call_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) ->
     return True
 
 
-def answers_until(meeting: Meeting, now: datetime) -> datetime:
+def compute_answer_deadline(meeting: Meeting, now: datetime) -> datetime:
     """Return the answer deadline for a draft called now: its own, or the default if that passed."""
     if meeting.answer_by <= now < meeting.starts_at:
         return usual_answer_by(meeting.starts_at, now)

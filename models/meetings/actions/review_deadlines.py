@@ -11,7 +11,7 @@ from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import enqueue_daytime_letters, enqueue_letters, recheck_reminders
 from models.people.queries.members import list_other_people, member_units
-from models.scoring.access import period_locked
+from models.scoring.access import lock_period_with_right
 from models.scoring.actions.period import move_deadline
 from models.scoring.actions.time_limits import set_timer
 from models.scoring.queries.period import accepted_until, find_period
@@ -114,7 +114,7 @@ def adopt_schedule(
     year = propose_schedule(session, me, cluster_id, code, conference_at, now).year
     row = lock_year(session, cluster_id, year)
     if period := find_period(session, cluster_id, year, code):
-        period = period_locked(session, me, period.id, Right.RUN)
+        period = lock_period_with_right(session, me, period.id, Right.RUN)
     proposal = propose_schedule(session, me, cluster_id, code, conference_at, now)  # now locked
     if proposal.fingerprint != shown:
         raise ScheduleOutdated

@@ -60,7 +60,9 @@ class Noted:
     """The unit had been ticked in, and the actor's name has now been added."""
 
 
-def called_meeting(session: Session, me: Actor, meeting_id: int, right: Right | None) -> Meeting:
+def lock_called_meeting(
+    session: Session, me: Actor, meeting_id: int, right: Right | None
+) -> Meeting:
     """Lock and return a called meeting, so that nobody can check in while it is being ended.
 
     The row is read again, as the lock may have been waited for. Raises NotYourCluster, NotForYou,
@@ -85,9 +87,9 @@ def lock_ongoing_meeting(
 ) -> Meeting:
     """Lock and return a called meeting that has not ended.
 
-    Raises MeetingEnded, and what `called_meeting` raises.
+    Raises MeetingEnded, and what `lock_called_meeting` raises.
     """
-    meeting = called_meeting(session, me, meeting_id, right)
+    meeting = lock_called_meeting(session, me, meeting_id, right)
     if meeting.closed_at is not None:
         raise MeetingEnded(meeting.closed_at)
     return meeting
@@ -104,7 +106,7 @@ def find_check_in_window(meeting: Meeting) -> tuple[datetime, datetime]:
     return opened_at, until
 
 
-def stays_in(session: Session, meeting_id: int) -> Sequence[Presence]:
+def list_stays(session: Session, meeting_id: int) -> Sequence[Presence]:
     """List all stays at the meeting, in the order of arrival."""
     query = select(Presence).where(Presence.meeting_id == meeting_id)
     return session.exec(query.order_by(col(Presence.came_at), col(Presence.id))).all()
@@ -133,7 +135,7 @@ def begin_stay(
     the actor had seen, so that an old button cannot check it in again. Raises RollNotOpened.
     """
     opened_at, _ = find_check_in_window(meeting)
-    stays = [row for row in stays_in(session, meeting.id) if row.unit_id == unit_id]
+    stays = [row for row in list_stays(session, meeting.id) if row.unit_id == unit_id]
     if stays and (stays[-1].left_at is None or len(stays) != before):
         return _noted(stays[-1], new=False)
     # A clock that has stepped back must not bring anybody in before roll call, or before they left.
@@ -248,7 +250,7 @@ def _since(session: Session, me: Actor, meeting: Meeting, now: datetime) -> date
     opened_at = meeting.roll_opened_at
     if opened_at is None or is_roll_current(opened_at, meeting.starts_at):
         return opened_at or now
-    for stay in stays_in(session, meeting.id):
+    for stay in list_stays(session, meeting.id):
         strike_stay(session, me, meeting, stay, now)
     return now
 
@@ -297,7 +299,7 @@ def end_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) -> 
     Who: the cluster's head. When: from an hour before a called meeting on. Repeating it changes
     nothing. Refuses: NotForYou, NotYourCluster, MeetingNotCalled, MeetingCancelled, RollTooEarly.
     """
-    meeting = called_meeting(session, me, meeting_id, Right.RUN)
+    meeting = lock_called_meeting(session, me, meeting_id, Right.RUN)
     if meeting.closed_at is not None:
         return
     if now < compute_roll_call_start(meeting.starts_at):
@@ -320,7 +322,7 @@ def resume_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) 
     recorded stays. Repeating it changes nothing. Refuses: NotForYou, NotYourCluster,
     MeetingNotCalled, MeetingCancelled, ReopeningTooLate.
     """
-    meeting = called_meeting(session, me, meeting_id, Right.RUN)
+    meeting = lock_called_meeting(session, me, meeting_id, Right.RUN)
     if meeting.closed_at is None:
         return
     if not can_reopen(meeting.closed_at, now):
@@ -387,12 +389,12 @@ def _my_meeting(session: Session, me: Actor, meeting_id: int, unit_id: int) -> M
 
 
 def _there(session: Session, meeting: Meeting) -> set[int]:
-    stays = stays_in(session, meeting.id)
+    stays = list_stays(session, meeting.id)
     return {stay.unit_id for stay in stays if stay.left_at is None}
 
 
 def _last_event(session: Session, meeting: Meeting) -> datetime | None:
-    stays = stays_in(session, meeting.id)
+    stays = list_stays(session, meeting.id)
     moments = [moment for stay in stays for moment in (stay.came_at, stay.left_at)]
     return max(filter(None, (*moments, meeting.roll_opened_at)), default=None)
 
@@ -543,7 +545,7 @@ def remove_discussion_note(
 
 def _minuted(session: Session, me: Actor, meeting_id: int) -> Meeting:
     try:
-        meeting = called_meeting(session, me, meeting_id, Right.REMIND)
+        meeting = lock_called_meeting(session, me, meeting_id, Right.REMIND)
     except NotForYou:
         raise NotKeepingRoll from None
     find_check_in_window(meeting)

@@ -6,10 +6,10 @@ from sqlmodel import Session
 
 from models.meetings.actions.meeting import create_draft, find_meeting_year, log_meeting_change
 from models.meetings.actions.rollcall import (
+    list_stays,
     lock_ongoing_meeting,
     mark_unit_present,
     open_roll,
-    stays_in,
     strike_stay,
 )
 from models.meetings.queries.meeting import find_unfinished, invited_ids, meeting_for
@@ -39,7 +39,7 @@ def start_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) -
         return
     if is_draft or not is_roll_time(meeting.starts_at, meeting.ends_at, now):
         log_meeting_change(session, me, meeting, "started", now, old=meeting.starts_at.isoformat())
-        for stay in stays_in(session, meeting_id):  # of a roll call before it was postponed
+        for stay in list_stays(session, meeting_id):  # of a roll call before it was postponed
             strike_stay(session, me, meeting, stay, now)
         meeting.ends_at = meeting.ends_at and now + (meeting.ends_at - meeting.starts_at)
         meeting.starts_at, meeting.answer_by = now, min(meeting.answer_by, now)

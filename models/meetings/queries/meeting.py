@@ -248,7 +248,7 @@ def suggest_repetition(
     return Repeated(last.id, kind, offers[0])
 
 
-def next_repeated(
+def find_next_repeatable_meeting(
     session: Session, cluster_id: int, years: Mapping[MeetingKind, int], now: datetime
 ) -> Repeated | None:
     """Return the calendar's next meeting that can be called like the last one of its kind."""

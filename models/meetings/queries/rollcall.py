@@ -188,7 +188,7 @@ def present_units(
     return frozenset(row.unit_id for row in rows)
 
 
-def units_that_came(session: Session, meeting_id: int) -> int:
+def count_attending_units(session: Session, meeting_id: int) -> int:
     """Count the units that have attended the meeting at any time."""
     return len({row.unit_id for row in fetch_prepared(session, _STAYS, meeting=meeting_id)})
 

@@ -199,7 +199,9 @@ def office_people(
     return [person for people in people_by_unit for person in people]
 
 
-def mandate_place(session: Session, mandate_id: int, today: date) -> tuple[int, str] | None:
+def find_mandate_cluster_and_unit(
+    session: Session, mandate_id: int, today: date
+) -> tuple[int, str] | None:
     """Return a mandate's cluster id and its unit's name today, which is empty for an observer."""
     row = session.execute(
         select_columns(Mandate.cluster_id, Mandate.unit_id).where(col(Mandate.id) == mandate_id)

@@ -34,7 +34,7 @@ def read_pin(text: str) -> str:
     return digits
 
 
-def new_pin(text: str) -> str:
+def parse_new_pin(text: str) -> str:
     """Return the digits of a newly chosen PIN, unless it is easy to guess.
 
     Raises NotSixDigits, and EasyPin for few different digits, a sequence or a common pattern.

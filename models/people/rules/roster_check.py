@@ -24,7 +24,7 @@ from models.shared.document_validation import (
     expect_text,
 )
 from models.shared.points import LARGEST
-from models.shared.text import fold_text, spell_alike
+from models.shared.text import fold_text, make_spelling_key
 
 # -- roster shape ---------------------------------------------------------------------------------
 # Which keys stand where, and what each may hold, one value at a time.
@@ -298,7 +298,7 @@ def _repeated(roster: Entry, key: str, code: str) -> Iterator[Fault]:
     earlier: dict[str, dict[str, str]] = {}
     for index, unit in _entries(roster, "units"):
         value = as_text(unit.get(key))
-        name, alike = spell_alike(value), earlier.setdefault(fold_text(value), {})
+        name, alike = make_spelling_key(value), earlier.setdefault(fold_text(value), {})
         same = next(iter(alike), name) if name.isascii() else name
         if name and (first := alike.get(same, alike.get(fold_text(value)))) is not None:
             yield Fault(

@@ -18,7 +18,7 @@ from models.pledges.queries.agreement import (
     agreement_for,
     agreement_state,
     find_agreement_by_key,
-    present_agreement,
+    find_current_agreement_id,
 )
 from models.pledges.refusals import (
     AgreementReplaced,
@@ -225,7 +225,7 @@ def settle_agreement(session: Session, me: Actor, cluster_id: int, now: datetime
     Called by actions that change the membership. It has the effect of the last signature, once.
     """
     today = local_date(now)
-    if agreement_id := present_agreement(session, cluster_id, today.year):
+    if agreement_id := find_current_agreement_id(session, cluster_id, today.year):
         agreement = agreement_for(session, me, agreement_id, today)
         if agreement.complete:
             _completed(session, me, agreement, agreement.units[0].unit_id, now)

@@ -12,8 +12,8 @@ from models.people.queries.members import list_representatives
 from models.pledges.queries.registration import (
     CONFIRM,
     UnitRegistration,
+    find_registration_by_draft_key,
     load_registrations,
-    registered_before,
 )
 from models.pledges.refusals import LeaderConfirms, RegistrationChanged
 from models.pledges.rules.agreement import AgreementItem, serialize_contents
@@ -112,7 +112,7 @@ def _keep(
         confirmed_at=None,
         **page,
     )
-    return session.get_one(Registration, registered_before(session, key))
+    return session.get_one(Registration, find_registration_by_draft_key(session, key))
 
 
 def register_unit(
@@ -141,7 +141,7 @@ def register_unit(
     if not may_type(me, cluster_id, unit):
         raise NotAMember
     key = f"{me.person_id}:{idempotency_key}"
-    if (before := registered_before(session, key)) is not None:
+    if (before := find_registration_by_draft_key(session, key)) is not None:
         return before
     if not (titles or targets):
         raise NothingTyped

@@ -6,7 +6,7 @@ from datetime import date, datetime
 from sqlalchemy import bindparam
 from sqlmodel import Session, col, select
 
-from models.consultation.queries import consulted_text
+from models.consultation.queries import load_published_articles
 from models.consultation.rules.consultation import ConsultedKind
 from models.people import access
 from models.people.access import Actor
@@ -148,7 +148,7 @@ _PRESENT = (
 _CONTENTS = _PRESENT.add_columns(col(Agreement.contents))
 
 
-def present_agreement(session: Session, cluster_id: int, year: int) -> int | None:
+def find_current_agreement_id(session: Session, cluster_id: int, year: int) -> int | None:
     """Return the id of the year's current agreement; None if none was put up."""
     rows = fetch_prepared(session, _PRESENT, cluster=cluster_id, year=year)
     return rows[0].id if rows else None
@@ -174,7 +174,7 @@ def first_draft(session: Session, cluster_id: int, year: int) -> tuple[Agreement
 
 def _consulted(session: Session, cluster_id: int, year: int) -> tuple[AgreementItem, ...]:
     """Return the consulted draft's articles as contents; empty if they exceed the limits."""
-    articles = consulted_text(session, cluster_id, year, ConsultedKind.AGREEMENT)
+    articles = load_published_articles(session, cluster_id, year, ConsultedKind.AGREEMENT)
     rows = [" ".join(article.text.split()) for article in articles if article.label]
     try:
         return read_contents("\n".join(rows)) if rows else ()

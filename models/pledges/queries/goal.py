@@ -7,7 +7,7 @@ from decimal import Decimal
 
 from sqlmodel import Session, col, select
 
-from models.movements.rules import wanted_report
+from models.movements.rules import find_current_report_day
 from models.people import access
 from models.people.access import Actor, list_own_unit_ids
 from models.people.queries.features import load_features
@@ -183,8 +183,8 @@ def count_unreported_targets(
 def _with_told(goal: Goal, told: GoalProgress | None, days: Sequence[date], today: date) -> Goal:
     if told is None:
         return goal
-    wanted = wanted_report(days, date.min, today)
-    fresh = wanted_report(days, date.min, local_date(told.at)) == wanted
+    wanted = find_current_report_day(days, date.min, today)
+    fresh = find_current_report_day(days, date.min, local_date(told.at)) == wanted
     return replace(goal, told=told, fresh=fresh)
 
 

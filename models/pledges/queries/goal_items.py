@@ -21,7 +21,7 @@ from models.pledges.rules.goal_items import (
     PRACTICES,
     asks_contents,
     asks_practices,
-    likely_practices,
+    guess_practice_source,
     names_match,
     practice_answer,
     result_answer,
@@ -90,7 +90,7 @@ _BOUND = select_columns(GoalItem.code, GoalItem.goal).where(
 )
 
 
-def all_goals(found: GoalsState) -> dict[str, Goal]:
+def collect_planned_goals(found: GoalsState) -> dict[str, Goal]:
     """Return all units' targets that have a planned figure, by key, the agreement's first."""
     every = sorted((goal for unit in found.units for goal in unit.goals), key=_own_last)
     return {goal.key: goal for goal in every if goal.planned is not None}
@@ -106,7 +106,10 @@ def list_linkable_items(session: Session, found: GoalsState) -> tuple[Bound, ...
     if row is None:
         return ()
     items = get_cached_table(session, row.id, row.content_hash).table.items
-    bound, goals = map_item_links(session, found.cluster_id, found.year), all_goals(found)
+    bound, goals = (
+        map_item_links(session, found.cluster_id, found.year),
+        collect_planned_goals(found),
+    )
     return tuple(
         _bound(item, bound.get(item.code, ""), goals.values(), found)
         for item in items
@@ -125,7 +128,7 @@ def _bound(item: Item, key: str, goals: Iterable[Goal], state: GoalsState) -> Bo
 
 
 def _alike(item: Item, goals: Iterable[Goal], state: GoalsState) -> Iterator[str]:
-    if asks_practices(item) and (likely := likely_practices(item)):
+    if asks_practices(item) and (likely := guess_practice_source(item)):
         yield likely
     if asks_contents(item) and state.common:
         yield CONTENTS

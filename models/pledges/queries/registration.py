@@ -191,7 +191,7 @@ def _texts(session: Session, cluster_id: int, year: int) -> dict[int, list[Regis
     return texts
 
 
-def registered_before(session: Session, key: str) -> int | None:
+def find_registration_by_draft_key(session: Session, key: str) -> int | None:
     """Return the id of the registration with this draft key; None if it was not handed in."""
     return session.scalars(
         select_columns(Registration.id).where(col(Registration.draft) == key)

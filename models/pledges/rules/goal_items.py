@@ -58,7 +58,7 @@ def asks_practices(item: Item) -> bool:
     return any(phrase in wording for phrase in ("mo hinh", "cach lam", "dien hinh"))
 
 
-def likely_practices(item: Item) -> str:
+def guess_practice_source(item: Item) -> str:
     """Guess `PRACTICES` or `COMMENDED` from the item's name; empty if outsiders recognise them."""
     name = f" {fold_text(item.name_vi)} "
     if not any(phrase in name for phrase in (" duoc ", " cong nhan ", " bieu duong ")):

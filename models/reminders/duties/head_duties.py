@@ -183,7 +183,7 @@ _GOING_ON = (
 )
 
 
-def next_to_come(
+def find_next_duty_times(
     session: Session, cluster_ids: Sequence[int], now: datetime
 ) -> dict[int, datetime]:
     """Map each cluster to when a deadline next passes, which gives its head a new duty."""

@@ -9,7 +9,7 @@ from sqlalchemy import Date, Row, bindparam
 from sqlmodel import Session, col
 
 from models.movements.queries import parse_report_days
-from models.movements.rules import COMES_NEAR, STILL_TAKEN, wanted_report
+from models.movements.rules import COMES_NEAR, STILL_TAKEN, find_current_report_day
 from models.movements.tables import Movement, MovementReport, MovementUnit
 from models.people.rules.features import Feature
 from models.people.tables import Membership, valid_on
@@ -72,7 +72,7 @@ def list_duties(
 _AHEAD = select_columns(Movement.cluster_id, Movement.report_on).where(_OPEN)
 
 
-def next_to_come(
+def find_next_duty_times(
     session: Session, cluster_ids: Sequence[int], now: datetime
 ) -> dict[int, datetime]:
     """Map each cluster to when its next movement report comes near and so becomes a duty."""
@@ -94,7 +94,7 @@ def _duties(row: Row[Any], reported: set[tuple[Any, ...]], today: date) -> Itera
             join = _duty(row, "join", f"join:{row.id}", due_on, row.ends_on)
             yield replace(join, since=row.launched_at)
         return
-    day = wanted_report(parse_report_days(row.report_on), local_date(row.at), today)
+    day = find_current_report_day(parse_report_days(row.report_on), local_date(row.at), today)
     if day is None or (row.id, row.unit_id, day) in reported or today > day + STILL_TAKEN:
         return
     yield _duty(row, "report", f"report:{row.id}:{day.isoformat()}", day, day + STILL_TAKEN)

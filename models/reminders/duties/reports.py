@@ -74,7 +74,7 @@ def list_duties(
     ]
 
 
-def next_to_come(
+def find_next_duty_times(
     session: Session, cluster_ids: Sequence[int], now: datetime
 ) -> dict[int, datetime]:
     """Map each cluster to when its next report comes near and so becomes a duty."""

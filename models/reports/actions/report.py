@@ -18,7 +18,7 @@ from models.shared.refusals import UnknownButton
 from models.shared.tables import insert_new
 from models.shared.text import many_lines
 from models.shared.topic_names import cluster_topic, sheet_topic
-from models.year.queries.half_years import Half, dossier_sent
+from models.year.queries.half_years import Half, find_dossier_sent_day
 from models.year.refusals import NotAMember
 
 
@@ -98,7 +98,7 @@ def _open(session: Session, me: Actor, half: Half, unit_id: int, now: datetime) 
     access.seat_in(me, half.cluster_id)
     if unit_id not in list_own_unit_ids(me, half.cluster_id):
         raise NotAMember
-    if sent_on := dossier_sent(session, half.cluster_id, half.year):
+    if sent_on := find_dossier_sent_day(session, half.cluster_id, half.year):
         raise DossierSent(sent_on)
     key: dict[str, Any] = {**half._asdict(), "unit_id": unit_id}
     empty = dict.fromkeys((*PARTS, "sha256", "file_name"), "")

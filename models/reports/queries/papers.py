@@ -16,7 +16,7 @@ from models.scoring.queries.sheets.proxy import list_files
 from models.scoring.queries.sheets.sheet import SheetStatus, SheetView
 from models.scoring.rules.sheet_papers import SIGNED, is_outdated, names_report, names_sheet
 from models.scoring.tables import REVIEWS, SheetFile
-from models.year.queries.half_years import dossier_sent
+from models.year.queries.half_years import find_dossier_sent_day
 
 
 class PaperPlace(Enum):
@@ -128,7 +128,7 @@ def _check_report(session: Session, status: SheetStatus, paper: SheetPaper) -> S
     is_in_calendar = bool(year and year.planned_at and year.planned_at < period.due_at)
     if not (is_in_calendar or paper.document):
         return None
-    if dossier_sent(session, period.cluster_id, period.year):
+    if find_dossier_sent_day(session, period.cluster_id, period.year):
         return None
     state = PaperState.WRITTEN if row is not None and row.results else PaperState.MISSING
     return replace(paper, state=state, required=paper.required or is_in_calendar)

@@ -14,13 +14,13 @@ from models.people.access import Actor, Right, has_right, list_own_unit_ids
 from models.people.queries.members import MemberUnit, member_units
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Cluster, Person
-from models.pledges.queries.agreement import agreement_state, present_agreement
+from models.pledges.queries.agreement import agreement_state, find_current_agreement_id
 from models.pledges.tables import Agreement
 from models.reports.rules import PARTS, Words
 from models.reports.tables import UnitReport
 from models.scoring.tables import NOT_CANCELLED, Period, PeriodCode, Sheet, SheetState
 from models.shared.tables import select_columns
-from models.year.queries.half_years import Half, dossier_sent
+from models.year.queries.half_years import Half, find_dossier_sent_day
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,7 +97,7 @@ def load_reports(session: Session, me: Actor, half: Half, today: date) -> Report
         half,
         session.get_one(Cluster, half.cluster_id).name,
         list_unit_reports(session, half, today),
-        dossier_sent(session, half.cluster_id, half.year),
+        find_dossier_sent_day(session, half.cluster_id, half.year),
         list_own_unit_ids(me, half.cluster_id),
         may_see=any(
             has_right(seat, Right.SEE_BOARD) or half.year in seat.was_head for seat in seats
@@ -150,7 +150,9 @@ def _state(
     )
 
 
-def halves_in(session: Session, cluster_id: int, year: int) -> list[tuple[int, PeriodCode]]:
+def list_report_periods(
+    session: Session, cluster_id: int, year: int
+) -> list[tuple[int, PeriodCode]]:
     """List the year's two report periods and last year's that have reports, the latest first."""
     query = select_columns(UnitReport.code).where(
         col(UnitReport.cluster_id) == cluster_id,
@@ -200,7 +202,7 @@ def _known(session: Session, half: Half, today: date) -> Mapping[int, UnitFacts]
 
 
 def _signed(session: Session, half: Half, today: date) -> Mapping[int, bool]:
-    agreement_id = present_agreement(session, half.cluster_id, half.year)
+    agreement_id = find_current_agreement_id(session, half.cluster_id, half.year)
     if agreement_id is None:
         return {}
     agreement = agreement_state(session, session.get_one(Agreement, agreement_id), today)

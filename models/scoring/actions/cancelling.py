@@ -36,7 +36,7 @@ def cancel_period(session: Session, me: Actor, period_id: int, now: datetime) ->
     restored and its ids never come to mean anything else. Refuses: NotForYou, NotYourCluster,
     PeriodCancelled, WrongStage.
     """
-    period = access.period_locked(session, me, period_id, Right.RUN)
+    period = access.lock_period_with_right(session, me, period_id, Right.RUN)
     require_running(period)
     lock_sheets(session, period)
     log_change(session, me, period, "cancelled", now, old={"stage": period.stage.value})

@@ -62,7 +62,7 @@ def swap_table(
 
     `same` is as in `plan_swap`.
     """
-    period = access.period_locked(session, me, period_id, Right.RUN)
+    period = access.lock_period_with_right(session, me, period_id, Right.RUN)
     sheets = lock_sheets(session, period)
     plan = plan_swap(session, period, same=same)
     if plan is None:

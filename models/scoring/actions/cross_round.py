@@ -43,7 +43,7 @@ from models.shared.topic_names import (
 )
 
 
-def period_to_cross(session: Session, me: Actor, period_id: int) -> Period:
+def lock_period_for_cross_scoring(session: Session, me: Actor, period_id: int) -> Period:
     """Lock and return a period under appraisal, so that the head's steps run one at a time.
 
     Raises NotForYou, NotYourCluster, WrongStage, ComesOfPeriods.
@@ -86,7 +86,7 @@ def open_round(
     its tasks and tells it. Refuses: NotForYou, NotYourCluster, WrongStage, RoundExists,
     NothingAsked, TooFewToCross, DateInPast, AssignmentChanged.
     """
-    period = period_to_cross(session, me, period_id)
+    period = lock_period_for_cross_scoring(session, me, period_id)
     if session.get(CrossRound, period_id) is not None:
         raise RoundExists
     if due_at <= now:
@@ -142,7 +142,7 @@ def move_round(
     moves it, even after the old one is over, and tells the rater units. Repeating the same deadline
     changes nothing. Refuses: NotForYou, NotYourCluster, WrongStage, NoRound, CrossOver, DateInPast.
     """
-    period = period_to_cross(session, me, period_id)
+    period = lock_period_for_cross_scoring(session, me, period_id)
     crossing = lock_open_round(session, period_id)
     if due_at <= now:
         raise DateInPast(due_at)
@@ -168,7 +168,7 @@ def remind_raters(session: Session, me: Actor, period_id: int, now: datetime) ->
     joined person of these units, at most once a day. Refuses: NotForYou, NotYourCluster,
     WrongStage, NoRound, CrossOver, NobodyOwes, RemindedToday.
     """
-    period = period_to_cross(session, me, period_id)
+    period = lock_period_for_cross_scoring(session, me, period_id)
     crossing = lock_open_round(session, period_id)
     if now > crossing.due_at:
         raise CrossOver(crossing.due_at)
@@ -201,9 +201,9 @@ def close_round(
     rater units are told.
     Refuses: NotForYou, NotYourCluster, WrongStage, NoRound, CrossOver, StillCrossing.
     """
-    period = period_to_cross(session, me, period_id)
+    period = lock_period_for_cross_scoring(session, me, period_id)
     crossing = lock_open_round(session, period_id)
-    tasks = locked_tasks(session, period)
+    tasks = lock_round_tasks(session, period)
     missing = [task for task in tasks if task.submitted_at is None]
     if missing and now <= crossing.due_at and not early:
         raise StillCrossing(len(missing), crossing.due_at)
@@ -225,7 +225,7 @@ def close_round(
     return len(missing)
 
 
-def locked_tasks(session: Session, period: Period) -> list[CrossTask]:
+def lock_round_tasks(session: Session, period: Period) -> list[CrossTask]:
     """Lock and return all tasks of a round, before the head ends any of them.
 
     A score that is being entered meanwhile is then either part of the round or refused.

@@ -7,16 +7,16 @@ from typing import Any
 
 from sqlmodel import Session, col, delete, select
 
-from models.criteria.rules.items import given_points
+from models.criteria.rules.items import parse_given_points
 from models.people.access import Actor
 from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
-from models.scoring.access import check_expected_version, crossed_task
+from models.scoring.access import check_expected_version, require_own_cross_task
 from models.scoring.actions.cross_round import (
     list_unit_people,
     lock_open_round,
-    locked_tasks,
+    lock_period_for_cross_scoring,
+    lock_round_tasks,
     note_crossing,
-    period_to_cross,
 )
 from models.scoring.queries.cross_scores import CrossItem, TaskView, task_view
 from models.scoring.refusals import (
@@ -58,7 +58,7 @@ def open_task(session: Session, me: Actor, task_id: int, now: datetime) -> Cross
     WrongStage, CrossOver.
     """
     today = local_date(now)
-    open_cross_task = crossed_task(session, me, task_id, today, lock=True)
+    open_cross_task = require_own_cross_task(session, me, task_id, today, lock=True)
     period = open_cross_task.found.period
     if period.stage is not Stage.APPRAISAL:
         raise WrongStage(period.stage)
@@ -107,12 +107,12 @@ def give_points(
 
     Who: anybody who speaks for the rater unit. When: the task is open and not handed in. Does:
     stores the points, the comment and their author; `expected_version` is the version that was on
-    screen. Refuses: what `accept_declared_points` refuses, what `points_for` refuses, CommentNeeded
-    where they are far from the declared ones, ReasonNeeded, TextTooLong.
+    screen. Refuses: what `accept_declared_points` refuses, what `parse_cross_points` refuses,
+    CommentNeeded where they are far from the declared ones, ReasonNeeded, TextTooLong.
     """
     desk = _to_score(session, me, task_id, now)
     item = desk.view.by_key(key)
-    points = points_for(item, typed)
+    points = parse_cross_points(item, typed)
     _put(desk, item, points, _comment(item, points, why), expected_version)
     return item.code
 
@@ -135,9 +135,9 @@ def agree_rest(session: Session, me: Actor, task_id: int, now: datetime) -> int:
     return len(waiting)
 
 
-def points_for(item: CrossItem, typed: str) -> Decimal:
+def parse_cross_points(item: CrossItem, typed: str) -> Decimal:
     """Parse the points typed for an item. Raises OutOfRange, and what `parse_points` raises."""
-    return given_points(item.state.item, typed)
+    return parse_given_points(item.state.item, typed)
 
 
 def _comment(item: CrossItem, points: Decimal, why: str) -> str:
@@ -252,7 +252,7 @@ def declare_conflict(
     Declared again, only the reason changes. Refuses: NotForYou, NotYourCluster, WrongStage,
     CrossOver, UnknownButton for units that are not two of the period, ReasonNeeded, TextTooLong.
     """
-    period = period_to_cross(session, me, period_id)
+    period = lock_period_for_cross_scoring(session, me, period_id)
     if session.get(CrossRound, period_id) is not None:
         lock_open_round(session, period_id)
     known = session.scalars(
@@ -287,7 +287,7 @@ def _end_tasks(
     )
     ended = [
         task
-        for task in locked_tasks(session, period)
+        for task in lock_round_tasks(session, period)
         if {task.rater_unit_id, sheets[task.sheet_id]} == pair
     ]
     for task in ended:
@@ -336,7 +336,7 @@ def lift_conflict(
     ended would not come back. Does: the pair may score each other again. Repeating it changes
     nothing. Refuses: NotForYou, NotYourCluster, WrongStage, RoundExists.
     """
-    period = period_to_cross(session, me, period_id)
+    period = lock_period_for_cross_scoring(session, me, period_id)
     if session.get(CrossRound, period_id) is not None:
         raise RoundExists
     first, second = sorted((one, other))

@@ -12,10 +12,10 @@ from models.people.tables import Charge, Office
 from models.scoring import access
 from models.scoring.actions.appraisal import (
     AppraisalDesk,
+    check_change_reason,
     note_appraisal,
     open_appraisal,
     parse_recognition,
-    reason_for,
     store_appraisal,
 )
 from models.scoring.actions.sheets.evidence import NewEvidence, add_evidence
@@ -183,7 +183,7 @@ def accept_explanation(
     item, reason = desk.item(explanation.code), checked_reason(why)
     given = parse_recognition(item, typed)
     _answer(desk, explanation, reason, accepted=True)
-    store_appraisal(desk, item, given, reason_for(item, given, reason), None)
+    store_appraisal(desk, item, given, check_change_reason(item, given, reason), None)
     _tell_answer(desk, explanation)
 
 

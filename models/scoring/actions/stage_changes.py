@@ -285,7 +285,7 @@ def ask_reopening(session: Session, me: Actor, period_id: int, why: str, now: da
     office, which is told. Refuses: NotForYou, NotYourCluster, WrongStage, ReasonNeeded,
     TextTooLong, ReopeningWaits.
     """
-    period = access.period_locked(session, me, period_id, Right.RUN)
+    period = access.lock_period_with_right(session, me, period_id, Right.RUN)
     _at(period, Stage.LOCKED, Stage.PUBLISHED)
     request = Reopening(period_id=period_id, why=checked_reason(why), by=me.person_id, at=now)
     file_request(session, me, period, request)
@@ -307,7 +307,7 @@ def file_request(session: Session, me: Actor, period: Period, request: Reopening
     _mark(session, period, me)
 
 
-def second_request(
+def record_second_office(
     session: Session, me: Actor, period: Period, request: Reopening, now: datetime
 ) -> None:
     """Note the actor as the second office of a request. Raises NotForYou, OtherOfficeNeeded."""
@@ -337,14 +337,14 @@ def confirm_reopening(
     OtherOfficeNeeded, DateInPast.
     """
     period = _at(
-        access.period_locked(session, me, period_id, Right.SEE_BOARD),
+        access.lock_period_with_right(session, me, period_id, Right.SEE_BOARD),
         Stage.LOCKED,
         Stage.PUBLISHED,
     )
     asked = waiting_reopening(session, period_id)
     if asked is None or asked.sheet_id is not None:
         raise NoReopening
-    second_request(session, me, period, asked, now)
+    record_second_office(session, me, period, asked, now)
     if until <= now:
         raise DateInPast(until)
     period.stage, period.review_due_at = Stage.REVIEW, until
@@ -365,7 +365,7 @@ def drop_reopening(session: Session, me: Actor, period_id: int, now: datetime) -
     me = people_access.extend_head_rights_to_year(
         me, access.period_for(session, me, period_id).year
     )
-    period = access.period_locked(session, me, period_id, Right.SEE_BOARD)
+    period = access.lock_period_with_right(session, me, period_id, Right.SEE_BOARD)
     seats = [seat for seat in me.seats if seat.cluster_id == period.cluster_id and seat.offices]
     if not seats:
         raise NotForYou

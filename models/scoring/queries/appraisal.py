@@ -326,7 +326,7 @@ def appraisal_view(
 def load_appraisal(session: Session, me: Actor, sheet_id: int, now: datetime) -> AppraisalView:
     """Load the appraisal of a sheet, or of the part of it, that the actor may appraise."""
     today = local_date(now)
-    open_sheet = access.judged_sheet(session, me, sheet_id, today)
+    open_sheet = access.require_sheet_to_judge(session, me, sheet_id, today)
     view = appraisal_view(
         session, open_sheet, build_reader(session, me, open_sheet.period, today), now
     )
@@ -345,7 +345,7 @@ def load_own_appraisal(session: Session, me: Actor, sheet_id: int, now: datetime
     )
 
 
-def exchange_in(
+def load_exchange_with_item(
     session: Session,
     door: Callable[[Session, Actor, int, datetime], AppraisalView],
     me: Actor,

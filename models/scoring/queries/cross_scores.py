@@ -16,7 +16,7 @@ from models.people.queries.features import load_features
 from models.people.queries.members import unit_names
 from models.people.rules.features import Feature
 from models.people.tables import Person
-from models.scoring.access import OpenTask, crossed_task
+from models.scoring.access import OpenTask, require_own_cross_task
 from models.scoring.queries.period import PeriodState, period_state
 from models.scoring.queries.progress_board import table_for
 from models.scoring.queries.sheets.sheet import ItemState, sheet_view
@@ -258,14 +258,14 @@ def _views(
     views = []
     for task_id in task_ids:
         try:
-            task = crossed_task(session, me, task_id, today)
+            task = require_own_cross_task(session, me, task_id, today)
         except OwnUnit:
             continue  # a person who speaks for both units does not score the one for the other
         views.append(task_view(session, task, now, today))
     return tuple(views)
 
 
-def task_on(
+def find_own_cross_task(
     session: Session, me: Actor, sheet_id: int, now: datetime, today: date
 ) -> TaskView | None:
     """Load the task of one of the actor's units to cross-score this sheet, if there is one."""

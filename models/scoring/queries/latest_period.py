@@ -7,7 +7,7 @@ from sqlalchemy import bindparam
 from sqlmodel import Session, col
 
 from models.people.tables import Mandate, has_account, valid_on
-from models.scoring.queries.period import sheet_over
+from models.scoring.queries.period import is_sheet_closed
 from models.scoring.tables import NOT_CANCELLED, NOT_EXCUSED, Period, ProxySheet, Sheet, SheetState
 from models.shared.dates import local_date
 from models.shared.tables import TODAY, select_columns
@@ -70,7 +70,7 @@ def load_glance(
         units=len(rows),
         submitted=len(rows) - len(missing),
         to_remind=sum(
-            not sheet_over(row.Sheet, period, now) and not _was_reminded(row.Sheet, today)
+            not is_sheet_closed(row.Sheet, period, now) and not _was_reminded(row.Sheet, today)
             for row in missing
             if row.joined
         ),

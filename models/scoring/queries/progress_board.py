@@ -31,13 +31,13 @@ from models.scoring.access import list_entries
 from models.scoring.queries.period import (
     PeriodState,
     days_late,
+    is_sheet_closed,
     period_state,
     sheet_due,
-    sheet_over,
 )
 from models.scoring.queries.sheets.evidence import proven_in_period
 from models.scoring.queries.sheets.proxy import adapt_table
-from models.scoring.queries.sheets.sheet import add_up_answers, late_in_table
+from models.scoring.queries.sheets.sheet import add_up_answers, has_lateness_deduction
 from models.scoring.rules.proxy import Proxy, ProxyEntry
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import NOT_CANCELLED, NOT_EXCUSED, Entry, Period, Sheet, SheetState
@@ -261,7 +261,7 @@ def _row(
         countable=sheet.countable,
         points=sheet.points if sees else None,
         late_days=sheet.late_days if handed_in else days_late(sheet, period, now),
-        over=not handed_in and sheet_over(sheet, period, now),
+        over=not handed_in and is_sheet_closed(sheet, period, now),
         reminded_today=reminded,
         asks_time=awaited and bool(sheet.time_asked_why),
         own_due_at=due_at if awaited and due_at > period.due_at else None,
@@ -423,7 +423,7 @@ class PeriodSheets:
 
     def fine(self, sheet: Sheet) -> Decimal:
         """Return the deduction for lateness; zero if the criteria table deducts it itself."""
-        if late_in_table(self.loaded_for(sheet)):
+        if has_lateness_deduction(self.loaded_for(sheet)):
             return ZERO
         return late_points(sheet.late_days, self.period.late_per_day, self.period.late_cap)
 

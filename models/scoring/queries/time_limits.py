@@ -7,7 +7,7 @@ from enum import StrEnum
 from sqlmodel import Session
 
 from models.people.queries.members import member_units
-from models.scoring.queries.period import sheet_closes_at, sheet_over
+from models.scoring.queries.period import is_sheet_closed, sheet_closes_at
 from models.scoring.queries.progress_board import sheets_in
 from models.scoring.refusals import WrongStage
 from models.scoring.rules.stages import Stage
@@ -75,4 +75,6 @@ def _find_limit(
     handed_in = sheet.state == SheetState.SUBMITTED
     if timer is Timer.EXPLANATIONS:
         return sheet.explain_until if handed_in and sheet.appraised_at else None
-    return None if handed_in or sheet_over(sheet, period, now) else sheet_closes_at(sheet, period)
+    return (
+        None if handed_in or is_sheet_closed(sheet, period, now) else sheet_closes_at(sheet, period)
+    )

@@ -63,7 +63,7 @@ def asks_decision(table: CriteriaTable, item: Item) -> bool:
     return any(evidence_type.decision for evidence_type in asked_types(table, item))
 
 
-def comes_late(item: Item, stage: Stage, *, handed_in: bool, told: bool) -> bool:
+def accepts_late_evidence(item: Item, stage: Stage, *, handed_in: bool, told: bool) -> bool:
     """Return whether a submitted sheet still accepts evidence for an item.
 
     The criteria table must allow it (a grade that others give may come after the deadline). Once

@@ -13,7 +13,7 @@ from decimal import Decimal
 from itertools import islice
 
 from models.criteria.rules.answers import Answer, says_not_assigned
-from models.criteria.rules.items import check_answer, given_points
+from models.criteria.rules.items import check_answer, parse_given_points
 from models.criteria.rules.kinds import ADDED
 from models.criteria.rules.kinds.rule import DEDUCTIONS, Compared
 from models.criteria.rules.table import CriteriaTable, Group, Item
@@ -72,7 +72,7 @@ class FilledTable:
 def read_points(item: Item, text: str) -> Answer:
     """Read `7,5`, `7,5 điểm`, `7,5/10` or `không giao` as points, whatever the item's rule.
 
-    Raises what `given_points` and `check_answer` raise.
+    Raises what `parse_given_points` and `check_answer` raise.
     """
     if says_not_assigned(text):
         check_answer(item, Answer(not_assigned=True))
@@ -82,7 +82,7 @@ def read_points(item: Item, text: str) -> Answer:
         figure = figure.lstrip("".join(MINUS))
     elif item.lowest < item.highest == 0 and _read_figure(figure):
         figure = "-" + figure.lstrip("".join(MINUS))  # a deduction, with or without its sign
-    points = given_points(item, figure)
+    points = parse_given_points(item, figure)
     return Answer(actual=points) if item.is_given else Answer(points=points)
 
 

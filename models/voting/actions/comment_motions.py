@@ -14,7 +14,7 @@ from models.people import access
 from models.people.access import Actor, Right
 from models.shared.dates import local_date
 from models.voting.actions import agenda
-from models.voting.queries.motion import last_place
+from models.voting.queries.motion import find_last_agenda_position
 from models.voting.queries.opening import load_voting_rules
 from models.voting.rules.motion import MotionKind, usual_form, usual_terms
 from models.voting.rules.usual_motions import MotionDraft
@@ -47,7 +47,7 @@ def put_to_vote(
         raise ConsultationEnded
     state = consultation_state(session, row, local_date(now))
     wanted = [comment for comment in state.unanswered if comment_id in (0, comment.comment_id)]
-    review_session = in_preparation(session, row.cluster_id)
+    review_session = find_session_in_preparation(session, row.cluster_id)
     if not wanted:
         return (review_session.id if review_session else 0), 0
     session_id = review_session.id if review_session else None
@@ -62,7 +62,7 @@ def put_to_vote(
     return session_id, len(wanted)
 
 
-def in_preparation(session: Session, cluster_id: int) -> ReviewSession | None:
+def find_session_in_preparation(session: Session, cluster_id: int) -> ReviewSession | None:
     """Find the cluster's newest session that has drafts or has opened nothing yet."""
     drafted = (
         select(Motion.id)
@@ -90,7 +90,9 @@ def _put(
     review_session = agenda.lock_agenda(session, me, session_id)
     ballot = load_voting_rules(session, review_session.cluster_id, review_session.year)
     kind = MotionKind.DOCUMENT
-    for place, open_comment in enumerate(wanted, last_place(session, session_id) + 1):
+    for place, open_comment in enumerate(
+        wanted, find_last_agenda_position(session, session_id) + 1
+    ):
         draft = MotionDraft(
             kind,
             usual_form(kind, ballot),

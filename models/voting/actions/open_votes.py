@@ -34,7 +34,7 @@ from models.voting.actions.vote_messages import (
 )
 from models.voting.queries.motion import (
     check_open,
-    last_place,
+    find_last_agenda_position,
     list_session_motions,
     lock_open_motion,
     motion_for,
@@ -268,7 +268,7 @@ def announce_result(session: Session, motion: Motion, now: datetime) -> None:
         queue_results(session, motion, now)
 
 
-def further_round(session: Session, me: Actor, motion_id: int) -> int:
+def draft_next_round(session: Session, me: Actor, motion_id: int) -> int:
     """Draft the run-off or second round that a result calls for; return its id.
 
     Who: the cluster's head. When: the motion is counted and left seats undecided. Does: appends a
@@ -292,7 +292,7 @@ def further_round(session: Session, me: Actor, motion_id: int) -> int:
     options = [option for option in motion.options if option["key"] in among]
     following = draft_like(
         motion,
-        place=last_place(session, motion.session_id) + 1,
+        place=find_last_agenda_position(session, motion.session_id) + 1,
         made_by=me.person_id,
         options=options,
         terms={

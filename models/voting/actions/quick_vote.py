@@ -10,7 +10,7 @@ from models.shared.dates import local_date
 from models.voting.actions import agenda
 from models.voting.actions.motion import note_motion
 from models.voting.queries.agenda import find_free_title, find_running_meeting
-from models.voting.queries.motion import last_place
+from models.voting.queries.motion import find_last_agenda_position
 from models.voting.queries.quick_vote import QUICK_STAMP, find_quick_vote, find_remote_session
 from models.voting.rules.motion_edits import MotionContent
 from models.voting.rules.usual_motions import MotionDraft
@@ -44,7 +44,7 @@ def add_quick_vote(
         content.kind, content.form, content.terms, options=content.options, subject=subject
     )
     motion = agenda.build_motion_row(
-        me, review_session, draft, last_place(session, session_id) + 1, content.title
+        me, review_session, draft, find_last_agenda_position(session, session_id) + 1, content.title
     )
     session.add(motion)
     session.flush()  # its id

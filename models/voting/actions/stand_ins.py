@@ -7,10 +7,10 @@ from sqlmodel import Session, col, select
 
 from models.meetings.actions.attendee_names import correct_attendee_name
 from models.meetings.actions.rollcall import (
+    list_stays,
     lock_ongoing_meeting,
     mark_unit_present,
     name_guest,
-    stays_in,
 )
 from models.meetings.actions.stand_in_consent import put_requests_to_hall
 from models.meetings.rules import is_among_guests
@@ -50,9 +50,9 @@ def invite_stand_in(
         local_date(now),
     )
     name = read_name(typed)
-    earlier = sum(stay.unit_id == unit_id for stay in stays_in(session, meeting_id))
+    earlier = sum(stay.unit_id == unit_id for stay in list_stays(session, meeting_id))
     mark_unit_present(session, me, meeting_id, unit_id, earlier, now)
-    *_, stay = (stay for stay in stays_in(session, meeting_id) if stay.unit_id == unit_id)
+    *_, stay = (stay for stay in list_stays(session, meeting_id) if stay.unit_id == unit_id)
     people = list_representatives(session, cluster_id, today, unit_id=unit_id)
     known = find_namesake(people, name)
     name = known.name if known else name

@@ -132,7 +132,7 @@ def confirm_lot(session: Session, me: Actor, motion_id: int, mark: str, now: dat
     lot = session.get(LotDraw, motion_id, populate_existing=True)
     if lot is not None and lot.confirmed_by is not None:
         return
-    count = lot_count(motion)
+    count = require_count_needing_lot(motion)
     if lot is None or not lot.drawn:
         raise LotNotCommitted
     if not may_confirm(session, me, motion.cluster_id, lot.by, now):
@@ -175,7 +175,7 @@ def apply_lot(count: Count, order: tuple[str, ...]) -> Count:
     )
 
 
-def lot_count(motion: Motion) -> Count:
+def require_count_needing_lot(motion: Motion) -> Count:
     """Return the count of a motion whose result calls for a lot. Raises StillOpen, NoLot."""
     if motion.state in (MotionState.OPEN, MotionState.DRAFT):
         raise StillOpen
@@ -217,7 +217,7 @@ def _confirmers(session: Session, motion: Motion, me: Actor, now: datetime) -> l
 
 def _waiting(session: Session, me: Actor, motion_id: int) -> tuple[Motion, Count]:
     motion = motion_for(session, me, motion_id, Right.RUN, lock=True)
-    return motion, lot_count(motion)
+    return motion, require_count_needing_lot(motion)
 
 
 def _year(session: Session, motion: Motion) -> int:

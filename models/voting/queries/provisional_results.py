@@ -8,7 +8,7 @@ from sqlmodel import Session, col, select
 
 from models.honours.queries.honour_list import is_about_honour
 from models.voting.queries.conferences.programme import list_motions
-from models.voting.queries.motion import on_ballot
+from models.voting.queries.motion import list_unit_ids_on_ballot
 from models.voting.refusals import ResultProvisional
 from models.voting.rules.corrections import read_corrections
 from models.voting.rules.motion import MotionKind
@@ -85,7 +85,7 @@ def _rests_on(later: Motion, earlier: Motion) -> bool:
     if earlier.kind is MotionKind.SCORE_TABLE:
         return read_count(earlier.result).passed
     is_same_honour = later.subject.get("honour") == earlier.subject.get("honour")
-    shares_unit = not on_ballot(later).isdisjoint(on_ballot(earlier))
+    shares_unit = not list_unit_ids_on_ballot(later).isdisjoint(list_unit_ids_on_ballot(earlier))
     return is_about_honour(earlier) and (is_same_honour or shares_unit)
 
 

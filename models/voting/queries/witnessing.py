@@ -22,8 +22,8 @@ from models.voting.queries.motion import (
     list_named_votes,
     list_roll,
     list_session_motions,
+    list_unit_ids_on_ballot,
     list_units_present_at_close,
-    on_ballot,
 )
 from models.voting.queries.provisional_results import is_provisional, list_provisional
 from models.voting.rules.motion import Method, Option, VotingForm, choose_method, read_options
@@ -156,7 +156,7 @@ def load_hand_list(session: Session, motion: Motion, now: datetime) -> HandList 
         asked_by=check.asked_by if check else None,
         objectors=tuple(sorted(session.exec(objectors))),
         is_counted=is_counted,
-        subjects=on_ballot(motion),
+        subjects=list_unit_ids_on_ballot(motion),
     )
 
 

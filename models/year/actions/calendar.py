@@ -205,7 +205,9 @@ def set_theme(
 # -- marking steps as done -------------------------------------------------------------------------
 
 
-def seat_for(me: Actor, cluster_id: int, step: YearStep, unit_id: int | None = None) -> Seat:
+def require_seat_for_step(
+    me: Actor, cluster_id: int, step: YearStep, unit_id: int | None = None
+) -> Seat:
     """Return the seat with which the actor may mark a step as done.
 
     That is the head's for a step of the head, else a seat of one of the actor's units, or of
@@ -241,7 +243,7 @@ def set_done(
     calendar is in force. Does: stores the mark, which stops or resumes the reminders. Repeating it
     changes nothing. Refuses: NotForYou, NotYourCluster, CalendarNotMade, UnknownButton.
     """
-    unit_id = seat_for(me, cluster_id, step, unit_id).unit_id or 0
+    unit_id = require_seat_for_step(me, cluster_id, step, unit_id).unit_id or 0
     row = session.get(EmulationYear, (cluster_id, year))
     if row is None or row.planned_at is None:
         raise CalendarNotMade(year)

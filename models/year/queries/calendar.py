@@ -401,7 +401,7 @@ def planned_due(
     if step is None:
         at = usual_due(code, year)
         return at if at > now else None
-    if not in_force(session, cluster_id, year):
+    if not is_calendar_in_force(session, cluster_id, year):
         return None
     chosen = chosen_dates(session, [cluster_id], [year]).get((cluster_id, year), {})
     at = chosen.get(step) or usual_moment(step, year)
@@ -416,20 +416,20 @@ def load_coming_term(
     return find_coming_term(records, unit_ids, today)
 
 
-def in_force(session: Session, cluster_id: int, year: int) -> bool:
+def is_calendar_in_force(session: Session, cluster_id: int, year: int) -> bool:
     """Return whether the head has put the year's calendar in force."""
     row = session.get(EmulationYear, (cluster_id, year))
     return row is not None and row.planned_at is not None
 
 
-def year_at_hand(session: Session, cluster_id: int, today: date) -> int:
+def find_working_year(session: Session, cluster_id: int, today: date) -> int:
     """Return the year that the cluster works on: last year until its final steps are over."""
     records = load_records(session, [cluster_id], [today.year - 1, today.year], today)
     return find_year_at_hand(records, cluster_id, today)
 
 
 def find_year_at_hand(records: YearRecords, cluster_id: int, today: date) -> int:
-    """Return `year_at_hand` from records of this year and the last."""
+    """Return `find_working_year` from records of this year and the last."""
     year = today.year - 1
     last, this = records.narrow(cluster_id, year), records.narrow(cluster_id, today.year)
     if review_year(today) == year and any(
@@ -465,8 +465,8 @@ def is_year_over(records: YearRecords, cluster_id: int, year: int, now: datetime
 
 def years_under_way(session: Session, cluster_id: int, today: date) -> tuple[int, ...]:
     """Return those of the working year and the current year whose calendars are in force."""
-    years = sorted({year_at_hand(session, cluster_id, today), today.year})
-    return tuple(year for year in years if in_force(session, cluster_id, year))
+    years = sorted({find_working_year(session, cluster_id, today), today.year})
+    return tuple(year for year in years if is_calendar_in_force(session, cluster_id, year))
 
 
 def year_range(session: Session, cluster_id: int, today: date) -> tuple[int, int]:

@@ -17,7 +17,7 @@ class Half(NamedTuple):
     code: PeriodCode
 
 
-def dossier_sent(session: Session, cluster_id: int, year: int) -> date | None:
+def find_dossier_sent_day(session: Session, cluster_id: int, year: int) -> date | None:
     """Return the day on which the year's dossier went to the standing body, if it has."""
     row = session.get(Dossier, (cluster_id, year))
     return row.sent_on if row else None

@@ -5,7 +5,7 @@ from decimal import Decimal
 import pytest
 
 from models.criteria.rules.answers import Answer
-from models.criteria.rules.items import compute_item_points, given_points, parse_answer
+from models.criteria.rules.items import compute_item_points, parse_answer, parse_given_points
 from models.criteria.rules.numbering import assign_unique_codes
 from models.criteria.rules.points import HeldBack, sum_sheet
 from models.criteria.rules.settings import Layer
@@ -91,12 +91,12 @@ def test_appraised_points_lie_between_the_lowest_and_the_highest():
     document = document_of(("a", "subtract", 3, {"violations": [FALSE], "below_zero": 4}))
     item = read_table(document).item("a")
 
-    assert given_points(item, "−2,5 điểm") == Decimal("-2.5")
+    assert parse_given_points(item, "−2,5 điểm") == Decimal("-2.5")
     assert compute_item_points(item, Answer(counts={"sai": 1})).points == -2
     with pytest.raises(TooLow):
-        given_points(item, "-5")
+        parse_given_points(item, "-5")
     with pytest.raises(OutOfRange):
-        given_points(item, "3,5")
+        parse_given_points(item, "3,5")
 
 
 def test_a_grade_may_ask_something_of_every_item():

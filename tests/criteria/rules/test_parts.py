@@ -3,7 +3,7 @@
 from hypothesis import given
 from hypothesis import strategies as st
 
-from models.criteria.rules.parts import bodies_named, items_under, select_items
+from models.criteria.rules.parts import items_under, map_outside_bodies_to_codes, select_items
 from models.criteria.rules.points import sum_sheet
 from models.criteria.rules.validation import check_table
 from tests.criteria.rules.criteria_tables import sample_document, sample_table
@@ -39,9 +39,9 @@ def test_a_table_may_name_who_scores_a_part_and_the_nearest_name_counts():
     second["children"][0]["scored_by"] = "Công an tỉnh"
 
     assert check_table(data) == []
-    assert bodies_named(data) == {
+    assert map_outside_bodies_to_codes(data) == {
         "Công an tỉnh": ["II.1"],
         "Sở Tài chính": ["II.2", "II.3", data["bonus"]["items"][0]["code"]],
     }
-    assert bodies_named(sample_document()) == {}
+    assert map_outside_bodies_to_codes(sample_document()) == {}
     assert "scored_by" not in first

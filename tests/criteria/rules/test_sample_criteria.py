@@ -1,7 +1,7 @@
 import pytest
 
 from models.criteria.rules.kinds import RuleKind
-from models.criteria.rules.points import late_rule
+from models.criteria.rules.points import find_lateness_rule
 from models.criteria.rules.table import read_table
 from models.criteria.rules.validation import check_table
 from tests.criteria.rules.criteria_tables import sample_document, sample_table
@@ -78,7 +78,7 @@ def test_the_sample_names_the_decisions_that_have_a_number():
 
 
 def test_the_sample_takes_points_for_each_day_late():
-    item, violation, points, cap = late_rule(sample_table())
+    item, violation, points, cap = find_lateness_rule(sample_table())
 
     assert (item, violation, str(points), cap) == ("III.3.2", "late_day", "1.5", 12)
 

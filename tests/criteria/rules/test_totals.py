@@ -10,7 +10,7 @@ from models.criteria.rules.points import (
     find_grade,
     find_grade_obstacle,
     find_highest_grade,
-    late_rule,
+    find_lateness_rule,
     sum_sheet,
 )
 from tests.criteria.rules.answer_strategies import LATE, sheets
@@ -300,8 +300,8 @@ def test_the_full_sample_is_worth_a_thousand():
 
 
 def test_the_cost_of_a_late_day_is_found():
-    assert late_rule(SMALL) == ("report", "late_day", 1, 10)
+    assert find_lateness_rule(SMALL) == ("report", "late_day", 1, 10)
 
 
 def test_a_table_may_have_no_cost_of_lateness():
-    assert late_rule(small_table(sections=[_only("met")])) is None
+    assert find_lateness_rule(small_table(sections=[_only("met")])) is None

@@ -11,7 +11,7 @@ from handlers.criteria.sheetbook.layout import BEGUN, lay_out_sheet
 from handlers.i18n import translator
 from handlers.scoring.sheet_workbook.book import build_sheet_workbook
 from models.criteria.rules.answers import Answer
-from models.scoring.queries.sheets.sheet import late_in_table
+from models.scoring.queries.sheets.sheet import has_lateness_deduction
 from models.scoring.tables import PeriodCode
 from models.shared.points import ZERO, from_hundredths, round_points
 from tests.criteria.imported import OPEN_BONUS, imported
@@ -201,7 +201,7 @@ def expected(view):
         f"I{part.row}": view.totals.by_part[code] for code, part in layout.parts.items()
     }
     totals, after = view.totals, layout.last + 1
-    fine = ZERO if late_in_table(view.loaded) else view.status.late_points
+    fine = ZERO if has_lateness_deduction(view.loaded) else view.status.late_points
     foot = [totals.base, totals.assigned_max, totals.rescaled_base, totals.final, fine, view.points]
     return points_by_cell | {f"I{after + n}": value for n, value in enumerate(foot)}
 

@@ -12,8 +12,8 @@ from models.meetings.rules import (
     add_implied_changes,
     check_times,
     clean_reason,
+    clean_substitute_name,
     map_link,
-    person_name,
     read_end,
     read_part,
     read_start,
@@ -155,13 +155,13 @@ def test_a_map_is_kept_as_it_was_sent():
 @pytest.mark.parametrize("typed", ["", "   ", "-", "1234", "A"])
 def test_a_substitute_needs_a_name(typed):
     with pytest.raises(DelegateNeeded):
-        person_name(typed)
+        clean_substitute_name(typed)
 
 
 def test_a_name_stands_on_one_line():
-    assert person_name(" Nguyễn Văn An ") == "Nguyễn Văn An"
+    assert clean_substitute_name(" Nguyễn Văn An ") == "Nguyễn Văn An"
     with pytest.raises(HiddenCharacters):
-        person_name("Nguyễn\nVăn An")
+        clean_substitute_name("Nguyễn\nVăn An")
 
 
 def test_a_reason_is_a_few_words():

@@ -13,7 +13,7 @@ from bot.clock import MovableClock
 from bot.database import Database
 from bot.demo.free_exploration import BEGINS, prepare_demo
 from bot.files.store import Store
-from bot.page.read_only_requests import rolled_back
+from bot.page.read_only_requests import roll_back_afterwards
 from bot.playground.telegram.state import World
 from bot.sending.outbox import claim_due_letters
 from bot.sending.screen_json import serialize_screen
@@ -147,7 +147,7 @@ class Walk:
         if attempt in self.changes_tried:
             return
         self.changes_tried.add(attempt)
-        with rolled_back(self.session):
+        with roll_back_afterwards(self.session):
             known = len(self.sightings)
             results = (self.respond(card, kind, text) for text in inputs)
             if shown := next(filter(None, results), None):

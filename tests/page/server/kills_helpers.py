@@ -27,7 +27,7 @@ def seated(stage):
         sheets = {sheet.unit_id: sheet.id for sheet in session.exec(select(Sheet)).all()}
         tokens = {}
         for unit in member_units(session, cluster.id, local_date(now)):
-            number = devices.new_number(stage.rng)
+            number = devices.draw_account_number(stage.rng)
             stage._seat(session, number, unit.name, Role.LEADER, CLUSTER)
             tokens[sheets[unit.unit_id]] = f"token-{unit.unit_id}"
             devices.sign_in(session, number, tokens[sheets[unit.unit_id]], now)

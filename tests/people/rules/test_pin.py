@@ -3,7 +3,7 @@
 import pytest
 
 from models.people.refusals import EasyPin, NotSixDigits
-from models.people.rules.pin import hash_pin, new_pin, read_pin, verify_pin
+from models.people.rules.pin import hash_pin, parse_new_pin, read_pin, verify_pin
 
 
 @pytest.mark.parametrize("typed", ["395 712", "39-57-12", " 395712 ", "395.712"])
@@ -22,13 +22,13 @@ def test_all_else_is_no_pin(typed):
 )
 def test_a_common_pin_is_refused(easy):
     with pytest.raises(EasyPin):
-        new_pin(easy)
+        parse_new_pin(easy)
 
 
 def test_nearly_every_other_one_is_taken():
     def is_taken(pin):
         try:
-            return new_pin(pin) == pin
+            return parse_new_pin(pin) == pin
         except EasyPin:
             return False
 

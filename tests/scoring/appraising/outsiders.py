@@ -26,7 +26,7 @@ def _seat(session, stage, number, codes, body, cluster_id):
     who = (f"Người của {body}", Role.APPRAISER)
     mandate = mandates.add_speaker(session, head, cluster_id, unit_id, *who, now, today)
     code = mandates.create_invitation(session, None, mandate, now, stage.rng)
-    invitation = joining.present_code(session, number, code, now, today)
+    invitation = joining.load_invitation_for_code(session, number, code, now, today)
     joining.accept_invitation(session, number, invitation.invitation_id, now)
 
 

@@ -4,7 +4,7 @@ from decimal import Decimal
 
 from models.criteria.rules.answers import Answer
 from models.scoring.actions.sheets import proxy
-from models.scoring.queries.score_table.ranking import whole_table
+from models.scoring.queries.score_table.ranking import compute_unfiltered_score_table
 from models.scoring.rules.totals_only import WHOLE
 from models.scoring.tables import (
     Period,
@@ -31,7 +31,9 @@ class Absent(PeriodDriver):
 
     @property
     def standing(self):
-        ranking = self.stage.do(lambda s: whole_table(s, s.get(Period, self.period_id))[2])
+        ranking = self.stage.do(
+            lambda s: compute_unfiltered_score_table(s, s.get(Period, self.period_id))[2]
+        )
         return next(standing for standing in ranking.standings if standing.unit_id == self.unit_id)
 
     def unit(self, session):

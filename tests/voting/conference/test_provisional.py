@@ -17,7 +17,7 @@ from models.shared.dates import local_date
 from models.shared.messaging_tables import Letter
 from models.voting.actions import tie_break_lots, witnessing
 from models.voting.actions.counting import number_count_minutes
-from models.voting.actions.open_votes import further_round
+from models.voting.actions.open_votes import draft_next_round
 from models.voting.actions.opening import repeat_motion
 from models.voting.actions.score_table_votes import publish_table
 from models.voting.actions.show_of_hands import enter_hand, enter_remaining_hands
@@ -284,7 +284,7 @@ async def test_a_lot_waits_for_the_witness(stage):
 async def test_a_further_round_falls_with_its_first(stage, is_opened):
     room, *_ = await open_room(stage)
     first = tie_by_hands(room, TieStep.RUN_OFF)
-    second = room.by(lambda session, me, _now: further_round(session, me, first))
+    second = room.by(lambda session, me, _now: draft_next_round(session, me, first))
     if is_opened:
         room.open()
     deny(room, first)

@@ -13,7 +13,7 @@ from models.people.actions.roster import assign_target
 from models.people.tables import Membership
 from models.scoring.actions.membership import align_sheets
 from models.scoring.actions.score_table import review as agreeing
-from models.scoring.queries.score_table.ranking import whole_table
+from models.scoring.queries.score_table.ranking import compute_unfiltered_score_table
 from models.scoring.refusals import ApprovalOutdated
 from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.tables import Period
@@ -82,7 +82,7 @@ async def test_a_change_during_the_vote_is_told_once_and_not_approved_by_it(stag
 def test_membership_targets_and_the_lock_leave_the_approved_table_as_it_is(stage):
     review = Review(stage)
     review.decide(review.open_vote())
-    voted = review.read(whole_table)[2]
+    voted = review.read(compute_unfiltered_score_table)[2]
     cluster_id, unit_id = review.cluster_id, review.unit("Kho bạc")
     stage.do(lambda s: assign_target(s, cluster_id, 2026, unit_id, "I.1.1", Decimal(500)))
     stage.clock.advance(timedelta(days=2))
@@ -93,7 +93,7 @@ def test_membership_targets_and_the_lock_leave_the_approved_table_as_it_is(stage
     review.lock()
     review.by(agenda.add_usual_motions, review.id, "", lambda draft: draft.kind.value)
 
-    assert review.read(whole_table)[2] == voted
+    assert review.read(compute_unfiltered_score_table)[2] == voted
     assert review.read(find_approval) is TableApproval.APPROVED
     assert len(stage.rows(Motion, kind=MotionKind.SCORE_TABLE)) == 1
 

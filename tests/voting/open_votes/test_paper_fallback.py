@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.files.import_export import cluster_data, import_cluster
+from bot.files.import_export import export_roster_data, import_cluster
 from models.people.tables import Role
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Letter
@@ -206,7 +206,7 @@ async def test_a_units_qr_code_leaves_the_page_once_its_leader_has_joined(stage)
 async def test_a_roster_ends_a_unit_only_after_its_open_vote(either_stage):
     stage, sitting = either_stage, SessionDriver(either_stage)
     sitting.open(sitting.add(), minutes=2 * 24 * 60)
-    roster = stage.do(lambda session: cluster_data(session, CLUSTER, 2026))
+    roster = stage.do(lambda session: export_roster_data(session, CLUSTER, 2026))
 
     def end_unit(days):
         roster["units"][-1]["to"] = local_date(stage.clock()) + timedelta(days)

@@ -175,7 +175,7 @@ async def test_a_run_off_that_ends_equal_is_followed_by_the_next_declared_step(s
     a, b = keys_of(sitting, "Kho bạc", "Ngân hàng")
 
     equal = await counted(sitting, first, a, a, a, a, b, b, b, b)
-    second = stage.do(lambda s: open_votes.further_round(s, sitting.actor(s, "Cục Thuế"), first))
+    second = stage.do(lambda s: open_votes.draft_next_round(s, sitting.actor(s, "Cục Thuế"), first))
     again = await counted(sitting, second, a, a, a, a, b, b, b, b)
 
     assert (equal.count.further, again.count.further) == ("run_off", "lot")
@@ -196,7 +196,7 @@ async def test_equals_without_the_share_reach_the_declared_steps_where_half_is_e
     )
 
     def again(session, me, before, _now):
-        return open_votes.further_round(session, me, before)
+        return open_votes.draft_next_round(session, me, before)
 
     asked = []
     for share in ("", "", "50%", ""):
@@ -537,7 +537,7 @@ def test_the_head_gets_no_further_round_of_a_result_that_needs_none(flat):
     sitting.close_early(motion)
 
     with pytest.raises(NoFurtherRound):
-        flat.do(lambda s: open_votes.further_round(s, sitting.actor(s, "Cục Thuế"), motion))
+        flat.do(lambda s: open_votes.draft_next_round(s, sitting.actor(s, "Cục Thuế"), motion))
 
 
 @pytest.mark.parametrize(("last", "word"), [("yes", "thống nhất "), ("no", ""), ("abstain", "")])

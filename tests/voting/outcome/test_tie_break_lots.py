@@ -14,7 +14,7 @@ from models.record.tables import RecordEntry
 from models.shared.refusals import NothingTyped, StaleCard, TextTooLong
 from models.voting.actions import tie_break_lots
 from models.voting.actions.counting import number_count_minutes
-from models.voting.actions.open_votes import further_round
+from models.voting.actions.open_votes import draft_next_round
 from models.voting.queries.record import export_record
 from models.voting.queries.results import result_for
 from models.voting.refusals import (
@@ -153,7 +153,7 @@ async def test_a_lot_is_not_drawn_before_it_is_announced(stage):
     with pytest.raises(LotNotCommitted):
         confirm(sitting, motion)
     with pytest.raises(NoFurtherRound):
-        stage.do(lambda s: further_round(s, sitting.actor(s, "Cục Thuế"), motion))
+        stage.do(lambda s: draft_next_round(s, sitting.actor(s, "Cục Thuế"), motion))
 
 
 @pytest.mark.parametrize(

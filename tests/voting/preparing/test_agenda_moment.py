@@ -81,7 +81,7 @@ async def test_a_run_off_and_an_item_added_at_once_take_different_places(stage):
     )
 
     def draft_run_off(session):
-        return open_votes.further_round(session, sitting.actor(session, "Cục Thuế"), first)
+        return open_votes.draft_next_round(session, sitting.actor(session, "Cục Thuế"), first)
 
     run_off = together(stage, add, draft_run_off)
 

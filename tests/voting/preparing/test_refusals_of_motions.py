@@ -18,8 +18,8 @@ from models.voting.actions.casting import store_named_answer
 from models.voting.actions.comment_motions import put_to_vote
 from models.voting.actions.conferences.conference import skip_step, take_step_next
 from models.voting.actions.conferences.voting_method import apply_manner
-from models.voting.actions.open_votes import further_round, void_vote
-from models.voting.actions.tie_break_lots import lot_count
+from models.voting.actions.open_votes import draft_next_round, void_vote
+from models.voting.actions.tie_break_lots import require_count_needing_lot
 from models.voting.actions.voters.missing_voters import move_drafts_to_paper
 from models.voting.queries.conferences.conference import load_conference
 from models.voting.refusals import MannerNotAllowed, MarksInvalid, MotionChanged, NoLot, StillOpen
@@ -144,7 +144,7 @@ def test_a_further_round_waits_for_the_count(flat):
     sitting.open()
 
     with refused(flat, StillOpen):
-        sitting.by(lambda session, me, _now: further_round(session, me, vote))
+        sitting.by(lambda session, me, _now: draft_next_round(session, me, vote))
 
 
 def test_a_void_vote_has_no_lot(flat):
@@ -154,7 +154,7 @@ def test_a_void_vote_has_no_lot(flat):
     sitting.by(void_vote, vote, REASON)
 
     with pytest.raises(NoLot):
-        lot_count(sitting.motion(vote))
+        require_count_needing_lot(sitting.motion(vote))
 
 
 @pytest.mark.parametrize("action", [skip_step, take_step_next])

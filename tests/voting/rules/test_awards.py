@@ -12,11 +12,11 @@ from models.honours.refusals import BallotNeeded, QuotaFull, UnitIneligible
 from models.honours.rules.honours import (
     Contender,
     Why,
-    bare_name,
     judge_unit,
     judge_units,
     parse_past_day,
     require_proposable,
+    strip_honour_prefix,
 )
 from models.shared.refusals import DateInFuture, NoSuchDay, NotADate
 from tests.criteria.rules.criteria_tables import sample_table
@@ -44,11 +44,13 @@ def whys(found):
 
 
 def test_names_lose_the_words_with_which_tables_begin_them():
-    assert bare_name("Đề nghị tặng Cờ thi đua của Chính phủ") == "Cờ thi đua của Chính phủ"
-    assert bare_name("đề nghị tặng thưởng bằng khen") == "Bằng khen"
-    assert bare_name("Propose the Government's Emulation Flag") == (
+    assert (
+        strip_honour_prefix("Đề nghị tặng Cờ thi đua của Chính phủ") == "Cờ thi đua của Chính phủ"
+    )
+    assert strip_honour_prefix("đề nghị tặng thưởng bằng khen") == "Bằng khen"
+    assert strip_honour_prefix("Propose the Government's Emulation Flag") == (
         "The Government's Emulation Flag")  # fmt: skip
-    assert bare_name("Giấy khen") == "Giấy khen"
+    assert strip_honour_prefix("Giấy khen") == "Giấy khen"
 
 
 @pytest.mark.parametrize(("contender", "votes", "why"), [

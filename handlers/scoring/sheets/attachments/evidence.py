@@ -21,7 +21,7 @@ from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions.sheets import evidence as act
 from models.scoring.actions.sheets.sheet import answer_if_plausible
-from models.scoring.queries.cross_scores import task_on
+from models.scoring.queries.cross_scores import find_own_cross_task
 from models.scoring.queries.sheets.evidence import (
     Piece,
     Use,
@@ -389,7 +389,7 @@ def _find_cross_task(turn: Turn, opened: OpenSheet, code: str) -> int | None:
 
     Raises NotAsked if the item is not part of that task.
     """
-    task = task_on(turn.session, turn.me, opened.sheet.id, turn.now, turn.today)
+    task = find_own_cross_task(turn.session, turn.me, opened.sheet.id, turn.now, turn.today)
     reader = build_reader(turn.session, turn.me, opened.period, turn.today)
     if task is None or not (
         reader.only_rates(opened.sheet) or turn.kept.get("task") == task.task_id

@@ -10,7 +10,7 @@ from models.criteria.rules.answers import Answer
 from models.criteria.rules.kinds.count import CountRule
 from models.criteria.rules.kinds.points import PointsRule
 from models.criteria.rules.kinds.rule import BONUS, DEDUCTIONS, Target
-from models.criteria.rules.kinds.tiered import Tiered, levels_descend
+from models.criteria.rules.kinds.tiered import Tiered, check_levels_descend
 from models.criteria.rules.terms import Terms
 from models.shared.document_validation import Fault, Path, as_mapping, make_fault
 from models.shared.points import ZERO
@@ -32,7 +32,7 @@ class Bonus(CountRule):
     parameters = BESIDE
     lists = Tiered.lists
     needed = frozenset()
-    agreements = (*CountRule.agreements, levels_descend, check_price_or_levels)
+    agreements = (*CountRule.agreements, check_levels_descend, check_price_or_levels)
 
     def best(self, item: Terms, assigned: Target) -> Answer:
         """Return no events: a unit can do all its work without earning a bonus."""
@@ -46,7 +46,7 @@ class Deduction(CountRule):
     parameters = BESIDE
     lists = Tiered.lists
     needed = frozenset()
-    agreements = (*CountRule.agreements, levels_descend, check_price_or_levels)
+    agreements = (*CountRule.agreements, check_levels_descend, check_price_or_levels)
 
     def best(self, item: Terms, assigned: Target) -> Answer:
         """Return no events."""

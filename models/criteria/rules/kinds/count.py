@@ -30,7 +30,7 @@ from models.shared.text import fold_text
 _HAPPENED = {"co": 1, "x": 1, "yes": 1, "khong": 0, "ko": 0, "chua": 0, "no": 0}
 
 
-def price_fits(path: Path, node: Mapping[Any, Any]) -> Iterator[Fault]:
+def check_price_within_maximum(path: Path, node: Mapping[Any, Any]) -> Iterator[Fault]:
     """Check that one event is worth no more than the item's maximum."""
     inside = read_number(as_mapping(node.get("params")), "per_unit")
     beside = read_number(node, "per_unit")
@@ -45,7 +45,7 @@ class CountRule(Rule):
 
     parameters = {"per_unit": MOST, "every": expect_integer(1, 1_000_000), **HIGHEST}
     needed = frozenset({"per_unit"})
-    agreements: ClassVar[tuple[Agreement, ...]] = (price_fits, check_highest_points)
+    agreements: ClassVar[tuple[Agreement, ...]] = (check_price_within_maximum, check_highest_points)
 
     def read(self, item: Terms, line: str, assigned: Target) -> Answer:
         if item.counts_once and (word := fold_text(line).rstrip(".")) in _HAPPENED:

@@ -61,6 +61,6 @@ def compute_rate(item: Terms, answer: Answer, assigned: Target) -> Fraction | No
     return Fraction(answer.actual) / Fraction(target)
 
 
-def shown_rate(rate: Fraction | None) -> Decimal | None:
+def round_rate(rate: Fraction | None) -> Decimal | None:
     """Round a rate half up to four decimals, so that its percentage has two."""
     return None if rate is None else (half_up(rate * 100) / 100).quantize(_RATE_PLACES)

@@ -5,7 +5,7 @@ from fractions import Fraction
 
 from models.criteria.refusals import TargetNotPositive
 from models.criteria.rules.answers import Answer, target_for
-from models.criteria.rules.kinds.measured import Measured, compute_rate, shown_rate
+from models.criteria.rules.kinds.measured import Measured, compute_rate, round_rate
 from models.criteria.rules.kinds.rule import (
     HIGHEST,
     RATE,
@@ -19,8 +19,8 @@ from models.criteria.rules.kinds.rule import (
 from models.criteria.rules.kinds.violations import (
     VIOLATION,
     check_counts,
+    check_prices_within_caps,
     list_violation_costs,
-    prices_fit,
 )
 from models.criteria.rules.terms import Terms
 from models.shared.document_validation import expect_amount, expect_list
@@ -39,7 +39,7 @@ class Proportional(Measured):
         **TAKING,
     }
     lists = {"item_deductions": expect_list(VIOLATION)}
-    agreements = (prices_fit, check_highest_points)
+    agreements = (check_prices_within_caps, check_highest_points)
 
     def check(self, item: Terms, answer: Answer, assigned: Target) -> None:
         """Refuse invalid amounts and counts, and a target of 0."""
@@ -64,7 +64,7 @@ class Proportional(Measured):
         least = Fraction(item.lowest)
         return Working(
             points=half_up(max(left, least)),
-            rate=shown_rate(rate),
+            rate=round_rate(rate),
             raw=half_up(points),
             taken=gone,
             capped=points > most,

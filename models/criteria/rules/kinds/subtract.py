@@ -5,8 +5,8 @@ from models.criteria.rules.kinds.rule import TAKING, Rule, Target, Times, Workin
 from models.criteria.rules.kinds.violations import (
     VIOLATION,
     check_counts,
+    check_prices_within_caps,
     list_violation_costs,
-    prices_fit,
     read_counts,
 )
 from models.criteria.rules.terms import Terms
@@ -19,7 +19,7 @@ class Subtract(Rule):
     parameters = TAKING
     lists = {"violations": expect_list(VIOLATION, least=1)}
     needed = frozenset({"violations"})
-    agreements = (prices_fit,)
+    agreements = (check_prices_within_caps,)
 
     def read(self, item: Terms, line: str, assigned: Target) -> Answer:
         return Answer(counts=read_counts(item, line))

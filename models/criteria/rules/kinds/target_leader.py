@@ -5,7 +5,7 @@ from decimal import Decimal
 from fractions import Fraction
 
 from models.criteria.rules.answers import Answer, target_for
-from models.criteria.rules.kinds.measured import Measured, compute_rate, shown_rate
+from models.criteria.rules.kinds.measured import Measured, compute_rate, round_rate
 from models.criteria.rules.kinds.rule import NONE, RATE, Compared, Target, Times, Working
 from models.criteria.rules.terms import Terms
 from models.shared.document_validation import expect_amount, expect_choice
@@ -31,7 +31,7 @@ class TargetLeader(Measured, Compared):
 
     def work_out(self, item: Terms, answer: Answer, automatic: Times, assigned: Target) -> Working:
         """Return only the rate; the points are pending until all units are compared."""
-        return Working(None, rate=shown_rate(compute_rate(item, answer, assigned)), pending=True)
+        return Working(None, rate=round_rate(compute_rate(item, answer, assigned)), pending=True)
 
     def compare(
         self, item: Terms, answers: Mapping[int, Answer], targets: Mapping[int, Decimal]

@@ -37,7 +37,7 @@ _LEAST_WORD = 3  # letters of a piece of a level's words
 _NUMBERED = re.compile(r"muc ([1-9][0-9]?)")
 
 
-def levels_descend(path: Path, node: Mapping[Any, Any]) -> Iterator[Fault]:
+def check_levels_descend(path: Path, node: Mapping[Any, Any]) -> Iterator[Fault]:
     """Check that levels descend from the item's highest points and have distinct names."""
     tiers = list(iterate_mappings(node, "tiers"))
     inside = read_number(as_mapping(node.get("params")), "highest")
@@ -68,7 +68,7 @@ class Tiered(Rule):
         )
     }
     needed = frozenset({"tiers"})
-    agreements = (levels_descend, check_highest_points)
+    agreements = (check_levels_descend, check_highest_points)
 
     def read(self, item: Terms, line: str, assigned: Target) -> Answer:
         return Answer(tier=read_level(item.tiers, line))

@@ -6,7 +6,7 @@ from decimal import Decimal
 from typing import Any
 
 from models.criteria.refusals import CountedByTheSystem, CountsNeeded
-from models.criteria.rules.answers import Answer, check_times, read_times, without_times
+from models.criteria.rules.answers import Answer, check_times, read_times, strip_counting_words
 from models.criteria.rules.kinds.rule import MOST, Taken
 from models.criteria.rules.terms import AUTO_SOURCES, Terms, Violation
 from models.shared.document_validation import (
@@ -36,7 +36,7 @@ VIOLATION = expect_record(
 _BETWEEN_COUNTS = re.compile(r"\s*;\s*|\s*,\s+|\s+")
 
 
-def prices_fit(path: Path, node: Mapping[Any, Any]) -> Iterator[Fault]:
+def check_prices_within_caps(path: Path, node: Mapping[Any, Any]) -> Iterator[Fault]:
     """Check that a violation's price exceeds neither its own cap nor the item's maximum.
 
     It may be more where the item says how far below 0 it goes, or has no standard points.
@@ -64,7 +64,7 @@ def read_counts(item: Terms, line: str) -> dict[str, int]:
 
     Between numbers: spaces, semicolons, or commas with a space ("2 0", "2; 0", "2, 0").
     """
-    times = [read_times(piece) for piece in _BETWEEN_COUNTS.split(without_times(line))]
+    times = [read_times(piece) for piece in _BETWEEN_COUNTS.split(strip_counting_words(line))]
     codes = [violation.code for violation in item.counted]
     if times == [0]:
         return dict.fromkeys(codes, 0)

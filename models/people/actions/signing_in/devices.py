@@ -26,7 +26,7 @@ CODE_LASTS = timedelta(minutes=5)
 CODE_LENGTH = 8
 
 
-def new_number(rng: Random) -> int:
+def draw_account_number(rng: Random) -> int:
     """Draw a random account number for the page that JavaScript can represent exactly."""
     return PAGE_NUMBERS + 8 * rng.randrange(2**48)
 

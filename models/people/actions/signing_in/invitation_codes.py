@@ -45,7 +45,7 @@ def looks_like_code(text: str) -> bool:
     return bool(_PRINTED.search(text.upper()))
 
 
-def code_in(text: str) -> str:
+def extract_invitation_code(text: str) -> str:
     """Return the invitation code in a text, ignoring words around it; empty if there is none."""
     if looks_like_code(text):
         return text

@@ -11,8 +11,8 @@ from sqlmodel import Session, col, select
 from models.people import access
 from models.people.access import Actor
 from models.people.actions.signing_in.devices import (
+    draw_account_number,
     hash_of_token,
-    new_number,
     sign_out_browser,
     take_code,
 )
@@ -32,7 +32,7 @@ from models.shared.topic_names import person_topic
 _CODE = re.compile(rf"(?<!\w)([{CODE_LETTERS}]{{4}})(\s?[-–—]?\s?)([{CODE_LETTERS}]{{4}})(?!\w)")
 
 
-def code_in(text: str) -> str:
+def extract_sign_in_code(text: str) -> str:
     """Return the eight-character sign-in code in a text; empty if there is none."""
     match = _CODE.search(text.upper())
     if match is None or (match[2].isspace() and (match[1] + match[3]).isalpha()):
@@ -124,7 +124,7 @@ def ensure_page_account(session: Session, person_id: int, now: datetime, rng: Ra
     known = session.exec(mine.order_by(col(Account.id))).first()
     if known is not None:
         return known
-    number = new_number(rng)
+    number = draw_account_number(rng)
     account = Account(person_id=person_id, channel="page", user_id=number, made_at=now)
     session.add(account)
     _added(session, person_id, number, now)

@@ -15,7 +15,7 @@ from sqlmodel import Session, col, select
 from models.people.access import Actor
 from models.people.actions.consent import ask_consent
 from models.people.actions.joining import accept_invitation, ask_to_return
-from models.people.actions.signing_in.devices import LASTS, hash_of_token, new_number
+from models.people.actions.signing_in.devices import LASTS, draw_account_number, hash_of_token
 from models.people.actions.signing_in.invitation_codes import hash_code
 from models.people.actions.signing_in.logins import ensure_page_account
 from models.people.outbox import enqueue_letters, invalidate_screens
@@ -120,7 +120,7 @@ def restore_seat_by_pin(
     if pin and pin.invitation_tries <= MOST_TRIES:
         pin.invitation_tries = 0
     elif pin and invitation.made_by:
-        number = new_number(rng)
+        number = draw_account_number(rng)
         ask_to_return(session, number, invitation.id, person_id, now)
         return number
     number = ensure_page_account(session, person_id, now, rng)

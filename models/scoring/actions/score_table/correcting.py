@@ -56,11 +56,14 @@ def apply_correction(
     next version as agreed; tells everybody. A vote on the earlier version does not approve this
     one. Refuses: NotForYou, NotYourCluster, NoReopening, OtherOfficeNeeded.
     """
-    period, today = access.period_locked(session, me, period_id, Right.SEE_BOARD), local_date(now)
+    period, today = (
+        access.lock_period_with_right(session, me, period_id, Right.SEE_BOARD),
+        local_date(now),
+    )
     request = waiting_reopening(session, period_id)
     if request is None or request.id != request_id or request.sheet_id is None:
         raise NoReopening
-    stage_changes.second_request(session, me, period, request, now)
+    stage_changes.record_second_office(session, me, period, request, now)
     opened = access.any_sheet(session, me, request.sheet_id, today)
     version, asker = period.version, load_actor(session, request.by, today)
     moved = change_points(

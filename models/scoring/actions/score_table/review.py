@@ -7,7 +7,7 @@ from decimal import Decimal
 from sqlmodel import Session, col, select
 
 from models.criteria.rules.answers import Answer, from_json, to_json, with_target
-from models.criteria.rules.items import given_points, parse_answer
+from models.criteria.rules.items import parse_answer, parse_given_points
 from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item
@@ -67,20 +67,20 @@ def record_agreed_points(
     """
     access.hold_period(session, sheet_id, alone=True)
     open_sheet = access.appraised_sheet(session, me, sheet_id, local_date(now), lock=True)
-    under_review(open_sheet.period)
+    require_review_stage(open_sheet.period)
     reason = checked_reason(why)
     moved = change_points(session, me, open_sheet, code, typed, reason, None, now)
     _tell(session, open_sheet, code, moved, reason, now)
     invalidate_score_table_screens(session, open_sheet, me)
 
 
-def under_review(period: Period) -> None:
+def require_review_stage(period: Period) -> None:
     """Raise WrongStage unless the period's score table is under review."""
     if period.stage is not Stage.REVIEW:
         raise WrongStage(period.stage)
 
 
-def speaking_unit(me: Actor, period: Period) -> int:
+def find_represented_unit(me: Actor, period: Period) -> int:
     """Return the unit that the actor represents in the cluster, preferring the current seat.
 
     Raises NotYourCluster for observers and strangers.
@@ -149,7 +149,7 @@ def read_change(session: Session, opened: OpenSheet, item: Item, typed: str) -> 
         raise LeftOut(item.code)
     before = _present(session, opened, item.code)
     if not isinstance(item.rule, Compared):
-        return PointsChange(before, points=given_points(item, typed))
+        return PointsChange(before, points=parse_given_points(item, typed))
     entry = session.get(Entry, (opened.sheet.id, item.code))
     declared = from_json(entry.answer) if entry is not None and entry.answer else None
     if opened.entry:
@@ -205,7 +205,7 @@ def _recognise(
     if row is not None and row.answer == answer and row.reason == reason:
         return None
     if row is None:
-        unit_id = speaking_unit(me, open_sheet.period)
+        unit_id = find_represented_unit(me, open_sheet.period)
         row = Appraisal(
             sheet_id=sheet_id,
             code=item.code,
@@ -338,8 +338,8 @@ def object_to(
     access.hold_period(session, sheet_id, alone=True)
     open_sheet = access.readable_sheet(session, me, sheet_id, local_date(now), Layer.STANDING)
     period = open_sheet.period
-    unit_id = speaking_unit(me, period)
-    under_review(period)
+    unit_id = find_represented_unit(me, period)
+    require_review_stage(period)
     if period.review_due_at is not None and now > period.review_due_at:
         raise ObjectionLate(period.review_due_at)
     get_table_item(session, open_sheet, code)
@@ -438,7 +438,7 @@ def _answering(
     open_sheet = access.appraised_sheet(session, me, objection.sheet_id, local_date(now), lock=True)
     # Read again under the sheet's lock: a colleague may have answered while this press waited.
     session.refresh(objection)
-    under_review(open_sheet.period)
+    require_review_stage(open_sheet.period)
     if objection.answered_at is not None:
         raise AnsweredAlready
     return objection, open_sheet
@@ -485,8 +485,8 @@ def record_ineligibility(
     score stays. Repeating the same ground changes nothing. Refuses: NotForYou, NotYourCluster,
     WrongStage, NoSuchGround, ReasonNeeded, TextTooLong.
     """
-    period = access.unfixed_period(session, me, period_id)
-    if standing_ground(session, period_id, unit_id, ground) is not None:
+    period = access.lock_unagreed_period(session, me, period_id)
+    if find_active_ineligibility(session, period_id, unit_id, ground) is not None:
         return
     if ground not in {
         known_ground.code for known_ground in table_for(session, period).table.ineligibility
@@ -521,17 +521,17 @@ def lift_ineligibility(
     stands. Does: marks the row as lifted; the reason is in the audit log. Refuses: NotForYou,
     NotYourCluster, OwnUnit, WrongStage, NoSuchGround, ReasonNeeded, TextTooLong.
     """
-    period = access.unfixed_period(session, me, period_id)
+    period = access.lock_unagreed_period(session, me, period_id)
     if any(seat.unit_id == unit_id for seat in me.seats):
         raise OwnUnit
-    row = standing_ground(session, period_id, unit_id, ground)
+    row = find_active_ineligibility(session, period_id, unit_id, ground)
     if row is None:
         raise NoSuchGround
     row.lifted_at, row.lifted_by = now, me.person_id
     _note_ground(session, me, period, unit_id, "lifted", ground, checked_reason(why), now)
 
 
-def standing_ground(
+def find_active_ineligibility(
     session: Session, period_id: int, unit_id: int, ground: str
 ) -> Ineligible | None:
     """Return the unit's ground of ineligibility with this code, unless it is absent or lifted."""

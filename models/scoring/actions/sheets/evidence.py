@@ -18,14 +18,14 @@ from models.people.access import Actor
 from models.people.outbox import invalidate_screens
 from models.scoring import access
 from models.scoring.access import OpenSheet
-from models.scoring.actions.sheets.sheet import LockedSheet, desk_for, sum_up
+from models.scoring.actions.sheets.sheet import LockedSheet, require_editable_sheet, sum_up
 from models.scoring.queries.period import check_item_due
 from models.scoring.queries.sheets.sheet import load_sheet_table
 from models.scoring.refusals import EvidenceFull, EvidenceGone, SheetHandedIn, UnknownItem
 from models.scoring.rules.evidence import (
     PIECES_AT_MOST,
     Decision,
-    comes_late,
+    accepts_late_evidence,
     decision_key,
     get_link_host,
     link_key,
@@ -79,9 +79,9 @@ def attach_file(
     """Attach a file to an item; `caption` names its decision, or is stored as its description.
 
     Who: anybody who speaks for the unit. When: the sheet is not handed in and still accepted; for
-    some items also afterwards (`comes_late`). Does: stores the evidence and updates the totals, as
-    the item may score nothing without it. Late evidence changes no points, but the item has to be
-    appraised again. The same file on the same item changes nothing. Refuses: NotYourUnit,
+    some items also afterwards (`accepts_late_evidence`). Does: stores the evidence and updates the
+    totals, as the item may score nothing without it. Late evidence changes no points, but the item
+    has to be appraised again. The same file on the same item changes nothing. Refuses: NotYourUnit,
     SheetHandedIn, PeriodOver, UnknownItem, EvidenceFull.
     """
     open_sheet, desk = _open_sheet(session, me, sheet_id, code, now)
@@ -105,9 +105,11 @@ def _open_sheet(
     )
     handed_in, told = sheet.state == SheetState.SUBMITTED, sheet.appraised_at is not None
     handed_in = handed_in and not open_sheet.is_being_replaced
-    if item is not None and comes_late(item, period.stage, handed_in=handed_in, told=told):
+    if item is not None and accepts_late_evidence(
+        item, period.stage, handed_in=handed_in, told=told
+    ):
         return open_sheet, None
-    return open_sheet, desk_for(session, me, open_sheet, now)
+    return open_sheet, require_editable_sheet(session, me, open_sheet, now)
 
 
 def attach_link(

@@ -15,7 +15,7 @@ from models.people.outbox import enqueue_letters, invalidate_screens, recheck_re
 from models.people.queries.members import joined_people, office_people
 from models.scoring import access
 from models.scoring.access import OpenSheet
-from models.scoring.actions.score_table.review import note_item, speaking_unit
+from models.scoring.actions.score_table.review import find_represented_unit, note_item
 from models.scoring.actions.score_table.versions import begin_version
 from models.scoring.actions.sheets.approval import require_approval
 from models.scoring.actions.sheets.sheet import (
@@ -150,7 +150,7 @@ def _accept_as_entered(desk: LockedSheet, view: SheetView) -> None:
                     code=code,
                     points=None if unscored else working.points,
                     by=desk.me.person_id,
-                    unit_id=speaking_unit(desk.me, desk.period),
+                    unit_id=find_represented_unit(desk.me, desk.period),
                     at=desk.now,
                 )
             )

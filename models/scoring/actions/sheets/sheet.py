@@ -22,10 +22,10 @@ from models.scoring.access import OpenSheet
 from models.scoring.queries.period import (
     check_item_due,
     days_late,
+    is_sheet_closed,
     sheet_closes_at,
-    sheet_over,
 )
-from models.scoring.queries.sheets.evidence import unproven_in
+from models.scoring.queries.sheets.evidence import find_items_lacking_evidence
 from models.scoring.queries.sheets.sheet import (
     Loss,
     SheetRows,
@@ -90,10 +90,12 @@ def lock_sheet_for_editing(
     NotYourUnit, SheetHandedIn, PeriodOver.
     """
     open_sheet = access.own_sheet(session, me, sheet_id, local_date(now), lock=True)
-    return desk_for(session, me, open_sheet, now)
+    return require_editable_sheet(session, me, open_sheet, now)
 
 
-def desk_for(session: Session, me: Actor, found: OpenSheet, now: datetime) -> LockedSheet:
+def require_editable_sheet(
+    session: Session, me: Actor, found: OpenSheet, now: datetime
+) -> LockedSheet:
     """Return the desk for a sheet that is locked already, if it can still be changed.
 
     Raises SheetHandedIn, EnteredByProxy, PeriodOver.
@@ -102,7 +104,7 @@ def desk_for(session: Session, me: Actor, found: OpenSheet, now: datetime) -> Lo
     if sheet.state == SheetState.SUBMITTED:
         if not found.is_being_replaced:
             raise EnteredByProxy if found.entry else SheetHandedIn
-    elif sheet_over(sheet, period, now):
+    elif is_sheet_closed(sheet, period, now):
         raise PeriodOver(sheet_closes_at(sheet, period))
     loaded = get_cached_table(session, period.criteria_set_id, found.content_hash)
     return LockedSheet(session, me, found, loaded, found.targets, now)
@@ -119,7 +121,7 @@ def sum_up(desk: LockedSheet, rows: SheetRows | None = None) -> Totals:
         desk.days,
         desk.period,
         sheet.computed,
-        unproven_in(desk.loaded, rows.proofs),
+        find_items_lacking_evidence(desk.loaded, rows.proofs),
     )
     if not (desk.found.entry and sheet.state == SheetState.SUBMITTED):  # else the proxy's stay
         sheet.answered, sheet.countable = totals.answered, totals.countable

@@ -17,12 +17,12 @@ from models.people.queries.members import joined_people, office_people
 from models.scoring import access
 from models.scoring.actions.sheets.approval import require_approval
 from models.scoring.actions.sheets.evidence import include_late_evidence
-from models.scoring.actions.sheets.sheet import LockedSheet, desk_for, sum_up
+from models.scoring.actions.sheets.sheet import LockedSheet, require_editable_sheet, sum_up
 from models.scoring.actions.sheets.superseding import Entries, retire_entry
 from models.scoring.queries.period import sheet_due
 from models.scoring.queries.progress_board import PeriodSheets, period_sheets
 from models.scoring.queries.sheets.evidence import Piece, list_evidence_pieces
-from models.scoring.queries.sheets.sheet import late_in_table
+from models.scoring.queries.sheets.sheet import has_lateness_deduction
 from models.scoring.refusals import (
     EnteredByProxy,
     SheetEmpty,
@@ -118,7 +118,7 @@ def submit_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) -> s
     if standing is not None and open_sheet.entry is None:
         return standing.receipt
     require_approval(session, me, open_sheet, now)
-    desk = desk_for(session, me, open_sheet, now)
+    desk = require_editable_sheet(session, me, open_sheet, now)
     totals = sum_up(desk)
     if totals.answered == 0:
         raise SheetEmpty
@@ -182,7 +182,11 @@ def keep_submission(desk: LockedSheet, totals: Totals, entries: Entries, days: i
     )
     sheet, period = desk.sheet, desk.period
     fine = late_points(days, period.late_per_day, period.late_cap)
-    final = totals.final if late_in_table(desk.loaded) else max(totals.final - fine, Decimal(0))
+    final = (
+        totals.final
+        if has_lateness_deduction(desk.loaded)
+        else max(totals.final - fine, Decimal(0))
+    )
     submission = Submission(
         sheet_id=desk.sheet.id,
         number=number,

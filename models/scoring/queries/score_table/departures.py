@@ -51,7 +51,9 @@ def list_ranking_stages(
     return {Stage(stage) for stage in session.exec(query)}
 
 
-def is_agreed_unranked(session: Session, cluster_id: int, unit_ids: Collection[int]) -> bool:
+def has_agreed_table_with_unranked_unit(
+    session: Session, cluster_id: int, unit_ids: Collection[int]
+) -> bool:
     """Return whether a table was agreed in which one of these units has no rank for leaving."""
     query = (
         select(Sheet.id)

@@ -7,7 +7,7 @@ from decimal import Decimal
 from sqlmodel import Session, col, select
 
 from models.people.queries.members import unit_names
-from models.scoring.queries.score_table.ranking import is_ranked, whole_table
+from models.scoring.queries.score_table.ranking import compute_unfiltered_score_table, is_ranked
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
 
@@ -53,7 +53,7 @@ def load_published_table(session: Session, cluster_id: int, today: date) -> Publ
 
 
 def _list_places(session: Session, period: Period, today: date) -> tuple[PublishedPlace, ...]:
-    scores, _, ranking = whole_table(session, period)
+    scores, _, ranking = compute_unfiltered_score_table(session, period)
     names = unit_names(session, [standing.unit_id for standing in ranking.standings], today)
     has_ranks = is_ranked(scores.declared.loaded.table, period)
     places = [

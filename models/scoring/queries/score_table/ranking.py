@@ -105,7 +105,9 @@ def score_table(
     return made if whole else _without_places(made, scores, seen)
 
 
-def whole_table(session: Session, period: Period) -> tuple[PeriodScores, list[UnitScores], Ranking]:
+def compute_unfiltered_score_table(
+    session: Session, period: Period
+) -> tuple[PeriodScores, list[UnitScores], Ranking]:
     """Compute all scores and the ranking with no layer hidden. Show it only once published."""
     scores = gather_scores(session, period)
     every = frozenset(Layer)
@@ -326,7 +328,7 @@ def _polished(scores: PeriodScores) -> dict[int, Points] | None:
 
 def serialize_score_table(session: Session, period: Period, now: datetime) -> dict[str, Any]:
     """Return the whole score table as plain values for storing, with points as strings."""
-    scores, units, ranking = whole_table(session, period)
+    scores, units, ranking = compute_unfiltered_score_table(session, period)
     names = unit_names(session, [unit.unit_id for unit in units], local_date(now))
     by_unit = {unit.unit_id: unit for unit in units}
     entered = {

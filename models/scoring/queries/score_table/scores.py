@@ -78,7 +78,7 @@ class PeriodScores:
 def gather_scores(session: Session, period: Period, results: Results | None = None) -> PeriodScores:
     """Gather every layer of a period; `results` are tried in place of the appraised ones."""
     declared = period_sheets(session, period)
-    recognised = recognised_in(session, period)
+    recognised = load_period_appraisals(session, period)
     for (sheet_id, code), result in (results or {}).items():
         recognised.setdefault(sheet_id, {})[code] = result
     peers = _peers(session, period)
@@ -114,7 +114,7 @@ def gather_scores(session: Session, period: Period, results: Results | None = No
     )
 
 
-def recognised_in(session: Session, period: Period) -> dict[int, dict[str, Recognised]]:
+def load_period_appraisals(session: Session, period: Period) -> dict[int, dict[str, Recognised]]:
     """Load a period's appraisals by sheet id and item code."""
     recognitions: dict[int, dict[str, Recognised]] = {}
     query = (

@@ -104,7 +104,9 @@ def count_evidence(session: Session, sheet_id: int) -> dict[str, EvidenceCounts]
     return {row.code: EvidenceCounts(row.pieces, row.handed_in, row.named) for row in rows}
 
 
-def unproven_in(loaded: Loaded, proofs: Mapping[str, EvidenceCounts]) -> frozenset[str]:
+def find_items_lacking_evidence(
+    loaded: Loaded, proofs: Mapping[str, EvidenceCounts]
+) -> frozenset[str]:
     """Return the items that require evidence and have none that was submitted with the sheet."""
     return frozenset(
         code for code in loaded.evidence_required if not proofs.get(code, NO_PROOF).handed_in

@@ -14,7 +14,7 @@ from models.criteria.queries import Loaded, get_cached_table, restrict_to_items
 from models.criteria.rules.answers import Answer, from_json, from_text
 from models.criteria.rules.items import is_complete
 from models.criteria.rules.kinds.rule import Working
-from models.criteria.rules.points import Totals, late_points, late_rule, sum_sheet
+from models.criteria.rules.points import Totals, find_lateness_rule, late_points, sum_sheet
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item
 from models.people.access import Actor, Right, may
@@ -24,21 +24,21 @@ from models.scoring.queries.period import (
     PeriodState,
     days_late,
     find_missed_deadline,
+    is_sheet_closed,
     period_state,
     sheet_due,
-    sheet_over,
 )
 from models.scoring.queries.sheets.evidence import (
     NO_PROOF,
     EvidenceCounts,
     Piece,
     count_evidence,
+    find_items_lacking_evidence,
     list_evidence_pieces,
-    unproven_in,
 )
 from models.scoring.queries.sheets.midyear import MidyearEntry, load_midyear
 from models.scoring.queries.sheets.proxy import adapt_table, list_files, select_handed_in
-from models.scoring.rules.evidence import asks_decision, comes_late
+from models.scoring.rules.evidence import accepts_late_evidence, asks_decision
 from models.scoring.rules.proxy import Proxy, ProxyEntry
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import CrossTask, Entry, Period, Sheet, SheetState, Submission
@@ -183,7 +183,7 @@ class SheetView:
         """
         if self.receipt is not None and self.status.period.stage is Stage.SCORING:
             return self.receipt.points
-        fine = ZERO if late_in_table(self.loaded) else self.status.late_points
+        fine = ZERO if has_lateness_deduction(self.loaded) else self.status.late_points
         return max(self.totals.final - fine, ZERO)
 
     @property
@@ -196,7 +196,9 @@ class SheetView:
         status = self.status
         handed_in = status.state == SheetState.SUBMITTED
         item, stage = self.loaded.items[code], status.period.stage
-        return status.editable or comes_late(item, stage, handed_in=handed_in, told=status.told)
+        return status.editable or accepts_late_evidence(
+            item, stage, handed_in=handed_in, told=status.told
+        )
 
     def shows(self, piece: Piece) -> bool:
         """Return whether evidence belongs in this view; a proxy entry hides the draft's."""
@@ -264,7 +266,7 @@ def _status(open_sheet: OpenSheet, now: datetime) -> SheetStatus:
         returned_why=sheet.returned_why,
         late_days=days,
         late_points=late_points(days, period.late_per_day, period.late_cap),
-        editable=not handed_in and not sheet_over(sheet, period, now),
+        editable=not handed_in and not is_sheet_closed(sheet, period, now),
         withdrawable=handed_in and in_time and proxy is None,
         told=sheet.appraised_at is not None,
         handed_up_at=sheet.handed_up_at,
@@ -337,7 +339,7 @@ def sheet_view(
         status.late_days,
         period,
         sheet.computed,
-        unproven_in(loaded, proofs),
+        find_items_lacking_evidence(loaded, proofs),
     )
     items = {
         code: _item(
@@ -537,9 +539,9 @@ def add_up_answers(
     )
 
 
-def late_in_table(loaded: Loaded) -> bool:
+def has_lateness_deduction(loaded: Loaded) -> bool:
     """Return whether the criteria table itself deducts for lateness, in place of the period."""
-    return late_rule(loaded.table) is not None
+    return find_lateness_rule(loaded.table) is not None
 
 
 def _receipt(session: Session, sheet: Sheet) -> Receipt | None:

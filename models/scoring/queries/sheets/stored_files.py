@@ -7,7 +7,7 @@ from sqlmodel import Session, col, select
 
 from models.people.access import Actor, speaks_for
 from models.scoring import access
-from models.scoring.queries.cross_scores import task_on
+from models.scoring.queries.cross_scores import find_own_cross_task
 from models.scoring.queries.sheets.proxy import select_handed_in
 from models.scoring.tables import Evidence, EvidenceKind, Period, Sheet, SheetFile
 from models.scoring.visibility import build_reader
@@ -48,7 +48,7 @@ def _may_see_evidence(session: Session, me: Actor, piece: Evidence, now: datetim
     if open_sheet.entry and not piece.later:  # it belongs to the unit's draft, not to the entry
         return False
     if build_reader(session, me, open_sheet.period, today).only_rates(open_sheet.sheet):
-        task = task_on(session, me, piece.sheet_id, now, today)
+        task = find_own_cross_task(session, me, piece.sheet_id, now, today)
         return task is not None and piece.code in task.items
     part = access.part_of_sheet(session, me, open_sheet, today)
     return part is None or piece.code in part

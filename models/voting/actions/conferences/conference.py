@@ -17,12 +17,12 @@ from models.shared.dates import local_date
 from models.shared.refusals import UnknownButton
 from models.voting.actions.agenda import Wording, build_motion_row, lock_agenda
 from models.voting.actions.motion import choose_unit, note_motion
-from models.voting.actions.open_votes import further_round
+from models.voting.actions.open_votes import draft_next_round
 from models.voting.actions.opening import repeat_motion
 from models.voting.actions.score_table_votes import publish_table
 from models.voting.queries.conferences.conference import Conference, Step, find_won_elections
 from models.voting.queries.conferences.conference_plan import NextVotes
-from models.voting.queries.motion import last_place, on_ballot
+from models.voting.queries.motion import find_last_agenda_position, list_unit_ids_on_ballot
 from models.voting.queries.provisional_results import require_final_year
 from models.voting.queries.score_table_votes import find_approval
 from models.voting.refusals import StillOpen
@@ -97,16 +97,16 @@ def draft_votes(
         if ended.state is MotionState.VOID:
             motion_id = repeat_motion(session, me, ended.id, now)
         else:
-            motion_id = further_round(session, me, ended.id)
+            motion_id = draft_next_round(session, me, ended.id)
         drafts[motion_id] = session.get_one(Motion, motion_id)
-    for place, draft in enumerate(votes.new, last_place(session, session_id) + 1):
+    for place, draft in enumerate(votes.new, find_last_agenda_position(session, session_id) + 1):
         motion = build_motion_row(me, agenda, draft, place, words(draft))
         session.add(motion)
         session.flush()  # the audit log needs its id
         note_motion(session, me, motion, "motion-added", now, new=motion.kind.value)
         drafts[motion.id] = motion
     for motion in drafts.values():
-        for unit_id in on_ballot(motion) & votes.elected if motion.round == 1 else ():
+        for unit_id in list_unit_ids_on_ballot(motion) & votes.elected if motion.round == 1 else ():
             choose_unit(session, me, motion.id, motion.version, unit_id, now, wanted=False)
     return list(drafts.values())
 

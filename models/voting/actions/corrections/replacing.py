@@ -28,7 +28,7 @@ from models.voting.queries.corrections import (
     list_proposals_by,
     list_winners,
 )
-from models.voting.queries.motion import on_ballot
+from models.voting.queries.motion import list_unit_ids_on_ballot
 from models.voting.queries.provisional_results import is_provisional
 from models.voting.refusals import ResultProvisional
 from models.voting.rules.corrections import CorrectionKind, VoteCorrection
@@ -74,7 +74,7 @@ def could_overrule(session: Session, motion: Motion, now: datetime) -> bool:
         return True
     if not is_about_honour(motion):
         return False
-    code, units = _get_honour(motion), on_ballot(motion)
+    code, units = _get_honour(motion), list_unit_ids_on_ballot(motion)
     proposals = list_proposals(session, motion.cluster_id, find_year(session, motion))
     return any(row.unit_id in units and code in ("", row.code) for row in proposals)
 
@@ -104,8 +104,13 @@ def _find_earlier_vote(session: Session, motion: Motion, today: date) -> Motion 
 def _overrules(motion: Motion, earlier: Motion) -> bool:
     """Tell whether a vote has chosen somebody, or has answered the very same question."""
     if motion.kind in OFFICE_OF:
-        return bool(list_winners(motion)) or on_ballot(motion) == {*list_winners(earlier)}
-    is_same = (on_ballot(motion), _get_honour(motion)) == (on_ballot(earlier), _get_honour(earlier))
+        return bool(list_winners(motion)) or list_unit_ids_on_ballot(motion) == {
+            *list_winners(earlier)
+        }
+    is_same = (list_unit_ids_on_ballot(motion), _get_honour(motion)) == (
+        list_unit_ids_on_ballot(earlier),
+        _get_honour(earlier),
+    )
     return is_same or motion.round > 1 or bool(list_winners(motion))
 
 

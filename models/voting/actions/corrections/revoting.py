@@ -13,7 +13,7 @@ from models.voting.actions.motion import delete_motion, note_motion
 from models.voting.actions.open_votes import WHY_AT_MOST
 from models.voting.queries.agenda import find_free_title, find_running_meeting
 from models.voting.queries.corrections import can_vote_again, find_year, list_revotes
-from models.voting.queries.motion import last_place, motion_for
+from models.voting.queries.motion import find_last_agenda_position, motion_for
 from models.voting.refusals import NotRepeatable, StillOpen
 from models.voting.rules.motion import Absent, Option, QuorumOn, VotingForm, read_terms
 from models.voting.rules.motion_edits import TITLE_LIMIT
@@ -73,7 +73,7 @@ def draft_revote(
     revote = draft_like(
         earlier,
         session_id=session_id,
-        place=last_place(session, session_id) + 1,
+        place=find_last_agenda_position(session, session_id) + 1,
         made_by=me.person_id,
         title=question.title[:TITLE_LIMIT],
         subject=question.subject,

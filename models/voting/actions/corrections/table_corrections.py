@@ -19,7 +19,7 @@ def confirm_correction(
 
     Who, when and refusals: as `apply_correction`.
     """
-    period = access.period_locked(session, me, period_id, Right.SEE_BOARD)
+    period = access.lock_period_with_right(session, me, period_id, Right.SEE_BOARD)
     was_published = period.stage is Stage.PUBLISHED
     apply_correction(session, me, period_id, request_id, now)
     if was_published and find_approval(session, period) is TableApproval.NONE:

@@ -28,7 +28,7 @@ from models.shared.topic_names import cluster_topic
 from models.voting.actions.units.membership import lock_unit_changes
 from models.voting.queries.units.trial_reset import load_trial
 from models.voting.refusals import TrialIsVoting
-from models.year.queries.calendar import year_at_hand
+from models.year.queries.calendar import find_working_year
 
 RESTARTED = "restarted"
 """The verb in the audit log, and the kind of the record's entries."""
@@ -75,7 +75,7 @@ def restart_cluster(
     asked = SeatChange(ConsentKind.RESTART, cluster_id, me.person_id, [*work.consenting_units])
     require_consent(session, asked, now, consent)
     year, told = (
-        year_at_hand(session, cluster_id, today),
+        find_working_year(session, cluster_id, today),
         list_other_people(session, me, cluster_id, today),
     )
 

@@ -19,10 +19,10 @@ from models.shared.dates import local_date
 from models.shared.text import fold_text, is_placeholder_name
 from models.shared.topic_names import agenda_topic, dossier_topic
 from models.voting.actions.units.membership import lock_unit_changes
-from models.voting.queries.motion import on_ballot
+from models.voting.queries.motion import list_unit_ids_on_ballot
 from models.voting.rules.motion_edits import TITLE_LIMIT
 from models.voting.tables import Motion
-from models.year.queries.calendar import year_at_hand
+from models.year.queries.calendar import find_working_year
 
 
 def respell_unit(
@@ -81,7 +81,7 @@ def _rewrite_motions(
     for motion in session.exec(select(Motion).where(Motion.cluster_id == cluster_id)).all():
         # A vote on another unit names this one too if it takes its place.
         title = replace_name(motion.title, wrong_names, name, other_names)
-        if title == motion.title and unit_id not in on_ballot(motion):
+        if title == motion.title and unit_id not in list_unit_ids_on_ballot(motion):
             continue
         if len(title) <= TITLE_LIMIT:
             motion.title = title
@@ -126,7 +126,7 @@ def _announce(
     new = {"name": respelling.name, "short_name": respelling.short_name}
     place = {"person_id": me.person_id, "unit_id": unit_id, "cluster_id": cluster_id}
     write_audit_entry(session, now, RESPELLED, f"unit:{unit_id}", old=old, new=new, **place)
-    year = year_at_hand(session, cluster_id, today)
+    year = find_working_year(session, cluster_id, today)
     facts = {"unit": map_unit_codes(session, [unit_id])[unit_id], "old": old, "new": new}
     entry = append_entry(session, cluster_id, year, RESPELLED, facts, now, me)
     people, key = (

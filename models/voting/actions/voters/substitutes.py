@@ -10,7 +10,7 @@ from models.meetings.actions import invitation_reply
 from models.meetings.actions.meeting import log_meeting_change
 from models.meetings.queries.meeting import find_unit_person, lock_editable_meeting, meeting_for
 from models.meetings.refusals import DelegateNeeded
-from models.meetings.rules import person_name
+from models.meetings.rules import clean_substitute_name
 from models.meetings.tables import Invitee, Meeting, Reply
 from models.people.access import Actor
 from models.people.actions.consent import withdraw_requests
@@ -64,13 +64,13 @@ def correct_delegate_name(
 
     Who: the unit's leader. When: the unit may still answer. Returns False and changes nothing if
     there is no unclaimed seat for this answer, or the name is a colleague's. Refuses: NotForYou,
-    and as `invited.lock_invitation` and `person_name`.
+    and as `invited.lock_invitation` and `clean_substitute_name`.
     """
     meeting, row = invitation_reply.lock_invitation(session, me, meeting_id, unit_id, now)
     if not is_unit_leader(me, meeting.cluster_id, unit_id):
         raise NotForYou
     name, seat = (
-        person_name(typed),
+        clean_substitute_name(typed),
         find_renamable_delegate(session, meeting, unit_id, row.delegate, now),
     )
     people = list_representatives(session, meeting.cluster_id, local_date(now), unit_id=unit_id)

@@ -17,7 +17,11 @@ from models.meetings.queries.rollcall import RollUnit, list_roll_units
 from models.meetings.rules import Quorum
 from models.meetings.tables import Meeting, MeetingKind
 from models.people.tables import Cluster, Office
-from models.pledges.queries.agreement import AgreementState, agreement_state, present_agreement
+from models.pledges.queries.agreement import (
+    AgreementState,
+    agreement_state,
+    find_current_agreement_id,
+)
 from models.pledges.tables import Agreement
 from models.record.rules import hash_value
 from models.scoring.rules.stages import TableApproval
@@ -155,7 +159,7 @@ def load_conference(session: Session, meeting: Meeting, now: datetime) -> Confer
     """Read a meeting's steps and how far each has come."""
     today = local_date(now)
     year = meeting.year + (meeting.kind is MeetingKind.YEAR_END)
-    agreement_id = present_agreement(session, meeting.cluster_id, year)
+    agreement_id = find_current_agreement_id(session, meeting.cluster_id, year)
     agreement = session.get(Agreement, agreement_id) if agreement_id else None
     voters = map_meeting_voters(session, meeting, now)
     conference = Conference(

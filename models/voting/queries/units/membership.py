@@ -29,7 +29,10 @@ from models.people.refusals import (
 from models.people.rules.unit_change import ChangeKind, UnitRequest
 from models.people.tables import Cluster, Office, UnitChange, UnitName
 from models.pledges.tables import AgreementWord
-from models.scoring.queries.score_table.departures import is_agreed_unranked, list_ranking_stages
+from models.scoring.queries.score_table.departures import (
+    has_agreed_table_with_unranked_unit,
+    list_ranking_stages,
+)
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Sheet, SheetState
 from models.shared.dates import end_of_day, local_date
@@ -167,7 +170,9 @@ def _list_active_days(
 def is_built_on(session: Session, change: UnitChange) -> bool:
     """Return whether the cluster has voted, met or ranked since, or the new unit has acted."""
     request, unit_id = UnitRequest.from_json(change.request), change.unit_id
-    if request.unranked and is_agreed_unranked(session, change.cluster_id, request.leaving):
+    if request.unranked and has_agreed_table_with_unranked_unit(
+        session, change.cluster_id, request.leaving
+    ):
         return True
     since = max(change.at, end_of_day(request.day - _DAY))
     traces = [
