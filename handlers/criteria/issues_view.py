@@ -32,6 +32,7 @@ _KINDS: Mapping[str, str] = {
     RowKind.ITEM: N_("Score it as an item"),
     RowKind.BONUS: N_("Bonus points"),
     RowKind.DEDUCTION: N_("Deducted points"),
+    RowKind.TOTAL: N_("Row of sums"),
     RowKind.SKIP: N_("Leave it out"),
 }
 _SHARED: Mapping[str, str] = {
@@ -58,6 +59,7 @@ _QUESTIONS: Mapping[IssueCause, str] = {
     IssueCause.SUM: N_("It says %(given)s; its rows add up to %(found)s."),
     IssueCause.TOTAL: N_("It says %(given)s; the parts add up to %(found)s."),
     IssueCause.EXCESS: N_("The total is %(given)s without this row. What is it?"),
+    IssueCause.OVERSIZED: N_("This row is worth as much as the whole table. What is it?"),
     IssueCause.NO_POINTS: N_("This row has no points."),
     IssueCause.LOST: N_("These points count nowhere."),
     IssueCause.PRICE: N_("Is the price taken off or added?"),

@@ -142,7 +142,7 @@ def write_document(
         unused += [
             Unused(UnusedKind.NUMBER, grade.name, points=grade.least) for grade in source.grades
         ]
-    if source.total != draft.stated:
+    if source.total not in (None, draft.stated):
         unused.append(Unused(UnusedKind.NUMBER, "Tổng kể cả điểm thưởng", points=source.total))
     data["source"] = write_source(file_name, source.replaced_total or draft.stated, unused)
     return Written(

@@ -180,6 +180,9 @@ def build_draft(
         doubts.insert(0, NumberDoubt(Open.YEAR, offers=offers))
     allowed = max(MOST_QUESTIONS - len(answers), year not in years)
     base = _without_frame(root.children)
+    frame = None if base is root.children else root.children[0]
+    if stated is None and frame and found.lines[frame.at].points == total:
+        stated = total  # “A. Điểm chuẩn: 100” above all parts is the file's total
     return TableDraft(
         base,
         bonus,
@@ -192,7 +195,7 @@ def build_draft(
         found,
         stated,
         unsettled,
-        None if base is root.children else root.children[0],
+        frame,
         bonus_places,
         bonus_limits,
     )

@@ -14,7 +14,14 @@ from models.criteria.rules.table import Group, Item
 from models.criteria.rules.transcript.corrections import ACCEPT, WAIVE, ColumnRole, list_kind_keys
 from models.criteria.rules.transcript.draft import NumberDoubt, Open, Say
 from models.criteria.rules.transcript.leftovers import Leftover
-from models.criteria.rules.transcript.model import ASIDE, BonusPlace, Direction, RowKind, Times
+from models.criteria.rules.transcript.model import (
+    ASIDE,
+    SIGNS,
+    BonusPlace,
+    Direction,
+    RowKind,
+    Times,
+)
 from models.criteria.rules.transcript.own_bonuses import list_own_bonuses
 from models.criteria.rules.transcript.price_placement import states_ceiling
 from models.criteria.rules.transcript.review import Review, RowReview
@@ -28,7 +35,6 @@ from models.criteria.rules.transcript.wording import (
 )
 
 NO_ROW = -1
-_SIGNS = (Direction.MINUS, Direction.PLUS)
 _OFFERED_ROLES = (
     ColumnRole.RULE,
     ColumnRole.POINTS,
@@ -59,6 +65,7 @@ class IssueCause(Enum):
     PROVISO = auto()
     BONUS = auto()
     WORDS = auto()
+    OVERSIZED = auto()
 
 
 class Remedy(NamedTuple):
@@ -83,16 +90,21 @@ class Issue:
     """The rows that are needed to judge it."""
 
 
-def find_issues(review: Review) -> list[Issue]:
-    """List the issues of the whole file, then the first one of each row, from the top."""
+def find_issues(review: Review, *, with_deferred: bool = False) -> list[Issue]:
+    """List the issues of the whole file, then the first one of each row, from the top.
+
+    Those that another answer may settle are deferred until it is given.
+    """
     finder = _Finder(review)
-    file_issues = [*finder.check_file(), *finder.check_lost_rows()]
+    file_issues = [*finder.check_file(), *finder.check_oversized_rows(), *finder.check_lost_rows()]
     prices = list(finder.check_prices())
     sums = list(finder.check_sums(is_explained=bool(file_issues or prices)))
     file_issues += [*finder.check_provisos(), *prices, *sums, *finder.check_bonuses()]
     file_issues += finder.check_unpriced_rows()
-    if not review.open_columns:  # a column's role settles most of what its cells leave over
-        file_issues += finder.check_leftovers({issue.row for issue in file_issues})
+    # A column's role settles most of what its cells leave over.
+    if with_deferred or not review.open_columns:
+        asked = {issue.row for issue in file_issues}
+        file_issues += finder.check_leftovers(asked, with_deferred=with_deferred)
     file_issues += finder.check_figures()
     by_row = {x.row: finder.add_remedies(x) for x in reversed(file_issues) if x.row != NO_ROW}
     issues = [issue for issue in file_issues if issue.row == NO_ROW]
@@ -107,13 +119,11 @@ def note_open_rows(data: dict[str, Any], review: Review) -> dict[str, Any]:
         IssueCause.BONUS,
         IssueCause.NO_POINTS,
         IssueCause.WORDS,
+        IssueCause.OVERSIZED,
     )
-    rows = (
-        review.table.rows[x.row]
-        for x in find_issues(review)
-        if x.cause in silent and x.row != NO_ROW
-    )
-    entries = [write_unused(Unused(UnusedKind.OPEN, row.text)) for row in rows]
+    issues = (issue for issue in find_issues(review, with_deferred=True) if issue.cause in silent)
+    texts = (x.words if x.row == NO_ROW else review.table.rows[x.row].text for x in issues)
+    entries = [write_unused(Unused(UnusedKind.OPEN, text)) for text in texts if text]
     return {**data, "source": {**data["source"], "unused": [*entries, *data["source"]["unused"]]}}
 
 
@@ -139,30 +149,34 @@ class _Finder:
         self.keys = list_kind_keys(self.lines)
         parts = [review.draft.frame] if review.draft.frame else review.draft.base
         self.nodes = {node.at: node for part in parts for node in part.walk() if not node.gives}
+        self.explained = {row.row.at: row.explains for row in review.rows}
+        self.row_lines: dict[int, list[int]] = defaultdict(list)
+        for at, line in enumerate(self.lines):
+            self.row_lines[line.row].append(at)
 
     def add_remedies(self, issue: Issue) -> Issue:
         """Let an open item give the bonus that it names on top, and a paragraph be left out."""
         skip, row = Remedy(f"kind.{issue.row}", RowKind.SKIP), self.review.table.rows[issue.row]
-        is_read = any(line.row == issue.row for line in self.lines)
-        if row.loose and is_read and issue.cause in (IssueCause.PROVISO, IssueCause.WORDS):
+        own_lines = self.row_lines.get(issue.row, [])
+        if row.loose and own_lines and issue.cause in (IssueCause.PROVISO, IssueCause.WORDS):
             return replace(issue, remedies=(*issue.remedies, skip))
-        owner = next((x.explains for x in self.review.rows if x.row.at == issue.row), NO_ROW)
         if self._may_head_block(issue):
             kinds = (Remedy(f"kind.{issue.row}", kind) for kind in ASIDE)
             return replace(issue, remedies=(*kinds, *issue.remedies))
-        for at, node in self.nodes.items():
-            if (self.lines[at].row == issue.row or at == owner) and list_own_bonuses(node):
+        for at in (self.explained.get(issue.row, NO_ROW), *own_lines):
+            if at in self.nodes and list_own_bonuses(self.nodes[at]):
                 split = Remedy(self.keys[at].replace("kind", "bonus"), BonusPlace.OUTSIDE)
                 return replace(issue, remedies=(split, *issue.remedies))
         return issue
 
     def _may_head_block(self, issue: Issue) -> bool:
         """Tell whether an open row has no standard points, but rows with prices below it."""
-        at = next((at for at, line in enumerate(self.lines) if line.row == issue.row), NO_ROW)
+        at = next(iter(self.row_lines.get(issue.row, ())), NO_ROW)
         if at == NO_ROW or issue.cause is IssueCause.LOST or f"kind.{issue.row}" in self.marks:
             return False
         line = self.lines[at]
-        inside = list(takewhile(lambda row: row.level > line.level, self.lines[at + 1 :]))
+        below = (self.lines[place] for place in range(at + 1, len(self.lines)))
+        inside = list(takewhile(lambda row: row.level > line.level, below))
         is_priced = any(row.each or row.plus or list_point_mentions(row.text) for row in inside)
         is_standard = line.written or (line.is_scored and not line.up_to)
         is_standard = is_standard or any(row.is_scored for row in inside)
@@ -181,6 +195,15 @@ class _Finder:
             yield Issue(IssueCause.COLUMN, remedies=remedies, words=name)
         if review.nameless or not review.draft.base:
             yield Issue(IssueCause.NAMELESS)
+
+    def check_oversized_rows(self) -> Iterator[Issue]:
+        """Yield the bonuses that are worth the whole table, as a misread row of sums would be."""
+        draft = self.review.draft
+        for line in (node.line for block in draft.bonus for node in block.walk()):
+            if line.written and not line.marked and (line.points or ZERO) >= draft.total > 0:
+                kinds = (RowKind.TOTAL, RowKind.BONUS)
+                remedies = tuple(Remedy(f"kind.{line.row}", kind) for kind in kinds)
+                yield Issue(IssueCause.OVERSIZED, line.row, remedies)
 
     def check_lost_rows(self) -> Iterator[Issue]:
         """Yield the rows with points that count nowhere; those below an item, as that item."""
@@ -277,7 +300,7 @@ class _Finder:
                     )
                     yield Issue(IssueCause.NO_POINTS, line.row, remedies)
 
-    def check_leftovers(self, asked: Collection[int]) -> Iterator[Issue]:
+    def check_leftovers(self, asked: Collection[int], *, with_deferred: bool) -> Iterator[Issue]:
         """Yield the rows with a number or a sentence on scoring that the table does not carry.
 
         The explanations of a row that is `asked` about wait for its answer.
@@ -295,7 +318,7 @@ class _Finder:
                 continue
             below = (x for child in node.children for x in child.walk()) if node else ()
             inside = set(self._list_rows(list(below))) - {row} if leftover.limits else ()
-            if any(x in asked for x in inside):
+            if not with_deferred and any(x in asked for x in inside):
                 continue  # whether a heading's limit applies depends on the answers below it
             remedies, keep = list(self._offer_limits(leftover)), Remedy(f"keep.{row}", ACCEPT)
             is_block = owner and owner.is_block and not (owner.rules or owner.free)
@@ -326,7 +349,7 @@ class _Finder:
             if limit.points in (draft.total, draft.stated) and draft.bonus:
                 remedies.append(Remedy("total", ACCEPT))
                 continue
-            for direction in (limit.direction,) if limit.direction else _SIGNS:
+            for direction in (limit.direction,) if limit.direction else SIGNS:
                 takes = direction == Direction.MINUS
                 name, blocks = ("takes", draft.minus) if takes else ("gives", draft.bonus)
                 if heading and is_heading and (_can_lose(heading) if takes else blocks):

@@ -48,6 +48,9 @@ class Direction(StrEnum):
     READ = "read"  # the row stays as it is read
 
 
+SIGNS = (Direction.MINUS, Direction.PLUS)
+
+
 class Times(StrEnum):
     """How often an amount counts."""
 

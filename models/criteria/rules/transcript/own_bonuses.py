@@ -71,7 +71,7 @@ def split_bonuses(heading: Node) -> Iterator[Node]:
             name, more = line.name, line.more
             for rule in rules:
                 name, more = _remove_sentence(name, rule), _remove_sentence(more, rule)
-            item.line = replace(line, name=name, more=more)
+            item.line = replace(line, name=name, more=more, plus=None)
         yield from split_bonuses(item)
     limit = most_in(heading.line.text) if states_gain(heading.line.text) else None
     if bonuses and limit:
@@ -82,9 +82,12 @@ def split_bonuses(heading: Node) -> Iterator[Node]:
 
 def _split_off(item: Node, rules: Sequence[str]) -> Node:
     """Make a bonus of an item's sentences. It is counted if they give one plain price."""
-    name = split_clauses(item.line.name.partition("(")[0] or item.line.name)[0]
-    words = f"{name}: {'; '.join(rules)}"
-    line = Line(0, "", name, more="; ".join(rules), row=item.line.row, marked=RowKind.BONUS)
+    name = next(iter(split_clauses(item.line.name.partition("(")[0])), item.line.name)
+    more = "; ".join(rules)
+    if item.line.plus and not most_in(more):  # its column of bonuses limits this very bonus
+        more += f", tối đa {item.line.plus.normalize():f} điểm".replace(".", ",")
+    words = f"{name}: {more}"
+    line = Line(0, "", name, more=more, row=item.line.row, marked=RowKind.BONUS)
     counted = Node(item.at, replace(line, times=Times.EACH) if _is_per_event(line.more) else line)
     if not rules[1:] and not find_open_proviso(counted) and find_exact_price(counted):
         return counted

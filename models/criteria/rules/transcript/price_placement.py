@@ -16,7 +16,7 @@ from models.criteria.rules.transcript.bonuses_and_deductions import (
     list_leaves,
     mark_as_losses,
 )
-from models.criteria.rules.transcript.model import Direction, Line, RowKind
+from models.criteria.rules.transcript.model import SIGNS, Direction, Line, RowKind
 from models.criteria.rules.transcript.scoring import find_loss, find_points, split_rules
 from models.criteria.rules.transcript.tree import ZERO, Node, describe_line
 from models.criteria.rules.transcript.wording import (
@@ -30,7 +30,6 @@ from models.criteria.rules.transcript.wording import (
 )
 
 _REMARK = re.compile(r"\W*(?:ghi chú|lưu ý|chú ý)\b", re.IGNORECASE)
-_SIGNS = (Direction.MINUS, Direction.PLUS)
 
 
 def place_prices(root: Node) -> None:
@@ -195,7 +194,7 @@ def _find_sign(line: Line) -> Direction | None:
         return Direction.MINUS
     if line.plus or states_gain(describe_line(line)):
         return Direction.PLUS
-    return Direction(line.direction) if line.direction in _SIGNS else None
+    return Direction(line.direction) if line.direction in SIGNS else None
 
 
 def _place_loss(row: Node, *, is_table: bool) -> None:

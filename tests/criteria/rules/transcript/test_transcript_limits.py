@@ -167,6 +167,14 @@ def test_a_table_that_is_taken_with_an_open_question_says_so():
     assert list_unused(note_open_rows(owner.data, owner.review), "open") == []
 
 
+def test_a_question_that_waits_for_a_column_is_reported_too():
+    rows = "1 | Họp | 40 | Vi phạm thì hạ một bậc | 3\n2 | Học | 60 | |"
+    owner = Owner(f"{RULED} | Khác", rows, TOTAL)
+
+    assert owner.causes == [IssueCause.COLUMN]
+    assert len(list_unused(note_open_rows(owner.data, owner.review), "open")) == 1
+
+
 def test_a_deduction_inside_a_part_names_no_maximum():
     items = read_table(Owner(BLOCKS).data).items
     words = [describe_highest_points(item, T) for item in (items[0], items[-1])]

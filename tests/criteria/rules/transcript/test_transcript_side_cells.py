@@ -4,8 +4,8 @@ import random
 from datetime import date
 
 import pytest
-from bot.files.own_tables import own_table
 
+from bot.files.own_criteria_tables import convert_own_table
 from models.criteria.rules.table import read_table
 from models.criteria.rules.transcript.issues import IssueCause
 from models.criteria.rules.transcript.structure.short_forms import expand_short_forms
@@ -128,6 +128,67 @@ def test_the_command_reports_words_that_no_rule_applies(rule, is_open):
     lines = (f"{HEADINGS} | Cách chấm", f"1 | Trực ban | 20 | {rule}", f"{OTHER} | ", f"{TOTAL} | ")
     content = "\n".join(("BẢNG TIÊU CHÍ NĂM 2026", *lines)).replace(" | ", "\t").encode()
 
-    data = own_table(content, "txt", T, date(2026, 3, 1), {}, None)
+    data = convert_own_table(content, "txt", T, date(2026, 3, 1), {}, None)
 
     assert bool(list_unused(data, "open")) == is_open
+
+
+def test_a_bonus_that_is_split_off_takes_its_column_as_the_limit_and_counts_once():
+    row = "1 | Trưng bày (thêm một cuộc thưởng 1 điểm) | 20 | 3"
+    owner = Owner(f"{HEADINGS} | Điểm thưởng", row, OTHER, TOTAL).press("Cộng điểm thưởng riêng")
+
+    assert [(x.per_unit, x.max) for x in read_table(owner.data).bonus.items] == [(1, 3)]
+
+
+def test_a_bonus_is_split_off_an_item_whose_name_stands_in_brackets():
+    owner = Owner(HEADINGS, "1 | … (trực ban; mỗi ca vượt cộng 1 điểm) | 20", OTHER, TOTAL)
+
+    assert owner.press("Cộng điểm thưởng riêng").list_kinds() == ["points", "points", "bonus"]
+
+
+@pytest.mark.parametrize(
+    ("label", "rule", "is_ticked"),
+    [
+        ("Cách tính điểm trừ", "2 điểm/lần bị nhắc", True),
+        ("Quy định trừ điểm", "Thiếu một đợt: 2 điểm", True),
+        ("Cách chấm", "Mỗi lần bị nhắc trừ 02 (hai) điểm", True),
+        ("Cách tính điểm", "2 điểm/lần bị nhắc", False),
+    ],
+)
+def test_a_price_is_a_deduction_if_its_column_or_its_sentence_says_so(label, rule, is_ticked):
+    owner = read_rule(rule, label)
+
+    assert owner.is_ticked == is_ticked
+    assert score(owner if is_ticked else owner.press("Trừ"), "Trực ban", "3") == -6
+
+
+def test_a_column_of_deductions_for_each_time_needs_no_role():
+    rows = "1 | Trực ban | 20 |\na | Bỏ trực | | 2\nb | Đi muộn | | 1"
+    owner = Owner(f"{HEADINGS} | Mức trừ mỗi lần", rows, OTHER, TOTAL)
+
+    losses = read_table(owner.data).items[0].violations
+    assert [(loss.points, loss.cap) for loss in losses] == [(2, None), (1, None)]
+
+
+def test_headings_in_two_rows_give_each_column_its_direction():
+    headings = "TT | Nội dung | Điểm chuẩn | Điều chỉnh |\n | | | Cộng | Trừ"
+    owner = Owner(headings, "1 | Trực ban | 20 | | 2/lần", OTHER, TOTAL)
+
+    assert score(owner, "Trực ban", "3") == -6
+
+
+@pytest.mark.parametrize(
+    "numbers",
+    [
+        ("100", "110", "120", "200", "210", "220"),
+        ("Phần thứ nhất", "1", "2", "Phần thứ hai", "1", "2"),
+        ("Phần 1", "1", "2", "Phần 2", "1", "2"),
+    ],
+)
+def test_codes_and_named_parts_nest_without_any_subtotal(numbers):
+    cells = ("Chuyên môn |", "Kế hoạch | 40", "Hồ sơ | 20", "Phong trào |", "Phát động | 25")
+    rows = map(" | ".join, zip(numbers, (*cells, "Điển hình | 15"), strict=True))
+
+    table = read_table(Owner(HEADINGS, *rows, TOTAL).data)
+
+    assert [[item.max for item in part.items] for part in table.sections] == [[40, 20], [25, 15]]

@@ -42,8 +42,13 @@ _HOW = re.compile(
     r"|muc (do|danh gia)|(?<!^diem )chi tiet|mo ta|giai thich"
 )
 _POINTS = re.compile(r"\bdiem\b|\btoi da\b|\bthang diem\b|^max$")
-_PLUS = re.compile(r"(^|(?<!tong )diem |muc )(cong|thuong)( diem| toi da| muc)?($| ?[(,/])")
-_MINUS = re.compile(r"(^|diem |muc )(tru|phat)( diem| toi da| muc)?($| ?[(,/])")
+_PLUS = re.compile(
+    r"(^|(?<!tong )diem |muc )(cong|thuong)( diem| toi da| muc| moi lan)?($| ?[(,/])"
+)
+_MINUS = re.compile(r"(^|diem |muc )(tru|phat)( diem| toi da| muc| moi lan)?($| ?[(,/])")
+_DEDUCTION_RULES = re.compile(
+    r"(cach|quy dinh|huong dan|phuong phap)( tinh| thuc| ve)? (diem tru|tru( diem)?)"
+)
 _LIMIT = re.compile(
     r"((muc|diem|thuong|cong|tru|phat) )?(gioi han( \w+)?|tran|khong qua|khong che)"
 )
@@ -192,6 +197,8 @@ def _columns(purposes: list[str], labels: Cells) -> Columns:
     for at, label in enumerate(labels):
         if _PRICE_LIMIT.fullmatch(fold_text(label)) and purposes[at] in purposes[:at]:
             purposes[at] = LIMIT
+        elif _DEDUCTION_RULES.fullmatch(fold_text(label)) and MINUS not in purposes:
+            purposes[at] = MINUS  # “Cách trừ điểm” gives its prices their direction
     points = places(POINTS)
     likely = [at for at in points if _MAXIMUM.search(fold_text(labels[at]))]
     given = [at for at in points if not _FILLED_IN.search(fold_text(labels[at]))]

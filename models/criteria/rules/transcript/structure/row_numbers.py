@@ -72,7 +72,8 @@ def number_in(cell: str) -> RowNumber:
         return RowNumber()
     if match[1].isalpha() and len(match[1]) > len("aa") and not _roman(match[1]):
         return RowNumber()
-    return RowNumber(match[1], NUMBERED, match[2].strip())
+    head = match.string[: match.start(1)].rstrip("(").lower()  # tells “Phần 2” from the item “2”
+    return RowNumber(match[1], NUMBERED, head or match[2].strip())
 
 
 def split_leading_number(text: str) -> tuple[RowNumber, str]:

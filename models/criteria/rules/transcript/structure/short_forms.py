@@ -12,10 +12,12 @@ _POINTS = r"(?:điểm|đ)(?!\w| nóng| đen)"
 _LIMIT = r"(?:tối đa|không quá|nhiều nhất)"
 _SCORING = r"\b(?:trừ|phạt|cộng|thưởng|giảm)\b(?:[^0-9;\n]|(?<=mục )[0-9.]{1,8}){0,30}"
 _END = r"(?= ?(?:$|[);]|[.,](?![0-9])))"
+_SPELLED = r"(?:không|một|mốt|hai|ba|bốn|năm|lăm|sáu|bảy|tám|chín|mười|mươi|trăm|phẩy|nửa)"
 _REWRITES = tuple(
     (re.compile(pattern, re.IGNORECASE | re.MULTILINE), replacement)
     for pattern, replacement in (
         (r"\bko (?=(?:vượt )?quá [0-9])", "không "),
+        (rf"(?<=[0-9]) \({_SPELLED}(?: {_SPELLED}){{0,3}}\)(?= {_POINTS})", ""),
         (r"(?<=tối đa )[-−+](?=[0-9])", ""),
         (r"\bmax:? \+?(?=[0-9])", "tối đa "),
         (rf"\b(?:khống chế(?: ở| chung| là)?|trần):? (?={NUMBER} ?{_POINTS})", "tối đa "),

@@ -191,7 +191,7 @@ class _RowJoiner:
         else:
             single = _SINGLE.search(words) if self.is_in_block else None
             unit = unit or (single[1] if single else "")
-            is_counted = bool(_COUNTED.search(words)) and is_each(words)
+            is_counted = bool(_COUNTED.search(words)) and not list_point_mentions(words)
             unit = unit or ("lần" if is_each(words) and (limit or is_counted) else "")
             most = most_in(f"tối đa {limit}") or Decimal(0)
             if not (unit or "/" in cell) or not self._is_price(at, is_below_limit=price < most):

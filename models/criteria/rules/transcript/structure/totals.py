@@ -2,7 +2,7 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from itertools import pairwise
@@ -43,7 +43,8 @@ from models.shared.text import fold_text
 
 _PART = r"(?:(?:cac )?(?:muc|phan|nhom|tieu chi|tieu chuan|noi dung) )?(?:[ivx]+|[a-e]|[0-9]+)\b"
 _TOTAL = re.compile(
-    rf"(?:total|(?:diem )?tong(?: cong)?(?: so)?(?: diem)?(?: chuan| toi da)?|cong|diem toi da)"
+    rf"(?:total|(?:diem )?tong(?: cong)?(?: so)?(?: diem)?(?: chuan| toi da)?|cong|diem toi da"
+    r"|cong (?:so )?diem(?: chuan|(?= (?:muc|phan) )))"
     rf"(?: {_PART}(?: ?[-+,–] ?{_PART})*)? ?(?:[:.=(].*)?"
 )
 _LIKELY_TOTAL = re.compile(
@@ -52,6 +53,7 @@ _LIKELY_TOTAL = re.compile(
 _FORMULA = re.compile(
     rf"diem (?:con lai|cuoi cung) ?[=(] ?{_PART}(?: ?[-+–−] ?{_PART})+\)?"
     r"|(?:diem|ket qua|tong)\b[^=]*= ?[ivx]+(?: ?\+ ?[ivx]+)* ?[-–−] ?[ivx]+(?: ?[-+–−] ?[ivx]+)*"
+    r"|(?:diem|ket qua)(?: thi dua)? (?:cuoi cung|chung cuoc|chinh thuc|thuc dat|sau khi [a-z ,]+)"
 )
 """The result after the deductions. A mere sum of parts may be the heading above them."""
 _CLOSING = re.compile(r"xep loai|phan loai|xep hang")
@@ -109,8 +111,10 @@ def read_body(entries: Sequence[UnplacedLine]) -> TableBody:
         block = line.name if is_bonus_or_deduction(line.name) else block
         if block and not is_bonus(block) and states_gain(line.name) and most_in(line.name):
             called[at] = None  # a limit of bonuses is no sum of the deductions above it
-    body = _read_with_sums(entries, called)
     closing = _find_closing_rows(entries, called)
+    for at in _find_running_totals(entries, called, closing):
+        called[at] = closing.pop(at)
+    body = _read_with_sums(entries, called)
     if not closing:
         return body
     other = _read_with_sums(entries, [closing.get(at, total) for at, total in enumerate(called)])
@@ -126,8 +130,10 @@ def _find_closing_rows(
     """Find rows that may be subtotals whatever their words: unnumbered, at the end of a list."""
     closing = {}
     last, points = RowNumber(), ZERO
+    final = max((at for at, x in enumerate(entries) if x.line.number or x.line.points), default=0)
     for at, entry in enumerate(entries):
-        is_end = at + 1 == len(entries) or called[at + 1] is not None
+        is_end = at >= final or called[at + 1] is not None
+        is_end = is_end or is_bonus_or_deduction(entries[at + 1].line.name)
         following = RowNumber() if is_end else entries[at + 1].number
         ends_list = is_end or (following.style == NUMBERED and not are_linked(last, following))
         own = entry.line.points or ZERO
@@ -137,6 +143,32 @@ def _find_closing_rows(
         points = own if own > 0 else points
         last = entry.number if entry.line.number else last
     return closing
+
+
+def _find_running_totals(
+    entries: Sequence[UnplacedLine],
+    called: Sequence[Decimal | None],
+    closing: Mapping[int, Decimal],
+) -> list[int]:
+    """List the closing rows whose points are exactly those of all numbered parts above them."""
+    places = [at for at, total in enumerate(called) if total is None and at not in closing]
+    items = [replace(entries[at]) for at in places] if closing else []
+    _hint_levels(items, set())
+    parents = find_parents([entry.line.level for entry in items])
+    added, _ = _estimate_sums(items, parents)
+    parts = {places[at]: (items[at], added[at]) for at, x in enumerate(parents) if x == ROOT}
+    totals, count, standard, bonus = [], 0, ZERO, ZERO
+    for at in sorted({*parts, *closing}):
+        if at in closing:
+            totals += [at] if count > 1 and closing[at] in (standard, standard + bonus) else []
+            continue
+        entry, inside = parts[at]
+        points = (entry.line.is_scored and entry.line.points) or inside
+        if is_bonus(entry.line.name):
+            bonus += points
+        elif not is_bonus_or_deduction(entry.line.name):
+            count, standard = count + (entry.number.style == NUMBERED), standard + points
+    return totals
 
 
 def _read_with_sums(
@@ -155,7 +187,7 @@ def _read_with_sums(
     _hint_levels(items, {place for place, _, _ in sums})
     scale_weights(items)
     total, end, taken = _assign_sums(items, sums)
-    items, tail = _split_tail(items, end)
+    items, tail = _split_tail(items, end, {place for place, _, _ in sums})
     if total is None and (body := _try_last_as_total(items, tail)):
         return replace(body, sums=(*taken, *body.sums))
     return replace(_make_body(items, find_reading(items, total), total, tail), sums=tuple(taken))
@@ -287,7 +319,7 @@ def _list_closed(parents: Sequence[int], place: int) -> list[int]:
 
 
 def _split_tail(
-    items: Sequence[UnplacedLine], end: int
+    items: Sequence[UnplacedLine], end: int, after_sums: Collection[int] = ()
 ) -> tuple[list[UnplacedLine], list[UnplacedLine]]:
     """Split off grades, remarks and signatures. Bonuses and deductions may follow the total."""
     closing = len(items)
@@ -307,8 +339,9 @@ def _split_tail(
     body = list(items[: min(end, closing)])
     tail: list[UnplacedLine] = []
     heading: UnplacedLine | None = None
-    for entry in items[end:closing]:
-        is_note = _NOTE.match(entry.line.name) and not most_in(entry.line.text)
+    for at, entry in enumerate(items[end:closing], end):
+        is_bare = at in after_sums and not (entry.number.style or entry.line.written)
+        is_note = (is_bare or _NOTE.match(entry.line.name)) and not most_in(entry.line.text)
         if heading is None or is_note or entry.line.level <= heading.line.level:
             is_named = is_bonus_or_deduction(entry.line.name) and not is_remark(entry)
             heading = entry if entry.line.marked or is_named else None

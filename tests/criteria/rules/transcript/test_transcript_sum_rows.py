@@ -1,0 +1,65 @@
+"""Rows of sums count as no item or bonus, whatever they are called."""
+
+import random
+
+import pytest
+
+from models.criteria.rules.table import read_table
+from models.criteria.rules.transcript.issues import IssueCause
+from tests.criteria.rules.own_rows import HEADINGS, PARTS, TOTAL
+from tests.criteria.rules.transcript.grid_helpers import Owner, score
+
+BONUSES = "III | Điểm thưởng | 5\n1 | Mỗi sáng kiến cộng 2 điểm |"
+NAMES = (
+    "Cộng điểm chuẩn",
+    "Cộng điểm các chỉ tiêu",
+    "Cộng 2 mục",
+    "Điểm cơ bản",
+    "Toàn bộ",
+    "Điểm chung cuộc",
+)
+
+
+@pytest.mark.parametrize("seed", range(30))
+def test_an_unnumbered_row_with_the_sum_of_all_parts_above_it_is_their_total(seed):
+    rng = random.Random(seed)  # noqa: S311
+    numbers = rng.choice((("I", "II", "III", "IV"), "ABCD", [f"Phần {n}" for n in "1234"]))
+    parts = [[rng.randint(6, 30) for _ in range(rng.randint(2, 3))] for _ in "abc"]
+    parts, rows = parts[: rng.randint(2, 3)], [HEADINGS]
+    for number, items in zip(numbers, parts, strict=False):
+        rows.append(f"{number} | Mặt công tác | {sum(items)}")
+        rows += [f"{at} | Việc {'abc'[at - 1]}x | {x}" for at, x in enumerate(items, 1)]
+    total = sum(map(sum, parts))
+    rows += [f" | {rng.choice(NAMES)} | {total}", BONUSES.replace("III", numbers[len(parts)])]
+    rows += [f" | {rng.choice(NAMES[-2:])} | {total + 5}"] * rng.randint(0, 1)
+
+    owner = Owner(*rows)
+
+    table = read_table(owner.data)
+    assert owner.is_ticked
+    assert [[item.max for item in part.items] for part in table.sections] == parts
+    assert table.bonus.max == 5
+
+
+def test_a_bonus_that_is_worth_the_whole_table_is_asked_about():
+    owner = Owner(
+        HEADINGS, PARTS, TOTAL, "III | Điểm thưởng |\n1 | Bằng khen | 5\n2 | Cả năm | 100"
+    )
+
+    assert owner.causes == [IssueCause.OVERSIZED]
+    assert read_table(owner.press("Dòng tổng").data).bonus.max == 5
+
+
+def test_a_remark_below_an_empty_final_total_belongs_to_no_item():
+    remark = " | Đơn vị có tai nạn chết người không được xét thi đua |"
+    owner = Owner(HEADINGS, PARTS, TOTAL, BONUSES, " | Kết quả cuối cùng |", remark)
+
+    assert score(owner, "sáng kiến", "2") == 4
+    assert owner.press("Giữ nguyên").is_ticked
+
+
+@pytest.mark.parametrize(("points", "is_ticked"), [("100", True), ("", False)])
+def test_a_heading_above_all_parts_may_state_the_total(points, is_ticked):
+    owner = Owner(HEADINGS, f"A | Điểm chuẩn | {points}", PARTS, BONUSES.replace("III", "B"))
+
+    assert (owner.is_ticked, owner.causes) == (is_ticked, [])
