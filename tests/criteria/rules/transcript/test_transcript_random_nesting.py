@@ -13,7 +13,8 @@ from models.criteria.rules.points import sum_sheet
 from models.criteria.rules.table import read_table
 from models.criteria.rules.transcript.issues import find_issues
 from models.criteria.rules.transcript.review import review_file
-from tests.criteria.rules.own_rows import check_shown_limits, make_rows
+from tests.criteria.rules.own_rows import HEADINGS, PARTS, TOTAL, check_shown_limits, make_rows
+from tests.criteria.rules.transcript.grid_helpers import Owner
 from tests.tiers import list_seeds
 
 T = translator("vi")
@@ -165,3 +166,37 @@ def test_a_table_is_right_once_it_is_ticked_and_its_remedies_lead_there(seed):
     assert describe_status(review, [], T).tone == "good"
     writer.compare_scores(review.written.data)
     check_shown_limits(review)
+
+
+@pytest.mark.parametrize("seed", list_seeds(60))
+def test_a_limit_inside_the_bonuses_or_deductions_holds_for_its_rows(seed):
+    rng = Random(seed)  # noqa: S311
+    name, sign, factor = rng.choice((("Điểm trừ", "-", -1), ("Điểm thưởng", "+", 1)))
+    cell = rng.choice(("{}", f"{sign}{{}}", " | {}"))
+    numbers = rng.choice((("{}.1", "{}.2"), "ab", "--"))
+    lines, expected = [f"III | {name} | {cell.format(30)}"], {}
+    for group, limit in enumerate(rng.sample(range(5, 12), 2), 1):
+        words = rng.choice(("", f" (tối đa {limit} điểm)"))
+        lines.append(f"{group} | Nhóm việc{words} | {cell.format(limit)}")
+        for number, letter in zip(numbers, "xy", strict=True):
+            price, item = rng.randint(1, 3), f"Việc {'ab'[group - 1]}{letter}"
+            row = rng.choice((f", mỗi lần | {cell}", f" | {cell}/lần", ": {} điểm/lần |"))
+            lines.append(f"{number.format(group)} | {item}{row.format(price)}")
+            expected[item] = [factor * price, factor * limit]
+    owner = Owner(f"{HEADINGS} | {name}" if "|" in cell else HEADINGS, PARTS, TOTAL, *lines)
+
+    assert owner.is_ticked
+    assert {
+        x: [score_alone(owner, x, count) for count in ("1", "20")] for x in expected
+    } == expected
+
+
+def score_alone(owner, words, answer):
+    """What an answer adds to a sheet without any other answer but full standard points."""
+    table = read_table(owner.data)
+    answers = {
+        item.code: parse_answer(item, answer if words in item.name_vi else "0")
+        for item in table.items
+    }
+    answers |= {x.code: parse_answer(x, str(x.max)) for part in table.sections for x in part.items}
+    return sum_sheet(table, answers).final - 100

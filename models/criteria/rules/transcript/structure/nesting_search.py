@@ -18,7 +18,13 @@ from models.criteria.rules.transcript.model import ASIDE, Line
 from models.criteria.rules.transcript.scoring import are_ordered, sound_like_levels
 from models.criteria.rules.transcript.structure.cells import UnplacedLine
 from models.criteria.rules.transcript.structure.row_numbers import are_linked, find_parents
-from models.criteria.rules.transcript.wording import is_bonus, is_bonus_or_deduction, is_degree
+from models.criteria.rules.transcript.wording import (
+    is_bonus,
+    is_bonus_or_deduction,
+    is_degree,
+    is_each,
+    list_point_mentions,
+)
 from models.criteria.rules.validation import MOST_ROWS
 
 ZERO = Decimal(0)
@@ -118,6 +124,23 @@ def _is_price(line: Line) -> bool:
     return bool(priced) and not line.is_scored and not is_heading
 
 
+def _find_price_headings(entries: Sequence[UnplacedLine], parents: Sequence[int]) -> set[int]:
+    """Find the numbered lines whose amount is no price, but limits the prices listed below it."""
+    below: dict[int, list[UnplacedLine]] = defaultdict(list)
+    for entry, parent in zip(entries, parents, strict=True):
+        is_priced = not entry.line.is_scored and (
+            _is_price(entry.line) or list_point_mentions(entry.line.text)
+        )
+        if parent != ROOT and is_priced and entry.number.style:
+            below[parent].append(entry)
+    return {
+        at
+        for at, (first, *others) in below.items()
+        if (line := entries[at].line).number and not (line.each or is_each(line.name))
+        if others or line.up_to or are_linked(entries[at].number, first.number)
+    }
+
+
 class _Search:
     """The search under one set of hints. Only lines that bear on the sums take part."""
 
@@ -126,8 +149,10 @@ class _Search:
     ) -> None:
         self.entries, self.lines = entries, [entry.line for entry in entries]
         self.hinted = find_parents(levels)
+        limits = _find_price_headings(entries, self.hinted)
         for at, parent in enumerate(self.hinted):
-            if parent != ROOT and _is_price(self.lines[parent]):
+            is_limited = parent in limits and not self.lines[at].is_scored
+            if parent != ROOT and _is_price(self.lines[parent]) and not is_limited:
                 self.hinted[at] = self.hinted[parent]
         self.stated = {at: line.points for at, line in enumerate(self.lines) if line.is_scored}
         self.beside = {at for at, line in enumerate(self.lines) if _is_aside(line)}
