@@ -14,6 +14,7 @@ from tests.criteria.rules.own_rows import UNSIGNED
 from tests.databases import CLUSTER, SEEDED_AT
 from tests.file_grid_helpers import correct, read_grid
 from tests.scoring.sheets.filled_tables import own_document
+from tests.scoring.way import PeriodDriver
 from tests.stage import EVERYBODY
 
 CONFIRM, ANYWAY = "Đúng, tiếp tục", "Dùng tạm như vậy"
@@ -63,6 +64,7 @@ async def test_a_csv_file_is_read_as_a_table_and_nowhere_else(stage, head):
 
     assert [item.max for item in read_table(draft(stage)).items] == [60, 40]
 
+    PeriodDriver(stage)  # a page passes no MIME type on, and offers the file to the open sheet
     await head.send("/start")
     await head.send_file("bang.csv", content, mime="application/vnd.oasis.opendocument.spreadsheet")
 

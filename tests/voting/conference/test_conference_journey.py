@@ -8,6 +8,7 @@ from collections import Counter
 
 from models.people.tables import OfficeTerm, Role
 from models.voting.tables import HandCheck, Motion, OpenVote
+from tests.page.phone import PagePhone
 from tests.record.record_helpers import checked
 from tests.scoring.way import PeriodDriver
 from tests.voting.conference.chairing import BACK, Hall
@@ -92,6 +93,11 @@ async def vote_on_phones(chair, chats, in_room):
     await deliver(chair.stage)
 
 
+def count_new_cards(phone):
+    """In a chat the roll call and the ballot each open a card; a page redraws its only one."""
+    return 0 if isinstance(phone, PagePhone) else 2
+
+
 async def test_a_conference_with_substitutes_and_zalo(stage):
     chats, phones = await seat_people(stage)
     chair = Chair(stage, await stage.head())
@@ -129,10 +135,10 @@ async def test_a_conference_with_substitutes_and_zalo(stage):
         "Thống kê": 11,
         "Ngân hàng": 12,
         "Dự trữ": 11,
-        "deputy": 11,
-        "named substitute": 10,
+        "deputy": 9 + count_new_cards(phones["deputy"]),
+        "named substitute": 8 + count_new_cards(phones["named substitute"]),
         "his leader": 5,
-        "unannounced substitute": 11,
+        "unannounced substitute": 9 + count_new_cards(phones["unannounced substitute"]),
         "her leader": 7,
         "absent leader": 6,
     }

@@ -173,8 +173,10 @@ async def test_the_room_confirms_no_second_seat_and_no_leaders_seat(stage):
 async def test_a_stand_in_admitted_by_the_room_cannot_help_to_unseat_the_leader(stage):
     hall, leader, member = await begin(stage)
     await admit(hall, member)
+    await hall.show()  # the code's card has moved on, and a page takes only its buttons from it
     await press(hall, f"people.end:{consents.mandate_of(stage, LEADER)}")
 
+    assert consents.seat(leader).role is Role.LEADER
     assert len(stage.rows(ConsentRequest)) == 2
     assert list_approvers(stage) == {get_id(leader)}
 
@@ -279,9 +281,13 @@ async def test_the_list_of_voters_stays_in_reach_while_a_voter_is_absent(stage):
 @pytest.mark.parametrize(("name", "added"), [(GUEST, 0), ("le thi hanh", 0), ("Lê Thị Hành", 1)])
 async def test_a_name_that_the_unit_has_makes_no_second_seat(stage, name, added):
     hall, *_ = await begin(stage)
-    await invite(hall)
+    code = await invite(hall)
     seats, unit_id = len(stage.rows(Mandate)), hall.meeting.unit(UNIT)
-    await invite(hall)
+    await press(hall, f"chair.show:{hall.meeting.id}:roll")
+    await hall.tap("Có người dự thay", UNIT, GUEST)
+
+    assert read_code(hall) != code
+
     await press(hall, f"people.add:{hall.votes.cluster_id}:{unit_id}:substitute")
     await hall.phone.send(name)
 

@@ -28,6 +28,7 @@ from models.voting.tables import Elector
 from tests.documents.minutes.count_minutes_helpers import numbered, said_in
 from tests.documents.minutes.minutes_helpers import words
 from tests.meetings.meetings import COMES, Gathering, living
+from tests.page.phone import PagePhone
 from tests.people import consents
 from tests.record.record_helpers import checked
 from tests.voting.conference.chairing import Hall
@@ -185,8 +186,14 @@ async def test_correcting_from_the_confirmation_keeps_the_substitutes_name(stage
     await leader.send("Lê Văn An, Phó Giám đốc")
     await leader.tap("Sửa họ tên", message_id=leader.card_id)
 
-    assert "Ai dự họp thay thủ trưởng đơn vị?" in living(leader)
-    assert "Lê Văn An, Phó Giám đốc" in living(leader)
+    if isinstance(leader, PagePhone):
+        (form,) = leader.tree.xpath("//form[@class='asked']")
+        asked = form.text_content()
+        kept = ", ".join(form.get_element_by_id(x).value for x in form.xpath(".//label/@for"))
+    else:
+        asked = kept = living(leader)
+    assert "Ai dự họp thay thủ trưởng đơn vị?" in asked
+    assert "Lê Văn An, Phó Giám đốc" in kept
 
 
 async def seat_officer(stage):
