@@ -124,7 +124,7 @@ from handlers.voting.outcome import (
     tie_break_lots,
     written_opinions,
 )
-from handlers.voting.papers import meeting_minutes
+from handlers.voting.papers import meeting_minutes_download
 from handlers.voting.preparing import agenda, comment_motions, motion, quick_vote
 from handlers.year import calendar, legal_basis, review_deadlines
 

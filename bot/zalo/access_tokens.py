@@ -17,7 +17,7 @@ from bot.channel import ChannelError, ChannelUnavailable, NotConfigured
 from bot.clock import Clock
 from bot.database import Database
 from bot.sending.outbox import LEASE, take_lease
-from bot.zalo.payloads import get_json_path
+from bot.zalo.incoming_messages import get_json_path
 from models.shared.messaging_tables import Lease, ZaloToken
 
 RENEWING = "zalo-oa"

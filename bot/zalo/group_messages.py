@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from sqlmodel import Session
 
-from bot.zalo.payloads import ZaloMessage
+from bot.zalo.incoming_messages import ZaloMessage
 from handlers.home.groups.zalo_posts_view import explain_linking
 from handlers.i18n import translator
 from handlers.people.exposed_codes import say_code_spent

@@ -14,7 +14,7 @@ from bot.logs import LOG
 from bot.turns.inbox import KEEP_DONE
 from bot.zalo.allowed_routes import invites_secret_choice
 from bot.zalo.group_messages import handle_group_message
-from bot.zalo.payloads import ZaloMessage
+from bot.zalo.incoming_messages import ZaloMessage
 from bot.zalo.quota import Quota, record_sent
 from bot.zalo.text_menu import Prompt
 from bot.zalo.turns import WORDS

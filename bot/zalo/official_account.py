@@ -30,7 +30,14 @@ from bot.outbound_proxy import make_client, measure_clock_skew
 from bot.zalo.access_tokens import OaApp, Tokens
 from bot.zalo.error_reports import describe_reply
 from bot.zalo.incoming import Doorway
-from bot.zalo.payloads import ZaloMessage, get_json_path, read_id, read_json, read_text, read_time
+from bot.zalo.incoming_messages import (
+    ZaloMessage,
+    get_json_path,
+    read_id,
+    read_json,
+    read_text,
+    read_time,
+)
 from bot.zalo.photo_download import fetch_photo
 from bot.zalo.webhook import Webhook
 from models.people.tables import AddressKind

@@ -35,7 +35,14 @@ from bot.outbound_proxy import make_client, measure_clock_skew
 from bot.system.signals import sleep_unless_stopped
 from bot.zalo.error_reports import describe_reply
 from bot.zalo.incoming import Doorway
-from bot.zalo.payloads import ZaloMessage, get_json_path, read_id, read_json, read_text, read_time
+from bot.zalo.incoming_messages import (
+    ZaloMessage,
+    get_json_path,
+    read_id,
+    read_json,
+    read_text,
+    read_time,
+)
 from bot.zalo.photo_download import fetch_photo
 from models.people.tables import AddressKind
 

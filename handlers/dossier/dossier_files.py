@@ -30,7 +30,7 @@ from handlers.scoring.score_table.ranking import find_agreed_table, make_table_f
 from handlers.screen import File, to_plain_text
 from handlers.turn import Turn
 from handlers.voting.papers.count_files import count_remaining_gaps, list_count_files
-from handlers.voting.papers.meeting_minutes import find_minutes_sent_on, make_minutes_files
+from handlers.voting.papers.meeting_minutes_download import find_minutes_sent_on, make_minutes_files
 from handlers.year import report_names
 from models.dossier.actions.dossier import announce_edition, note_unfinished
 from models.dossier.actions.dossier_facts import remember_facts

@@ -14,8 +14,8 @@ from bot.playground.zalo.bot_platform import BotPlatform
 from bot.zalo import photo_download
 from bot.zalo.allowed_routes import BINDING, OFFERED
 from bot.zalo.incoming import Doorway
+from bot.zalo.incoming_messages import read_time
 from bot.zalo.official_account import read_event
-from bot.zalo.payloads import read_time
 from bot.zalo.service import receive_zalo_messages
 from bot.zalo.text_menu import (
     LONGEST,

@@ -11,7 +11,7 @@ from docx.oxml.ns import qn
 from pypdf import PdfReader
 
 from handlers.voting.papers.count_minutes import render_count_minutes_docx, render_count_minutes_pdf
-from handlers.voting.papers.minutes import render_minutes_docx, render_minutes_pdf
+from handlers.voting.papers.meeting_minutes_paper import render_minutes_docx, render_minutes_pdf
 from models.meetings.actions import rollcall
 from models.meetings.queries.rollcall import load_roll_call
 from models.people.refusals import NotForYou, NotYourCluster

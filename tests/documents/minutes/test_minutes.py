@@ -13,7 +13,7 @@ from docx.oxml.ns import qn
 from pypdf import PdfReader
 
 from handlers.i18n import translator
-from handlers.voting.papers.minutes import (
+from handlers.voting.papers.meeting_minutes_paper import (
     describe_meeting_quorum,
     render_minutes_docx,
     split_programme,

@@ -9,7 +9,7 @@ from sqlalchemy import delete, update
 
 from handlers.scoring.papers.score_table_words import list_provenance
 from handlers.voting.papers.count_minutes import explain_counting, render_count_minutes_docx
-from handlers.voting.papers.minutes import render_minutes_docx
+from handlers.voting.papers.meeting_minutes_paper import render_minutes_docx
 from handlers.voting.papers.resolution import describe_votes
 from models.meetings.actions import rollcall
 from models.meetings.actions.invitation_reply import InvitationAnswer

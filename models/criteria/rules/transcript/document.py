@@ -1,18 +1,16 @@
 """Write a draft as the document of a criteria table, with a report of all that it leaves out."""
 
 import re
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from decimal import ROUND_DOWN, Decimal
-from itertools import count
 from textwrap import wrap
 from typing import Any
 
 from models.criteria.rules.document_schema import DEEPEST
 from models.criteria.rules.import_report import Unused, UnusedKind, write_source
 from models.criteria.rules.kinds import ADDED, RuleKind
-from models.criteria.rules.numbering import LONGEST, expand_codes
 from models.criteria.rules.setting_origins import DEFAULT_GRADES, GRADES, complete_rules
 from models.criteria.rules.settings import REVIEWS
 from models.criteria.rules.transcript.bonuses_and_deductions import (
@@ -28,6 +26,16 @@ from models.criteria.rules.transcript.bonuses_and_deductions import (
     own_cap,
 )
 from models.criteria.rules.transcript.draft import TableDraft
+from models.criteria.rules.transcript.entries import (
+    NAME_AT_MOST,
+    Entry,
+    assign_codes,
+    convert_bonus,
+    convert_deduction,
+    list_siblings,
+    remove_rule,
+    write_ceiling,
+)
 from models.criteria.rules.transcript.item_rules import (
     LoosePrice,
     find_direction,
@@ -53,17 +61,10 @@ from models.criteria.rules.transcript.scoring import (
 )
 from models.criteria.rules.transcript.shared_limits import find_shared_limit
 from models.criteria.rules.transcript.tree import ZERO, Node, describe_line, list_levels
-from models.criteria.rules.transcript.wording import (
-    is_bonus_or_deduction,
-    is_each,
-    limits_losses,
-    most_in,
-    note_loss,
-)
+from models.criteria.rules.transcript.wording import is_bonus_or_deduction, is_each, limits_losses
 from models.criteria.rules.validation import MOST_PARTS
 from models.shared.document_validation import as_list
 
-NAME_AT_MOST = 1000
 IMPORTED = "bang-tieu-chi-"
 """How the id of an imported table began, as long as the direction of a price could be guessed."""
 _CONTEXT_AT_MOST = 120
@@ -71,8 +72,6 @@ _LINE = "line"
 """A key that ties an entry to its line until the entry has its final code."""
 _FIGURES = (UnusedKind.NUMBER, UnusedKind.NOTE)
 _YEARS = re.compile(r"(?<=năm )(?:học )?20[0-9]{2}(?: ?[-–] ?20[0-9]{2})?", re.IGNORECASE)
-
-Entry = dict[str, Any]
 
 
 @dataclass(frozen=True, slots=True)
@@ -136,7 +135,7 @@ def write_document(
         data["evidence_types"] = {code: {"vi": words} for words, code in writer.proofs.items()}
     if draft.frame:
         writer.leave_out(draft.frame)
-    data = _assign_codes(data)
+    data = assign_codes(data)
     unused = list(writer.report(data))
     if not grades:
         unused += [
@@ -191,34 +190,6 @@ def _write_grades(grades: Sequence[Grade], total: Decimal) -> Entry | None:
         for place, grade in enumerate([*grades, *rest], 1)
     ]
     return {"basis": "percent_of_base", "bands": bands}
-
-
-def _list_siblings(data: Entry) -> Iterator[list[Entry]]:
-    """Yield the parts of a document, then the entries inside each heading."""
-    waiting = [[*data["sections"], *(data[key] for key in ("bonus", "deductions") if key in data)]]
-    while waiting:
-        entries = waiting.pop()
-        yield entries
-        waiting += filter(None, (entry.get("children") or entry.get("items") for entry in entries))
-
-
-def _assign_codes(data: Entry) -> Entry:
-    """Make codes of the file's own numbers; where these grow too long, count the rows instead."""
-    for entries in _list_siblings(data):
-        taken, seen = {entry["code"] for entry in entries}, Counter[str]()
-        free = (number for number in map(str, count(1)) if number not in taken)
-        for entry in entries:
-            number = entry["code"] if re.search(r"[A-Za-z0-9đĐăâê]", entry["code"]) else next(free)
-            seen[number] += 1
-            entry["code"] = number if seen[number] == 1 else f"{number}-{seen[number]}"
-    made = expand_codes(data)
-    codes = [entry["code"] for entries in _list_siblings(made) for entry in entries]
-    if len(set(codes)) == len(codes) and all(len(code) <= LONGEST for code in codes):
-        return made
-    for entries in _list_siblings(data):
-        for place, entry in enumerate(entries, 1):
-            entry["code"] = str(place)
-    return expand_codes(data)
 
 
 class _Writer:
@@ -314,7 +285,7 @@ class _Writer:
         line = self.source.lines[node.at] if self.source.lines else None
         if line and line.is_scored and line.summing != RowKind.SUM:
             entry["stated_max"] = to_document_number(line.points or ZERO)
-        ceiling = _write_ceiling(node.worth or ZERO, entry) if node.ceiling else {}
+        ceiling = write_ceiling(node.worth or ZERO, entry) if node.ceiling else {}
         return {**entry, "max": to_document_number(node.added), **ceiling}
 
     def _write_item(self, node: Node) -> Entry:
@@ -336,7 +307,7 @@ class _Writer:
         entry = {**self._write_words(node, scoring), "max": to_document_number(node.worth or ZERO)}
         if scoring.kind is RuleKind.SUBTRACT and node.line.direction != Direction.FREE:
             self.times.update(list_plain_losses(node))
-        return free_entry(entry) if node.line.direction == Direction.FREE else entry
+        return remove_rule(entry) if node.line.direction == Direction.FREE else entry
 
     def _note_price(self, node: Node, price: LoosePrice | None, direction: str) -> None:
         """Remember a price that the file leaves open, and report it unless it has a direction."""
@@ -353,10 +324,10 @@ class _Writer:
         rows, cap = list_leaves([node]), find_stated_cap([node])
         entries = self._write_beside_rows(rows, RuleKind.DEDUCTION, cap, depth + 1)
         if rows[0].at == node.at:
-            return _convert_deduction(entries[0])
+            return convert_deduction(entries[0])
         block = self._write_words(node, Scoring(RuleKind.GROUP, {}))
         self.unused[node.at] = [x for x in self.unused[node.at] if abs(x.points or ZERO) != cap]
-        return _convert_deduction(
+        return convert_deduction(
             {**block, "max": cap and to_document_number(cap), "children": entries}
         )
 
@@ -364,13 +335,13 @@ class _Writer:
         """Write a bonus or a block of them as rows of the heading whose points include them."""
         rows = list_leaves([node])
         entries = self._write_beside_rows(rows, RuleKind.BONUS, most, depth + 1)
-        entries = list(map(_convert_bonus, entries))
+        entries = list(map(convert_bonus, entries))
         if rows[0].at == node.at:
             return entries[0]
         block = self._write_words(node, Scoring(RuleKind.GROUP, {"max": to_document_number(most)}))
         self.unused[node.at] = [x for x in self.unused[node.at] if x.points != most]
         is_capped = sum(Decimal(str(entry["max"])) for entry in entries) > most
-        return block | {"children": entries} | (_write_ceiling(most, block) if is_capped else {})
+        return block | {"children": entries} | (write_ceiling(most, block) if is_capped else {})
 
     def write_beside(self, nodes: Sequence[Node], kind: RuleKind, cap: Decimal | None) -> Entry:
         """Write the part of bonuses or of deductions."""
@@ -428,12 +399,12 @@ class _Writer:
                 entry = self._write_words(row, scoring)
                 self.unused[row.at] = [x for x in self.unused[row.at] if x.points != own]
                 entry["children"] = self._write_beside_rows(row.children, kind, most, depth + 1)
-                entries.append(entry | _write_ceiling(most, entry))
+                entries.append(entry | write_ceiling(most, entry))
             else:
                 node = _fold(row) if row.ceiling else row
                 entry = self._write_beside_item(node, kind, cap, is_capped=are_caps)
                 is_free = row.at in self.free or row.line.direction == Direction.FREE
-                entries.append(free_entry(entry) if is_free else entry)
+                entries.append(remove_rule(entry) if is_free else entry)
         return entries
 
     def _write_beside_item(
@@ -523,7 +494,7 @@ class _Writer:
 
     def report(self, data: Entry) -> Iterator[Unused]:
         """Yield all that is unused in the order of the file, and untie the entries from it."""
-        entries = (entry for siblings in _list_siblings(data) for entry in siblings)
+        entries = (entry for siblings in list_siblings(data) for entry in siblings)
         self.codes = [(entry.pop(_LINE), entry["code"]) for entry in entries if _LINE in entry]
         codes = dict(self.codes)
         yield from self.source.unused
@@ -568,73 +539,6 @@ def _are_losses_counted(group: Entry, *, is_chosen: bool) -> bool:
 def _fold(group: Node) -> Node:
     """Make one freely scored item of a ceiling that lies deeper than a table can nest."""
     return replace(group, children=[], details=[*group.details, *group.children], whole=True)
-
-
-def _write_ceiling(points: Decimal, entry: Entry) -> Entry:
-    """Cap a group. Its name says so, because every screen and paper shows the name."""
-    name, most = entry["name_vi"], to_document_number(points)
-    suffix = "" if most_in(name) else f" (tối đa {most:g} điểm)".replace(".", ",")
-    return {
-        "max": most,
-        "ceiling": True,
-        "name_vi": shorten_text(name, NAME_AT_MOST - len(suffix)) + suffix,
-    }
-
-
-def _convert_deduction(entry: Entry) -> Entry:
-    """Turn a priced deduction, or a group of them, into a row without standard points."""
-    row = {key: entry[key] for key in entry.keys() - {"max", "ceiling", "per_unit", "every"}}
-    if "children" in entry:
-        limit = {"taken_max": entry["max"]} if entry["max"] else {}
-        return {
-            **row,
-            "max": 0,
-            **limit,
-            "children": list(map(_convert_deduction, row["children"])),
-        }
-    loss = {
-        "code": "v1",
-        "vi": shorten_text(note_loss(entry["name_vi"])),
-        "points": entry["per_unit"],
-    }
-    loss |= {new: entry[old] for old, new in (("max", "cap"), ("every", "every")) if old in entry}
-    return {**row, "kind": RuleKind.SUBTRACT.value, "max": 0, "violations": [loss]}
-
-
-def _convert_bonus(entry: Entry) -> Entry:
-    """Turn a bonus with a limit, or a group of them, into a row with standard points."""
-    if "children" in entry:
-        return {**entry, "children": list(map(_convert_bonus, entry["children"]))}
-    if "tiers" in entry:  # a unit that reached no level needs an answer too
-        nothing = [{"vi": "Không có", "points": 0}] if entry["tiers"][-1]["points"] else []
-        return {**entry, "kind": RuleKind.TIERED.value, "tiers": [*entry["tiers"], *nothing]}
-    if "per_unit" not in entry:
-        return {**entry, "kind": RuleKind.POINTS.value}
-    return {**entry, "kind": RuleKind.COUNT.value}
-
-
-def free_entry(entry: Entry) -> Entry:
-    """Let an item be scored freely, in place; its rule stays in its words."""
-
-    def write(points: float) -> str:
-        return f"{points:g} điểm".replace(".", ",")
-
-    words = []
-    for tier in entry.pop("tiers", ()):
-        worth = write(tier["points"])
-        words.append(tier["vi"] if tier["vi"].endswith(f" {worth}") else f"{tier['vi']}: {worth}")
-    for loss in entry.pop("violations", ()):
-        is_priced = find_points(loss["vi"])
-        words.append(loss["vi"] if is_priced else f"{loss['vi']}: trừ {write(loss['points'])}")
-    price = {**entry.pop("params", {}), **entry}.get("per_unit")
-    if price and price != entry.get("max") and not find_points(entry["name_vi"]):
-        words.append(f"{write(price)}/lần")
-    for key in ("per_unit", "every"):
-        entry.pop(key, None)
-    if missing := [rule for rule in words if rule not in entry["name_vi"]]:
-        entry["name_vi"] = shorten_text(f"{entry['name_vi']} ({'; '.join(missing)})", NAME_AT_MOST)
-    entry["kind"] = entry["kind"] if entry["kind"] in ADDED else RuleKind.POINTS.value
-    return entry
 
 
 def _report_rules(node: Node, scoring: Scoring, counted: Decimal | None) -> Iterator[Unused]:

@@ -7,11 +7,12 @@ does not know costs a question and never a wrong score.
 
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from models.criteria.rules.kinds import ADDED, RuleKind
 from models.criteria.rules.table import CriteriaTable, Group, Item
+from models.criteria.rules.transcript.applied_numbers import AppliedNumbers, has_amount
 from models.criteria.rules.transcript.bonuses_and_deductions import find_heading_cap
 from models.criteria.rules.transcript.corrections import ColumnRole, FileTable
 from models.criteria.rules.transcript.document import Written
@@ -39,8 +40,6 @@ from models.criteria.rules.transcript.wording import (
 
 MINUS, PLUS = Direction.MINUS, Direction.PLUS
 Entry = Group | Item
-Numbers = set[tuple[str, Decimal | None]]
-"""Points with their direction, which is empty for standard points."""
 
 _DIRECTIONS = {ColumnRole.PLUS: PLUS, ColumnRole.MINUS: MINUS}
 _PRICED = (ColumnRole.POINTS, *_DIRECTIONS)
@@ -111,62 +110,6 @@ class Leftover:
     """The headings that it may be about; none if it is about the whole table."""
     outside: tuple[int, ...] = ()
     """The lines of the headings whose bonuses it puts within their points, but that lie on top."""
-
-
-@dataclass(slots=True)
-class _Uses:
-    """The numbers that some entries of a table apply, by their roles."""
-
-    amounts: Numbers = field(default_factory=set)
-    rates: Numbers = field(default_factory=set)
-    limits: Numbers = field(default_factory=set)
-    shared: Numbers = field(default_factory=set)
-    """The limits for all that an entry adds or takes."""
-    steps: set[Decimal | None] = field(default_factory=set)
-    """For how many occasions the rates are."""
-    outer_limit: Decimal | None = None
-    """The limit of the block around them, beside which a higher one of their own does nothing."""
-
-    def add_limit(self, direction: str, points: Decimal | None) -> None:
-        if points:
-            self.limits.add((direction, points))
-            self.shared.add((direction, points))
-
-    def add_price(self, direction: str, price: Decimal, cap: Decimal | None, every: int) -> None:
-        self.rates.add((direction, price))
-        self.amounts.add((direction, price))
-        self.limits.add((direction, cap))
-        if price != cap:
-            self.steps |= {Decimal(1), Decimal(every)}
-
-    def add_item(self, item: Item) -> None:
-        direction = {RuleKind.BONUS: PLUS, RuleKind.DEDUCTION: MINUS}.get(item.kind, "")
-        self.amounts |= {(direction, x) for x in (item.max, *(x.points for x in item.tiers)) if x}
-        self.amounts |= {("", tier.points) for tier in item.tiers if not tier.points}
-        self.add_limit(direction, item.max)
-        if item.per_unit:
-            self.add_price(direction or PLUS, item.per_unit, item.max, item.every)
-            self.add_limit(direction or PLUS, item.max)
-        for loss in item.violations:
-            self.add_price(MINUS, loss.points, loss.cap, loss.every)
-            self.add_limit(MINUS, None if item.violations[1:] else loss.cap)
-        if item.kind not in ADDED:
-            self.add_limit(MINUS, item.max)
-            self.add_limit(MINUS, item.taken_max)
-
-    def add_group(self, group: Group, direction: str) -> None:
-        self.amounts |= {(direction, group.max), (MINUS, group.taken_max)}
-        self.add_limit(direction, group.max)
-        self.add_limit(MINUS, group.taken_max)
-        if not direction and is_bonus_or_deduction(group.name_vi):
-            self.amounts.add((PLUS, group.max))
-            self.add_limit(PLUS, group.max)
-        elif not direction and all(item.max for item in group.items):
-            self.add_limit(MINUS, group.max)
-
-
-def _holds(numbers: Numbers, amount: Amount) -> bool:
-    return any(x == amount.points and amount.direction in ("", sign) for sign, x in numbers)
 
 
 def find_leftovers(
@@ -266,7 +209,13 @@ class _Audit:
                 headings = self._find_headings(row, sentence, entries)
                 is_merged = any(column in x.merged for x in self.file.rows[row.at + 1 :][:1])
                 is_merged &= role is not ColumnRole.GROUP
-                scope = self._collect_uses(headings) if headings else _Uses() if is_merged else uses
+                scope = (
+                    self._collect_uses(headings)
+                    if headings
+                    else AppliedNumbers()
+                    if is_merged
+                    else uses
+                )
                 unused = [
                     x for x in sentence.amounts if not self._is_used(x, sentence, uses, scope)
                 ]
@@ -331,8 +280,8 @@ class _Audit:
             if not (is_checked or is_retyped or (role in _UNREAD and is_chosen)):
                 yield at, role, split_leading_number(cell)[1] if role in _NAMING else cell
 
-    def _collect_uses(self, entries: Sequence[Entry]) -> _Uses:
-        uses = _Uses()
+    def _collect_uses(self, entries: Sequence[Entry]) -> AppliedNumbers:
+        uses = AppliedNumbers()
         for entry in entries:
             if isinstance(entry, Item):
                 uses.add_item(entry)
@@ -344,9 +293,9 @@ class _Audit:
             uses.add_limit(PLUS, self.draft.bonus_limits.get(self.rows[entry.code]))
         return uses
 
-    def _collect_totals(self) -> _Uses:
+    def _collect_totals(self) -> AppliedNumbers:
         """Return what a row outside all entries may name: the table's totals and its caps."""
-        table, uses = self.table, _Uses()
+        table, uses = self.table, AppliedNumbers()
         total, bonus = table.scale.base_max, table.bonus.max if table.bonus else Decimal(0)
         totals = (total, total + bonus, self.draft.stated, self.file.transcript.total)
         for points in (*totals, *(part.max for part in table.sections)):
@@ -386,7 +335,9 @@ class _Audit:
         is_wider = (is_note and _SHARED.search(text)) or _WIDER.search(text)
         return (parent,) if is_wider and parent.children[1:] else ()
 
-    def _is_used(self, amount: Amount, sentence: Sentence, uses: _Uses, scope: _Uses) -> bool:
+    def _is_used(
+        self, amount: Amount, sentence: Sentence, uses: AppliedNumbers, scope: AppliedNumbers
+    ) -> bool:
         if amount.is_limit:
             table, is_shared = self.table, _SHARED.search(sentence.text)
             if amount.points == table.scale.base_max and _AT_MOST.search(sentence.text):
@@ -395,18 +346,20 @@ class _Audit:
                 scope.outer_limit and amount.points and amount.points > scope.outer_limit
             )
             limits = scope.shared if is_shared else scope.limits
-            return not amount.is_rate and (_holds(limits, amount) or (is_moot and not is_shared))
+            return not amount.is_rate and (
+                has_amount(limits, amount) or (is_moot and not is_shared)
+            )
         if amount.is_rate:
             is_worth = not amount.direction and ("", amount.points) in uses.amounts
             is_start = is_worth and amount.points == self.table.scale.base_max
-            return _holds(uses.rates, amount) or is_start or (is_worth and bool(uses.rates))
+            return has_amount(uses.rates, amount) or is_start or (is_worth and bool(uses.rates))
         if amount.direction == PLUS and not _BEYOND.search(sentence.text):
-            return _holds(uses.amounts, amount) or ("", amount.points) in uses.amounts
+            return has_amount(uses.amounts, amount) or ("", amount.points) in uses.amounts
         is_floor = amount.points == 0 and _FLOOR.search(sentence.rest)
-        return _holds(uses.amounts, amount) or bool(is_floor and uses.rates)
+        return has_amount(uses.amounts, amount) or bool(is_floor and uses.rates)
 
     def _has_loose_quantity(
-        self, sentence: Sentence, entries: Sequence[Entry], uses: _Uses, is_name: bool
+        self, sentence: Sentence, entries: Sequence[Entry], uses: AppliedNumbers, is_name: bool
     ) -> bool:
         """Tell whether a sentence has a number that is neither counted nor a mere condition."""
         if not sentence.amounts:
@@ -425,7 +378,12 @@ class _Audit:
         return any(words in tier.vi for tier in tiers)
 
     def _has_loose_words(
-        self, row: FileRow, sentence: Sentence, entries: Sequence[Entry], uses: _Uses, is_name: bool
+        self,
+        row: FileRow,
+        sentence: Sentence,
+        entries: Sequence[Entry],
+        uses: AppliedNumbers,
+        is_name: bool,
     ) -> bool:
         """Tell whether a sentence says more about scoring than its amounts do."""
         words, is_block = sentence.rest, row.at in self.blocks

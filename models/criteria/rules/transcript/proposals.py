@@ -13,7 +13,8 @@ from models.criteria.rules.answers import Answer
 from models.criteria.rules.items import compute_item_points
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.table import CriteriaTable, Item, read_table
-from models.criteria.rules.transcript.document import IMPORTED, free_entry
+from models.criteria.rules.transcript.document import IMPORTED
+from models.criteria.rules.transcript.entries import remove_rule
 from models.criteria.rules.transcript.scoring import find_points
 from models.criteria.rules.transcript.wording import (
     count_per_price,
@@ -79,7 +80,7 @@ def decline_rules(data: Mapping[str, Any], codes: Collection[str]) -> dict[str, 
         waiting += inside
         # A deduction inside a part has no points that could be given freely.
         if entry.get("code") in codes and not inside and entry.get("max") != 0:
-            free_entry(entry)
+            remove_rule(entry)
     return changed
 
 

@@ -26,7 +26,7 @@ from models.criteria.rules.transcript.structure.row_numbers import (
     are_linked,
     find_parents,
 )
-from models.criteria.rules.transcript.structure.weights import scale_weights
+from models.criteria.rules.transcript.structure.weights import share_points_by_weight
 from models.criteria.rules.transcript.wording import (
     find_reference,
     is_bonus,
@@ -185,7 +185,7 @@ def _read_with_sums(
     if not items:
         return TableBody(LevelReading([], 0, 0, ZERO), None, [])
     _hint_levels(items, {place for place, _, _ in sums})
-    scale_weights(items)
+    share_points_by_weight(items)
     total, end, taken = _assign_sums(items, sums)
     items, tail = _split_tail(items, end, {place for place, _, _ in sums})
     if total is None and (body := _try_last_as_total(items, tail)):

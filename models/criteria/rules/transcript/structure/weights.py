@@ -36,7 +36,7 @@ def convert_weights(rows: Sequence[FileRow], columns: Columns) -> list[FileRow]:
     return converted
 
 
-def scale_weights(entries: Sequence[UnplacedLine]) -> None:
+def share_points_by_weight(entries: Sequence[UnplacedLine]) -> None:
     """Where the weights inside most parts add up to 100, make them shares of their part."""
     parents = find_parents([entry.line.level for entry in entries])
     added: dict[int, Decimal] = defaultdict(Decimal)

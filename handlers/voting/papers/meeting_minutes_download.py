@@ -1,4 +1,4 @@
-"""The minutes of a meeting, from its roll call and its votes."""
+"""A meeting's minutes as files, and the route that sends them."""
 
 from dataclasses import replace
 from datetime import date
@@ -12,7 +12,7 @@ from handlers.meetings.rollcall import load_roll_as_keeper
 from handlers.scoring.score_table.ranking import find_agreed_table
 from handlers.screen import File, Screen
 from handlers.turn import Turn
-from handlers.voting.papers.minutes import build_minutes_paper as minutes_paper
+from handlers.voting.papers.meeting_minutes_paper import build_minutes_paper as minutes_paper
 from models.dossier.queries.dossier import DossierState, dossier_state, dossiers_sent
 from models.dossier.queries.dossier_facts import list_differences
 from models.dossier.rules.dossier import PaperKind
