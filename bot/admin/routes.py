@@ -26,7 +26,9 @@ PAGES = (
     AdminPage("/cum/{code}/nhac-moi", clusters.show_cluster, invitations.ask_head),
     AdminPage("/cum/{code}/in", clusters.show_cluster, invitations.print_codes),
     AdminPage("/cum/{code}/xoa", clusters.confirm_removal, clusters.remove_or_archive),
-    AdminPage("/cum/{code}/ho-so/{year}", dossiers.show_dossier, dossiers.answer_dossier),
+    AdminPage(
+        "/cum/{code}/ho-so/{year}", dossiers.show_dossier, dossiers.receive_or_return_dossier
+    ),
     AdminPage("/cum/{code}/ho-so/{year}/zip", dossiers.download_dossier),
     AdminPage("/tong-hop", cluster_overview.export_results),
     AdminPage(

@@ -17,7 +17,7 @@ from handlers.documents.stored_editions import (
 )
 from handlers.dossier import dossier_papers
 from handlers.dossier.cluster_report import OwnParts
-from handlers.dossier.dossier_differences import (
+from handlers.dossier.dossier_differences_view import (
     describe_changed_honour,
     describe_changed_office,
     describe_corrected_names,

@@ -9,7 +9,7 @@ from markupsafe import Markup
 
 from handlers.dossier import dossier_steps as steps
 from handlers.dossier.dossier_details_view import name_detail
-from handlers.dossier.dossier_differences import warn_of_differences
+from handlers.dossier.dossier_differences_view import warn_of_differences
 from handlers.dossier.dossier_progress import DossierProgress, PaperCheck
 from handlers.formatting import home_button
 from handlers.i18n import Translator

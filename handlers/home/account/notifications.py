@@ -8,7 +8,7 @@ from handlers.turn import Turn
 from models.people.actions.channels import notification_addresses as act
 from models.people.actions.channels.push import delete_subscription
 from models.people.queries.delivery_settings import list_notification_addresses
-from models.people.queries.push import PUSH, PushDevice, list_push_devices
+from models.people.queries.push import PUSH, PushDevice, list_signed_in_browsers
 from models.people.refusals import NoSuchAddress
 from models.people.tables import AddressKind
 from models.shared.refusals import UnknownButton
@@ -42,7 +42,9 @@ def show_notification_settings(turn: Turn) -> Screen:
 
 def _list_devices(turn: Turn) -> tuple[PushDevice, ...]:
     return (
-        list_push_devices(turn.session, turn.me.person_id) if PUSH in turn.notifier_contacts else ()
+        list_signed_in_browsers(turn.session, turn.me.person_id)
+        if PUSH in turn.notifier_contacts
+        else ()
     )
 
 

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field, replace
 
-from handlers.dossier.dossier_differences import warn_of_differences
+from handlers.dossier.dossier_differences_view import warn_of_differences
 from handlers.formatting import period_name
 from handlers.home.reader_facts import Situation
 from handlers.home.tasks.task import Task, make_task_from_button

@@ -15,7 +15,7 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from models.scoring import access
 from models.scoring.actions.time_limits import end_timer, set_timer
-from models.scoring.queries.time_limits import STAGES_OF, Timer, get_chosen_limit, list_limits
+from models.scoring.queries.time_limits import STAGES_OF, Timer, get_chosen_deadline, list_limits
 from models.scoring.rules.stages import Stage
 from models.shared.dates import parse_moment
 from models.shared.refusals import UnknownButton
@@ -97,7 +97,7 @@ def write_timer_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     timer, until = Timer(params["timer"]), datetime.fromisoformat(params["until"])
     cut_short = until > turn.now and period.stage not in STAGES_OF[timer]
     # The letter about the locked table says that objections have ended.
-    if cut_short or period.stage.is_fixed or get_chosen_limit(period, timer) != until:
+    if cut_short or period.stage.is_fixed or get_chosen_deadline(period, timer) != until:
         return None
     return view.render_time_limit_letter(
         read_period_state(turn, period), timer, until, turn.now, turn.t

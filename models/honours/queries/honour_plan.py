@@ -30,7 +30,7 @@ from models.scoring.tables import TableVersion
 from models.shared.dates import local_date
 from models.voting.queries.motion import has_roll, list_unit_ids_on_ballot
 from models.voting.queries.opening import load_agreed_table, load_voting_rules
-from models.voting.rules.motion import MotionKind, usual_form, usual_terms
+from models.voting.rules.motion import MotionKind, get_default_voting_form, usual_terms
 from models.voting.rules.usual_motions import MotionDraft, map_merits, unit_option
 from models.voting.tables import MotionState
 
@@ -350,7 +350,7 @@ def draft_plan(session: Session, plan: HonourPlan, source: str) -> list[MotionDr
         plan.ground.period_id,
     )
     names = {row.unit_id: row.name for row in plan.rows}
-    form = usual_form(MotionKind.HONOUR, ballot)
+    form = get_default_voting_form(MotionKind.HONOUR, ballot)
     drafts = [
         MotionDraft(
             MotionKind.HONOUR,

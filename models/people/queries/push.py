@@ -50,7 +50,7 @@ def find_application_server_key(session: Session) -> str:
     return session.exec(select(PushKey.application_server_key)).first() or ""
 
 
-def list_push_devices(session: Session, person_id: int) -> tuple[PushDevice, ...]:
+def list_signed_in_browsers(session: Session, person_id: int) -> tuple[PushDevice, ...]:
     """Return a person's signed-in browsers, the oldest first."""
     rows = session.exec(
         select(Device, PushSubscription)
@@ -77,7 +77,7 @@ def _judge(subscription: PushSubscription | None) -> PushState:
 def is_pushed(session: Session, person_id: int) -> bool:
     """Tell whether one of a person's browsers is known to show notifications."""
     return any(
-        device.state is PushState.WORKING for device in list_push_devices(session, person_id)
+        device.state is PushState.WORKING for device in list_signed_in_browsers(session, person_id)
     )
 
 

@@ -15,7 +15,7 @@ from models.scoring.actions.period_helpers import (
     refresh_period,
 )
 from models.scoring.actions.stage_changes import close_scoring
-from models.scoring.queries.time_limits import Timer, get_chosen_limit, list_limits
+from models.scoring.queries.time_limits import Timer, get_chosen_deadline, list_limits
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet
 from models.shared.refusals import DateInPast
@@ -56,7 +56,7 @@ def _change_limit(
 ) -> None:
     sheets = lock_sheets(session, period)
     before = set(list_limits(session, period, timer, now))
-    previous = get_chosen_limit(period, timer)
+    previous = get_chosen_deadline(period, timer)
     _store_limit(period, sheets, timer, until)
     after = set(list_limits(session, period, timer, now))
     if previous == until and before == after:

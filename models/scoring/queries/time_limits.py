@@ -41,7 +41,7 @@ class UnitLimit:
     is_returned: bool
 
 
-def get_chosen_limit(period: Period, timer: Timer) -> datetime | None:
+def get_chosen_deadline(period: Period, timer: Timer) -> datetime | None:
     """Return the limit that the head has set for all units, if she has set one."""
     return {
         Timer.SHEETS: period.late_until,

@@ -16,7 +16,7 @@ from models.shared.dates import local_date
 from models.voting.actions import agenda
 from models.voting.queries.motion import find_last_agenda_position
 from models.voting.queries.opening import load_voting_rules
-from models.voting.rules.motion import MotionKind, usual_form, usual_terms
+from models.voting.rules.motion import MotionKind, get_default_voting_form, usual_terms
 from models.voting.rules.usual_motions import MotionDraft
 from models.voting.tables import Motion, MotionState, ReviewSession
 
@@ -95,7 +95,7 @@ def _put(
     ):
         draft = MotionDraft(
             kind,
-            usual_form(kind, ballot),
+            get_default_voting_form(kind, ballot),
             usual_terms(kind, ballot, source),
             subject={"comment": open_comment.comment_id},
         )

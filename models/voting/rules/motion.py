@@ -439,7 +439,7 @@ def _ties(kind: MotionKind, ballot: BallotRules) -> tuple[TieStep, ...]:
     return (*again, TieStep.CRITERIA, TieStep.LOT)
 
 
-def usual_form(kind: MotionKind, ballot: BallotRules) -> VotingForm:
+def get_default_voting_form(kind: MotionKind, ballot: BallotRules) -> VotingForm:
     """Return a motion's default form: secret for votes on units if the table says so."""
     secret = ballot.secret and kind in _CHOSEN | _OFFICES
     return VotingForm.SECRET if secret else VotingForm.OPEN

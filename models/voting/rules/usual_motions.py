@@ -26,7 +26,7 @@ from models.voting.rules.motion import (
     MotionTerms,
     Option,
     VotingForm,
-    usual_form,
+    get_default_voting_form,
     usual_terms,
 )
 
@@ -252,7 +252,7 @@ def _proposals(agreed: AgreedTable, ballot: BallotRules, source: str) -> list[Mo
     return [
         MotionDraft(
             MotionKind.HONOUR,
-            usual_form(MotionKind.HONOUR, ballot),
+            get_default_voting_form(MotionKind.HONOUR, ballot),
             usual_terms(MotionKind.HONOUR, ballot, source),
             subject={"unit": unit.unit_id, "honour": honour.code, "period": agreed.period_id},
             unit_name=unit.name,
@@ -300,7 +300,7 @@ def _choice(
     terms = usual_terms(MotionKind.CHOICE, ballot, source)
     return MotionDraft(
         MotionKind.CHOICE,
-        usual_form(MotionKind.CHOICE, ballot),
+        get_default_voting_form(MotionKind.CHOICE, ballot),
         replace(terms, seats=places, merits=map_merits(agreed.table, agreed.units, options)),
         options,
         {"honour": honour.code, "period": agreed.period_id},
@@ -370,4 +370,6 @@ def _election(
     options = tuple(unit_option(unit.unit_id, unit.name) for unit in units)
     option_merits = map_merits(agreed.table, agreed.units, options) if agreed else {}
     terms = replace(usual_terms(kind, ballot, source), merits=option_merits)
-    return MotionDraft(kind, usual_form(kind, ballot), terms, options, {"year": year + 1})
+    return MotionDraft(
+        kind, get_default_voting_form(kind, ballot), terms, options, {"year": year + 1}
+    )

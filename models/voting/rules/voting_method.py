@@ -3,7 +3,7 @@
 from enum import StrEnum
 
 from models.criteria.rules.settings import BallotRules
-from models.voting.rules.motion import MotionKind, VotingForm, usual_form
+from models.voting.rules.motion import MotionKind, VotingForm, get_default_voting_form
 
 
 class Manner(StrEnum):
@@ -31,7 +31,7 @@ def list_manners(kind: MotionKind, ballot: BallotRules) -> tuple[Manner, ...]:
 def choose_form(manner: Manner, kind: MotionKind, ballot: BallotRules) -> VotingForm:
     """Return a motion's form in this manner, or its usual form where the manner is not allowed."""
     if manner is Manner.PHONES or manner not in list_manners(kind, ballot):
-        return usual_form(kind, ballot)
+        return get_default_voting_form(kind, ballot)
     return VotingForm.OPEN if manner is Manner.HANDS else VotingForm.PAPER
 
 

@@ -22,7 +22,7 @@ from models.voting.rules.motion import (
     VotingForm,
     check_motion,
     exact_share,
-    usual_form,
+    get_default_voting_form,
     usual_terms,
 )
 from models.voting.rules.usual_motions import (
@@ -288,9 +288,9 @@ def test_the_other_defaults_of_the_table_are_taken_over():
     assert terms.ties == (TieStep.CRITERIA, TieStep.LOT)
     assert not terms.source, "this table states no majority to be cited for"
     assert usual_terms(MotionKind.HEAD, ballot_rules).own_unit is OwnUnitRule.ALLOWED
-    assert usual_form(MotionKind.HONOUR, ballot_rules) is VotingForm.OPEN
-    assert usual_form(MotionKind.HONOUR, USUAL_BALLOT) is VotingForm.SECRET
-    assert usual_form(MotionKind.SCORE_TABLE, USUAL_BALLOT) is VotingForm.OPEN
+    assert get_default_voting_form(MotionKind.HONOUR, ballot_rules) is VotingForm.OPEN
+    assert get_default_voting_form(MotionKind.HONOUR, USUAL_BALLOT) is VotingForm.SECRET
+    assert get_default_voting_form(MotionKind.SCORE_TABLE, USUAL_BALLOT) is VotingForm.OPEN
 
 
 def test_orders_and_opinions_have_no_majority():
