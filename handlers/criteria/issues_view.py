@@ -1,5 +1,6 @@
 """Word what is open about an imported table, and its remedies."""
 
+import re
 from collections.abc import Mapping
 from decimal import Decimal
 
@@ -24,6 +25,7 @@ BONUS_PLACES: Mapping[str, str] = {
     BonusPlace.INSIDE: N_("Count the bonuses in it"),
     BonusPlace.OUTSIDE: N_("Add the bonuses on top"),
 }
+_STEP = re.compile(r"(?:\b(?:mỗi|cứ)\b[^0-9;.]{0,30}|/)([0-9][0-9,]{0,4} ?%)", re.IGNORECASE)
 _KINDS: Mapping[str, str] = {
     RowKind.CEILING: N_("Count at most %(given)s"),
     RowKind.SUM: N_("Take the sum, %(found)s"),
@@ -103,6 +105,12 @@ def ask_about(issue: Issue, review: Review, t: Translator) -> GridQuestion:
     offered = {remedy.value for remedy in issue.remedies if remedy.rows == 1}
     if issue.cause is IssueCause.PRICE and Direction.MINUS not in offered:
         return GridQuestion(t("Does it start from 0 and add for each time?").unescape(), fixes)
+    if issue.cause is IssueCause.DEDUCTION and Times.ONCE in offered:
+        return GridQuestion(t("Is it taken off only once, or for each occasion?").unescape(), fixes)
+    if Times.EACH in offered and Times.ONCE not in offered and (step := _STEP.search(issue.words)):
+        return GridQuestion(
+            t("Does each %(step)s count as one occasion?", step=step[1]).unescape(), fixes
+        )
     words = shorten_cell(issue.words, GLIMPSE if issue.cause is IssueCause.COLUMN else 2 * GLIMPSE)
     return GridQuestion(
         t(_QUESTIONS[issue.cause], words=words, **_write_sums(issue, t)).unescape(), fixes

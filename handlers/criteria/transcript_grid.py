@@ -24,6 +24,7 @@ from handlers.file_grid import (
 )
 from handlers.i18n import N_, Translator
 from handlers.layout import Status
+from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.transcript.corrections import (
     ALL_TABLES,
     CHOSEN_KINDS,
@@ -235,6 +236,8 @@ class _Builder:
         self.review, self.t = review, t
         self.issues = {issue.row: issue for issue in issues}
         self.related = {row for issue in issues for row in issue.related}
+        # A phone shows only the open rows; a wrong answer must stay in sight to be noticed.
+        self.related.update(review.table.last_corrected if issues else ())
         lines, written = review.table.transcript.lines, review.written
         prices = written.prices if written else {}
         self.directions = {lines[at].row: price.directions for at, price in prices.items()}
@@ -317,7 +320,7 @@ class _Builder:
             return FileCell("", "rule", question=ask_about(self.issues[at], self.review, t))
         chosen = self.review.table.marks.get(f"price.{at}")
         is_free = chosen == Direction.FREE or at in self.declined
-        examples = "\n".join(summarize_rule(rule, t) for rule in row.rules)
+        examples = "\n".join(self._describe_rules(row))
         # A bonus or deduction that is scored itself names its limit in its example.
         is_block = row.is_block and not (row.rules or row.free)
         if (row.kind is RowKind.CEILING or is_block) and row.points:
@@ -346,6 +349,14 @@ class _Builder:
         label = t("Rule of row %(number)s", number=at + 1)
         control = offer_choice(f"price.{at}", label, t("Change"), labels)
         return FileCell(examples, "rule", control=control, fixes=fixes)
+
+    def _describe_rules(self, row: RowReview) -> Iterator[str]:
+        """Yield the examples of a row's rules; those of an item's bonus are named as such."""
+        for rule in row.rules:
+            examples = summarize_rule(rule, self.t)
+            if row.kind in STANDARD and rule.item.kind is RuleKind.BONUS:
+                examples = self.t("Bonus: %(examples)s", examples=examples).unescape()
+            yield examples
 
     def _describe_limits(self, row: RowReview) -> Iterator[str]:
         """Say how much the rows below a heading take away and add at most."""

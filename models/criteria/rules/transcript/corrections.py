@@ -78,6 +78,7 @@ GROUP_KINDS = (RowKind.PART, RowKind.GROUP, RowKind.WHOLE, *SUMMING, *ASIDE)
 _FEWEST_ROWS = 3
 WAIVE = "waive"
 """The value of `proviso.<row>`: count without the words that no rule can follow."""
+_ROW_KEY = re.compile(r"(?!role|rule)[a-z]+\.([0-9]+)")
 _STILL = ("price.", "times.", "rule.", "proviso.", "bonus.", "keep.", "takes", "gives", "total")
 
 
@@ -132,6 +133,8 @@ class FileTable:
     names: Sequence[str]
     """How each of the file's tables begins; `chosen` is an index, or ALL_TABLES."""
     chosen: str
+    last_corrected: Collection[int] = ()
+    """The rows that the last correction names."""
 
 
 def check_correction(key: str, value: str) -> tuple[str, str]:
@@ -166,6 +169,8 @@ def read_corrected(
     rows = join_side_columns(plain)
     # What was corrected in another table says nothing about this one.
     start = max((at for at, (key, _) in enumerate(corrections) if key == "table"), default=0)
+    last_keys = (single for key, _ in corrections[-1:] for single in _split_key(key))
+    last = {int(row[1]) for key in last_keys if (row := _ROW_KEY.match(key))}
     corrections = [(single, x) for key, x in corrections[start:] for single in _split_key(key)]
     marks = {key: value for key, value in corrections if value not in (OUT, IN, *SUMMING)}
     tables = find_tables(rows) or [_take_fullest_grid(rows)]
@@ -215,7 +220,7 @@ def read_corrected(
     names = [x.entries[0].line.name if x.entries else "" for x, _ in tables]
     sums = dict(body.sums)
     return FileTable(
-        rows, grids, roles, leaders, inside, elsewhere, transcript, sums, marks, names, named
+        rows, grids, roles, leaders, inside, elsewhere, transcript, sums, marks, names, named, last
     )
 
 

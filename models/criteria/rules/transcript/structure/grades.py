@@ -25,6 +25,11 @@ _FILLER = re.compile(
     r"|(?: (?:đạt|có|tổng|số|điểm|nếu|khi))+$(?<!không đạt)(?<!chưa đạt)",
     re.IGNORECASE,
 )
+_REST = re.compile(
+    r"\W*(?:các (?:đơn vị|trường hợp) )?còn lại:? (?:là |xếp loại:? )?([^0-9;]{1,60}?)\.?",
+    re.IGNORECASE,
+)
+"""The lowest grade, which has no range of its own."""
 _PIECES = re.compile(r"[:()|,;.=→]| [-–] ")
 _WRAPPED = re.compile(r"\n(?=[a-zđ]\w)|(?:(?<=đến)|(?<=ưới)|(?<=ừ))\n")
 _EDGES = re.compile(r"^\W+|(?!(?<=\b[A-E])\+)\W+$")
@@ -88,6 +93,8 @@ def _split_row(row: FileRow) -> Iterator[str]:
 
 
 def _read_band(text: str, row: int, total: Decimal) -> _Band | None:
+    if (rest := _REST.fullmatch(text)) and _NAME.search(rest[1]):
+        return _Band(Grade(rest[1][0].upper() + rest[1][1:], Decimal(0)), None, row, is_all=True)
     match = _RANGE.search(text) if len(text) <= _LONGEST_TEXT else None
     if match is None or ("%" in match[0] and "điểm" not in text.lower()):
         return None
