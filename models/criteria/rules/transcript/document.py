@@ -397,7 +397,7 @@ class _Writer:
                     RuleKind.GROUP, {"max": to_document_number(most)}, kept=list_words(row)
                 )
                 entry = self._write_words(row, scoring)
-                self.unused[row.at] = [x for x in self.unused[row.at] if x.points != own]
+                self.unused[row.at] = [x for x in self.unused[row.at] if x.points != most]
                 entry["children"] = self._write_beside_rows(row.children, kind, most, depth + 1)
                 entries.append(entry | write_ceiling(most, entry))
             else:

@@ -127,11 +127,10 @@ def _is_price(line: Line) -> bool:
 def _find_price_headings(entries: Sequence[UnplacedLine], parents: Sequence[int]) -> set[int]:
     """Find the numbered lines whose amount is no price, but limits the prices listed below it."""
     below: dict[int, list[UnplacedLine]] = defaultdict(list)
+    with_items = {at for x, at in zip(entries, parents, strict=True) if x.line.is_scored}
     for entry, parent in zip(entries, parents, strict=True):
-        is_priced = not entry.line.is_scored and (
-            _is_price(entry.line) or list_point_mentions(entry.line.text)
-        )
-        if parent != ROOT and is_priced and entry.number.style:
+        is_priced = _is_price(entry.line) or list_point_mentions(entry.line.text)
+        if parent not in with_items and parent != ROOT and is_priced and entry.number.style:
             below[parent].append(entry)
     return {
         at
@@ -151,8 +150,7 @@ class _Search:
         self.hinted = find_parents(levels)
         limits = _find_price_headings(entries, self.hinted)
         for at, parent in enumerate(self.hinted):
-            is_limited = parent in limits and not self.lines[at].is_scored
-            if parent != ROOT and _is_price(self.lines[parent]) and not is_limited:
+            if parent != ROOT and _is_price(self.lines[parent]) and parent not in limits:
                 self.hinted[at] = self.hinted[parent]
         self.stated = {at: line.points for at, line in enumerate(self.lines) if line.is_scored}
         self.beside = {at for at, line in enumerate(self.lines) if _is_aside(line)}

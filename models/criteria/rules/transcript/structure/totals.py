@@ -279,11 +279,9 @@ def _assign_sums(
                 heading.line.up_to or entry.line.up_to or "toi da" in fold_text(entry.line.name)
             )
             heading.line = replace(heading.line, points=heading.line.points or points, up_to=is_cap)
-        elif has_bonus and total == added[ROOT]:
-            end = min(end, place)
         else:
             above.unused.append(Unused(UnusedKind.PARAGRAPH, entry.row.text, points=points or None))
-            taken[-1] = entry.row.at, ZERO
+            taken[-1] = entry.row.at, points if has_bonus and total == added[ROOT] else ZERO
             end = min(end, place) if place > first and is_last else end
         if entry.line.more or entry.line.proof or entry.line.plus or entry.line.minus:
             above.unused.append(Unused(UnusedKind.PARAGRAPH, entry.row.text))
