@@ -25,6 +25,7 @@ from models.criteria.rules.transcript.model import (
     USUAL_SCALES,
     BonusPlace,
     Direction,
+    Grade,
     Line,
     RowKind,
     Times,
@@ -145,7 +146,7 @@ def build_draft(
     """
     choices = {answer.what: answer.value for answer in answers if answer.line == WHOLE}
     root = _build_tree(found, answers)
-    stated = _uncount_bonus(root, found.total)
+    stated = _uncount_bonus(root, found.total, found.grades)
     spans = list_spans(root)
     marked = [*_take_marked(root), *split_bonuses(root)]
     place_prices(root)
@@ -323,17 +324,20 @@ def _is_marked_group(node: Node) -> bool:
     return bool(node.added) and (is_heading or has_items)
 
 
-def _uncount_bonus(root: Node, total: Decimal | None) -> Decimal | None:
+def _uncount_bonus(root: Node, total: Decimal | None, grades: Sequence[Grade]) -> Decimal | None:
     """Keep a bonus that the total includes as a bonus, if its points only cap its items.
 
-    So it is if open-ended deductions stand beside it, or if only the rest makes a usual scale.
-    Returns the total without it.
+    So it is if open-ended deductions stand beside it, if only the rest makes a usual scale, or if
+    it is the last part and every grade can be reached without it. Returns the total without it.
     """
     has_deductions = any(is_minus(x.line.name) and x.line.points is None for x in root.children)
+    scored = [node for node in root.children if node.worth and not is_minus(node.line.name)]
     for node in root.children:
         line, is_beside_base = node.line, has_deductions or node.added != node.worth
         rest = (total or ZERO) - (line.points or ZERO)
         is_beside_base |= rest in USUAL_SCALES and total not in USUAL_SCALES
+        is_last = bool(scored[1:]) and node is scored[-1]
+        is_beside_base |= is_last and all(grade.least <= rest for grade in grades)
         is_cap = line.counted and is_bonus(line.name) and node.children and is_beside_base
         if is_cap and not line.marked and total and line.points and line.points < total:
             node.line, total = replace(line, counted=False), total - line.points

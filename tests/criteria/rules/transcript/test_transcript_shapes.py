@@ -60,8 +60,8 @@ TABLES = {
         - | Có bài dự thi | 02đ
         | Cộng | 100đ
         """,
-        [[30, 25], [20, 20], [3, 2]],
-        [],
+        [[30, 25], [20, 20]],
+        [None, None],
         [],
     ),
     "a youth union's merged cells": (

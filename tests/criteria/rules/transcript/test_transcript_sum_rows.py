@@ -63,3 +63,15 @@ def test_a_heading_above_all_parts_may_state_the_total(points, is_ticked):
     owner = Owner(HEADINGS, f"A | Điểm chuẩn | {points}", PARTS, BONUSES.replace("III", "B"))
 
     assert (owner.is_ticked, owner.causes) == (is_ticked, [])
+
+
+@pytest.mark.parametrize(("best", "standard"), [(85, 90), (95, 100)])
+def test_bonuses_within_the_total_stay_bonuses_unless_a_grade_needs_them(best, standard):
+    bonuses = "III | Điểm thưởng | 10\n1 | Bằng khen | 6\n2 | Giấy khen | 4"
+    grades = f"Xuất sắc: từ {best} điểm; Tốt: từ 70 đến dưới {best} điểm; Khá: dưới 70 điểm"
+    parts = PARTS.replace("| 60", "| 50").replace("kế hoạch | 40", "kế hoạch | 30")
+    owner = Owner(HEADINGS, parts, bonuses, TOTAL, grades)
+
+    assert owner.is_ticked
+    assert read_table(owner.data).scale.base_max == standard
+    assert len(owner.data["grades"]["bands"]) == 3
