@@ -39,7 +39,7 @@ async def program():
         output += (await process.stdout.read()).decode()
         ended = await process.wait()
     assert ended == 0, output
-    assert "Traceback" not in output
+    assert "Traceback" not in output, output
 
 
 async def phone(stage, *words):
