@@ -178,7 +178,7 @@ class Database:
 
     def close(self) -> None:
         """Cancel queued work, wait for running work, and close the connections."""
-        self._committer.cancel_queued()
+        self._committer.close()
         self._threads.shutdown(wait=True)
         self.relay.stop()
         self.engine.dispose()

@@ -15,7 +15,7 @@ from dataclasses import dataclass
 from typing import Any, TypeVar, cast
 
 from sqlalchemy import Connection, Engine
-from sqlalchemy.exc import DBAPIError, OperationalError
+from sqlalchemy.exc import OperationalError
 
 T = TypeVar("T")
 
@@ -100,6 +100,7 @@ class GroupCommitter:
         self._queue: deque[_QueuedWork] = deque()
         self._thread = _ThreadState()
         self._is_running = False
+        self._is_closed = False
 
     @property
     def connection(self) -> Connection | None:
@@ -107,17 +108,34 @@ class GroupCommitter:
         return self._thread.connection
 
     def submit(self, work: Callable[[], T]) -> asyncio.Future[T]:
-        """Queue work behind all earlier work; the future resolves after its commit."""
+        """Queue work behind all earlier work; the future resolves after its commit.
+
+        Raises RuntimeError after `close`, as an executor does after its shutdown.
+        """
+        if self._is_closed:
+            raise RuntimeError("the database is closed")
         queued = _QueuedWork(work, asyncio.get_running_loop().create_future())
         self._queue.append(queued)
         if not self._is_running:
             self._start_group()
         return queued.future
 
+    def close(self) -> None:
+        """Refuse new work, and cancel the work that has not started."""
+        self._is_closed = True
+        self.cancel_queued()
+
     def cancel_queued(self) -> None:
         """Cancel the work that has not started."""
-        while self._queue:
-            self._queue.popleft().future.cancel()
+        while queued := self._take_next():
+            queued.future.cancel()
+
+    def _take_next(self) -> _QueuedWork | None:
+        # Both threads take from the queue, so it may be empty just after a test for emptiness.
+        try:
+            return self._queue.popleft()
+        except IndexError:
+            return None
 
     def _start_group(self) -> None:
         self._run_in_thread(self._run_group).add_done_callback(self._finish_group)
@@ -133,16 +151,22 @@ class GroupCommitter:
     def _run_group(self) -> list[_QueuedWork]:
         """Run queued work, including what arrives meanwhile, in one transaction."""
         until = time.perf_counter() + MAX_GROUP_SECONDS
-        done = [self._queue.popleft()]
+        if not (first := self._take_next()):
+            return []
+        done = [first]
         try:
             with self._open_group() as driver:
-                done[0].run()
+                first.run()
                 # On a full disk SQLite rolls back the whole transaction, which ends the group.
-                while self._queue and time.perf_counter() < until and driver.in_transaction:
-                    done.append(self._queue.popleft())
-                    done[-1].run()
-        except (sqlite3.Error, DBAPIError) as error:  # the whole group was rolled back
-            lost = error if isinstance(error, DBAPIError) else OperationalError("", None, error)
+                while (
+                    time.perf_counter() < until
+                    and driver.in_transaction
+                    and (queued := self._take_next())
+                ):
+                    done.append(queued)
+                    queued.run()
+        except Exception as error:  # noqa: BLE001 - nothing is committed; every caller must hear it
+            lost = OperationalError("", None, error) if isinstance(error, sqlite3.Error) else error
             for queued in done:
                 queued.error = lost
         return done

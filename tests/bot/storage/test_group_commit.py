@@ -1,12 +1,14 @@
 """On SQLite what waits is committed together, and each unit of work stays a transaction."""
 
 import asyncio
+from collections import deque
 from datetime import UTC, datetime
 from threading import Event
 
 import pytest
 from sqlalchemy import event, text
 from sqlalchemy.exc import DBAPIError, OperationalError
+from sqlalchemy.exc import TimeoutError as PoolTimeout
 from sqlmodel import select
 
 from bot import group_commit
@@ -87,3 +89,66 @@ async def test_closing_the_database_cancels_queued_work(database):
     told = await asyncio.gather(first, second, return_exceptions=True)
 
     assert database.do(names) == [outcome for outcome in told if isinstance(outcome, str)]
+
+
+@pytest.fixture
+async def loop_errors():
+    """The exceptions of callbacks, which the event loop would only log."""
+    errors = []
+    asyncio.get_running_loop().set_exception_handler(lambda _, context: errors.append(context))
+    return errors
+
+
+async def test_a_group_whose_work_was_cancelled_before_it_began_ends_quietly(database, loop_errors):
+    held = Event()
+    database.in_thread(held.wait)
+    cancelled = database.soon(lambda: database.do(put("a")))
+    database._committer.cancel_queued()
+    held.set()
+    await database.in_thread(list)
+
+    assert await database.run(names) == []
+    assert cancelled.cancelled()
+    assert loop_errors == []
+
+
+async def test_running_work_is_committed_when_the_rest_is_cancelled_under_it(database):
+    class EmptiedAtTheLastMoment(deque):
+        def popleft(self):
+            if len(self) == 1:
+                super().popleft().future.cancel()
+            return super().popleft()
+
+    database._committer._queue = EmptiedAtTheLastMoment()
+
+    async with asyncio.timeout(30):
+        first, second = await at_once(database, put("a"), put("b"))
+
+    assert first == "a"
+    assert isinstance(second, asyncio.CancelledError)
+    assert database.do(names) == ["a"]
+
+
+async def test_work_after_closing_is_refused_and_running_work_is_reported(database, loop_errors):
+    started = Event()
+    running = database.soon(lambda: started.set() or database.do(put("a")))
+    started.wait()
+    database.close()
+
+    with pytest.raises(RuntimeError, match="closed"):
+        database.soon(lambda: database.do(put("b")))
+    assert await running == "a"
+    assert loop_errors == []
+
+
+async def test_a_caller_hears_that_no_connection_was_free(database, monkeypatch):
+    def time_out():
+        raise PoolTimeout
+
+    with monkeypatch.context() as patch:
+        patch.setattr(database.engine, "connect", time_out)
+        with pytest.raises(PoolTimeout):
+            await asyncio.wait_for(database.run(put("a")), 30)
+
+    assert await database.run(put("b")) == "b"
+    assert database.do(names) == ["b"]
