@@ -158,6 +158,33 @@ def test_every_flush_says_what_needs_it():
     assert not bare
 
 
+def test_no_invalidated_topic_is_spelled_by_hand():
+    calls, spelled = 0, []
+    for path, tree in sources("bot", "handlers", "models"):
+        for function in (node for node in ast.walk(tree) if isinstance(node, ast.FunctionDef)):
+            for call in (node for node in ast.walk(function) if isinstance(node, ast.Call)):
+                if ast.unparse(call.func) == "invalidate_screens":
+                    calls += 1
+                    if any(holds_formatted_text(topic, function) for topic in call.args[1:]):
+                        spelled.append(f"{path}:{call.lineno}")
+
+    assert calls > 50
+    assert spelled == []
+
+
+def holds_formatted_text(expression, function):
+    """Say whether an expression, or what the function assigns to its names, has an f-string."""
+    names = {node.id for node in ast.walk(expression) if isinstance(node, ast.Name)}
+    assigned = [
+        node.value
+        for node in ast.walk(function)
+        if isinstance(node, ast.Assign | ast.AugAssign)
+        and ast.unparse(getattr(node, "target", None) or node.targets[0]) in names
+    ]
+    parts = (part for value in (expression, *assigned) for part in ast.walk(value))
+    return any(isinstance(part, ast.JoinedStr) for part in parts)
+
+
 def test_every_route_in_a_button_exists():
     named, workbooks = set(), {"criteria_layout", "criteria_workbook", "roster_workbook"}
     for path, tree in sources("handlers"):

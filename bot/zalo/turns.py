@@ -33,6 +33,7 @@ from models.scoring.queries.sheets.sheet import my_sheet
 from models.scoring.refusals import UnknownItem
 from models.shared.messaging_tables import Card
 from models.shared.text import fold_text
+from models.shared.topic_names import read_topic_id, sheet_topic
 
 ALBUM_PAUSE = timedelta(seconds=3)
 """An album comes photo by photo; the reply waits this long for the next one."""
@@ -172,7 +173,8 @@ def _serve_word(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen 
     if is_yes and none and none == prompt.options.get(WAY_ON, [""])[0]:
         ask = view.ask_for_number if is_at_item else view.ask_for_letter
         return render_card_route(turn, card).with_notice(ask(turn.t))
-    is_at_sheet = card.topic.startswith("sheet:") and (is_at_item or not card.asks)
+    shows_sheet = read_topic_id(card.topic, sheet_topic) is not None
+    is_at_sheet = shows_sheet and (is_at_item or not card.asks)
     if (
         word is Word.SUBMIT
         and is_at_sheet

@@ -6,6 +6,8 @@ from datetime import datetime
 from enum import StrEnum
 from typing import Any
 
+from models.shared.topic_names import list_topic_ids
+
 
 class DutyKind(StrEnum):
     """The kinds of duty; each has its own reminder schedule."""
@@ -91,5 +93,4 @@ def duties_topic(cluster_id: int) -> str:
 
 def list_clusters_to_recheck(topics: Iterable[str]) -> list[int]:
     """List the clusters whose `duties_topic` is among these, in the order in which they lock."""
-    parts = (topic.partition(":") for topic in topics)
-    return sorted(int(cluster_id) for kind, _, cluster_id in parts if kind == "duties")
+    return sorted(list_topic_ids(topics, duties_topic))

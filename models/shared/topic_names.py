@@ -4,6 +4,20 @@ Both sides call the same function, since a misspelt name would silently leave a 
 names are stored with screens and letters, so they do not change.
 """
 
+from collections.abc import Callable, Iterable
+
+
+def read_topic_id(topic: str, make_topic: Callable[[int], str]) -> int | None:
+    """Return the id from which `make_topic` makes this topic; None for a topic of another kind."""
+    prefix = make_topic(0).removesuffix("0")
+    return int(topic.removeprefix(prefix)) if topic.startswith(prefix) else None
+
+
+def list_topic_ids(topics: Iterable[str], make_topic: Callable[[int], str]) -> list[int]:
+    """List the ids of those topics that `make_topic` makes."""
+    ids = (read_topic_id(topic, make_topic) for topic in topics)
+    return [topic_id for topic_id in ids if topic_id is not None]
+
 
 def cluster_topic(cluster_id: int) -> str:
     """Return the topic of a cluster's home screens, and of its screens without another topic."""
@@ -13,6 +27,11 @@ def cluster_topic(cluster_id: int) -> str:
 def group_topic(cluster_id: int) -> str:
     """Return the topic of a cluster's group card, and of screens that follow all its votes."""
     return f"group:{cluster_id}"
+
+
+def zalo_group_topic(cluster_id: int) -> str:
+    """Return the topic of the screens that show a cluster's Zalo group."""
+    return f"zalo-group:{cluster_id}"
 
 
 def chair_topic(cluster_id: int) -> str:
@@ -28,6 +47,11 @@ def people_topic(cluster_id: int) -> str:
 def person_topic(person_id: int) -> str:
     """Return the topic of everything that is shown to one person."""
     return f"person:{person_id}"
+
+
+def ended_login_topic(user_id: int) -> str:
+    """Return the topic of the card of a Telegram account whose login was ended."""
+    return f"ended:{user_id}"
 
 
 def reminders_topic(cluster_id: int) -> str:
@@ -143,6 +167,11 @@ def registration_topic(cluster_id: int, year: int) -> str:
 def targets_topic(cluster_id: int, year: int) -> str:
     """Return the topic of the units' progress on their targets."""
     return f"goals:{cluster_id}:{year}"
+
+
+def reports_topic(cluster_id: int, year: int, period_code: str) -> str:
+    """Return the topic of the units' reports for a review."""
+    return f"reports:{cluster_id}:{year}:{period_code}"
 
 
 def announcement_topic(announcement_id: int) -> str:

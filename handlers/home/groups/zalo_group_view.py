@@ -10,10 +10,10 @@ from handlers.i18n import N_, Translator
 from handlers.layout import Details, Entry, Layout, Status, warn
 from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, shorten_names
-from models.people.queries.zalo_group import GroupState, get_topic
+from models.people.queries.zalo_group import GroupState
 from models.people.rules.zalo_posts import PostTopic
 from models.shared.messaging_tables import GroupProblem
-from models.shared.topic_names import group_topic
+from models.shared.topic_names import group_topic, zalo_group_topic
 
 UNITS_NAMED = 8
 _TOPICS = {
@@ -79,7 +79,9 @@ def render_group(group: GroupState, t: Translator, *, can_join: bool) -> Screen:
         details=Details(t("What the bot keeps to"), manners) if can_join else None,
     )
     rows = tuple((action,) for action in _list_actions(group, t, can_join=can_join))
-    return compose(layout, rows, route=pack("zalo.show", cluster_id), topic=get_topic(cluster_id))
+    return compose(
+        layout, rows, route=pack("zalo.show", cluster_id), topic=zalo_group_topic(cluster_id)
+    )
 
 
 def _list_actions(group: GroupState, t: Translator, *, can_join: bool) -> list[Button]:
@@ -119,7 +121,7 @@ def render_link_steps(cluster_id: int, invitation: str, code: str, t: Translator
         layout,
         rows,
         route=pack("zalo.show", cluster_id),
-        topic=get_topic(cluster_id),
+        topic=zalo_group_topic(cluster_id),
         secrets=(Markup("<b>{}</b>").format(code),),
     )
 
@@ -144,7 +146,7 @@ def render_topic(group: GroupState, topic: PostTopic, preview: str, t: Translato
     )
     rows = ((switch,), (button(t("◀️ Back"), "zalo.show", cluster_id, role="back"),))
     route = pack("zalo.topic", cluster_id, topic.value)
-    return compose(layout, rows, route=route, topic=get_topic(cluster_id))
+    return compose(layout, rows, route=route, topic=zalo_group_topic(cluster_id))
 
 
 def say_switched(topic: PostTopic, t: Translator, *, is_on: bool) -> Markup:

@@ -248,7 +248,9 @@ def log_consultation_change(
     write_audit_entry(
         session, now, verb, thing, cluster_id=row.cluster_id, person_id=me.person_id, **facts
     )
-    invalidate_screens(session, thing, cluster_topic(row.cluster_id), but=me.chat)
+    invalidate_screens(
+        session, consultation_topic(row.id), cluster_topic(row.cluster_id), but=me.chat
+    )
     recheck_reminders(session, row.cluster_id, now)
 
 

@@ -75,7 +75,7 @@ def set_detail(
     write_audit_entry(
         session, now, "detail set", thing, person_id=me.person_id, cluster_id=cluster_id, **facts
     )
-    invalidate_screens(session, thing, but=me.chat)
+    invalidate_screens(session, dossier_topic(cluster_id, year), but=me.chat)
 
 
 def _is_sent_number(session: Session, subject: str, sent: str, number: str, now: datetime) -> bool:

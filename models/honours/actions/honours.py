@@ -469,4 +469,4 @@ def note_honours(
     thing = f"honours:{key[0]}:{key[1]}"
     person_id, chat = (me.person_id, me.chat) if me else (None, None)
     write_audit_entry(session, now, verb, thing, person_id=person_id, cluster_id=key[0], **facts)
-    invalidate_screens(session, thing, cluster_topic(key[0]), but=chat)
+    invalidate_screens(session, honours_topic(*key), cluster_topic(key[0]), but=chat)

@@ -30,11 +30,6 @@ class GroupState:
         return self.is_linked and self.problem is None and topic not in self.muted
 
 
-def get_topic(cluster_id: int) -> str:
-    """Return the topic of the screens that show a cluster's Zalo group."""
-    return f"zalo-group:{cluster_id}"
-
-
 _GROUP = select_columns(
     ZaloGroup.address, ZaloGroup.muted, ZaloGroup.trouble, ZaloGroup.posted_at
 ).where(col(ZaloGroup.cluster_id) == bindparam("cluster"))

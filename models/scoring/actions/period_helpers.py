@@ -14,7 +14,15 @@ from models.scoring.refusals import WrongStage
 from models.scoring.tables import Period, Sheet
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
-from models.shared.topic_names import sheet_topic
+from models.shared.topic_names import (
+    appraisal_topic,
+    board_topic,
+    cluster_topic,
+    cross_round_topic,
+    group_topic,
+    score_table_topic,
+    sheet_topic,
+)
 
 
 def require_running(period: Period) -> None:
@@ -71,8 +79,12 @@ def refresh_period(session: Session, me: Actor | None, period: Period, now: date
     invalidate_screens(
         session,
         *(sheet_topic(sheet.id) for sheet in sheets_in(session, period)),
-        *(f"{about}:{period.id}" for about in ("board", "table", "appraisal", "cross")),
-        *(f"{about}:{period.cluster_id}" for about in ("cluster", "group")),
+        board_topic(period.id),
+        score_table_topic(period.id),
+        appraisal_topic(period.id),
+        cross_round_topic(period.id),
+        cluster_topic(period.cluster_id),
+        group_topic(period.cluster_id),
         but=me.chat if me else None,
     )
     recheck_reminders(session, period.cluster_id, now)

@@ -25,6 +25,7 @@ from models.shared.topic_names import (
     ballot_topic,
     cluster_topic,
     group_topic,
+    score_table_topic,
     turnout_topic,
 )
 from models.voting.actions.vote_messages import (
@@ -86,7 +87,7 @@ def invalidate_motion_screens(session: Session, motions: Sequence[Motion], by: i
     topics |= {cluster_topic(motion.cluster_id) for motion in motions}
     topics |= {group_topic(motion.cluster_id) for motion in motions}
     tables = (motion for motion in motions if "version" in motion.subject)
-    topics |= {f"table:{motion.subject['period']}" for motion in tables}
+    topics |= {score_table_topic(motion.subject["period"]) for motion in tables}
     invalidate_screens(session, *sorted(topics), but=by)
 
 

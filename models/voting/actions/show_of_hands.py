@@ -24,7 +24,13 @@ from models.people.tables import Unit
 from models.record.actions import append_entry
 from models.shared.audit import note_all
 from models.shared.dates import local_date
-from models.shared.topic_names import agenda_topic, group_topic, person_topic
+from models.shared.topic_names import (
+    agenda_topic,
+    ballot_topic,
+    group_topic,
+    person_topic,
+    turnout_topic,
+)
 from models.voting.actions.vote_messages import make_hands_params
 from models.voting.actions.witnessing import withdraw_request
 from models.voting.queries.motion import (
@@ -294,7 +300,8 @@ def _announce(
     invalidate_screens(
         session,
         *(person_topic(person_id) for person_id in people),
-        *(f"{topic}:{motion.id}" for motion in motions for topic in ("votes", "ballot")),
+        *(turnout_topic(motion.id) for motion in motions),
+        *(ballot_topic(motion.id) for motion in motions),
         agenda_topic(session_id),
         group_topic(cluster_id),
         but=me.chat,

@@ -24,6 +24,7 @@ from models.scoring.refusals import UnknownItem
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import REVIEWS, EvidenceKind
 from models.shared.refusals import FileNotExpected, Refusal
+from models.shared.topic_names import read_topic_id, sheet_topic
 from models.year.queries.half_years import Half
 
 
@@ -57,8 +58,7 @@ def find_unit_sheet(turn: Turn, about: str) -> int | None:
 
 
 def _list_candidates(turn: Turn, about: str) -> list[int]:
-    topic, _, number = about.partition(":")
-    seat, sheet_on_screen = turn.seat, int(number) if topic == "sheet" else None
+    seat, sheet_on_screen = turn.seat, read_topic_id(about, sheet_topic)
     period = latest_period(turn.session, seat.cluster_id) if seat.unit_id else None
     newest = find_sheet_id(turn.session, period.id, seat.unit_id or 0) if period else None
     return [sheet_id for sheet_id in (sheet_on_screen, newest) if sheet_id is not None]

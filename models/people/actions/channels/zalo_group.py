@@ -17,14 +17,14 @@ from models.people.outbox import (
     recheck_reminders,
 )
 from models.people.queries.members import office_people
-from models.people.queries.zalo_group import find_group_cluster, get_topic
+from models.people.queries.zalo_group import find_group_cluster
 from models.people.refusals import GroupTaken
 from models.people.rules.zalo_posts import PostTopic, read_topics
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.messaging_tables import GroupProblem, ZaloGroup
 from models.shared.tables import insert_new
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import cluster_topic, zalo_group_topic
 
 CODE_LENGTH = 8
 CODE_LASTS = timedelta(minutes=30)
@@ -39,7 +39,7 @@ def _lock_group(session: Session, me: Actor, cluster_id: int) -> ZaloGroup:
 
 
 def _redraw(session: Session, cluster_id: int, but: int | None = None) -> None:
-    invalidate_screens(session, get_topic(cluster_id), cluster_topic(cluster_id), but=but)
+    invalidate_screens(session, zalo_group_topic(cluster_id), cluster_topic(cluster_id), but=but)
 
 
 def make_link_code(session: Session, me: Actor, cluster_id: int, now: datetime, rng: Random) -> str:

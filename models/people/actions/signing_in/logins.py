@@ -27,7 +27,7 @@ from models.people.refusals import SomebodyElse, WrongInvitation
 from models.people.tables import Account, Device, identify_channel
 from models.shared.audit import write_audit_entry
 from models.shared.messaging_tables import Card
-from models.shared.topic_names import person_topic
+from models.shared.topic_names import ended_login_topic, person_topic
 
 _CODE = re.compile(rf"(?<!\w)([{CODE_LETTERS}]{{4}})(\s?[-–—]?\s?)([{CODE_LETTERS}]{{4}})(?!\w)")
 
@@ -162,7 +162,7 @@ def end_chat(session: Session, user_id: int, account_id: int, now: datetime) -> 
     ).first()
     if account is None:
         return
-    topic = f"ended:{account.user_id}"
+    topic = ended_login_topic(account.user_id)
     session.execute(
         update(Card)
         .where(col(Card.chat_id) == account.user_id)

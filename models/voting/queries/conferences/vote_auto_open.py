@@ -8,6 +8,7 @@ from sqlmodel import Session, col
 from models.meetings.tables import Meeting
 from models.people.access import Actor
 from models.shared.tables import CLUSTERS, fetch_prepared, select_columns
+from models.shared.topic_names import read_topic_id
 from models.voting.queries.ballot import session_ballots, votes_to_cast
 from models.voting.tables import ReviewSession
 
@@ -31,7 +32,7 @@ def opening_topic(cluster_id: int) -> str:
 
 def is_opening_topic(topic: str) -> bool:
     """Tell whether this is the `opening_topic` of some cluster."""
-    return topic.startswith("opened:")
+    return read_topic_id(topic, opening_topic) is not None
 
 
 def list_followed_sessions(session: Session, cluster_ids: list[int], now: datetime) -> list[int]:
