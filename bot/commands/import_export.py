@@ -161,8 +161,8 @@ def criteria_check(path: Document) -> None:
     """
     config, today = load_config_or_exit(storage_only=True), local_date(system_clock())
     with exit_on_error():
+        from bot.files.criteria_conversion import report_import
         from bot.files.import_export import read_criteria
-        from bot.files.own_criteria_tables import report_import
         from handlers.i18n import translator
 
         t = translator(config.language)
@@ -187,8 +187,8 @@ def criteria_import(
     """
     config, now = load_config_or_exit(), system_clock()
     with exit_on_error():
+        from bot.files.criteria_conversion import report_import
         from bot.files.import_export import import_criteria, load_latest_criteria, read_criteria
-        from bot.files.own_criteria_tables import report_import
         from handlers.i18n import translator
 
         t, today = translator(config.language), local_date(now)

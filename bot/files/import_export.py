@@ -11,14 +11,14 @@ from typing import Any
 import yaml
 from sqlmodel import Session, col, select
 
+from bot.files.criteria_conversion import Ask, convert_own_table
 from bot.files.inspection import TEXT_SUFFIXES, inspect_upload
-from bot.files.own_criteria_tables import Ask, convert_own_table
 from bot.files.worker_pool import Workers
 from bot.files.yaml_file import load_yaml
 from bot.refusals import FaultyFileError
 from handlers.criteria.criteria_workbook import read_criteria_workbook
 from handlers.criteria.faults_view import describe_cell_fault, describe_fault
-from handlers.criteria.table_text import is_in_senders_layout
+from handlers.criteria.table_file_reader import is_in_senders_layout
 from handlers.documents.list_workbook.grids import MOST_BYTES
 from handlers.documents.list_workbook.reading import WorkbookDocument
 from handlers.documents.unsupported_formats import is_legacy_office_file, refuse_other_kinds

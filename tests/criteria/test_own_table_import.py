@@ -4,8 +4,8 @@ from datetime import date
 
 import pytest
 
-from bot.files.own_criteria_tables import convert_own_table, report_import
-from handlers.criteria.table_text import read_tables
+from bot.files.criteria_conversion import convert_own_table, report_import
+from handlers.criteria.table_file_reader import read_tables
 from handlers.i18n import translator
 from tests.criteria.rules.own_rows import (
     HEADINGS,

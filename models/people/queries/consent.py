@@ -136,17 +136,17 @@ def find_approvers(session: Session, request: ConsentRequest, today: date) -> di
     seats.pop(request.person_id or 0, None)
     for person_id in _list_admitted_by_hall(session, request):
         seats.pop(person_id, None)
-    awaited, found, hall = set(request.awaited), {}, list_hall_people(request, today)
+    awaited, answerable, hall = set(request.awaited), {}, list_hall_people(request, today)
     if request.kind.is_about_vote:
         return dict.fromkeys(_choose_second_office(seats, askers | awaited, offices), awaited)
     for person_id, units in seats.items():
         if units & heads:
-            found[person_id] = awaited & heads
+            answerable[person_id] = awaited & heads
         elif (units & offices or person_id in hall) and not units & askers:
-            found[person_id] = awaited
+            answerable[person_id] = awaited
         else:
-            found[person_id] = awaited & units
-    approvers = {person_id: units for person_id, units in found.items() if units}
+            answerable[person_id] = awaited & units
+    approvers = {person_id: units for person_id, units in answerable.items() if units}
     if request.endorsed_by is None:
         return approvers
 

@@ -7,7 +7,7 @@ from time import perf_counter
 from bot.files.inspection import inspect_upload
 from bot.files.worker_pool import Workers, close_idle_workers
 from bot.playground.telegram.user_actions import send_user_text
-from handlers.criteria.table_text import is_in_senders_layout, read_tables
+from handlers.criteria.table_file_reader import is_in_senders_layout, read_tables
 from handlers.documents.readers.rows import read_rows
 from models.shared.refusals import TooMuchToRead
 from tests.databases import OTHER_CLUSTER, SqliteTemplate

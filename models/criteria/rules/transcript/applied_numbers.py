@@ -5,7 +5,7 @@ from decimal import Decimal
 
 from models.criteria.rules.kinds import ADDED, RuleKind
 from models.criteria.rules.table import Group, Item
-from models.criteria.rules.transcript.mentions import Amount
+from models.criteria.rules.transcript.mentions import PointAmount
 from models.criteria.rules.transcript.model import Direction
 from models.criteria.rules.transcript.wording import is_bonus_or_deduction
 
@@ -70,6 +70,6 @@ class AppliedNumbers:
             self.add_limit(MINUS, group.max)
 
 
-def has_amount(numbers: Numbers, amount: Amount) -> bool:
+def has_amount(numbers: Numbers, amount: PointAmount) -> bool:
     """Tell whether an amount is among the numbers, in its direction if it states one."""
     return any(x == amount.points and amount.direction in ("", sign) for sign, x in numbers)

@@ -18,7 +18,7 @@ from models.criteria.rules.transcript.corrections import ColumnRole, FileTable
 from models.criteria.rules.transcript.document import Written
 from models.criteria.rules.transcript.draft import TableDraft
 from models.criteria.rules.transcript.mentions import (
-    Amount,
+    PointAmount,
     Sentence,
     speaks_of_scoring,
     split_sentences,
@@ -105,7 +105,7 @@ class Leftover:
     """A sentence that the table does not carry, and the limits in it that it does not apply."""
 
     words: str
-    limits: tuple[Amount, ...] = ()
+    limits: tuple[PointAmount, ...] = ()
     headings: tuple[Entry, ...] = ()
     """The headings that it may be about; none if it is about the whole table."""
     outside: tuple[int, ...] = ()
@@ -118,9 +118,9 @@ def find_leftovers(
     """Map each row to the first of its sentences that the table does not carry."""
     audit, leftovers = _Audit(file, draft, written, table), {}
     for row in file.rows:
-        if audit.is_asked(row) and (found := list(audit.check_row(row))):
-            limits = tuple(limit for leftover in found for limit in leftover.limits)
-            first = next((x for x in found if x.limits or x.outside), found[0])
+        if audit.is_asked(row) and (unused := list(audit.check_row(row))):
+            limits = tuple(limit for leftover in unused for limit in leftover.limits)
+            first = next((x for x in unused if x.limits or x.outside), unused[0])
             leftovers[row.at] = replace(first, limits=limits)
     return leftovers
 
@@ -336,7 +336,7 @@ class _Audit:
         return (parent,) if is_wider and parent.children[1:] else ()
 
     def _is_used(
-        self, amount: Amount, sentence: Sentence, uses: AppliedNumbers, scope: AppliedNumbers
+        self, amount: PointAmount, sentence: Sentence, uses: AppliedNumbers, scope: AppliedNumbers
     ) -> bool:
         if amount.is_limit:
             table, is_shared = self.table, _SHARED.search(sentence.text)

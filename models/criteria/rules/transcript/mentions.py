@@ -81,7 +81,7 @@ _DENIED = _compile(r"\b(?:không|chưa|nửa|hết|mất|quá|%)\W*(?:số )?$")
 
 
 @dataclass(frozen=True, slots=True)
-class Amount:
+class PointAmount:
     """Points that a sentence names. `direction` is empty where no verb or sign gives one."""
 
     points: Decimal | None
@@ -96,7 +96,7 @@ class Sentence:
     """A sentence with its amounts, its other numbers, and the `rest` of its words."""
 
     text: str
-    amounts: tuple[Amount, ...]
+    amounts: tuple[PointAmount, ...]
     quantities: tuple[Decimal | None, ...]
     rest: str
 
@@ -120,7 +120,7 @@ def _parse_sentence(text: str, direction: str) -> Sentence:
             is_limit = bool(_LIMITING.search(lead)) or after.startswith(" điểm (tối đa)")
             is_rate = bool(find_occasion_limit(text)) if is_limit else is_each(words)
             sign = _find_direction(words[: number.start()]) or direction
-            amounts.append(Amount(parse_amount(number[0]), sign, is_limit, is_rate))
+            amounts.append(PointAmount(parse_amount(number[0]), sign, is_limit, is_rate))
             rest, end = f"{rest}{lead}#", number.end() + (unit.end() if unit else 0)
         else:
             quantities.append(parse_amount(number[0]))

@@ -96,7 +96,7 @@ class FileRow:
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """A table's row. `more` explains how points are given; for `each` and `up_to` see `Amount`."""
+    """A table's row. `more` says how points are given; `CellAmount` explains `each` and `up_to`."""
 
     level: int
     number: str

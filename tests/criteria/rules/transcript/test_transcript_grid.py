@@ -4,7 +4,7 @@ from random import Random
 
 import pytest
 
-from bot.files.own_criteria_tables import report_import
+from bot.files.criteria_conversion import report_import
 from handlers.criteria.transcript_grid import build_grid
 from handlers.documents.readers.rows import read_rows
 from handlers.i18n import translator

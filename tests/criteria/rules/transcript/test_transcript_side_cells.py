@@ -5,7 +5,7 @@ from datetime import date
 
 import pytest
 
-from bot.files.own_criteria_tables import convert_own_table
+from bot.files.criteria_conversion import convert_own_table
 from models.criteria.rules.table import read_table
 from models.criteria.rules.transcript.issues import IssueCause
 from models.criteria.rules.transcript.structure.short_forms import expand_short_forms

@@ -245,8 +245,8 @@ class _RowJoiner:
             texts = [self.cells[at][start : counted.start()], " | ".join(map(self.get, places))]
             rate = rf"({NUMBER}) ?(?:điểm|đ)? ?/ ?(?:{unit}|lần)"
             rate += rf"|(?:mỗi|cứ 0?1) {unit}[^0-9;|]*({NUMBER}) ?(?:điểm|đ)(?!\w)"
-            found = (re.findall(rate, remove_limit(text), re.IGNORECASE) for text in texts)
-            prices = next(filter(None, found), [])
+            matches = (re.findall(rate, remove_limit(text), re.IGNORECASE) for text in texts)
+            prices = next(filter(None, matches), [])
             is_named = re.search(rf"(?:/ ?|mỗi |cứ 0?1 ){unit}", texts[1], re.IGNORECASE)
             is_only = len(list_point_mentions(texts[0])) <= 1 and len(prices) == 1
             if is_named and is_only and (price := parse_amount("".join(prices[0]))):

@@ -10,8 +10,8 @@ from bot.files.worker_pool import Workers
 from bot.refusals import UnsettledError
 from handlers.criteria.import_report_view import LISTED, describe_entry, describe_sums
 from handlers.criteria.proposals_view import describe_proposal
+from handlers.criteria.table_file_reader import read_file
 from handlers.criteria.table_rules_view import describe_rules
-from handlers.criteria.table_text import read_file
 from handlers.criteria.transcript_view import format_question, label_answer
 from handlers.i18n import Translator
 from models.criteria.queries import Editable, OpenTranscript, apply_transcript_answers
@@ -49,8 +49,8 @@ def convert_own_table(
     Without `ask`, an item whose price has no direction is scored freely, and reported. So is each
     row with points or words on scoring that no rule applies.
     """
-    rows, found = Workers().run(read_file, content, kind, False)
-    tables = tuple(found)
+    rows, transcripts = Workers().run(read_file, content, kind, False)
+    tables = tuple(transcripts)
     answers: tuple[DoubtAnswer, ...] = ()
     while True:
         transcript = apply_transcript_answers(tables, answers, (today.year, today.year + 1))
@@ -103,13 +103,13 @@ def report_import(
 
 def _questions(transcript: OpenTranscript, t: Translator) -> list[str]:
     doubts = transcript.draft.doubts if transcript.draft else filter(None, (transcript.doubt,))
-    return [_said(format_question(transcript, doubt, t)) for doubt in doubts]
+    return [_join_lines(format_question(transcript, doubt, t)) for doubt in doubts]
 
 
 def _answer(transcript: OpenTranscript, doubt: NumberDoubt, t: Translator, ask: Ask) -> DoubtAnswer:
-    offers = [_said(label_answer(transcript, doubt, offer, t)) for offer in doubt.offers]
-    return doubt.offers[ask(_said(format_question(transcript, doubt, t)), offers)]
+    offers = [_join_lines(label_answer(transcript, doubt, offer, t)) for offer in doubt.offers]
+    return doubt.offers[ask(_join_lines(format_question(transcript, doubt, t)), offers)]
 
 
-def _said(words: Markup) -> str:
+def _join_lines(words: Markup) -> str:
     return "; ".join(line.striptags() for line in words.splitlines())
