@@ -118,9 +118,9 @@ def format_standard_points(item: Terms | Group, t: Translator) -> str:
     return t.points(item.max) if item.max else format_highest_points(item, t)
 
 
-def format_with_code(found: Item | Group, t: Translator) -> Markup:
+def format_with_code(node: Item | Group, t: Translator) -> Markup:
     """Format an item or part of a criteria table with its code: “2.1. …”."""
-    return Markup("{}. {}").format(found.code, t.pick(found.name_vi, found.name_en))
+    return Markup("{}. {}").format(node.code, t.pick(node.name_vi, node.name_en))
 
 
 PART_SHOWN = 15

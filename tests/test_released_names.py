@@ -258,16 +258,21 @@ def test_every_released_name_is_there_and_takes_what_it_took():
         attribute = getattr(import_module(module), name, None)
         if attribute is None:
             wrong.append(f"{path} is gone")
-        elif "(" in line and not _takes(attribute, _translate_keywords(attribute, parameters)):
+        elif "(" in line and not _takes(
+            attribute, _translate_keywords(name, attribute, parameters)
+        ):
             wrong.append(f"{path} no longer takes ({parameters}): {signature(unwrap(attribute))}")
 
     assert not wrong
 
 
-def _translate_keywords(function, parameters):
+def _translate_keywords(old_name, function, parameters):
     """List the released parameters by today's names, as far as a row keeps the old keyword."""
     rows = released.read_members().get(function.__module__, {})
     _, *pairs = rows.get(function.__name__, [""])
+    for alias, (today, *keywords) in released.read_aliases().items():
+        if alias.endswith(f":{old_name}") and today.rpartition(":")[2] == function.__name__:
+            pairs += keywords
     renamed = dict(pair.split("=") for pair in pairs)
     return [renamed.get(name, name) for name in parameters.split(", ") if name]
 

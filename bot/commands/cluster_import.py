@@ -131,11 +131,11 @@ def _known(database: Database, files: Sequence[Data]) -> Iterator[tuple[str, Kno
                 yield cluster, KnownUnit(code, name, called, (first,))
 
 
-def ask_if_names_corrected(code: str, found: PeopleChanges | None, t: Translator) -> bool:
+def ask_if_names_corrected(code: str, changes: PeopleChanges | None, t: Translator) -> bool:
     """Ask whether slightly changed names are corrections. Without a terminal, return False."""
-    if found is None or not found.alike or not sys.stdin.isatty():
+    if changes is None or not changes.alike or not sys.stdin.isatty():
         return False
-    for entry, held in found.alike:
+    for entry, held in changes.alike:
         print_line(f"{code}: {held.name} → {format_seat(entry, t)}")
     return _asked(
         t(

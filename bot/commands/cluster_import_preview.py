@@ -8,14 +8,14 @@ from models.people.rules.roster import PersonEntry
 from models.people.rules.roster_people import DAY, PeopleChanges, StoredMandate
 
 
-def people_lines(found: PeopleChanges, t: Translator) -> Iterator[str]:
+def people_lines(changes: PeopleChanges, t: Translator) -> Iterator[str]:
     """Yield a line for each person whom the import affects, or whom the file omits."""
-    former = {id(entry): held for entry, held in found.alike}
-    for entry, held in found.corrected:
+    former = {id(entry): held for entry, held in changes.alike}
+    for entry, held in changes.corrected:
         yield t(
             "corrected: %(old)s → %(who)s", old=held.called, who=format_seat(entry, t)
         ).unescape()
-    for newcomer in found.comes:
+    for newcomer in changes.comes:
         yield (
             t(
                 "comes: %(who)s; takes over from %(old)s",
@@ -25,30 +25,30 @@ def people_lines(found: PeopleChanges, t: Translator) -> Iterator[str]:
             if id(newcomer) in former
             else t("comes: %(who)s", who=format_seat(newcomer, t))
         ).unescape()
-    for entry, _ in found.returns:
+    for entry, _ in changes.returns:
         yield t("comes back: %(who)s", who=format_seat(entry, t)).unescape()
-    for entry, held in found.moves:
+    for entry, held in changes.moves:
         to = {"who": format_seat(held, t), "unit": entry.unit or t("no unit"), "role": entry.role}
         yield (
             t("moves: %(who)s → %(unit)s, %(role)s", **to)
             if entry.unit == held.unit
             else t("moves: %(who)s → %(unit)s, %(role)s; needs a new invitation", **to)
         ).unescape()
-    last = found.since - DAY
-    for held in found.ends:
+    last = changes.since - DAY
+    for held in changes.ends:
         yield t(
             "ends: %(who)s, last day %(day)s", who=format_seat(held, t), day=t.date(last)
         ).unescape()
-    for held in found.unlisted:
+    for held in changes.unlisted:
         yield t(
             "not in the file, goes on: %(who)s; to end it, name it there with a last day (to:)",
             who=format_seat(held, t),
         ).unescape()
 
 
-def format_seat(each: PersonEntry | StoredMandate, t: Translator) -> str:
+def format_seat(seat: PersonEntry | StoredMandate, t: Translator) -> str:
     """Format a person's name, unit and role."""
-    return f"{each.name} ({each.unit or t('no unit')}, {each.role})"
+    return f"{seat.name} ({seat.unit or t('no unit')}, {seat.role})"
 
 
 def left_out_line(code: str, name: str, t: Translator) -> str:
@@ -62,13 +62,13 @@ def left_out_line(code: str, name: str, t: Translator) -> str:
     return str(line.unescape())
 
 
-def unit_line(each: KnownUnit, t: Translator) -> str:
+def unit_line(unit: KnownUnit, t: Translator) -> str:
     """Describe a known unit that the import renames or shares with another cluster."""
-    names = {"code": each.code, "old": each.before, "new": each.name}
-    others = ", ".join(each.elsewhere)
+    names = {"code": unit.code, "old": unit.before, "new": unit.name}
+    others = ", ".join(unit.elsewhere)
     if not others:
         line = t("renamed: %(code)s, “%(old)s” → “%(new)s”", **names)
-    elif each.is_renamed:
+    elif unit.is_renamed:
         line = t(
             "a unit of %(others)s, too: %(code)s, “%(old)s” → “%(new)s”; it would be renamed there",
             others=others,

@@ -10,9 +10,9 @@ from handlers.i18n import Translator
 from models.installation_status import Overview
 
 
-def status_lines(found: Overview, disk: Room, files: int, t: Translator) -> Iterator[str]:
+def status_lines(overview: Overview, disk: Room, files: int, t: Translator) -> Iterator[str]:
     """Yield a line for each cluster, then lines on queues, failures and disk space."""
-    for cluster in found.clusters:
+    for cluster in overview.clusters:
         yield t(
             "%(code)s: %(units_joined)s/%(units)s units have somebody; %(joined)s/%(people)s "
             "people have joined, %(invited)s more have a code",
@@ -26,30 +26,30 @@ def status_lines(found: Overview, disk: Room, files: int, t: Translator) -> Iter
     yield t(
         "Together: %(clusters)s clusters, %(units)s units; %(joined)s/%(people)s people have "
         "joined",
-        clusters=len(found.clusters),
-        units=sum(cluster.units for cluster in found.clusters),
-        joined=sum(cluster.joined for cluster in found.clusters),
-        people=sum(cluster.people for cluster in found.clusters),
+        clusters=len(overview.clusters),
+        units=sum(cluster.units for cluster in overview.clusters),
+        joined=sum(cluster.joined for cluster in overview.clusters),
+        people=sum(cluster.people for cluster in overview.clusters),
     ).unescape()
     yield t(
         "Waiting: %(updates)s presses and texts%(first)s, %(letters)s messages%(second)s, "
         "%(cards)s screens, %(rings)s short texts",
-        updates=found.updates_waiting,
-        first=_since(found.updates_since, t),
-        letters=found.letters_waiting,
-        second=_since(found.letters_since, t),
-        cards=found.cards_waiting,
-        rings=found.rings_waiting,
+        updates=overview.updates_waiting,
+        first=_since(overview.updates_since, t),
+        letters=overview.letters_waiting,
+        second=_since(overview.letters_since, t),
+        cards=overview.cards_waiting,
+        rings=overview.rings_waiting,
     ).unescape()
     yield t(
         "Failed in 7 days: %(letters)s messages, %(errors)s errors%(which)s; %(unreachable)s "
         "accounts take no messages",
-        letters=found.letters_failed,
-        errors=len(found.errors),
-        which=f" ({', '.join(found.errors[-5:])})" if found.errors else "",
-        unreachable=found.unreachable,
+        letters=overview.letters_failed,
+        errors=len(overview.errors),
+        which=f" ({', '.join(overview.errors[-5:])})" if overview.errors else "",
+        unreachable=overview.unreachable,
     ).unescape()
-    for fault in found.delivery_faults:
+    for fault in overview.delivery_faults:
         yield t(
             "Not delivered by %(channel)s to %(count)s addresses, last at %(at)s: %(reason)s",
             channel=fault.channel,

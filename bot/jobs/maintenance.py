@@ -95,7 +95,7 @@ class Upkeep:
                 partial(self._dispatcher.redraw_card, chat_id=chat_id, now=now)
             )
         return await self._database.run(
-            partial(_finish_invalidations, found=stale_cards, now=self._clock())
+            partial(_finish_invalidations, stale=stale_cards, now=self._clock())
         )
 
     async def _draw_and_deliver(self, work: Callable[[Session], CardDelivery | None]) -> bool:
@@ -283,11 +283,11 @@ def _find_stale_with_lease(session: Session, holder: str, now: datetime) -> card
     return cards.mark_home_cards_stale_for_votes(session, stale_cards)
 
 
-def _finish_invalidations(session: Session, found: cards.StaleCards, now: datetime) -> int:
+def _finish_invalidations(session: Session, stale: cards.StaleCards, now: datetime) -> int:
     """Bring forward the alarms that invalidations ask for, and delete those in the same commit."""
-    for cluster_id in list_clusters_to_recheck(found.marks):
+    for cluster_id in list_clusters_to_recheck(stale.marks):
         recheck_reminders(session, cluster_id, now)
-    return cards.delete_invalidations(session, found)
+    return cards.delete_invalidations(session, stale)
 
 
 def _write_heartbeat(session: Session, holder: str, now: datetime) -> datetime | None:

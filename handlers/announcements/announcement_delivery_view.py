@@ -34,7 +34,7 @@ PEOPLE_NAMED = 4
 
 
 def render_delivery_status(
-    found: Announced,
+    announcement: Announced,
     units: tuple[UnitDelivery, ...],
     page: int,
     now: datetime,
@@ -48,15 +48,17 @@ def render_delivery_status(
 
     `mine` means that the reader has yet to confirm it for their own unit.
     """
-    if found.withdrawn_at is not None:
-        return render_announcement(found, (), 0, t)
-    announcement_id = found.announcement_id
+    if announcement.withdrawn_at is not None:
+        return render_announcement(announcement, (), 0, t)
+    announcement_id = announcement.announcement_id
     pager = select_page(units, page, UNITS_PER_PAGE, "announce.show", announcement_id)
     done, pending = sum(unit.confirmed for unit in units), sum(unit.owes for unit in units)
     entries = (_make_delivery_entry(unit, now, t) for unit in pager.rows)
     layout = replace(
         lay_out_announcement(
-            replace(found, said=to_plain_text(found.said, EXCERPT_LENGTH)), t, *entries
+            replace(announcement, said=to_plain_text(announcement.said, EXCERPT_LENGTH)),
+            t,
+            *entries,
         ),
         figure=count_units(done, len(units), t("units have confirmed receipt")),
         progress=ProgressBar(done, len(units)),
@@ -64,14 +66,14 @@ def render_delivery_status(
     )
     remind = t.n("🔔 Remind %(count)s unit", "🔔 Remind %(count)s units", pending)
     rows = make_rows(
-        mine and make_confirm_row(found, t),
+        mine and make_confirm_row(announcement, t),
         may_remind
         and bool(pending)
         and button(remind, "announce.remind", announcement_id, style="" if mine else "primary"),
         *pager.turning,
-        len(found.said) > EXCERPT_LENGTH
+        len(announcement.said) > EXCERPT_LENGTH
         and button(t("Read it in full"), "announce.read", announcement_id, role="link"),
-        *list_file_rows(found, t),
+        *list_file_rows(announcement, t),
         may_run
         and (
             button(t("Correct the text"), "announce.correct", announcement_id, role="link"),
@@ -79,7 +81,7 @@ def render_delivery_status(
                 t("Take it back from the units"), "announce.withdraw", announcement_id, role="link"
             ),
         ),
-        (make_list_button(found.cluster_id, t), home_button(t)),
+        (make_list_button(announcement.cluster_id, t), home_button(t)),
     )
     return compose(layout, rows, route=pager.route, topic=announcement_topic(announcement_id))
 
@@ -89,45 +91,45 @@ def _make_keep_button(announcement: Announced, t: Translator) -> Button:
     return button(label, "announce.show", announcement.announcement_id, role="back")
 
 
-def ask_correction(found: Announced, said: str, t: Translator) -> Screen:
-    """Ask for the corrected text; once it is typed (`said`), show it for confirmation."""
-    announcement_id = found.announcement_id
+def ask_correction(announcement: Announced, text: str, t: Translator) -> Screen:
+    """Ask for the corrected text; once it is typed (`text`), show it for confirmation."""
+    announcement_id = announcement.announcement_id
     layout = Layout(
         t("Correct the announcement"),
-        body=quote(said or found.said) if said or found.said else "",
+        body=quote(text or announcement.said) if text or announcement.said else "",
         question=t("Is this the right text?")
-        if said
+        if text
         else t("Please type the whole text as it should read."),
         footnote=join_lines(
             t("The messages that the units have already received are changed to it."),
             t("To change the text, type it again."),
         )
-        if said
+        if text
         else t("Nothing is changed before it is confirmed on the next screen."),
         placeholder=t("Text of the announcement"),
     )
     again = t("Correct, and ask all to confirm again")
     rows = make_rows(
-        bool(said)
+        bool(text)
         and button(t("✅ Correct it"), "announce.amend", announcement_id, 0, style="primary"),
-        bool(said) and button(again, "announce.amend", announcement_id, 1, role="link"),
-        _make_keep_button(found, t),
+        bool(text) and button(again, "announce.amend", announcement_id, 1, role="link"),
+        _make_keep_button(announcement, t),
     )
     return compose(
         layout,
         rows,
         route=pack("announce.correct", announcement_id),
         asks=pack("announce.corrected", announcement_id),
-        kept={"correct": announcement_id, "text": said} if said else {},
+        kept={"correct": announcement_id, "text": text} if text else {},
     )
 
 
-def ask_withdrawal_reason(found: Announced, why: str, t: Translator) -> Screen:
+def ask_withdrawal_reason(announcement: Announced, why: str, t: Translator) -> Screen:
     """Ask for the reason; once it is typed (`why`), show it for confirmation."""
-    announcement_id = found.announcement_id
+    announcement_id = announcement.announcement_id
     layout = Layout(
         t("Withdraw the announcement"),
-        context=format_title(found.said, found.file_name),
+        context=format_title(announcement.said, announcement.file_name),
         body=quote(why) if why else "",
         question="" if why else t("Please type the reason. Every unit will read it."),
         footnote=t("The messages that the units have received say then that it is withdrawn."),
@@ -136,20 +138,20 @@ def ask_withdrawal_reason(found: Announced, why: str, t: Translator) -> Screen:
     confirm = button(layout.title, "announce.withdrawn", announcement_id, style="danger")
     return compose(
         layout,
-        make_rows(bool(why) and confirm, _make_keep_button(found, t)),
+        make_rows(bool(why) and confirm, _make_keep_button(announcement, t)),
         route=pack("announce.withdraw", announcement_id),
         asks=pack("announce.why", announcement_id),
         kept={"withdraw": announcement_id, "why": why} if why else {},
     )
 
 
-def render_full_text(found: Announced, t: Translator) -> Screen:
+def render_full_text(announcement: Announced, t: Translator) -> Screen:
     """Show the announcement's whole text."""
-    announcement_id = found.announcement_id
+    announcement_id = announcement.announcement_id
     back = button(t("◀️ Back to the announcement"), "announce.show", announcement_id, role="back")
-    rows = (*list_file_rows(found, t), (back, home_button(t)))
+    rows = (*list_file_rows(announcement, t), (back, home_button(t)))
     return compose(
-        lay_out_announcement(found, t), rows, route=pack("announce.read", announcement_id)
+        lay_out_announcement(announcement, t), rows, route=pack("announce.read", announcement_id)
     )
 
 

@@ -70,54 +70,56 @@ def _make_entry(listed: ListedAnnouncement, t: Translator, *, sees_all: bool) ->
     )
 
 
-def format_title(said: str, file_name: str) -> str:
+def format_title(text: str, file_name: str) -> str:
     """Return an announcement's title for lists: its first line, or else its file's name."""
-    return to_plain_text(said.splitlines()[0] if said else file_name, 60)
+    return to_plain_text(text.splitlines()[0] if text else file_name, 60)
 
 
 # -- what a unit reads ------------------------------------------------------------------------
 
 
-def lay_out_announcement(found: Announced, t: Translator, *entries: Entry) -> Layout:
+def lay_out_announcement(announcement: Announced, t: Translator, *entries: Entry) -> Layout:
     """Lay out an announcement as every reader gets it; a withdrawn one shows only the reason."""
-    if found.withdrawn_at is not None:
+    if announcement.withdrawn_at is not None:
         sentence = t(
             "The announcement “%(title)s” of %(sent)s was withdrawn at %(when)s. Reason:",
-            title=format_title(found.said, found.file_name),
-            sent=t.date(found.at),
-            when=t.moment(found.withdrawn_at),
+            title=format_title(announcement.said, announcement.file_name),
+            sent=t.date(announcement.at),
+            when=t.moment(announcement.withdrawn_at),
         )
-        title = t("Announcement withdrawn · %(cluster)s", cluster=found.cluster_name)
+        title = t("Announcement withdrawn · %(cluster)s", cluster=announcement.cluster_name)
         return Layout(
             title,
-            body=join_paragraphs(sentence, quote(found.withdrawn_why)),
+            body=join_paragraphs(sentence, quote(announcement.withdrawn_why)),
             section=t("Announcements"),
         )
-    corrected_at = found.corrected_at
+    corrected_at = announcement.corrected_at
     return Layout(
-        t("Announcement · %(cluster)s", cluster=found.cluster_name),
+        t("Announcement · %(cluster)s", cluster=announcement.cluster_name),
         context=t(
             "%(office)s: %(who)s, %(when)s",
-            office=office_name(Office.HEAD, found.cluster_kind, t),
-            who=address_as_comrade(found.by, t),
-            when=t.moment(found.at),
+            office=office_name(Office.HEAD, announcement.cluster_kind, t),
+            who=address_as_comrade(announcement.by, t),
+            when=t.moment(announcement.at),
         ),
         status=Status(t("Corrected at %(when)s", when=t.moment(corrected_at)))
         if corrected_at
         else None,
-        body=found.said,
-        entries=collect(bool(found.file_name) and fact(t("Attached"), found.file_name), *entries),
+        body=announcement.said,
+        entries=collect(
+            bool(announcement.file_name) and fact(t("Attached"), announcement.file_name), *entries
+        ),
         section=t("Announcements"),
     )
 
 
 def render_letter(
-    found: Announced, units: tuple[int, ...], t: Translator, *, again: bool = False
+    announcement: Announced, units: tuple[int, ...], t: Translator, *, again: bool = False
 ) -> Screen:
     """Render the announcement as a letter, with the button that confirms its receipt."""
     if not again:
         question = t("Please press “Received” so that the sender knows.")
-    elif found.corrected_at:
+    elif announcement.corrected_at:
         question = t(
             "The announcement has been corrected; the unit has not confirmed the new text yet."
         )
@@ -126,9 +128,9 @@ def render_letter(
             "Reminder: the unit has not confirmed that it has received this announcement yet."
         )
     return screen.compose(
-        replace(lay_out_announcement(found, t), question=question),
-        (make_confirm_row(found, t), *list_file_rows(found, t)),
-        tells=_list_duties(found, units, t),
+        replace(lay_out_announcement(announcement, t), question=question),
+        (make_confirm_row(announcement, t), *list_file_rows(announcement, t)),
+        tells=_list_duties(announcement, units, t),
     )
 
 
@@ -146,47 +148,54 @@ def _list_duties(
 
 
 def render_updated_letter(
-    found: Announced, owing: tuple[int, ...], mine: tuple[Confirmed, ...], t: Translator
+    announcement: Announced, owing: tuple[int, ...], mine: tuple[Confirmed, ...], t: Translator
 ) -> Screen:
     """Render the letter again after it was confirmed, corrected or withdrawn.
 
     `owing` are the reader's units that have yet to confirm.
     """
-    layout = lay_out_announcement(found, t, *_list_confirmations(mine, t))
-    if found.withdrawn_at is not None:
+    layout = lay_out_announcement(announcement, t, *_list_confirmations(mine, t))
+    if announcement.withdrawn_at is not None:
         return screen.compose(layout)
-    rows = make_rows(bool(owing) and make_confirm_row(found, t), *list_file_rows(found, t))
-    return screen.compose(layout, rows, tells=_list_duties(found, owing, t))
+    rows = make_rows(
+        bool(owing) and make_confirm_row(announcement, t), *list_file_rows(announcement, t)
+    )
+    return screen.compose(layout, rows, tells=_list_duties(announcement, owing, t))
 
 
-def make_confirm_row(found: Announced, t: Translator) -> tuple[Button, ...]:
+def make_confirm_row(announcement: Announced, t: Translator) -> tuple[Button, ...]:
     """Make the row with the button that confirms receipt."""
-    return (button(t("✅ Received"), "announce.seen", found.announcement_id, style="primary"),)
+    return (
+        button(t("✅ Received"), "announce.seen", announcement.announcement_id, style="primary"),
+    )
 
 
-def list_file_rows(found: Announced, t: Translator) -> Rows:
+def list_file_rows(announcement: Announced, t: Translator) -> Rows:
     """Return the row that opens the attachment; none without one, or after a withdrawal."""
-    if not found.sha256 or found.withdrawn_at is not None:
+    if not announcement.sha256 or announcement.withdrawn_at is not None:
         return ()
-    return ((button(t("Open the file"), "announce.file", found.announcement_id, role="link"),),)
+    return (
+        (button(t("Open the file"), "announce.file", announcement.announcement_id, role="link"),),
+    )
 
 
 def render_announcement(
-    found: Announced, mine: tuple[Confirmed, ...], me: int, t: Translator
+    announcement: Announced, mine: tuple[Confirmed, ...], me: int, t: Translator
 ) -> Screen:
     """Show an announcement to a member. `mine` are the confirmations of their units."""
     is_settled = (
-        any(confirmation.person_id == me for confirmation in mine) or found.withdrawn_at is not None
+        any(confirmation.person_id == me for confirmation in mine)
+        or announcement.withdrawn_at is not None
     )
     return screen.compose(
-        lay_out_announcement(found, t, *_list_confirmations(mine, t)),
+        lay_out_announcement(announcement, t, *_list_confirmations(mine, t)),
         make_rows(
-            not is_settled and make_confirm_row(found, t),
-            *list_file_rows(found, t),
-            (make_list_button(found.cluster_id, t), home_button(t)),
+            not is_settled and make_confirm_row(announcement, t),
+            *list_file_rows(announcement, t),
+            (make_list_button(announcement.cluster_id, t), home_button(t)),
         ),
-        route=pack("announce.show", found.announcement_id),
-        topic=announcement_topic(found.announcement_id),
+        route=pack("announce.show", announcement.announcement_id),
+        topic=announcement_topic(announcement.announcement_id),
     )
 
 
@@ -201,11 +210,11 @@ def _list_confirmations(confirmations: tuple[Confirmed, ...], t: Translator) -> 
         yield Entry(t("✅ Received: %(who)s, %(when)s", who=who, when=when))
 
 
-def make_attachment(found: Announced, t: Translator) -> File:
+def make_attachment(announcement: Announced, t: Translator) -> File:
     """Return the file for sending: a picture as a photo, anything else as a document."""
     return File(
-        found.file_name,
-        stored=found.sha256,
-        kind="photo" if found.file_kind == "image" else "document",
-        caption=t("Announcement · %(cluster)s", cluster=found.cluster_name),
+        announcement.file_name,
+        stored=announcement.sha256,
+        kind="photo" if announcement.file_kind == "image" else "document",
+        caption=t("Announcement · %(cluster)s", cluster=announcement.cluster_name),
     )

@@ -32,19 +32,30 @@ EXCERPT_LENGTH = 1500
 
 
 def list_head_actions(
-    found: ConsultationState, each: CommentState, outcome: CommentOutcome | None, t: Translator
+    consultation: ConsultationState,
+    comment: CommentState,
+    outcome: CommentOutcome | None,
+    t: Translator,
 ) -> Rows:
     """Offer the answers to a comment; once it has one, offer to change the text and go on.
 
     `outcome` is that of the vote on the comment, if there is one.
     """
-    consultation_id, comment_id = found.consultation_id, each.comment_id
-    if found.ended_at is not None:
-        return ((_offer_wording(found, each, t),),) if each in _list_repairs(found) else ()
-    if each.verdict is None:
+    consultation_id, comment_id = consultation.consultation_id, comment.comment_id
+    if consultation.ended_at is not None:
+        return (
+            ((_offer_wording(consultation, comment, t),),)
+            if comment in _list_repairs(consultation)
+            else ()
+        )
+    if comment.verdict is None:
         accept = button(t("✅ Take it over"), "consult.accept", comment_id, style="primary")
-        if each.proposes and found.followed_table and found.find_row(each.article):
-            to = pack("consult.wording", consultation_id, each.article, comment_id)
+        if (
+            comment.proposes
+            and consultation.followed_table
+            and consultation.find_row(comment.article)
+        ):
+            to = pack("consult.wording", consultation_id, comment.article, comment_id)
             accept = replace(accept, to=to)
         return (
             (accept,),
@@ -72,9 +83,9 @@ def list_head_actions(
                 ),
             ),
         )
-    change = _offer_change(found, each, outcome, t)
+    change = _offer_change(consultation, comment, outcome, t)
     style = "" if change and change.style else "primary"
-    if waiting := len(found.unanswered):
+    if waiting := len(consultation.unanswered):
         label = t("▶️ Next comment (%(count)s)", count=waiting)
         onward = button(label, "consult.waiting", consultation_id, style=style)
     else:
@@ -115,30 +126,32 @@ def _offer_wording(state: ConsultationState, comment: CommentState, t: Translato
 
 
 def ask_verdict_reason(
-    found: ConsultationState, each: CommentState, verdict: CommentVerdict, t: Translator
+    consultation: ConsultationState, comment: CommentState, verdict: CommentVerdict, t: Translator
 ) -> Screen:
     """Ask why a comment is declined, or accepted only in part."""
     layout = replace(
-        lay_out_part(found, each.draft, name_commented_article(each, found, t), t),
-        body=join_lines(f"{each.name}:", quote(to_plain_text(each.said, EXCERPT_LENGTH))),
+        lay_out_part(
+            consultation, comment.draft, name_commented_article(comment, consultation, t), t
+        ),
+        body=join_lines(f"{comment.name}:", quote(to_plain_text(comment.said, EXCERPT_LENGTH))),
         question=t("Please type what is taken over, and why not the rest.")
         if verdict is CommentVerdict.PARTLY
         else t("Please type why it is not taken over."),
         placeholder=t("Reason"),
     )
-    args = (each.comment_id, verdict.value)
-    back = button(t("◀️ Back to the comment"), "consult.comment", each.comment_id, role="back")
+    args = (comment.comment_id, verdict.value)
+    back = button(t("◀️ Back to the comment"), "consult.comment", comment.comment_id, role="back")
     return compose(
         layout,
         ((back,),),
         route=pack("consult.why", *args),
         asks=pack("consult.because", *args),
-        topic=consultation_topic(found.consultation_id),
+        topic=consultation_topic(consultation.consultation_id),
     )
 
 
 def confirm_ending_consultation(
-    found: ConsultationState,
+    consultation: ConsultationState,
     now: datetime,
     t: Translator,
     *,
@@ -146,10 +159,13 @@ def confirm_ending_consultation(
     table_changed: bool = False,
 ) -> Screen:
     """Ask before the consultation ends, showing the answers and the units not heard from."""
-    consultation_id = found.consultation_id
-    is_early = bool(found.silent) and found.takes(now)
-    text_changed = found.writing is not None and found.writing.articles != found.draft.articles
-    is_changed = table_changed if found.followed_table else text_changed
+    consultation_id = consultation.consultation_id
+    is_early = bool(consultation.silent) and consultation.takes(now)
+    text_changed = (
+        consultation.writing is not None
+        and consultation.writing.articles != consultation.draft.articles
+    )
+    is_changed = table_changed if consultation.followed_table else text_changed
     question = (
         t("End it before the deadline? The units can no longer comment then.")
         if is_early
@@ -157,15 +173,17 @@ def confirm_ending_consultation(
     )
     layout = Layout(
         t("End the consultation"),
-        context=name_document(found.kind, found.year, t),
+        context=name_document(consultation.kind, consultation.year, t),
         body=t("What has been written since is sent as the final text.") if is_changed else "",
-        entries=(*list_verdicts(found, t), *list_unapplied_warnings(found, t)),
-        footnote=join_lines(*_name_silent_units(found, joined_units, t)),
-        question="" if found.unanswered or found.ended_at else question,
+        entries=(*list_verdicts(consultation, t), *list_unapplied_warnings(consultation, t)),
+        footnote=join_lines(*_name_silent_units(consultation, joined_units, t)),
+        question="" if consultation.unanswered or consultation.ended_at else question,
     )
-    rows = make_rows(*_list_ending_actions(found, t, is_early=is_early), make_back_row(found, t))
+    rows = make_rows(
+        *_list_ending_actions(consultation, t, is_early=is_early), make_back_row(consultation, t)
+    )
     return compose(
-        add_progress(layout, found, now, t),
+        add_progress(layout, consultation, now, t),
         rows,
         route=pack("consult.ending", consultation_id),
         topic=consultation_topic(consultation_id),

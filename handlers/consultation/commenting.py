@@ -73,9 +73,9 @@ def show_consultation(turn: Turn, consultation_id: int, page: PageNumber = 0) ->
     return show_loaded_consultation(turn, load_consultation(turn, consultation_id), page)
 
 
-def show_loaded_consultation(turn: Turn, found: ConsultationState, page: int = 0) -> Screen:
+def show_loaded_consultation(turn: Turn, consultation: ConsultationState, page: int = 0) -> Screen:
     """Show the newest draft of a consultation that is already loaded."""
-    return view.render_draft(found, _make_reader(turn, found), page, turn.now, turn.t)
+    return view.render_draft(consultation, _make_reader(turn, consultation), page, turn.now, turn.t)
 
 
 @on.show("consult.read")

@@ -48,9 +48,11 @@ class ConsultationReader:
     """They are the head: they write the draft and answer the comments."""
 
 
-def make_back_row(found: ConsultationState, t: Translator) -> tuple[Button, ...]:
+def make_back_row(consultation: ConsultationState, t: Translator) -> tuple[Button, ...]:
     """Make the row with the button back to the draft."""
-    return (button(t("◀️ Back to the draft"), "consult.show", found.consultation_id, role="back"),)
+    return (
+        button(t("◀️ Back to the draft"), "consult.show", consultation.consultation_id, role="back"),
+    )
 
 
 # -- the list ---------------------------------------------------------------------------------
@@ -101,18 +103,22 @@ def _make_list_entry(listed: ListedConsultation, t: Translator) -> Entry:
 
 
 def render_draft(
-    found: ConsultationState, reader: ConsultationReader, page: int, now: datetime, t: Translator
+    consultation: ConsultationState,
+    reader: ConsultationReader,
+    page: int,
+    now: datetime,
+    t: Translator,
 ) -> Screen:
     """Show the newest draft: its articles, their changes, and how many units have responded."""
-    consultation_id, draft = found.consultation_id, found.draft
+    consultation_id, draft = consultation.consultation_id, consultation.draft
     pager = select_page(draft.articles, page, ARTICLES_PER_PAGE, "consult.show", consultation_id)
-    asks = found.takes(now) and not reader.runs
-    before = found.drafts[1].articles if found.drafts[1:] else ()
+    asks = consultation.takes(now) and not reader.runs
+    before = consultation.drafts[1].articles if consultation.drafts[1:] else ()
     removed = [name_article(article, t) for article in before if not draft.article(article.key)]
     layout = replace(
-        add_progress(lay_out_heading(found, draft.number, t), found, now, t),
-        body=join_lines(*(describe_own_response(found, unit, t) for unit in reader.units)),
-        entries=tuple(_make_article_entry(found, article, t) for article in pager.rows),
+        add_progress(lay_out_heading(consultation, draft.number, t), consultation, now, t),
+        body=join_lines(*(describe_own_response(consultation, unit, t) for unit in reader.units)),
+        entries=tuple(_make_article_entry(consultation, article, t) for article in pager.rows),
         question=t("Press an article to read it, or type a comment: “Điều 5: …”.")
         if asks and pager.rows
         else "",
@@ -122,13 +128,13 @@ def render_draft(
         ),
         placeholder=t("The unit's comment") if asks else "",
     )
-    comments = t("All comments (%(count)s)", count=len(found.comments))
+    comments = t("All comments (%(count)s)", count=len(consultation.comments))
     rows = make_rows(
         *pager.turning,
         *(
-            _list_head_actions(found, now, t)
+            _list_head_actions(consultation, now, t)
             if reader.runs
-            else _list_draft_actions(found, reader, now, t)
+            else _list_draft_actions(consultation, reader, now, t)
         ),
         (
             button(comments, "consult.comments", consultation_id, role="link"),
@@ -159,14 +165,16 @@ def find_earlier_article(state: ConsultationState, article: Article) -> Article 
     return state.earlier(article.key) if state.drafts[1:] else article
 
 
-def add_progress(layout: Layout, found: ConsultationState, now: datetime, t: Translator) -> Layout:
+def add_progress(
+    layout: Layout, consultation: ConsultationState, now: datetime, t: Translator
+) -> Layout:
     """Add how many units have responded and until when they can, or when it ended."""
-    if found.ended_at is not None:
+    if consultation.ended_at is not None:
         return replace(
-            layout, status=Status(t("Ended at %(when)s.", when=t.moment(found.ended_at)))
+            layout, status=Status(t("Ended at %(when)s.", when=t.moment(consultation.ended_at)))
         )
-    units, until = len(found.units), found.draft.comment_by
-    responded = units - len(found.silent)
+    units, until = len(consultation.units), consultation.draft.comment_by
+    responded = units - len(consultation.silent)
     return replace(
         layout,
         due=format_deadline(until, now, t) if until else "",
@@ -235,7 +243,7 @@ def describe_own_response(state: ConsultationState, unit: tuple[int, str], t: Tr
 
 
 def render_article(
-    found: ConsultationState,
+    consultation: ConsultationState,
     key: int,
     page: int,
     reader: ConsultationReader,
@@ -243,31 +251,31 @@ def render_article(
     t: Translator,
 ) -> Screen:
     """Show an article with its changes marked; typed text is a comment on it."""
-    consultation_id, (article, draft) = found.consultation_id, found.article(key)
+    consultation_id, (article, draft) = consultation.consultation_id, consultation.article(key)
     pager = select_page(
-        _split_article(found, article), page, 1, "consult.read", consultation_id, key
+        _split_article(consultation, article), page, 1, "consult.read", consultation_id, key
     )
-    count, is_current = len(found.about(key)), draft == found.draft
-    takes = found.takes(now) and not reader.runs and is_current
-    before = find_earlier_article(found, article) if article and is_current else None
+    count, is_current = len(consultation.about(key)), draft == consultation.draft
+    takes = consultation.takes(now) and not reader.runs and is_current
+    before = find_earlier_article(consultation, article) if article and is_current else None
     layout = replace(
-        lay_out_part(found, draft.number, name_article(article, t), t),
+        lay_out_part(consultation, draft.number, name_article(article, t), t),
         body=join_lines(*pager.rows),
         entries=list_warnings(
             []
             if is_current
-            else [t("This article is not in draft %(number)s.", number=found.draft.number)]
+            else [t("This article is not in draft %(number)s.", number=consultation.draft.number)]
         ),
         footnote=t(
             "Struck out: left out since draft %(number)s; underlined: new.",
-            number=found.drafts[1].number,
+            number=consultation.drafts[1].number,
         )
         if before and article and before.text != article.text
         else "",
         question=_format_question(article, t) if takes else "",
         placeholder=t("The unit's comment") if takes else "",
     )
-    may_change = reader.runs and found.ended_at is None and article is not None
+    may_change = reader.runs and consultation.ended_at is None and article is not None
     rows = make_rows(
         *pager.turning,
         bool(count)
@@ -281,13 +289,13 @@ def render_article(
         may_change
         and button(
             t("Change it in the next draft"),
-            choose_change_route(found),
+            choose_change_route(consultation),
             consultation_id,
             key,
             role="link",
         ),
-        _link_neighbours(found, key, t),
-        make_back_row(found, t),
+        _link_neighbours(consultation, key, t),
+        make_back_row(consultation, t),
     )
     return compose(
         layout,
@@ -332,9 +340,9 @@ def _link_neighbours(state: ConsultationState, key: int, t: Translator) -> tuple
 # -- papers -----------------------------------------------------------------------------------
 
 
-def render_papers(found: ConsultationState, t: Translator) -> Screen:
+def render_papers(consultation: ConsultationState, t: Translator) -> Screen:
     """Offer the draft and the table of comments and answers as files."""
-    consultation_id, draft = found.consultation_id, found.draft
+    consultation_id, draft = consultation.consultation_id, consultation.draft
     papers = collect(
         Entry(t("Answers, PDF"), to=pack("consult.table", consultation_id, "pdf")),
         Entry(t("Answers, Word"), to=pack("consult.table", consultation_id, "docx")),
@@ -342,10 +350,12 @@ def render_papers(found: ConsultationState, t: Translator) -> Screen:
         Entry(t("Text, Word"), to=pack("consult.text", consultation_id, "docx")),
         bool(draft.sha256) and Entry(draft.file_name, to=pack("consult.file", consultation_id)),
     )
-    layout = replace(lay_out_part(found, draft.number, t("Papers of the draft"), t), entries=papers)
+    layout = replace(
+        lay_out_part(consultation, draft.number, t("Papers of the draft"), t), entries=papers
+    )
     return compose(
         layout,
-        (make_back_row(found, t),),
+        (make_back_row(consultation, t),),
         route=pack("consult.papers", consultation_id),
         topic=consultation_topic(consultation_id),
     )
@@ -354,14 +364,14 @@ def render_papers(found: ConsultationState, t: Translator) -> Screen:
 # -- letters ----------------------------------------------------------------------------------
 
 
-def list_verdicts(found: ConsultationState, t: Translator) -> tuple[Entry, ...]:
+def list_verdicts(consultation: ConsultationState, t: Translator) -> tuple[Entry, ...]:
     """Return the rows that say how many comments there are, and how many got each answer."""
     totals = {
-        kind: sum(comment.verdict is kind for comment in found.comments)
+        kind: sum(comment.verdict is kind for comment in consultation.comments)
         for kind in (*CommentVerdict, None)
     }
     return (
-        Entry(t.n("%(count)s comment", "%(count)s comments", len(found.comments))),
+        Entry(t.n("%(count)s comment", "%(count)s comments", len(consultation.comments))),
         *(
             Entry(find_verdict_status(kind, t).label, str(total))
             for kind, total in totals.items()

@@ -43,22 +43,24 @@ from models.shared.topic_names import consultation_topic
 COMMENTS_PER_PAGE = 5
 
 
-def render_comments(found: ConsultationState, key: int | None, page: int, t: Translator) -> Screen:
+def render_comments(
+    consultation: ConsultationState, key: int | None, page: int, t: Translator
+) -> Screen:
     """List the comments on an article (0: on the draft as a whole), or all if `key` is None."""
-    consultation_id = found.consultation_id
-    comments = found.in_order if key is None else found.about(key)
+    consultation_id = consultation.consultation_id
+    comments = consultation.in_order if key is None else consultation.about(key)
     args = (consultation_id, "all" if key is None else key)
     pager = select_page(comments, page, COMMENTS_PER_PAGE, "consult.comments", *args)
-    title = t("All comments") if key is None else name_article(found.article(key)[0], t)
+    title = t("All comments") if key is None else name_article(consultation.article(key)[0], t)
     layout = replace(
-        lay_out_part(found, found.draft.number, title, t),
+        lay_out_part(consultation, consultation.draft.number, title, t),
         body="" if comments else t("Nobody has commented yet."),
         entries=tuple(
-            _make_comment_entry(position, comment, found, t)
+            _make_comment_entry(position, comment, consultation, t)
             for position, comment in enumerate(pager.rows, pager.first)
         ),
     )
-    rows = (*pager.turning, make_back_row(found, t))
+    rows = (*pager.turning, make_back_row(consultation, t))
     return compose(layout, rows, route=pager.route, topic=consultation_topic(consultation_id))
 
 
@@ -78,8 +80,8 @@ def _make_comment_entry(
 
 
 def render_comment(
-    found: ConsultationState,
-    each: CommentState,
+    consultation: ConsultationState,
+    comment: CommentState,
     page: int,
     acts: Sequence[tuple[Button, ...]],
     t: Translator,
@@ -87,46 +89,55 @@ def render_comment(
     voted: Markup | str = "",
 ) -> Screen:
     """Show a comment, who seconds it, and its answer. `acts` are the reader's buttons."""
-    consultation_id, article = found.consultation_id, name_commented_article(each, found, t)
-    pager = select_page(
-        split_into_pages([DiffPiece("", each.said)]), page, 1, "consult.comment", each.comment_id
+    consultation_id, article = (
+        consultation.consultation_id,
+        name_commented_article(comment, consultation, t),
     )
-    row = found.find_row(each.article)
-    kind = t("proposes to write:") if each.proposes else t("says:")
+    pager = select_page(
+        split_into_pages([DiffPiece("", comment.said)]),
+        page,
+        1,
+        "consult.comment",
+        comment.comment_id,
+    )
+    row = consultation.find_row(comment.article)
+    kind = t("proposes to write:") if comment.proposes else t("says:")
     warnings = collect(
-        _describe_later_change(found, each, t),
-        each in found.unapplied and t("The draft has not been changed accordingly yet."),
-        each.verdict is CommentVerdict.DECLINED
-        and is_in_table(found, each)
+        _describe_later_change(consultation, comment, t),
+        comment in consultation.unapplied and t("The draft has not been changed accordingly yet."),
+        comment.verdict is CommentVerdict.DECLINED
+        and is_in_table(consultation, comment)
         and t("The draft table still has this wording."),
     )
     layout = replace(
-        lay_out_part(found, each.draft, article, t),
-        status=find_verdict_status(each.verdict, t),
+        lay_out_part(consultation, comment.draft, article, t),
+        status=find_verdict_status(comment.verdict, t),
         body=join_paragraphs(
             row and to_plain_text(row.wording, EXCERPT_LENGTH * 4),
-            join_lines(Markup("{} {}").format(bold(each.name), kind), quote(pager.rows[0])),
+            join_lines(Markup("{} {}").format(bold(comment.name), kind), quote(pager.rows[0])),
         ),
         entries=collect(
-            bool(each.seconds)
-            and Entry(t("Seconded by %(units)s", units=t.joined(name for _, name in each.seconds))),
+            bool(comment.seconds)
+            and Entry(
+                t("Seconded by %(units)s", units=t.joined(name for _, name in comment.seconds))
+            ),
             bool(voted) and Entry(voted),
-            bool(each.why) and fact(t("The head's explanation"), each.why),
+            bool(comment.why) and fact(t("The head's explanation"), comment.why),
             *list_warnings(warnings),
         ),
     )
     links = collect(
-        each.article != WHOLE
+        comment.article != WHOLE
         and button(
             t("See %(article)s", article=article),
             "consult.read",
             consultation_id,
-            each.article,
+            comment.article,
             role="link",
         ),
         button(t("All comments"), "consult.comments", consultation_id, role="link"),
     )
-    rows = (*pager.turning, *acts, links, make_back_row(found, t))
+    rows = (*pager.turning, *acts, links, make_back_row(consultation, t))
     return compose(layout, rows, route=pager.route, topic=consultation_topic(consultation_id))
 
 
@@ -145,14 +156,14 @@ def _describe_later_change(
     return t("It has been changed since, in draft %(number)s.", number=state.draft.number)
 
 
-def make_vote_row(each: CommentState, t: Translator) -> tuple[Button, ...]:
+def make_vote_row(comment: CommentState, t: Translator) -> tuple[Button, ...]:
     """Make the row with the button to the open vote on a comment."""
-    return (button(t("🗳 To the vote"), "ballot.show", each.motion_id, style="primary"),)
+    return (button(t("🗳 To the vote"), "ballot.show", comment.motion_id, style="primary"),)
 
 
 def list_unit_actions(
-    found: ConsultationState,
-    each: CommentState,
+    consultation: ConsultationState,
+    comment: CommentState,
     reader: ConsultationReader,
     t: Translator,
     *,
@@ -161,17 +172,17 @@ def list_unit_actions(
     """Offer to withdraw one's own unanswered comment, or to second another's until the end."""
     if mine:
         label = t("Take it back and change it")
-        withdraw = button(label, "consult.withdraw", each.comment_id, role="link")
-        return ((withdraw,),) if each.verdict is None else ()
+        withdraw = button(label, "consult.withdraw", comment.comment_id, role="link")
+        return ((withdraw,),) if comment.verdict is None else ()
     own_units = {unit_id for unit_id, _ in reader.units}
-    if not own_units or found.ended_at is not None:
+    if not own_units or consultation.ended_at is not None:
         return ()
-    if own_units & {unit_id for unit_id, _ in each.seconds}:
+    if own_units & {unit_id for unit_id, _ in comment.seconds}:
         return (
-            (button(t("Second it no more"), "consult.second", each.comment_id, 0, role="link"),),
+            (button(t("Second it no more"), "consult.second", comment.comment_id, 0, role="link"),),
         )
     label = t("👍 Second it")
-    return ((button(label, "consult.second", each.comment_id, 1, style="primary"),),)
+    return ((button(label, "consult.second", comment.comment_id, 1, style="primary"),),)
 
 
 class Typed(NamedTuple):
@@ -183,13 +194,17 @@ class Typed(NamedTuple):
 
 
 def confirm_comment(
-    found: ConsultationState, key: int, typed: Typed, now: datetime, t: Translator
+    consultation: ConsultationState, key: int, typed: Typed, now: datetime, t: Translator
 ) -> Screen:
     """Show the typed comment for confirmation, beside the article's present text."""
-    consultation_id, (article, draft) = found.consultation_id, found.article(key)
-    is_removed, is_open, name = draft != found.draft, found.takes(now), name_article(article, t)
-    is_same = typed.number == found.draft.number
-    args = (consultation_id, found.draft.number, WHOLE if is_removed else key)
+    consultation_id, (article, draft) = consultation.consultation_id, consultation.article(key)
+    is_removed, is_open, name = (
+        draft != consultation.draft,
+        consultation.takes(now),
+        name_article(article, t),
+    )
+    is_same = typed.number == consultation.draft.number
+    args = (consultation_id, consultation.draft.number, WHOLE if is_removed else key)
     warnings = collect(
         is_removed and t("%(article)s is no longer in this draft.", article=name),
         not is_same
@@ -198,7 +213,7 @@ def confirm_comment(
         not is_open and t("Comments are no longer taken. What was typed stands here to be copied."),
     )
     layout = replace(
-        lay_out_heading(found, found.draft.number, t),
+        lay_out_heading(consultation, consultation.draft.number, t),
         body=join_paragraphs(_quote_article(article, is_same, t), quote(typed.said)),
         entries=list_warnings(warnings),
         question=t("Send it? Or type it anew.") if is_open else "",
@@ -211,7 +226,7 @@ def confirm_comment(
         and article is not None
         and not is_removed
         and button(propose, "consult.send", *args, 1, typed.stamp, role="link"),
-        make_back_row(found, t),
+        make_back_row(consultation, t),
     )
     return compose(
         layout,

@@ -22,7 +22,7 @@ from models.voting.queries.comment_motions import CommentOutcome
 
 
 def render_comments_file(
-    found: ConsultationState,
+    consultation: ConsultationState,
     votes: Mapping[int, CommentOutcome],
     head: Letterhead,
     suffix: str,
@@ -30,36 +30,39 @@ def render_comments_file(
     now: datetime,
 ) -> bytes:
     """Render the comments with their answers as a PDF or a Word file."""
-    return render_file(build_comments_paper(found, votes, head, t), suffix, t, now)
+    return render_file(build_comments_paper(consultation, votes, head, t), suffix, t, now)
 
 
 def build_comments_paper(
-    found: ConsultationState, votes: Mapping[int, CommentOutcome], head: Letterhead, t: Translator
+    consultation: ConsultationState,
+    votes: Mapping[int, CommentOutcome],
+    head: Letterhead,
+    t: Translator,
 ) -> Official:
     """Build the *Bảng tổng hợp, tiếp thu, giải trình ý kiến góp ý*, article by article."""
-    name = name_document(found.kind, found.year, t)
+    name = name_document(consultation.kind, consultation.year, t)
     kind = to_paper_text(t("COMMENTS RECEIVED, TAKEN OVER AND ANSWERED"))
     paper = Official(
         to_paper_text(t("Comments on the draft: %(document)s", document=name)), head.issuer
     )
     paper.head(format_letterhead(head, t))
     paper.title(kind, to_paper_text(t("Draft: %(document)s", document=name)))
-    answered = sum(unit.unit_id in found.heard for unit in found.units)
+    answered = sum(unit.unit_id in consultation.heard for unit in consultation.units)
     paper.say(
         to_paper_text(
             t(
                 "%(all)s units were asked for comments; %(spoke)s have answered, of which "
                 "%(agreed)s agree to the whole draft. There are %(count)s comments.",
-                all=len(found.units),
+                all=len(consultation.units),
                 spoke=answered,
-                agreed=len(_list_agreeing_units(found)),
-                count=len(found.comments),
+                agreed=len(_list_agreeing_units(consultation)),
+                count=len(consultation.comments),
             )
         )
     )
-    if agreeing := _list_agreeing_units(found):
+    if agreeing := _list_agreeing_units(consultation):
         paper.say(to_paper_text(t("Agreeing to the whole: %(units)s.", units=t.joined(agreeing))))
-    if found.comments:
+    if consultation.comments:
         paper.table(
             [
                 Column(to_paper_text(t("No.")), 1.2, centred=True),
@@ -71,12 +74,12 @@ def build_comments_paper(
             [
                 [
                     str(number),
-                    to_paper_text(name_commented_article(comment, found, t)),
+                    to_paper_text(name_commented_article(comment, consultation, t)),
                     _name_authors(comment, t),
                     _format_comment(comment, t),
                     _format_answer(comment, votes.get(comment.comment_id), t),
                 ]
-                for number, comment in enumerate(found.in_order, start=1)
+                for number, comment in enumerate(consultation.in_order, start=1)
             ],
         )
     paper.signatures(list_signers(head, t))
@@ -125,10 +128,10 @@ def _format_answer(comment: CommentState, outcome: CommentOutcome | None, t: Tra
 
 
 def render_draft_file(
-    found: ConsultationState, head: Letterhead, suffix: str, t: Translator, now: datetime
+    consultation: ConsultationState, head: Letterhead, suffix: str, t: Translator, now: datetime
 ) -> bytes:
     """Render the newest draft as a PDF or a Word file."""
-    return render_file(build_draft_paper(found, head, t), suffix, t, now)
+    return render_file(build_draft_paper(consultation, head, t), suffix, t, now)
 
 
 def _split_title(state: ConsultationState, t: Translator) -> tuple[str, str, Sequence[Article]]:
@@ -151,11 +154,11 @@ def _make_default_title(state: ConsultationState, t: Translator) -> tuple[str, s
     )
 
 
-def remove_our_title(found: ConsultationState, text: WordText, t: Translator) -> WordText:
+def remove_our_title(consultation: ConsultationState, text: WordText, t: Translator) -> WordText:
     """Remove what `build_draft_paper` adds: the file may be our own, changed and sent back."""
     top, rest = text.lines[:2], text.lines[2:]
     bare = [_DRAFTED.sub("", line) for line in top]
-    if tuple(bare) == _make_default_title(found, t):
+    if tuple(bare) == _make_default_title(consultation, t):
         return replace(text, lines=rest, left_out=text.left_out + top)
     marks = [mark.strip() for line in top for mark in _DRAFTED.findall(line)]
     return replace(text, lines=bare + rest, left_out=text.left_out + marks)
@@ -164,13 +167,15 @@ def remove_our_title(found: ConsultationState, text: WordText, t: Translator) ->
 _DRAFTED = re.compile(r" \((?:Dự thảo|Draft) \d+\)$")
 
 
-def build_draft_paper(found: ConsultationState, head: Letterhead, t: Translator) -> Official:
+def build_draft_paper(consultation: ConsultationState, head: Letterhead, t: Translator) -> Official:
     """Build the paper of the newest draft; it is marked as a draft until the consultation ends."""
-    kind, subject, articles = _split_title(found, t)
-    if found.ended_at is None:
-        drafted = t("Draft %(number)s", number=found.draft.number)
+    kind, subject, articles = _split_title(consultation, t)
+    if consultation.ended_at is None:
+        drafted = t("Draft %(number)s", number=consultation.draft.number)
         subject = f"{subject} ({to_paper_text(drafted)})"
-    paper = Official(to_paper_text(name_document(found.kind, found.year, t)), head.issuer)
+    paper = Official(
+        to_paper_text(name_document(consultation.kind, consultation.year, t)), head.issuer
+    )
     paper.head(format_letterhead(head, t))
     paper.title(kind, subject)
     for article in articles:

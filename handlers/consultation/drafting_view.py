@@ -81,23 +81,23 @@ def _lay_out_text(
 
 
 def render_unsent_draft(
-    found: ConsultationState, draft: DraftState, page: int, t: Translator
+    consultation: ConsultationState, draft: DraftState, page: int, t: Translator
 ) -> Screen:
     """Show the text so far; typed text is added at its end."""
-    if found.followed_table:
-        return _render_table_draft(found, found.followed_table, draft, page, t)
-    consultation_id, has_text = found.consultation_id, bool(draft.articles or draft.sha256)
+    if consultation.followed_table:
+        return _render_table_draft(consultation, consultation.followed_table, draft, page, t)
+    consultation_id, has_text = consultation.consultation_id, bool(draft.articles or draft.sha256)
     pager = select_page(draft.articles, page, ARTICLES_PER_PAGE, "consult.write", consultation_id)
     articles = [
         replace(
-            _make_article_entry(found, article, t),
+            _make_article_entry(consultation, article, t),
             to=pack("consult.edit", consultation_id, article.key),
             action=t("Edit"),
         )
         for article in pager.rows
     ]
     layout = replace(
-        _lay_out_text(found, draft, articles, t),
+        _lay_out_text(consultation, draft, articles, t),
         question=t("Press an article to change it, or type what is to be added.")
         if draft.articles
         else t("Please paste the text, or send it as a Word file."),
@@ -115,7 +115,7 @@ def render_unsent_draft(
         has_text and button(t("▶️ Continue"), "consult.sending", consultation_id, style="primary"),
         has_text
         and button(t("Replace the whole text"), "consult.replace", consultation_id, role="link"),
-        _make_back_row(found, t),
+        _make_back_row(consultation, t),
     )
     return compose(
         layout,
@@ -155,11 +155,11 @@ def _make_article_entry(state: ConsultationState, article: Article, t: Translato
     return make_article_entry(article, before, EXCERPT_LENGTH, t)
 
 
-def ask_new_text(found: ConsultationState, draft: DraftState, t: Translator) -> Screen:
+def ask_new_text(consultation: ConsultationState, draft: DraftState, t: Translator) -> Screen:
     """Ask for a text that replaces the whole draft."""
-    consultation_id = found.consultation_id
+    consultation_id = consultation.consultation_id
     layout = replace(
-        _lay_out_writing(found, draft, t),
+        _lay_out_writing(consultation, draft, t),
         question=t("Please paste the whole new text, or send it as a Word file."),
         footnote=t("The comments stay with the articles that are still there."),
         placeholder=t("Text of the draft"),
@@ -177,10 +177,10 @@ def ask_new_text(found: ConsultationState, draft: DraftState, t: Translator) -> 
 
 
 def ask_article_text(
-    found: ConsultationState, draft: DraftState, article: Article, page: int, t: Translator
+    consultation: ConsultationState, draft: DraftState, article: Article, page: int, t: Translator
 ) -> Screen:
     """Ask for an article's new text, showing its present one and offering the units' proposals."""
-    consultation_id, key = found.consultation_id, article.key
+    consultation_id, key = consultation.consultation_id, article.key
     pager = select_page(
         split_into_pages([DiffPiece("", article.text)]),
         page,
@@ -189,7 +189,7 @@ def ask_article_text(
         consultation_id,
         key,
     )
-    heading = _lay_out_writing(found, draft, t)
+    heading = _lay_out_writing(consultation, draft, t)
     layout = replace(
         heading,
         title=name_article(article, t),
@@ -198,7 +198,7 @@ def ask_article_text(
         question=t("Please type what is to stand there instead."),
         placeholder=t("The new wording"),
     )
-    comments = found.about(key)
+    comments = consultation.about(key)
     proposed = [
         comment
         for comment in comments
@@ -227,7 +227,7 @@ def ask_article_text(
                 role="link",
             ),
         ),
-        _make_text_button(found, t),
+        _make_text_button(consultation, t),
     )
     return compose(
         layout,
@@ -255,12 +255,12 @@ def _offer_proposals(proposals: Sequence[CommentState], version: int, t: Transla
 
 
 def ask_comment_deadline(
-    found: ConsultationState, offers: Sequence[datetime], t: Translator
+    consultation: ConsultationState, offers: Sequence[datetime], t: Translator
 ) -> Screen:
     """Ask for the deadline for comments."""
-    consultation_id = found.consultation_id
+    consultation_id = consultation.consultation_id
     layout = Layout(
-        name_document(found.kind, found.year, t),
+        name_document(consultation.kind, consultation.year, t),
         question=t("Until when may the units comment? Press a day, or type it: 15/03."),
         placeholder="15/03",
     )
@@ -269,18 +269,20 @@ def ask_comment_deadline(
     ]
     return compose(
         layout,
-        make_rows(*split_into_rows(days, 2), _make_text_button(found, t)),
+        make_rows(*split_into_rows(days, 2), _make_text_button(consultation, t)),
         route=pack("consult.date", consultation_id),
         asks=pack("consult.dated", consultation_id),
         expects="date",
     )
 
 
-def ask_more_time(found: ConsultationState, offers: Sequence[datetime], t: Translator) -> Screen:
+def ask_more_time(
+    consultation: ConsultationState, offers: Sequence[datetime], t: Translator
+) -> Screen:
     """Ask for a later deadline for the draft that the units have."""
-    consultation_id, until = found.consultation_id, found.draft.comment_by
+    consultation_id, until = consultation.consultation_id, consultation.draft.comment_by
     layout = replace(
-        lay_out_heading(found, found.draft.number, t),
+        lay_out_heading(consultation, consultation.draft.number, t),
         body=t("Comments are taken until %(when)s.", when=t.moment(until)) if until else "",
         question=t("Until when may the units comment? Press a day, or type it: 15/03."),
         placeholder="15/03",
@@ -299,7 +301,7 @@ def ask_more_time(found: ConsultationState, offers: Sequence[datetime], t: Trans
 
 
 def confirm_sending(
-    found: ConsultationState,
+    consultation: ConsultationState,
     draft: DraftState,
     comment_by: datetime,
     now: datetime,
@@ -308,8 +310,10 @@ def confirm_sending(
     units: int,
 ) -> Screen:
     """Ask before the draft goes to the units, listing what has changed in it."""
-    consultation_id, waiting = found.consultation_id, len(found.unanswered)
-    layout = _lay_out_text(found, draft, list(map(Entry, _describe_changes(found, draft, t))), t)
+    consultation_id, waiting = consultation.consultation_id, len(consultation.unanswered)
+    layout = _lay_out_text(
+        consultation, draft, list(map(Entry, _describe_changes(consultation, draft, t))), t
+    )
     unanswered = t.n(
         "%(count)s comment on the last draft has no answer yet. It stays.",
         "%(count)s comments on the last draft have no answer yet. They stay.",
@@ -326,7 +330,7 @@ def confirm_sending(
             units,
         ),
     )
-    stamp = [found.followed_table.stamp] if found.followed_table else []
+    stamp = [consultation.followed_table.stamp] if consultation.followed_table else []
     rows = make_rows(
         button(
             t("📤 Ask the units for comments"),
@@ -339,7 +343,7 @@ def confirm_sending(
             style="primary",
         ),
         button(t("Another deadline for comments"), "consult.date", consultation_id, role="link"),
-        _make_text_button(found, t),
+        _make_text_button(consultation, t),
     )
     return compose(
         layout,

@@ -43,44 +43,50 @@ def _lay_out_request(state: ConsultationState, number: int, t: Translator) -> La
     return replace(lay_out_heading(state, number, t), context=request)
 
 
-def render_replaced_letter(found: ConsultationState, number: int, t: Translator) -> Screen:
+def render_replaced_letter(consultation: ConsultationState, number: int, t: Translator) -> Screen:
     """Render the letter about a draft that a newer one has replaced."""
-    newest = found.draft.number
+    newest = consultation.draft.number
     layout = replace(
-        _lay_out_request(found, number, t),
+        _lay_out_request(consultation, number, t),
         body=t("Draft %(number)s has taken its place.", number=newest),
     )
-    see = button(t("See draft %(number)s", number=newest), "consult.show", found.consultation_id)
+    see = button(
+        t("See draft %(number)s", number=newest), "consult.show", consultation.consultation_id
+    )
     return compose(layout, ((see,),))
 
 
 def render_request_letter(
-    found: ConsultationState, reader: ConsultationReader, now: datetime, t: Translator
+    consultation: ConsultationState, reader: ConsultationReader, now: datetime, t: Translator
 ) -> Screen:
     """Render the letter that asks for comments, or shows how the reader's units responded.
 
     Once nobody can comment any more it names no duty, since such a duty would never be done.
     """
-    consultation_id, draft = found.consultation_id, found.draft
-    asked = {unit.unit_id for unit in found.silent}
-    waiting = [unit_id for unit_id, _ in reader.units if unit_id in asked and found.takes(now)]
-    name = to_plain_text(name_document(found.kind, found.year, t))
+    consultation_id, draft = consultation.consultation_id, consultation.draft
+    asked = {unit.unit_id for unit in consultation.silent}
+    waiting = [
+        unit_id for unit_id, _ in reader.units if unit_id in asked and consultation.takes(now)
+    ]
+    name = to_plain_text(name_document(consultation.kind, consultation.year, t))
     subject = f"consultation:{draft.draft_id}"
     tells = tuple(
-        (make_duty_key(found.cluster_id, subject, consultation_id, unit_id), name)
+        (make_duty_key(consultation.cluster_id, subject, consultation_id, unit_id), name)
         for unit_id in waiting
     )
     changed = [
-        name_article(article, t) for article in draft.articles if _is_changed_or_new(found, article)
+        name_article(article, t)
+        for article in draft.articles
+        if _is_changed_or_new(consultation, article)
     ]
     named = [*changed[:ARTICLES_NAMED], *_count_unnamed(len(changed), t)]
     lines = collect(
         t.n("%(count)s article", "%(count)s articles", len(draft.articles)),
         bool(changed) and t("Changed or new: %(articles)s", articles=t.joined(named)),
-        *(describe_own_response(found, unit, t) for unit in reader.units),
+        *(describe_own_response(consultation, unit, t) for unit in reader.units),
     )
     layout = replace(
-        _lay_out_request(found, draft.number, t),
+        _lay_out_request(consultation, draft.number, t),
         due=format_deadline(draft.comment_by, now, t) if draft.comment_by else "",
         entries=tuple(map(Entry, lines)),
     )
@@ -98,17 +104,17 @@ def _count_unnamed(total: int, t: Translator) -> list[Markup]:
 
 
 def render_end_letter(
-    found: ConsultationState, votes: Mapping[int, CommentOutcome], t: Translator
+    consultation: ConsultationState, votes: Mapping[int, CommentOutcome], t: Translator
 ) -> Screen:
     """Render the one letter at the end, which lists the accepted comments."""
     accepted = [
         comment
-        for comment in found.in_order
+        for comment in consultation.in_order
         if is_comment_accepted(comment, votes.get(comment.comment_id))
     ]
     entries = [
         Entry(
-            name_commented_article(comment, found, t),
+            name_commented_article(comment, consultation, t),
             Markup("{}{}").format(
                 comment.short_name,
                 t(" (partly)") if comment.verdict is CommentVerdict.PARTLY else "",
@@ -119,17 +125,19 @@ def render_end_letter(
     layout = Layout(
         t(
             "The comments on %(document)s have been answered.",
-            document=name_document(found.kind, found.year, t),
+            document=name_document(consultation.kind, consultation.year, t),
         ),
-        context=found.cluster_name,
+        context=consultation.cluster_name,
         entries=(
-            *list_verdicts(found, t),
+            *list_verdicts(consultation, t),
             *group(t("Taken over:"), entries),
             *map(Entry, _count_unnamed(len(accepted), t)),
         ),
     )
     rows = make_rows(
-        button(t("See the text and the answers"), "consult.show", found.consultation_id),
-        button(t("Comments and answers, PDF"), "consult.table", found.consultation_id, "pdf"),
+        button(t("See the text and the answers"), "consult.show", consultation.consultation_id),
+        button(
+            t("Comments and answers, PDF"), "consult.table", consultation.consultation_id, "pdf"
+        ),
     )
     return compose(layout, rows)

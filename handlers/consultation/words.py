@@ -33,19 +33,19 @@ def name_document(kind: ConsultedKind, year: int, t: Translator) -> Markup:
     return t("%(document)s of %(year)s", document=kind.said(t), year=year)
 
 
-def lay_out_heading(found: ConsultationState, number: int, t: Translator) -> Layout:
+def lay_out_heading(consultation: ConsultationState, number: int, t: Translator) -> Layout:
     """Lay out a screen's heading: the document, the draft's number, and the cluster."""
-    name = name_document(found.kind, found.year, t)
+    name = name_document(consultation.kind, consultation.year, t)
     return Layout(
         t("%(document)s, draft %(number)s", document=name, number=number),
-        context=found.cluster_name,
+        context=consultation.cluster_name,
         section=t("Comments on drafts"),
     )
 
 
-def lay_out_part(found: ConsultationState, number: int, title: str, t: Translator) -> Layout:
+def lay_out_part(consultation: ConsultationState, number: int, title: str, t: Translator) -> Layout:
     """Lay out the heading of a screen about one part of a draft, such as an article."""
-    heading = lay_out_heading(found, number, t)
+    heading = lay_out_heading(consultation, number, t)
     return replace(heading, title=title, context=heading.title)
 
 
@@ -70,17 +70,17 @@ def find_verdict_status(verdict: CommentVerdict | None, t: Translator) -> Status
     return Status(label, "neutral" if verdict is CommentVerdict.DECLINED else "good")
 
 
-def name_article(each: Article | None, t: Translator) -> Markup:
+def name_article(article: Article | None, t: Translator) -> Markup:
     """Return an article's label; None stands for the whole draft."""
-    if each is None:
+    if article is None:
         return t("The whole draft")
-    return Markup("{}").format(each.label) if each.label else t("Opening part")
+    return Markup("{}").format(article.label) if article.label else t("Opening part")
 
 
-def format_article_line(each: Article, at_most: int, t: Translator) -> Markup:
+def format_article_line(article: Article, at_most: int, t: Translator) -> Markup:
     """Format an article's label and its first words."""
-    beginning = to_plain_text(each.text.partition("\n")[0], at_most)
-    return Markup("{}. {}").format(bold(name_article(each, t)), beginning)
+    beginning = to_plain_text(article.text.partition("\n")[0], at_most)
+    return Markup("{}. {}").format(bold(name_article(article, t)), beginning)
 
 
 def split_into_pages(text: Iterable[DiffPiece], at_most: int = PAGE_LENGTH) -> list[Markup]:
@@ -136,10 +136,10 @@ def describe_comment_vote(outcome: CommentOutcome | None, t: Translator) -> Mark
     }[outcome]
 
 
-def is_comment_accepted(each: CommentState, outcome: CommentOutcome | None) -> bool:
+def is_comment_accepted(comment: CommentState, outcome: CommentOutcome | None) -> bool:
     """Return whether a comment is accepted: by the head, wholly or partly, or by a vote."""
     return (
-        each.verdict in (CommentVerdict.ACCEPTED, CommentVerdict.PARTLY)
+        comment.verdict in (CommentVerdict.ACCEPTED, CommentVerdict.PARTLY)
         or outcome is CommentOutcome.PASSED
     )
 
@@ -155,18 +155,22 @@ def is_in_table(state: ConsultationState, comment: CommentState) -> bool:
     return row is not None and row.wording == state.read_proposal(comment)
 
 
-def name_commented_article(each: CommentState, found: ConsultationState, t: Translator) -> Markup:
+def name_commented_article(
+    comment: CommentState, consultation: ConsultationState, t: Translator
+) -> Markup:
     """Return the present or last label of the article that a comment is about."""
-    if each.article == WHOLE:
+    if comment.article == WHOLE:
         return name_article(None, t)
-    article, _ = found.article(each.article)
+    article, _ = consultation.article(comment.article)
     return name_article(article, t)
 
 
-def warn_of_unapplied_comments(found: ConsultationState, t: Translator) -> Markup:
+def warn_of_unapplied_comments(consultation: ConsultationState, t: Translator) -> Markup:
     """Name the articles that have not been changed although a comment on them was accepted."""
     names = list(
-        dict.fromkeys(name_commented_article(comment, found, t) for comment in found.unapplied)
+        dict.fromkeys(
+            name_commented_article(comment, consultation, t) for comment in consultation.unapplied
+        )
     )
     if not names:
         return Markup()

@@ -262,7 +262,7 @@ def _find_waiting_draft(state: CriteriaScreenState) -> Version | None:
 def render_faults(
     cluster_id: int,
     name: str,
-    found: list[tuple[str, Fault]],
+    faults: list[tuple[str, Fault]],
     t: Translator,
     year: int | None = None,
 ) -> Screen:
@@ -270,9 +270,9 @@ def render_faults(
     stored = {
         "name": name,
         "year": year,
-        "all": len(found),
+        "all": len(faults),
         "faults": [
-            [cell, fault.code, _shorten_params(fault)] for cell, fault in found[:FAULTS_KEPT]
+            [cell, fault.code, _shorten_params(fault)] for cell, fault in faults[:FAULTS_KEPT]
         ],
     }
     return _render_fault_page(cluster_id, stored, 0, t)
@@ -485,11 +485,11 @@ def _list_change_entries(state: SentTable, t: Translator) -> list[Entry]:
     return [Entry(line, heading="" if position else heading) for position, line in enumerate(lines)]
 
 
-def list_table_differences(found: Comparison, t: Translator) -> Iterable[Markup | bool]:
+def list_table_differences(comparison: Comparison, t: Translator) -> Iterable[Markup | bool]:
     """Yield a line for each kind of difference between two tables."""
-    if found.nothing:
+    if comparison.nothing:
         yield t("Nothing that counts is different.")
-    yield from map(Markup("• {}").format, _describe_differences(found, t))
+    yield from map(Markup("• {}").format, _describe_differences(comparison, t))
 
 
 def _describe_differences(comparison: Comparison, t: Translator) -> Iterable[Markup]:

@@ -89,13 +89,15 @@ def _describe_lost_points(table: Editable, t: Translator) -> Markup:
     return Markup()
 
 
-def describe_sum_mismatch(found: StatedSum, t: Translator) -> Markup:
+def describe_sum_mismatch(stated_sum: StatedSum, t: Translator) -> Markup:
     """Describe a sum of the file that the table's rows do not add up to."""
-    sums = {"stated": t.points(found.stated), "actual": t.points(found.actual)}
-    if not found.code:
+    sums = {"stated": t.points(stated_sum.stated), "actual": t.points(stated_sum.actual)}
+    if not stated_sum.code:
         return t("⚠️ The file's total is %(stated)s, but the table adds up to %(actual)s.", **sums)
     return t(
-        "⚠️ %(code)s says %(stated)s, but its rows add up to %(actual)s.", code=found.code, **sums
+        "⚠️ %(code)s says %(stated)s, but its rows add up to %(actual)s.",
+        code=stated_sum.code,
+        **sums,
     )
 
 

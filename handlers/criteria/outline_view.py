@@ -145,14 +145,14 @@ def render_outline(table: Editable, page: int, t: Translator) -> Screen:
     )
 
 
-def render_matches(table: Editable, found: Sequence[int], t: Translator) -> Screen:
+def render_matches(table: Editable, matches: Sequence[int], t: Translator) -> Screen:
     """Render the first rows that contain the words searched for."""
-    is_cut = len(found) > PER_PAGE
+    is_cut = len(matches) > PER_PAGE
     layout = Layout(
-        t("Rows with these words: %(count)s.", count=len(found)),
+        t("Rows with these words: %(count)s.", count=len(matches)),
         body=t("These are the first. Type more words to narrow them down.") if is_cut else "",
-        question="" if found else t("Please try other words, or the row's number."),
-        entries=tuple(_make_row_entry(table, index, t) for index in found[:PER_PAGE]),
+        question="" if matches else t("Please try other words, or the row's number."),
+        entries=tuple(_make_row_entry(table, index, t) for index in matches[:PER_PAGE]),
         placeholder=t("Find a row"),
     )
     back = button(t("All rows"), "outline.show", table.set_id, role="back")

@@ -82,14 +82,14 @@ def list_scoring_entries(rules: Sequence[RuleProposal], set_id: int, t: Translat
     return entries
 
 
-def warn_of_contradictions(found: Sequence[RuleProposal], t: Translator) -> Markup:
+def warn_of_contradictions(proposals: Sequence[RuleProposal], t: Translator) -> Markup:
     """Tell the head which rules of an adopted table may not do what their words mean."""
-    if not found:
+    if not proposals:
         return Markup()
     return join_lines(
         bold(t("⚠️ These items may not be scored as their words mean:")),
-        *(f"• {describe_proposal(x, t, 3)}" for x in found[:CONTRADICTIONS_SHOWN]),
-        ", ".join(proposal.item.code for proposal in found[CONTRADICTIONS_SHOWN:][:20]),
+        *(f"• {describe_proposal(x, t, 3)}" for x in proposals[:CONTRADICTIONS_SHOWN]),
+        ", ".join(proposal.item.code for proposal in proposals[CONTRADICTIONS_SHOWN:][:20]),
         t(
             "An earlier version guessed whether points are added or taken off. Nothing has been "
             "changed. Please choose each row's scoring rule, or send the file again."

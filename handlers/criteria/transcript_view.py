@@ -49,7 +49,7 @@ NAMES_SHOWN, LISTED = 600, 12
 
 
 def render_reading(
-    found: OpenTranscript,
+    transcript: OpenTranscript,
     draft: TableDraft,
     review: Review | None,
     turn: Turn,
@@ -61,14 +61,20 @@ def render_reading(
 
     A chat gets a `page` of the rules. While anything is open, the main button leads there.
     """
-    t, args, route = turn.t, (found.id, found.version), pack("transcript.show", found.id)
-    layout = Layout(t("Is the file read correctly?"), found.file_name, section=t("Criteria table"))
+    t, args, route = (
+        turn.t,
+        (transcript.id, transcript.version),
+        pack("transcript.show", transcript.id),
+    )
+    layout = Layout(
+        t("Is the file read correctly?"), transcript.file_name, section=t("Criteria table")
+    )
     grid = build_grid(review, t) if review and turn.by_page else None
     issues = find_issues(review) if review else []
     has_start = any(node.line.assumed for node in draft.base)
     rows: list[tuple[Button, ...]] = []
     if issues:
-        onward = button(t("Go to the open row"), "transcript.open", found.id, style="primary")
+        onward = button(t("Go to the open row"), "transcript.open", transcript.id, style="primary")
         anyway = button(t("Use it as it is for now"), "transcript.confirm", *args, role="link")
         is_usable = draft.base and not (review and review.faults)
         rows += [(onward,), (anyway,)] if is_usable else [(onward,)]
@@ -79,7 +85,7 @@ def render_reading(
         rules = (
             [rule for row in review.rows for rule in row.rules] if review else _list_rules(draft)
         )
-        paging = select_page(rules, page, RULES_PER_PAGE, "transcript.show", found.id)
+        paging = select_page(rules, page, RULES_PER_PAGE, "transcript.show", transcript.id)
         layout = _add_summary(layout, draft, review, issues, t)
         examples = (f"• {describe_proposal(rule, t, EXAMPLES_SHOWN)}" for rule in paging.rows)
         if rules:
@@ -94,18 +100,20 @@ def render_reading(
             question = t("If units do not start from these points, please type the right number.")
             layout = replace(layout, question=question)
     rows += offer_grid_link(turn, route, needs_code=needs_code) if review else ()
-    if found.answers or found.corrections:
+    if transcript.answers or transcript.corrections:
         links.append(button(t("↩️ Undo the last change"), "transcript.back", *args, role="link"))
     if draft.base:
-        links.append(button(t("📄 Correct in Excel"), "transcript.file", found.id, role="link"))
+        links.append(
+            button(t("📄 Correct in Excel"), "transcript.file", transcript.id, role="link")
+        )
     return compose(
         layout,
-        (*rows, *((link_button,) for link_button in links), _offer_back(found, t)),
+        (*rows, *((link_button,) for link_button in links), _offer_back(transcript, t)),
         route=route,
-        topic=transcription_topic(found.id),
+        topic=transcription_topic(transcript.id),
         asks=pack("transcript.number", *args) if has_start else "",
-        takes=pack("criteria.take", *_name_table(found)),
-        fills=pack("transcript.correct", found.id) if grid else "",
+        takes=pack("criteria.take", *_name_table(transcript)),
+        fills=pack("transcript.correct", transcript.id) if grid else "",
         file_grid=grid,
     )
 
@@ -117,16 +125,16 @@ def _list_rules(draft: TableDraft) -> list[RuleProposal]:
 
 
 def render_issue(
-    found: OpenTranscript, review: Review, issues: Sequence[Issue], page: int, t: Translator
+    transcript: OpenTranscript, review: Review, issues: Sequence[Issue], page: int, t: Translator
 ) -> Screen:
     """Ask about one open row where there is no grid to scroll: in a chat, or without scripts."""
-    paging = select_page(issues, page, 1, "transcript.open", found.id)
+    paging = select_page(issues, page, 1, "transcript.open", transcript.id)
     [issue], file = paging.rows, review.table.rows
-    question, args = ask_about(issue, review, t), (found.id, found.version, paging.number)
+    question, args = ask_about(issue, review, t), (transcript.id, transcript.version, paging.number)
     quoted = [at for at in dict.fromkeys((issue.row, *issue.related)) if at >= 0][:ROWS_QUOTED]
     layout = Layout(
         question.text,
-        found.file_name,
+        transcript.file_name,
         due=f"{paging.first}/{len(issues)}",
         body=join_lines(*(shorten_cell(file[at].text) for at in quoted)),
         section=t("Criteria table"),
@@ -141,11 +149,11 @@ def render_issue(
         layout = replace(layout, footnote=t("Or type this row's right points."))
     return compose(
         layout,
-        (*fixes, *paging.turning, (button(t("◀️ Back"), "transcript.show", found.id),)),
+        (*fixes, *paging.turning, (button(t("◀️ Back"), "transcript.show", transcript.id),)),
         route=paging.route,
-        topic=transcription_topic(found.id),
+        topic=transcription_topic(transcript.id),
         asks=pack("transcript.points", *args) if typed else "",
-        takes=pack("criteria.take", *_name_table(found)),
+        takes=pack("criteria.take", *_name_table(transcript)),
     )
 
 
@@ -179,25 +187,25 @@ def _add_summary(
     return replace(layout, status=describe_status(review, issues, t), body=body)
 
 
-def render_question(found: OpenTranscript, t: Translator) -> Screen:
+def render_question(transcript: OpenTranscript, t: Translator) -> Screen:
     """Ask which of the file's tables is meant, or for which year it is."""
-    doubt = found.doubt
+    doubt = transcript.doubt
     if doubt is None:
         raise ValueError("there is nothing to ask")
-    labels = enumerate(label_answer(found, doubt, answer, t) for answer in doubt.offers)
-    args = found.id, found.version
+    labels = enumerate(label_answer(transcript, doubt, answer, t) for answer in doubt.offers)
+    args = transcript.id, transcript.version
     rows = [(button(label, "transcript.say", *args, at, role="choice"),) for at, label in labels]
     layout = Layout(
-        format_question(found, doubt, t),
-        found.file_name,
-        body=summarize_draft(found.draft, t) if found.draft else "",
+        format_question(transcript, doubt, t),
+        transcript.file_name,
+        body=summarize_draft(transcript.draft, t) if transcript.draft else "",
         section=t("Criteria table"),
     )
     return compose(
         layout,
-        (*rows, _offer_back(found, t)),
-        route=pack("transcript.show", found.id),
-        takes=pack("criteria.take", *_name_table(found)),
+        (*rows, _offer_back(transcript, t)),
+        route=pack("transcript.show", transcript.id),
+        takes=pack("criteria.take", *_name_table(transcript)),
     )
 
 
@@ -210,12 +218,12 @@ def _offer_back(transcript: OpenTranscript, t: Translator) -> tuple[Button]:
     return (button(t("◀️ Back"), "criteria.show", *_name_table(transcript)),)
 
 
-def describe_import(found: OpenTranscript, t: Translator) -> Markup:
+def describe_import(transcript: OpenTranscript, t: Translator) -> Markup:
     """Say which file the draft comes from. Whether its sums agree is for the preview to say."""
-    named = found.table.year if found.table else None
-    year = found.draft.year if found.draft else None
+    named = transcript.table.year if transcript.table else None
+    year = transcript.draft.year if transcript.draft else None
     return join_lines(
-        t("“%(name)s” has been read.", name=found.file_name),
+        t("“%(name)s” has been read.", name=transcript.file_name),
         named not in (None, year)
         and t("The file names %(named)s; this draft is for %(year)s.", named=named, year=year),
     )
@@ -238,20 +246,20 @@ _OF_A_LINE: Mapping[Open, str] = {
 }
 
 
-def format_question(found: OpenTranscript, doubt: NumberDoubt, t: Translator) -> Markup:
+def format_question(transcript: OpenTranscript, doubt: NumberDoubt, t: Translator) -> Markup:
     """Word an ambiguity of the file as a question."""
     sums = {"given": t.points(doubt.given or ZERO), "found": t.points(doubt.found or ZERO)}
     if doubt.kind in _OF_ALL:
         return t(_OF_ALL[doubt.kind], **sums)
     if doubt.kind is not Open.SUM:
         return join_lines(
-            bold(_format_line_name(found, doubt.line)),
+            bold(_format_line_name(transcript, doubt.line)),
             doubt.words and to_plain_text(doubt.words, NAMES_SHOWN),
             t(_OF_A_LINE[doubt.kind], **sums),
         )
     return join_lines(
-        bold(_format_line_name(found, doubt.line)),
-        *_describe_children(found, doubt.line, t),
+        bold(_format_line_name(transcript, doubt.line)),
+        *_describe_children(transcript, doubt.line, t),
         t(_OF_A_LINE[doubt.kind], **sums),
     )
 
@@ -268,13 +276,13 @@ def _format_line_name(transcript: OpenTranscript, at: int) -> Markup:
     return Markup("{}").format(to_plain_text(f"{number}{line.name}", NAME_SHOWN))
 
 
-def list_children(found: OpenTranscript, at: int) -> list[int]:
+def list_children(transcript: OpenTranscript, at: int) -> list[int]:
     """List the indexes of the lines directly below a group."""
     indexes: list[int] = []
-    for index in range(at + 1, len(found.table.lines) if found.table else 0):
-        if _get_line(found, index).level <= _get_line(found, at).level:
+    for index in range(at + 1, len(transcript.table.lines) if transcript.table else 0):
+        if _get_line(transcript, index).level <= _get_line(transcript, at).level:
             break
-        if _get_line(found, index).level == _get_line(found, at).level + 1:
+        if _get_line(transcript, index).level == _get_line(transcript, at).level + 1:
             indexes.append(index)
     return indexes
 
@@ -305,23 +313,23 @@ _ANSWERS: Mapping[Say, str] = {
 
 
 def label_answer(
-    found: OpenTranscript, doubt: NumberDoubt, said: DoubtAnswer, t: Translator
+    transcript: OpenTranscript, doubt: NumberDoubt, answer: DoubtAnswer, t: Translator
 ) -> Markup:
     """Return the short label of an offered answer."""
-    value = said.value or doubt.found or ZERO
-    if said.what is Say.TABLE:
-        table = found.tables[int(said.value or 0)]
+    value = answer.value or doubt.found or ZERO
+    if answer.what is Say.TABLE:
+        table = transcript.tables[int(answer.value or 0)]
         name = to_plain_text(table.title or table.lines[0].name, NAME_SHOWN // 2)
         return t.n(
             "%(name)s (%(count)s line)", "%(name)s (%(count)s lines)", len(table.lines), name=name
         )
-    if said.what is Say.POINTS and said.line != doubt.line:
-        name = to_plain_text(str(_format_line_name(found, said.line)), NAME_SHOWN // 4)
+    if answer.what is Say.POINTS and answer.line != doubt.line:
+        name = to_plain_text(str(_format_line_name(transcript, answer.line)), NAME_SHOWN // 4)
         return t("%(name)s: %(points)s points", name=name, points=t.points(value))
-    if said.what is Say.CEILING:
+    if answer.what is Say.CEILING:
         return t("Count at most %(given)s", given=t.points(doubt.given or ZERO))
-    if said.what is Say.ONE_ITEM:
+    if answer.what is Say.ONE_ITEM:
         return t("Score as one item, at most %(points)s", points=t.points(doubt.given or ZERO))
     if doubt.kind is Open.TOTAL:
         return t("The sum is %(points)s points", points=t.points(value))
-    return t(_ANSWERS[said.what], points=t.points(value), year=int(value))
+    return t(_ANSWERS[answer.what], points=t.points(value), year=int(value))

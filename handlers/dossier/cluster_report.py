@@ -55,7 +55,7 @@ class OwnParts:
 
 
 def build_cluster_report_paper(
-    found: ClusterReport,
+    cluster_report: ClusterReport,
     head: Letterhead,
     table: ScoreTable | None,
     before: ScoreTable | None,
@@ -64,7 +64,7 @@ def build_cluster_report_paper(
     own: OwnParts | None = None,
 ) -> Official:
     """Write the report from the agreed `table`, that of the year `before`, and of `mid_year`."""
-    report, subject = found, format_report_subject(found.half, t)
+    report, subject = cluster_report, format_report_subject(cluster_report.half, t)
     params = {"cluster": report.cluster_name, "subject": subject[:1].lower() + subject[1:]}
     paper = Official(subject, head.issuer)
     paper.head(format_letterhead(head, t))
@@ -263,9 +263,9 @@ def _write_tasks(paper: Official, report: ClusterReport, t: Translator) -> None:
         paper.point(f"- {unit.unit_name}:", " ".join(sentences), bold=False)
 
 
-def number_annexes(found: ClusterReport) -> dict[int, int]:
+def number_annexes(report: ClusterReport) -> dict[int, int]:
     """Return unit id -> annex number, for the units that handed in their report as a file."""
-    units = (unit.unit_id for unit in found.units if unit.handed_in_at and unit.sha256)
+    units = (unit.unit_id for unit in report.units if unit.handed_in_at and unit.sha256)
     return {unit_id: number for number, unit_id in enumerate(units, start=1)}
 
 

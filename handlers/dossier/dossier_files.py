@@ -139,22 +139,22 @@ class DossierSnapshot:
         return build_file_name(FILE_STEMS[kind], dossier.cluster_name, str(dossier.year), suffix)
 
 
-def load_dossier_year_data(turn: Turn, found: DossierState, dated: date) -> DossierSnapshot:
+def load_dossier_year_data(turn: Turn, dossier: DossierState, dated: date) -> DossierSnapshot:
     """Read the year. Once a dossier has gone, its members and their names are those of that day."""
-    then = replace(turn, now=found.sent_at or turn.now)
-    report = read_report(turn.session, turn.me, found, then.now)
-    key = (found.cluster_id, found.year)
-    if found.sent_at and not found.as_sent:  # a correction knows what became of each vote since
+    then = replace(turn, now=dossier.sent_at or turn.now)
+    report = read_report(turn.session, turn.me, dossier, then.now)
+    key = (dossier.cluster_id, dossier.year)
+    if dossier.sent_at and not dossier.as_sent:  # a correction knows what became of each vote since
         decided = year_honours(turn.session, turn.me, *key, then.today, turn.now)
         report = replace(report, honours=decided.honours)
     table = find_agreed_table(then, *key, PeriodCode.YEAR_END, group_proposals(report.proposals))
-    issuer = load_issuer(turn.session, found.cluster_id, turn.today, found.year)
+    issuer = load_issuer(turn.session, dossier.cluster_id, turn.today, dossier.year)
     details = read_details(turn.session, report.half, turn.now).drop_sent_numbers()
-    differences = list_differences(turn.session, *key) if found.sent_on else ()
-    year_began = end_of_day(date(found.year - 1, 12, 31))
-    names = len(find_corrected_names(turn.session, found.cluster_id, year_began))
+    differences = list_differences(turn.session, *key) if dossier.sent_on else ()
+    year_began = end_of_day(date(dossier.year - 1, 12, 31))
+    names = len(find_corrected_names(turn.session, dossier.cluster_id, year_began))
     return DossierSnapshot(
-        found, turn.now, dated, issuer, report, table, details, differences, names
+        dossier, turn.now, dated, issuer, report, table, details, differences, names
     )
 
 
@@ -241,19 +241,20 @@ def _store_dossier(turn: Turn, snapshot: DossierSnapshot, edition: Edition) -> N
     note_unfinished(turn.session, dossier.cluster_id, edition, missing, turn.now)
 
 
-def zip_stored_dossier(turn: Turn, found: DossierState, edition: Edition) -> File:
+def zip_stored_dossier(turn: Turn, dossier: DossierState, edition: Edition) -> File:
     """Return a stored edition as one ZIP."""
-    when = format_edition_suffix(found.year, edition.number)
-    name = build_file_name("ho-so-khen-thuong", found.cluster_name, when, "zip")
+    when = format_edition_suffix(dossier.year, edition.number)
+    name = build_file_name("ho-so-khen-thuong", dossier.cluster_name, when, "zip")
     return File(name, parts=load_edition(turn, edition))
 
 
-def zip_draft_dossier(turn: Turn, found: DossierState) -> File:
+def zip_draft_dossier(turn: Turn, dossier: DossierState) -> File:
     """Return what would be sent today as one ZIP."""
-    when = format_edition_suffix(found.year, len(found.editions) + 1)
-    name = build_file_name("ho-so-khen-thuong", found.cluster_name, when, "zip")
+    when = format_edition_suffix(dossier.year, len(dossier.editions) + 1)
+    name = build_file_name("ho-so-khen-thuong", dossier.cluster_name, when, "zip")
     return File(
-        name, parts=draft_all_dossier_papers(turn, load_dossier_year_data(turn, found, turn.today))
+        name,
+        parts=draft_all_dossier_papers(turn, load_dossier_year_data(turn, dossier, turn.today)),
     )
 
 

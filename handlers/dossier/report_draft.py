@@ -92,27 +92,27 @@ def _prepare_report(turn: Turn, half: Half, *, is_downloaded: bool) -> Screen:
 
 def draft_report(
     turn: Turn,
-    found: ClusterReport,
+    report: ClusterReport,
     head: Letterhead,
     table: ScoreTable | None,
     own: OwnParts | None = None,
 ) -> File:
     """Return the cluster's report with these agreed points as a Word file."""
-    cluster_id, year, code = found.half
+    cluster_id, year, code = report.half
     is_annual = code is PeriodCode.YEAR_END
     before = find_agreed_table(turn, cluster_id, year - 1, code)
     mid_year = find_agreed_table(turn, cluster_id, year, PeriodCode.MID_YEAR) if is_annual else None
     stem = "bao-cao-tong-ket" if is_annual else "bao-cao-so-ket"
-    paper = build_cluster_report_paper(found, head, table, before, turn.t, mid_year, own)
+    paper = build_cluster_report_paper(report, head, table, before, turn.t, mid_year, own)
     return make_deferred_paper_file(
-        build_file_name(stem, found.cluster_name, str(year), "docx"), paper, turn.t, turn.now
+        build_file_name(stem, report.cluster_name, str(year), "docx"), paper, turn.t, turn.now
     )
 
 
-def list_annexes(found: ClusterReport) -> tuple[File, ...]:
+def list_annexes(report: ClusterReport) -> tuple[File, ...]:
     """Return the units' uploaded reports, named as the cluster's report cites them."""
-    numbers, files = number_annexes(found), []
-    for unit in found.units:
+    numbers, files = number_annexes(report), []
+    for unit in report.units:
         if number := numbers.get(unit.unit_id):
             suffix = unit.file_name.rpartition(".")[2]
             name = build_file_name(f"phu-luc-{number:02}", unit.short_name, "", suffix)

@@ -35,14 +35,14 @@ def format_term(from_on: date, to_on: date, t: Translator) -> Markup:
 
 
 def render_election(
-    found: Election, tomorrow: date, t: Translator, revote: Button | None = None
+    election: Election, tomorrow: date, t: Translator, revote: Button | None = None
 ) -> Screen:
     """Show who was elected and, to the head, the term that is to be recorded."""
     return compose(
-        _add_term(_describe_winner(found, t), found, t),
-        (*_list_term_buttons(found, tomorrow, t), *as_links(revote), *_list_exits(found, t)),
-        route=_make_route(found),
-        topic=election_topic(found.motion_id),
+        _add_term(_describe_winner(election, t), election, t),
+        (*_list_term_buttons(election, tomorrow, t), *as_links(revote), *_list_exits(election, t)),
+        route=_make_route(election),
+        topic=election_topic(election.motion_id),
     )
 
 
@@ -131,31 +131,33 @@ def _list_exits(election: Election, t: Translator) -> Rows:
     return (*rows, list_ways_back(back, t))
 
 
-def ask_term(found: Election, t: Translator) -> Screen:
+def ask_term(election: Election, t: Translator) -> Screen:
     """Ask for the first and the last day of the term."""
     example = t(
-        "For example: %(first)s - %(last)s", first=t.date(found.from_on), last=t.date(found.to_on)
+        "For example: %(first)s - %(last)s",
+        first=t.date(election.from_on),
+        last=t.date(election.to_on),
     )
     question = t("Please type the first and the last day of the term.")
     layout = replace(
-        _describe_winner(found, t), question=question, footnote=example, placeholder=example
+        _describe_winner(election, t), question=question, footnote=example, placeholder=example
     )
-    exits = list_ways_back(button(t("◀️ Back"), "election.show", found.motion_id), t)
+    exits = list_ways_back(button(t("◀️ Back"), "election.show", election.motion_id), t)
     return compose(
         layout,
         (exits,),
-        route=pack("election.other", found.motion_id),
-        asks=pack("election.typed", found.motion_id),
+        route=pack("election.other", election.motion_id),
+        asks=pack("election.typed", election.motion_id),
     )
 
 
-def render_election_letter(found: Election, term: TermState, t: Translator) -> Screen:
+def render_election_letter(election: Election, term: TermState, t: Translator) -> Screen:
     """Announce the elected unit and its recorded term."""
     body = t(
         "The conference has elected %(unit)s as %(office)s, %(days)s.",
         unit=term.unit_name,
-        office=office_name(found.office, found.kind, t),
+        office=office_name(election.office, election.kind, t),
         days=format_term(term.from_on, term.to_on, t),
     )
-    layout = Layout(t("Result of the election"), context=found.cluster_name, body=body)
-    return compose(layout, ((button(t("See the election"), "election.show", found.motion_id),),))
+    layout = Layout(t("Result of the election"), context=election.cluster_name, body=body)
+    return compose(layout, ((button(t("See the election"), "election.show", election.motion_id),),))

@@ -53,7 +53,7 @@ def name_item(code: str, title: str, t: Translator) -> Markup:
 
 
 def render_handover(
-    found: HandoverState,
+    handover: HandoverState,
     t: Translator,
     onward: Button | None = None,
     first_day: date | None = None,
@@ -63,34 +63,34 @@ def render_handover(
 
     `onward` leads the new head into her year; `first_day` is that of her term, while it lies ahead.
     """
-    may_tick = found.gives and not found.done
+    may_tick = handover.gives and not handover.done
     layout = Layout(
-        _name_handover(found.year, t),
-        context=found.cluster_name,
-        status=Status(t("Done"), "good") if found.done else Status(t("Not done yet"), "waiting"),
+        _name_handover(handover.year, t),
+        context=handover.cluster_name,
+        status=Status(t("Done"), "good") if handover.done else Status(t("Not done yet"), "waiting"),
         body=join_paragraphs(
-            first_day and announce_next_head_term(first_day, found.year + 1, t),
-            join_lines(_name_sides(found, t), _describe_confirmations(found, t)),
+            first_day and announce_next_head_term(first_day, handover.year + 1, t),
+            join_lines(_name_sides(handover, t), _describe_confirmations(handover, t)),
         ),
         entries=tuple(
-            _offer_tick(found, number, line, t) if may_tick else _describe_line(number, line, t)
-            for number, line in enumerate(found.lines, 1)
+            _offer_tick(handover, number, line, t) if may_tick else _describe_line(number, line, t)
+            for number, line in enumerate(handover.lines, 1)
         ),
     )
-    main = _find_main_button(found, t) or onward
-    record, home = list_record_and_home_buttons(found, t)
-    links = as_links(*_list_other_buttons(found, t), undo, record)
+    main = _find_main_button(handover, t) or onward
+    record, home = list_record_and_home_buttons(handover, t)
+    links = as_links(*_list_other_buttons(handover, t), undo, record)
     return compose(
         layout,
         (*([(main,)] if main else []), *links, (replace(home, role="back"),)),
-        route=pack("handover.show", found.cluster_id, found.year),
-        topic=handover_topic(found.handover_id),
+        route=pack("handover.show", handover.cluster_id, handover.year),
+        topic=handover_topic(handover.handover_id),
     )
 
 
-def list_record_and_home_buttons(found: HandoverState, t: Translator) -> tuple[Button, ...]:
+def list_record_and_home_buttons(handover: HandoverState, t: Translator) -> tuple[Button, ...]:
     """Return the buttons to the record and to the home screen."""
-    record = button(t("📖 Record"), "record.show", found.cluster_id, found.year)
+    record = button(t("📖 Record"), "record.show", handover.cluster_id, handover.year)
     return (record, home_button(t))
 
 
@@ -186,25 +186,25 @@ def _list_other_buttons(state: HandoverState, t: Translator) -> Iterator[Button]
 # -- typing -----------------------------------------------------------------------------------
 
 
-def ask_why_not_handed_over(found: HandoverState, t: Translator) -> Screen:
+def ask_why_not_handed_over(handover: HandoverState, t: Translator) -> Screen:
     """Ask why some lines are not handed over."""
     layout = Layout(
-        _name_handover(found.year, t),
+        _name_handover(handover.year, t),
         entries=tuple(
-            _describe_line(number, line, t) for number, line in enumerate(found.lines, 1)
+            _describe_line(number, line, t) for number, line in enumerate(handover.lines, 1)
         ),
         question=t("Please type the number of the line and the reason, one line each."),
         footnote=t("For example: 6 = no reply has been received yet. A dash takes the words away."),
         placeholder=t("Type the reason"),
     )
-    return _compose_question(found, layout, "handover.note", "handover.noted", t)
+    return _compose_question(handover, layout, "handover.note", "handover.noted", t)
 
 
-def ask_extra_handover_item(found: HandoverState, t: Translator) -> Screen:
+def ask_extra_handover_item(handover: HandoverState, t: Translator) -> Screen:
     """Ask what else is handed over."""
     question = t("Please type what else is handed over, in a few words.")
-    layout = Layout(_name_handover(found.year, t), question=question, placeholder=t("Wording"))
-    return _compose_question(found, layout, "handover.more", "handover.added", t)
+    layout = Layout(_name_handover(handover.year, t), question=question, placeholder=t("Wording"))
+    return _compose_question(handover, layout, "handover.more", "handover.added", t)
 
 
 def _compose_question(
@@ -374,22 +374,22 @@ def render_head_withdrawn_notice(seat: Seat, year: int, unit: str, t: Translator
     return compose(Layout(title, context=seat.cluster_name), ((record,),))
 
 
-def render_given_letter(found: HandoverState, t: Translator) -> Screen:
+def render_given_letter(handover: HandoverState, t: Translator) -> Screen:
     """Ask the incoming head to confirm, now that the outgoing one has."""
     body = t(
         "%(outgoing)s has confirmed the handover. %(incoming)s is kindly asked to check the "
         "list and to confirm.",
-        outgoing=found.outgoing,
-        incoming=found.incoming,
+        outgoing=handover.outgoing,
+        incoming=handover.incoming,
     )
-    return _compose_letter(found, body, "primary", t)
+    return _compose_letter(handover, body, "primary", t)
 
 
-def render_done_letter(found: HandoverState, t: Translator) -> Screen:
+def render_done_letter(handover: HandoverState, t: Translator) -> Screen:
     """Tell a member that both units have confirmed the handover."""
     body = t(
         "Both units have confirmed the handover: %(given)s of %(all)s lines handed over.",
-        given=sum(line.given for line in found.lines),
-        all=len(found.lines),
+        given=sum(line.given for line in handover.lines),
+        all=len(handover.lines),
     )
-    return _compose_letter(found, body, "", t)
+    return _compose_letter(handover, body, "", t)

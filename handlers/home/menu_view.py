@@ -211,9 +211,9 @@ def _list_cluster_buttons(menu: MenuFacts, t: Translator) -> list[Button]:
     return buttons
 
 
-def render_papers_menu(ways: MenuFacts, found: Papers, t: Translator) -> Screen:
+def render_papers_menu(ways: MenuFacts, papers: Papers, t: Translator) -> Screen:
     """List the papers of recent years. A button sends one, or opens the screen that has it."""
-    return _render_menu(t("Papers, files"), ways, "papers", _list_paper_buttons(ways, found, t), t)
+    return _render_menu(t("Papers, files"), ways, "papers", _list_paper_buttons(ways, papers, t), t)
 
 
 def _offer_dossier(menu: MenuFacts, t: Translator) -> Button:

@@ -15,9 +15,9 @@ REASON_LENGTH = 200
 """Characters of a reason in a list."""
 
 
-def name_proposed_honour(each: HonourCard | ProposedHonour, t: Translator) -> str:
+def name_proposed_honour(proposal: HonourCard | ProposedHonour, t: Translator) -> str:
     """Return the name of a proposal's or card's honour in the reader's language."""
-    return t.pick(each.vi, each.en)
+    return t.pick(proposal.vi, proposal.en)
 
 
 def format_honour_name(honour: Honour, t: Translator) -> str:
@@ -52,32 +52,32 @@ def cite_vote(vote: Vote | None, t: Translator) -> str:
     return to_plain_text(format_vote_count(vote, t))
 
 
-def describe_state(each: ProposedHonour, t: Translator) -> Markup:
+def describe_state(proposal: ProposedHonour, t: Translator) -> Markup:
     """Say where a proposal stands. Only a recorded decision counts as an award."""
-    day = t.date(each.decided_on) if each.decided_on else ""
-    if each.state is HonourState.WITHDRAWN and not each.why:
+    day = t.date(proposal.decided_on) if proposal.decided_on else ""
+    if proposal.state is HonourState.WITHDRAWN and not proposal.why:
         return t("proposal withdrawn: a new vote did not pass")
-    if each.state is HonourState.AWARDED:
-        params = {"number": each.decision_no, "day": day, "issuer": each.decided_by}
+    if proposal.state is HonourState.AWARDED:
+        params = {"number": proposal.decision_no, "day": day, "issuer": proposal.decided_by}
         return t("awarded by Decision %(number)s of %(day)s, %(issuer)s", **params)
     return {
         HonourState.PROPOSED: t("proposed"),
         HonourState.FORWARDED: t("proposed; dossier sent on %(day)s", day=day),
         HonourState.NOT_AWARDED: t(
-            "proposed, not awarded: %(why)s", why=to_plain_text(each.why, REASON_LENGTH)
+            "proposed, not awarded: %(why)s", why=to_plain_text(proposal.why, REASON_LENGTH)
         ),
         HonourState.WITHDRAWN: t(
-            "proposal withdrawn: %(why)s", why=to_plain_text(each.why, REASON_LENGTH)
+            "proposal withdrawn: %(why)s", why=to_plain_text(proposal.why, REASON_LENGTH)
         ),
-    }[each.state]
+    }[proposal.state]
 
 
-def explain_omission(each: UnproposedUnit, t: Translator) -> Markup:
+def explain_omission(unit: UnproposedUnit, t: Translator) -> Markup:
     """Say why a unit is not proposed."""
-    if each.why is Why.GROUND:
-        return t("ineligible: %(ground)s", ground=t.pick(each.ground_vi, each.ground_en))
-    if each.why is Why.NOT_PASSED and each.vote is not None:
-        return _explain_lost_vote(each.vote, t)
+    if unit.why is Why.GROUND:
+        return t("ineligible: %(ground)s", ground=t.pick(unit.ground_vi, unit.ground_en))
+    if unit.why is Why.NOT_PASSED and unit.vote is not None:
+        return _explain_lost_vote(unit.vote, t)
     return {
         None: Markup(),
         Why.UNRANKED: t("not ranked"),
@@ -87,7 +87,7 @@ def explain_omission(each: UnproposedUnit, t: Translator) -> Markup:
         Why.LOWER: t("the honour goes to others in the ranking"),
         Why.TIED: t("equal rank, not enough places: the conference has to decide"),
         Why.QUOTA: t("all places are taken"),
-    }[each.why]
+    }[unit.why]
 
 
 def _explain_lost_vote(vote: Vote, t: Translator) -> Markup:

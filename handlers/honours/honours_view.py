@@ -37,12 +37,12 @@ LIVE = frozenset({HonourState.PROPOSED, HonourState.FORWARDED})
 
 
 def render_proposal(
-    each: ProposedHonour, t: Translator, *, may_run: bool, revote: Button | None = None
+    proposal: ProposedHonour, t: Translator, *, may_run: bool, revote: Button | None = None
 ) -> Screen:
     """Show a proposal; the head also gets the buttons that record its outcome."""
-    proposal_id, links = each.proposal_id, [revote] if revote else []
+    proposal_id, links = proposal.proposal_id, [revote] if revote else []
     main: Rows = ()
-    if may_run and each.state in LIVE:
+    if may_run and proposal.state in LIVE:
         label = t("🏅 Record the decision")
         main = ((button(label, "honours.decision", proposal_id, style="primary"),),)
         links.append(button(t("✖️ Not awarded"), "honours.refused", proposal_id))
@@ -50,17 +50,23 @@ def render_proposal(
     if may_run:
         links.append(
             button(
-                t("Add another honour"), "honours.row", each.cluster_id, each.year, each.unit_id, 0
+                t("Add another honour"),
+                "honours.row",
+                proposal.cluster_id,
+                proposal.year,
+                proposal.unit_id,
+                0,
             )
         )
-    links.append(button(t("📖 Honours of this unit"), "honours.unit", each.unit_id))
+    links.append(button(t("📖 Honours of this unit"), "honours.unit", proposal.unit_id))
     return compose(
         replace(
-            _describe_proposal(each, t), body=t("State: %(state)s", state=describe_state(each, t))
+            _describe_proposal(proposal, t),
+            body=t("State: %(state)s", state=describe_state(proposal, t)),
         ),
-        (*main, *as_links(*links), list_ways_back(_back(each.cluster_id, each.year, t), t)),
+        (*main, *as_links(*links), list_ways_back(_back(proposal.cluster_id, proposal.year, t), t)),
         route=pack("honours.proposal", proposal_id),
-        topic=honours_topic(each.cluster_id, each.year),
+        topic=honours_topic(proposal.cluster_id, proposal.year),
     )
 
 
@@ -103,19 +109,19 @@ def _compose_question(
     )
 
 
-def ask_award_decision_reference(each: ProposedHonour, t: Translator) -> Screen:
+def ask_award_decision_reference(proposal: ProposedHonour, t: Translator) -> Screen:
     """Ask for the number, the day and the issuer of the awarding decision."""
     question = t("Please type the decision: number, day, issuer.")
     example = t("For example: 231/QĐ-TTg, 14/03/2027, Thủ tướng Chính phủ")
-    return _compose_question(each, question, "honours.decision", "honours.decided", t, example)
+    return _compose_question(proposal, question, "honours.decision", "honours.decided", t, example)
 
 
 def confirm_decision(
-    each: ProposedHonour, number: str, day: str, issuer: str, t: Translator
+    proposal: ProposedHonour, number: str, day: str, issuer: str, t: Translator
 ) -> Screen:
     """Read the typed decision back before it is recorded."""
     layout = replace(
-        _describe_proposal(each, t),
+        _describe_proposal(proposal, t),
         body=t(
             "Decision %(number)s of %(day)s, %(issuer)s",
             number=bold(number),
@@ -124,26 +130,28 @@ def confirm_decision(
         ),
         footnote=t("To change it, type it again. The unit is told."),
     )
-    yes = button(t("✅ Record the decision"), "honours.award", each.proposal_id, style="primary")
+    yes = button(
+        t("✅ Record the decision"), "honours.award", proposal.proposal_id, style="primary"
+    )
     return compose(
         layout,
-        ((yes,), _list_ways_to_proposal(each, t)),
-        route=pack("honours.deciding", each.proposal_id),
-        asks=pack("honours.decided", each.proposal_id),
+        ((yes,), _list_ways_to_proposal(proposal, t)),
+        route=pack("honours.deciding", proposal.proposal_id),
+        asks=pack("honours.decided", proposal.proposal_id),
         kept={"decision": f"{number}; {day}; {issuer}"},
     )
 
 
-def ask_rejection_reason(each: ProposedHonour, t: Translator) -> Screen:
+def ask_rejection_reason(proposal: ProposedHonour, t: Translator) -> Screen:
     """Ask why the honour was not awarded."""
     question = t("Please type why the unit is not given the honour. The unit is told.")
-    return _compose_question(each, question, "honours.refused", "honours.not_awarded", t)
+    return _compose_question(proposal, question, "honours.refused", "honours.not_awarded", t)
 
 
-def ask_withdrawal_reason(each: ProposedHonour, t: Translator) -> Screen:
+def ask_withdrawal_reason(proposal: ProposedHonour, t: Translator) -> Screen:
     """Ask why the proposal is withdrawn."""
     question = t("Please type why the proposal is withdrawn. The unit is told.")
-    return _compose_question(each, question, "honours.back", "honours.withdrawn", t)
+    return _compose_question(proposal, question, "honours.back", "honours.withdrawn", t)
 
 
 def preview_withdrawal(
@@ -179,14 +187,16 @@ def preview_withdrawal(
 # -- letters and history ----------------------------------------------------------------------
 
 
-def render_honour_letter(each: ProposedHonour, cluster_name: str, t: Translator) -> Screen:
+def render_honour_letter(proposal: ProposedHonour, cluster_name: str, t: Translator) -> Screen:
     """Tell a unit that its proposal was made, sent on, decided or withdrawn."""
     layout = Layout(
-        t("Honours of %(year)s", year=each.year),
-        context=each.unit_name,
-        body=_describe_news(each, cluster_name, t),
+        t("Honours of %(year)s", year=proposal.year),
+        context=proposal.unit_name,
+        body=_describe_news(proposal, cluster_name, t),
     )
-    see_proposals = button(t("See the proposals"), "honours.show", each.cluster_id, each.year)
+    see_proposals = button(
+        t("See the proposals"), "honours.show", proposal.cluster_id, proposal.year
+    )
     return compose(layout, ((see_proposals,),))
 
 

@@ -193,13 +193,13 @@ def ask_field(
     state: MeetingState,
     own: InvitedUnit,
     part: str,
-    said: AnswerDraft,
+    draft: AnswerDraft,
     t: Translator,
     people: Sequence[Speaker] = (),
 ) -> Screen:
     """Ask for one field of the answer; an optional one can be skipped. `people` become buttons."""
     field, args = ANSWER.field(part), (state.meeting_id, *_list_invitation_args(state, own))
-    named = collect(bool(said.name) and _make_substitute_entry(said, t))
+    named = collect(bool(draft.name) and _make_substitute_entry(draft, t))
     hints = {"name": t("Full name"), "title": t("Position"), "why": t("Reason")}
     layout = replace(
         _lay_out_question(state, own, t, t(field.question), *named),
@@ -217,7 +217,7 @@ def ask_field(
         rows,
         route=pack(route, *args),
         asks=pack(asks, *args),
-        kept=serialize_draft(state.meeting_id, said),
+        kept=serialize_draft(state.meeting_id, draft),
     )
 
 
@@ -246,7 +246,7 @@ def _make_substitute_entry(draft: AnswerDraft, t: Translator) -> Entry:
 def render_substitute_form(
     state: MeetingState,
     own: InvitedUnit,
-    said: AnswerDraft,
+    draft: AnswerDraft,
     today: date,
     t: Translator,
     people: Sequence[Speaker] = (),
@@ -260,8 +260,8 @@ def render_substitute_form(
             _make_back_row(state, own, t),
         ),
         route=pack("invited.substitute", *args),
-        kept=serialize_draft(state.meeting_id, said),
-        fields=list_page_fields(ANSWER, ("name", "title"), said, "name", today, t),
+        kept=serialize_draft(state.meeting_id, draft),
+        fields=list_page_fields(ANSWER, ("name", "title"), draft, "name", today, t),
         fills=pack("invited.filled", *args),
         asks=pack("invited.named", *args),
     )
@@ -272,9 +272,9 @@ def _make_colleague_button(args: tuple[int, ...], person: Speaker) -> Button:
     return button(who, "invited.colleague", *args, person.person_id, role="choice")
 
 
-def serialize_draft(meeting_id: int, said: AnswerDraft) -> Mapping[str, Any]:
+def serialize_draft(meeting_id: int, draft: AnswerDraft) -> Mapping[str, Any]:
     """Return the draft as a screen stores it; an empty draft stores nothing."""
-    values = {name: value for name, value in asdict(said).items() if value}
+    values = {name: value for name, value in asdict(draft).items() if value}
     return {"meeting": meeting_id, **values} if values else {}
 
 
@@ -302,21 +302,21 @@ def confirm_replacing_substitute(state: MeetingState, own: InvitedUnit, t: Trans
 
 
 def confirm_invitation_answer(
-    state: MeetingState, own: InvitedUnit, said: AnswerDraft, t: Translator
+    state: MeetingState, own: InvitedUnit, draft: AnswerDraft, t: Translator
 ) -> Screen:
     """Show the answer for confirmation. An authorisation may be uploaded to this screen."""
     args = (state.meeting_id, *_list_invitation_args(state, own))
     entries = collect(
-        fact(t("Asks to be excused because"), said.why)
-        if said.why
-        else _make_substitute_entry(said, t),
-        bool(said.file) and fact(t("Authorisation"), said.file),
-        *_warn_of_replacement(own, t, said.name),
+        fact(t("Asks to be excused because"), draft.why)
+        if draft.why
+        else _make_substitute_entry(draft, t),
+        bool(draft.file) and fact(t("Authorisation"), draft.file),
+        *_warn_of_replacement(own, t, draft.name),
     )
-    question = "" if said.why or said.file else _ask_for_proof(t)
+    question = "" if draft.why or draft.file else _ask_for_proof(t)
     send = button(t("✅ Send this answer"), "invited.send", *args, style="primary")
     layout = _lay_out_question(state, own, t, question, *entries)
-    if not (said.why or own.leader_votes):
+    if not (draft.why or own.leader_votes):
         hint = t(
             "A substitute who has joined also casts the unit's votes, unless the leader keeps them."
         )
@@ -324,10 +324,10 @@ def confirm_invitation_answer(
     edit = button(t("Correct the name"), "invited.substitute", *args, role="link")
     return compose(
         layout,
-        make_rows(send, not said.why and edit, _make_back_row(state, own, t)),
+        make_rows(send, not draft.why and edit, _make_back_row(state, own, t)),
         route=pack("invited.sure", *args),
-        takes="" if said.why else _pack_proof_route(state, own),
-        kept=serialize_draft(state.meeting_id, said),
+        takes="" if draft.why else _pack_proof_route(state, own),
+        kept=serialize_draft(state.meeting_id, draft),
     )
 
 

@@ -73,7 +73,7 @@ class Powers:
 def render_list(
     cluster_id: int,
     cluster_name: str,
-    found: Sequence[ListedMeeting],
+    meetings: Sequence[ListedMeeting],
     page: int,
     now: datetime,
     t: Translator,
@@ -82,7 +82,7 @@ def render_list(
     like: Repeated | None = None,
 ) -> Screen:
     """Render the meetings, upcoming ones first. `like` offers the head to repeat the last one."""
-    current = select_page(found, page, MEETINGS_PER_PAGE, "meeting.list", cluster_id)
+    current = select_page(meetings, page, MEETINGS_PER_PAGE, "meeting.list", cluster_id)
     empty = (
         t("No meeting has been prepared yet.")
         if runs
@@ -91,7 +91,7 @@ def render_list(
     layout = Layout(
         t("Meetings"),
         context=cluster_name,
-        body="" if found else empty,
+        body="" if meetings else empty,
         entries=tuple(
             Entry(
                 meeting.title,

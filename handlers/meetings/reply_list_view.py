@@ -101,18 +101,20 @@ def _format_counts(invited: Sequence[InvitedUnit], t: Translator) -> Markup:
 
 
 def render_unit_answer(
-    state: MeetingState, each: InvitedUnit, t: Translator, *, may_invite: bool = False
+    state: MeetingState, invited_unit: InvitedUnit, t: Translator, *, may_invite: bool = False
 ) -> Screen:
     """Render one unit's full answer, with buttons for its substitute's code and authorisation."""
-    args = (state.meeting_id, each.unit_id)
-    code = make_code_button(state, each, t) if may_invite else None
+    args = (state.meeting_id, invited_unit.unit_id)
+    code = make_code_button(state, invited_unit, t) if may_invite else None
     proof = button(
         t("Send me the authorisation"), "meeting.proof", *args, style="" if code else "primary"
     )
     rows = make_rows(
         code,
-        bool(each.proof) and proof,
+        bool(invited_unit.proof) and proof,
         button(t("◀️ Answers"), "meeting.answers", state.meeting_id, role="back"),
     )
-    layout = Layout(each.name, context=state.title, entries=list_answer_entries(each, t))
+    layout = Layout(
+        invited_unit.name, context=state.title, entries=list_answer_entries(invited_unit, t)
+    )
     return compose(layout, rows, route=pack("meeting.reply", *args), topic=meeting_topic(args[0]))

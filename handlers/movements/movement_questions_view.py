@@ -14,14 +14,14 @@ from models.movements.queries import MovementState, UnitProgress
 OFFERED_PERCENTS = (0, 25, 50, 75, 100)
 
 
-def ask_pledge(found: MovementState, unit: UnitProgress, t: Translator) -> Screen:
+def ask_pledge(movement: MovementState, unit: UnitProgress, t: Translator) -> Screen:
     """Ask what the unit pledges to do."""
-    args = (found.movement_id, unit.unit_id)
+    args = (movement.movement_id, unit.unit_id)
     layout = Layout(
-        found.name,
+        movement.name,
         context=unit.name,
         body=join_paragraphs(
-            t("Goal: %(goal)s", goal=found.goal),
+            t("Goal: %(goal)s", goal=movement.goal),
             unit.pledge and join_lines(t("Registered so far:"), quote(unit.pledge)),
         ),
         question=t("Please type what the unit sets out to do: contents, targets, solutions."),
@@ -29,17 +29,17 @@ def ask_pledge(found: MovementState, unit: UnitProgress, t: Translator) -> Scree
     )
     return compose(
         layout,
-        (make_back_row(found, t),),
+        (make_back_row(movement, t),),
         route=pack("movement.join", *args),
         asks=pack("movement.pledged", *args),
     )
 
 
-def confirm_join(found: MovementState, unit: UnitProgress, pledge: str, t: Translator) -> Screen:
+def confirm_join(movement: MovementState, unit: UnitProgress, pledge: str, t: Translator) -> Screen:
     """Show the typed pledge, with the button that registers the unit."""
-    args = (found.movement_id, unit.unit_id)
+    args = (movement.movement_id, unit.unit_id)
     layout = Layout(
-        found.name,
+        movement.name,
         context=unit.name,
         body=join_paragraphs(t("The unit registers with:"), quote(pledge)),
         footnote=t("The head of the cluster sees it. Type on to add to it or replace it."),
@@ -47,7 +47,7 @@ def confirm_join(found: MovementState, unit: UnitProgress, pledge: str, t: Trans
     confirm = button(t("✅ Register"), "movement.register", *args, style="primary")
     return compose(
         layout,
-        ((confirm,), make_back_row(found, t)),
+        ((confirm,), make_back_row(movement, t)),
         route=pack("movement.joining", *args),
         asks=pack("movement.pledged", *args),
         kept={"pledge": pledge},
@@ -55,14 +55,14 @@ def confirm_join(found: MovementState, unit: UnitProgress, pledge: str, t: Trans
 
 
 def ask_progress_percent(
-    found: MovementState, unit: UnitProgress, today: date, t: Translator
+    movement: MovementState, unit: UnitProgress, today: date, t: Translator
 ) -> Screen:
     """Ask what percentage of the goal the unit has reached."""
-    args = (found.movement_id, unit.unit_id)
-    report_day, last = unit.answers(found.report_on, today), unit.last
-    coming = None if report_day else unit.next_report(found.report_on, today)
+    args = (movement.movement_id, unit.unit_id)
+    report_day, last = unit.answers(movement.report_on, today), unit.last
+    coming = None if report_day else unit.next_report(movement.report_on, today)
     layout = Layout(
-        found.name,
+        movement.name,
         context=unit.name,
         due=join_lines(
             report_day and t("Report for %(day)s", day=t.date(report_day)),
@@ -79,17 +79,17 @@ def ask_progress_percent(
     )
     return compose(
         layout,
-        (offers, make_back_row(found, t)),
+        (offers, make_back_row(movement, t)),
         route=pack("movement.report", *args),
         asks=pack("movement.percent", *args),
     )
 
 
-def ask_comment(found: MovementState, unit: UnitProgress, percent: int, t: Translator) -> Screen:
+def ask_comment(movement: MovementState, unit: UnitProgress, percent: int, t: Translator) -> Screen:
     """Ask for an optional sentence on the progress."""
-    args = (found.movement_id, unit.unit_id, percent)
+    args = (movement.movement_id, unit.unit_id, percent)
     layout = Layout(
-        found.name,
+        movement.name,
         context=unit.name,
         figure=Figure(f"{percent}%", t("of the goal is done")),
         progress=ProgressBar(percent, FULL_PERCENT),
@@ -106,32 +106,37 @@ def ask_comment(found: MovementState, unit: UnitProgress, percent: int, t: Trans
     )
 
 
-def ask_end_reason(found: MovementState, today: date, t: Translator) -> Screen:
+def ask_end_reason(movement: MovementState, today: date, t: Translator) -> Screen:
     """Ask why the movement is ended."""
     layout = Layout(
-        found.name,
+        movement.name,
         body=t("The movement has not begun; it is being withdrawn.")
-        if today < found.starts_on
-        else t("The movement ends before its last day, %(day)s.", day=t.date(found.ends_on)),
+        if today < movement.starts_on
+        else t("The movement ends before its last day, %(day)s.", day=t.date(movement.ends_on)),
         question=t("Please type the reason. Everybody of the cluster receives it."),
         placeholder=t("Reason"),
     )
-    route, asks = pack("movement.end", found.movement_id), pack("movement.why", found.movement_id)
-    return compose(layout, (make_back_row(found, t),), route=route, asks=asks)
+    route, asks = (
+        pack("movement.end", movement.movement_id),
+        pack("movement.why", movement.movement_id),
+    )
+    return compose(layout, (make_back_row(movement, t),), route=route, asks=asks)
 
 
-def confirm_ending_movement(found: MovementState, why: str, people: int, t: Translator) -> Screen:
+def confirm_ending_movement(
+    movement: MovementState, why: str, people: int, t: Translator
+) -> Screen:
     """Ask before the movement is ended."""
     layout = Layout(
-        found.name,
+        movement.name,
         body=join_paragraphs(t("The movement is being ended. Reason:"), quote(why)),
         question=t("Registrations and reports are no longer received; what was reported stays."),
         footnote=t.n("%(count)s person will be told.", "%(count)s people will be told.", people),
     )
     rows = make_rows(
-        button(t("End the movement"), "movement.ended", found.movement_id, style="danger"),
-        button(t("◀️ Do not end it"), "movement.show", found.movement_id, role="back"),
+        button(t("End the movement"), "movement.ended", movement.movement_id, style="danger"),
+        button(t("◀️ Do not end it"), "movement.show", movement.movement_id, role="back"),
     )
     return compose(
-        layout, rows, route=pack("movement.ending", found.movement_id), kept={"why": why}
+        layout, rows, route=pack("movement.ending", movement.movement_id), kept={"why": why}
     )

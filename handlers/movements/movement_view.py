@@ -111,26 +111,26 @@ def format_movement_dates(starts_on: date, ends_on: date, t: Translator) -> Mark
     return t("From %(first)s to %(last)s", first=t.date(starts_on), last=t.date(ends_on))
 
 
-def lay_out_movement(found: MovementState | MovementPlan, context: str, t: Translator) -> Layout:
+def lay_out_movement(movement: MovementState | MovementPlan, context: str, t: Translator) -> Layout:
     """Lay out a movement's name, theme, goal and dates."""
     return Layout(
-        t("Movement: %(name)s", name=found.name),
+        t("Movement: %(name)s", name=movement.name),
         context=context,
         body=join_lines(
-            found.theme and t("Theme: “%(theme)s”", theme=found.theme),
-            t("Goal: %(goal)s", goal=found.goal),
+            movement.theme and t("Theme: “%(theme)s”", theme=movement.theme),
+            t("Goal: %(goal)s", goal=movement.goal),
         ),
         entries=(
             Entry(
                 t("Time"),
                 t(
                     "from %(first)s to %(last)s",
-                    first=t.date(found.starts_on),
-                    last=t.date(found.ends_on),
+                    first=t.date(movement.starts_on),
+                    last=t.date(movement.ends_on),
                 ),
             ),
-            Entry(t("Deadline for registering"), t.date(found.register_by)),
-            fact(t("Reporting days"), t.joined(t.date(day) for day in found.report_on)),
+            Entry(t("Deadline for registering"), t.date(movement.register_by)),
+            fact(t("Reporting days"), t.joined(t.date(day) for day in movement.report_on)),
         ),
         section=t("Emulation movements"),
     )
@@ -227,16 +227,16 @@ def _list_unit_actions(
     )
 
 
-def describe_movement_ending(found: MovementState, today: date, t: Translator) -> Markup:
+def describe_movement_ending(movement: MovementState, today: date, t: Translator) -> Markup:
     """Say that the movement has ended, and why; empty while it runs."""
-    if found.ended_at is None:
-        return Markup("") if found.runs(today) else t("This movement has ended.")
+    if movement.ended_at is None:
+        return Markup("") if movement.runs(today) else t("This movement has ended.")
     heading = (
-        t("Withdrawn on %(day)s. Reason:", day=t.date(found.ended_at))
-        if found.withdrawn
-        else t("Ended early on %(day)s. Reason:", day=t.date(found.ended_at))
+        t("Withdrawn on %(day)s. Reason:", day=t.date(movement.ended_at))
+        if movement.withdrawn
+        else t("Ended early on %(day)s. Reason:", day=t.date(movement.ended_at))
     )
-    return join_lines(heading, quote(found.ended_why))
+    return join_lines(heading, quote(movement.ended_why))
 
 
 def _format_excerpt(text: str, limit: int) -> str:
@@ -248,26 +248,26 @@ def _format_excerpt(text: str, limit: int) -> str:
 
 
 def render_movement_progress_board(
-    found: MovementState, units: Sequence[UnitProgress], page: int, today: date, t: Translator
+    movement: MovementState, units: Sequence[UnitProgress], page: int, today: date, t: Translator
 ) -> Screen:
     """List each unit's progress, and name those that are behind."""
-    pager = select_page(units, page, UNITS_PER_PAGE, "movement.board", found.movement_id)
+    pager = select_page(units, page, UNITS_PER_PAGE, "movement.board", movement.movement_id)
     layout = Layout(
-        found.name,
-        context=format_movement_dates(found.starts_on, found.ends_on, t),
-        body=describe_movement_ending(found, today, t),
-        entries=tuple(_make_unit_entry(found, unit, t) for unit in pager.rows),
-        footnote=join_lines(*_name_late_units(found, units, today, t)),
+        movement.name,
+        context=format_movement_dates(movement.starts_on, movement.ends_on, t),
+        body=describe_movement_ending(movement, today, t),
+        entries=tuple(_make_unit_entry(movement, unit, t) for unit in pager.rows),
+        footnote=join_lines(*_name_late_units(movement, units, today, t)),
         section=t("Progress of each unit"),
     )
-    entries = (_make_unit_entry(found, unit, t) for unit in units)
+    entries = (_make_unit_entry(movement, unit, t) for unit in units)
     table = WideTable(
         (t("Unit"), t("Share done"), t("State")),
         tuple(WideRow((entry.label, entry.value, entry.note), entry.to) for entry in entries),
     )
-    rows = (*pager.turning, make_back_row(found, t))
+    rows = (*pager.turning, make_back_row(movement, t))
     return compose(
-        layout, rows, route=pager.route, topic=movement_topic(found.movement_id), table=table
+        layout, rows, route=pager.route, topic=movement_topic(movement.movement_id), table=table
     )
 
 
@@ -304,7 +304,7 @@ def _name_late_units(
     return warnings
 
 
-def render_unit_progress(found: MovementState, unit: UnitProgress, t: Translator) -> Screen:
+def render_unit_progress(movement: MovementState, unit: UnitProgress, t: Translator) -> Screen:
     """Show one unit's pledge and its latest reports."""
     reports = tuple(
         _make_report_entry(report, t, OLD_EXCERPT_LENGTH if age else None)
@@ -312,31 +312,35 @@ def render_unit_progress(found: MovementState, unit: UnitProgress, t: Translator
     )
     layout = Layout(
         unit.name,
-        context=found.name,
+        context=movement.name,
         body=unit.pledge and t("Sets out to do: %(pledge)s", pledge=unit.pledge),
         entries=reports or (Entry(t("No report yet.")),),
     )
-    back = button(t("◀️ Progress of the units"), "movement.board", found.movement_id, 0, role="back")
+    back = button(
+        t("◀️ Progress of the units"), "movement.board", movement.movement_id, 0, role="back"
+    )
     return compose(
         layout,
         ((back, home_button(t)),),
-        route=pack("movement.unit", found.movement_id, unit.unit_id),
-        topic=movement_topic(found.movement_id),
+        route=pack("movement.unit", movement.movement_id, unit.unit_id),
+        topic=movement_topic(movement.movement_id),
     )
 
 
 # -- letters ----------------------------------------------------------------------------------
 
 
-def lay_out_launch(found: MovementState | MovementPlan, cluster_name: str, t: Translator) -> Layout:
+def lay_out_launch(
+    movement: MovementState | MovementPlan, cluster_name: str, t: Translator
+) -> Layout:
     """Lay out the message that everybody gets when a movement is launched."""
     return lay_out_movement(
-        found, t("%(cluster)s launches an emulation movement.", cluster=cluster_name), t
+        movement, t("%(cluster)s launches an emulation movement.", cluster=cluster_name), t
     )
 
 
 def render_launch_letter(
-    found: MovementState,
+    movement: MovementState,
     absent: tuple[int, ...],
     joined: tuple[str, ...],
     today: date,
@@ -347,43 +351,43 @@ def render_launch_letter(
     `absent` are the reader's units that have yet to register, `joined` the names of those that
     have.
     """
-    label = t("Registering for “%(name)s”", name=found.name)
-    tells = tuple((make_join_duty_key(found, unit_id), str(label)) for unit_id in absent)
-    layout = lay_out_launch(found, found.cluster_name, t)
+    label = t("Registering for “%(name)s”", name=movement.name)
+    tells = tuple((make_join_duty_key(movement, unit_id), str(label)) for unit_id in absent)
+    layout = lay_out_launch(movement, movement.cluster_name, t)
     registered = (Entry(t("✅ %(unit)s has registered.", unit=unit)) for unit in joined)
     layout = replace(
         layout,
-        body=join_paragraphs(layout.body, describe_movement_ending(found, today, t)),
+        body=join_paragraphs(layout.body, describe_movement_ending(movement, today, t)),
         entries=(*layout.entries, *registered),
         question=t("Please register what your unit sets out to do.") if absent else "",
     )
     rows = make_rows(
         *(
-            button(t("✍️ Register"), "movement.join", found.movement_id, unit_id, style="primary")
+            button(t("✍️ Register"), "movement.join", movement.movement_id, unit_id, style="primary")
             for unit_id in absent[:1]
         ),
-        button(t("Open the movement"), "movement.show", found.movement_id),
+        button(t("Open the movement"), "movement.show", movement.movement_id),
     )
     return compose(layout, rows, tells=tells)
 
 
-def make_join_duty_key(found: MovementState, unit_id: int) -> str:
+def make_join_duty_key(movement: MovementState, unit_id: int) -> str:
     """Return the key of a unit's duty to register."""
-    subject, ref = f"join:{found.movement_id}", str(found.movement_id)
-    return Duty(DutyKind.MOVEMENT, subject, ref, found.cluster_id, unit_id, found.at).key
+    subject, ref = f"join:{movement.movement_id}", str(movement.movement_id)
+    return Duty(DutyKind.MOVEMENT, subject, ref, movement.cluster_id, unit_id, movement.at).key
 
 
-def render_end_letter(found: MovementState, today: date, t: Translator) -> Screen:
+def render_end_letter(movement: MovementState, today: date, t: Translator) -> Screen:
     """Render the letter that says that the movement has been ended, and why."""
     layout = Layout(
         t(
             "%(cluster)s: the movement “%(name)s” has been ended by the head.",
-            cluster=found.cluster_name,
-            name=found.name,
+            cluster=movement.cluster_name,
+            name=movement.name,
         ),
-        body=describe_movement_ending(found, today, t),
+        body=describe_movement_ending(movement, today, t),
         footnote=t("Nothing more is to be registered or reported."),
     )
     return compose(
-        layout, make_rows(button(t("Open the movement"), "movement.show", found.movement_id))
+        layout, make_rows(button(t("Open the movement"), "movement.show", movement.movement_id))
     )

@@ -76,13 +76,14 @@ def build_invitations_text(made: Sequence[InvitedPerson], ways: WaysIn) -> bytes
     )
 
 
-def format_plain_invitation(each: InvitedPerson, ways: WaysIn) -> str:
+def format_plain_invitation(person: InvitedPerson, ways: WaysIn) -> str:
     """Format the message that is forwarded to one person, without markup."""
-    t = translator(each.locale)
+    t = translator(person.locale)
     text = format_invitation(
-        each.speaker, each.place, each.code, ways.links(each.code), each.until, t
+        person.speaker, person.place, person.code, ways.links(person.code), person.until, t
     )
     purpose = t(
-        "%(cluster)s invites you to its online self-scoring and voting.", cluster=each.cluster_name
+        "%(cluster)s invites you to its online self-scoring and voting.",
+        cluster=person.cluster_name,
     )
     return "\n".join(line.striptags() for line in join_paragraphs(purpose, text).split("\n"))

@@ -23,87 +23,104 @@ from models.people.queries.members import MemberUnit, Speaker
 from models.shared.topic_names import people_topic
 
 
-def ask_if_same_person(each: Speaker, name: str, t: Translator, dossier_note: str = "") -> Screen:
+def ask_if_same_person(
+    representative: Speaker, name: str, t: Translator, dossier_note: str = ""
+) -> Screen:
     """Ask whether a typed name corrects this person's or names a successor."""
     correction = Correction(
         t("Correct the name"),
-        f"{each.name} → {name}",
+        f"{representative.name} → {name}",
         consequences=(t("A corrected name shows in all lists and new papers."), dossier_note),
         stays=t(
             "If somebody else takes over, %(who)s sees and does nothing for the unit any more.",
-            who=address_as_comrade(each.name, t),
+            who=address_as_comrade(representative.name, t),
         ),
         question=t("Is this the same person?"),
     )
     return preview_correction(
         correction,
-        button(t("Yes, correct the name"), "moving.name", each.mandate_id),
-        pack("people.person", each.mandate_id),
+        button(t("Yes, correct the name"), "moving.name", representative.mandate_id),
+        pack("people.person", representative.mandate_id),
         t,
         other_rows=(
-            (button(t("No, somebody else takes over"), "moving.replace", each.mandate_id),),
+            (
+                button(
+                    t("No, somebody else takes over"), "moving.replace", representative.mandate_id
+                ),
+            ),
         ),
-        route=pack("moving.typed", each.mandate_id),
+        route=pack("moving.typed", representative.mandate_id),
         kept={"name": name},
     )
 
 
-def ask_successor(each: Speaker, t: Translator) -> Screen:
+def ask_successor(representative: Speaker, t: Translator) -> Screen:
     """Ask for the name of the person who takes over the seat."""
     layout = Layout(
         t("Somebody else"),
-        context=t("So far it is: %(name)s", name=each.name),
+        context=t("So far it is: %(name)s", name=representative.name),
         question=t("Please type the full name of the person who takes over."),
         placeholder=t("Name"),
     )
-    route = pack("moving.other", each.mandate_id)
-    return compose(layout, (make_person_row(each, t),), route=route, asks=route)
+    route = pack("moving.other", representative.mandate_id)
+    return compose(layout, (make_person_row(representative, t),), route=route, asks=route)
 
 
-def confirm_seat_handover(each: Speaker, place: str, name: str, t: Translator) -> Screen:
+def confirm_seat_handover(representative: Speaker, place: str, name: str, t: Translator) -> Screen:
     """Ask before giving the seat to somebody else."""
     body = join_paragraphs(
         t(
             "%(who)s becomes %(role)s of %(place)s and gets a code to pass on.",
             who=address_as_comrade(name, t),
-            role=role_name(each.role, t),
+            role=role_name(representative.role, t),
             place=place,
         ),
         t(
             "%(who)s will no longer see or change anything of this unit. What was done stays.",
-            who=address_as_comrade(each.name, t),
+            who=address_as_comrade(representative.name, t),
         ),
     )
-    layout = Layout(t("Replace %(former)s by %(name)s?", former=each.name, name=name), body=body)
-    rows = (
-        (button(t("Replace the person"), "moving.replace", each.mandate_id, style="primary"),),
-        make_person_row(each, t),
+    layout = Layout(
+        t("Replace %(former)s by %(name)s?", former=representative.name, name=name), body=body
     )
-    return compose(layout, rows, route=pack("moving.typed", each.mandate_id), kept={"name": name})
+    rows = (
+        (
+            button(
+                t("Replace the person"),
+                "moving.replace",
+                representative.mandate_id,
+                style="primary",
+            ),
+        ),
+        make_person_row(representative, t),
+    )
+    return compose(
+        layout, rows, route=pack("moving.typed", representative.mandate_id), kept={"name": name}
+    )
 
 
 def ask_new_unit(
-    each: Speaker, cluster_id: int, found: Sequence[MemberUnit], page: int, t: Translator
+    representative: Speaker, cluster_id: int, units: Sequence[MemberUnit], page: int, t: Translator
 ) -> Screen:
     """Ask to which unit the person moves."""
-    others = [unit for unit in found if unit.unit_id != each.unit_id]
-    current = page_menu(others, page, "moving.units", each.mandate_id)
+    others = [unit for unit in units if unit.unit_id != representative.unit_id]
+    current = page_menu(others, page, "moving.units", representative.mandate_id)
     layout = Layout(
         t("For which unit does this person speak from today on?"),
-        context=each.name,
+        context=representative.name,
         entries=tuple(
-            Entry(unit.short_name, to=pack("moving.to", each.mandate_id, unit.unit_id))
+            Entry(unit.short_name, to=pack("moving.to", representative.mandate_id, unit.unit_id))
             for unit in current.rows
         ),
     )
-    rows = (*current.turning, make_person_row(each, t))
+    rows = (*current.turning, make_person_row(representative, t))
     return compose(layout, rows, route=current.route, topic=people_topic(cluster_id))
 
 
-def confirm_move(each: Speaker, before: str, unit: MemberUnit, t: Translator) -> Screen:
+def confirm_move(representative: Speaker, before: str, unit: MemberUnit, t: Translator) -> Screen:
     """Ask before moving the person to another unit."""
     layout = Layout(
-        t("Move %(who)s to another unit?", who=address_as_comrade(each.name, t)),
+        t("Move %(who)s to another unit?", who=address_as_comrade(representative.name, t)),
         body=t(
             "From today on this person sees and does everything for %(new)s, and nothing for "
             "%(old)s any more. What was done stays.",
@@ -111,13 +128,13 @@ def confirm_move(each: Speaker, before: str, unit: MemberUnit, t: Translator) ->
             old=before,
         ),
         footnote=t("No new code is needed.")
-        if each.joined
+        if representative.joined
         else t("Codes that are out end; please make a new one afterwards."),
     )
-    args = (each.mandate_id, unit.unit_id)
+    args = (representative.mandate_id, unit.unit_id)
     rows = (
         (button(t("🔁 Move"), "moving.move", *args, style="primary"),),
-        make_person_row(each, t),
+        make_person_row(representative, t),
     )
     return compose(layout, rows, route=pack("moving.to", *args))
 

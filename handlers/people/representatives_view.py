@@ -42,7 +42,7 @@ MAY_BE_NAMED = (Role.LEADER, Role.OFFICER, Role.SUBSTITUTE)
 
 def render_units(
     cluster_id: int,
-    found: tuple[MemberUnit, ...],
+    units: tuple[MemberUnit, ...],
     people: tuple[Speaker, ...],
     page: int,
     t: Translator,
@@ -56,14 +56,14 @@ def render_units(
     `alone`: the units of which nobody has joined. `approve`: the units' leaders approve the sheets
     before these are handed in. `has_changes`: units have been added, renamed, merged or ended.
     """
-    current = select_page(found, page, PER_PAGE, "people.show", cluster_id)
+    current = select_page(units, page, PER_PAGE, "people.show", cluster_id)
     uninvited = sum(not entry.invited for entry in alone)
     invited = {entry.unit.unit_id for entry in alone if entry.invited}
-    represented = len(found) - len(alone)
+    represented = len(units) - len(alone)
     layout = Layout(
         t("Units and people"),
-        figure=Figure(str(represented), t("/%(all)s units have joined", all=len(found))),
-        progress=ProgressBar(represented, len(found)),
+        figure=Figure(str(represented), t("/%(all)s units have joined", all=len(units))),
+        progress=ProgressBar(represented, len(units)),
         entries=tuple(
             Entry(
                 unit.short_name,
@@ -97,7 +97,7 @@ def _describe_joining(
 
 
 def make_units_table(
-    cluster_id: int, found: tuple[MemberUnit, ...], people: tuple[Speaker, ...], t: Translator
+    cluster_id: int, units: tuple[MemberUnit, ...], people: tuple[Speaker, ...], t: Translator
 ) -> WideTable:
     """Make the page's table of all units and their people."""
     names: dict[tuple[int | None, bool], list[str]] = defaultdict(list)
@@ -111,7 +111,7 @@ def make_units_table(
                 (unit.name, *(", ".join(names[unit.unit_id, joined]) for joined in (True, False))),
                 pack("people.unit", cluster_id, unit.unit_id),
             )
-            for unit in found
+            for unit in units
         ),
     )
 
@@ -135,15 +135,15 @@ def _make_invite_all_row(cluster_id: int, count: int, t: Translator) -> tuple[Bu
     return (button(label, "people.inviting", cluster_id, style="primary"),)
 
 
-def confirm_invite_all(cluster_id: int, found: Sequence[Unrepresented], t: Translator) -> Screen:
+def confirm_invite_all(cluster_id: int, units: Sequence[Unrepresented], t: Translator) -> Screen:
     """Ask before inviting all units at once: list who gets a code and who has one already."""
-    uninvited = [entry for entry in found if not entry.invited]
-    waiting = [entry.unit.short_name for entry in found if entry.invited]
+    uninvited = [entry for entry in units if not entry.invited]
+    waiting = [entry.unit.short_name for entry in units if entry.invited]
     layout = Layout(
         t("Invite the units without a representative"),
         body=join_lines(
             uninvited and t("Each gets a message with its own code, which you pass on:"),
-            not found and t("Every unit has a representative."),
+            not units and t("Every unit has a representative."),
         ),
         entries=tuple(_make_invitee_entry(entry, t) for entry in uninvited),
         footnote=t(
@@ -285,7 +285,7 @@ def _describe_role(speaker: Speaker, t: Translator) -> Markup:
 
 def render_person(
     cluster_id: int,
-    each: Speaker,
+    representative: Speaker,
     t: Translator,
     *,
     until: datetime | None = None,
@@ -297,9 +297,9 @@ def render_person(
     must be confirmed first.
     """
     layout = Layout(
-        each.name,
-        context=_describe_role(each, t),
-        status=_describe_reach(each, t),
+        representative.name,
+        context=_describe_role(representative, t),
+        status=_describe_reach(representative, t),
         body=join_lines(
             until
             and t(
@@ -312,31 +312,38 @@ def render_person(
                 "person. Until then the unit's representatives stay as they are."
             ),
         ),
-        footnote=t("A new code passes this seat on to whoever uses it.") if each.joined else "",
+        footnote=t("A new code passes this seat on to whoever uses it.")
+        if representative.joined
+        else "",
         section=t("Units and people"),
     )
-    label = t("Invite again") if each.joined else t("Make an invitation code")
-    style = "" if each.joined or until else "primary"
+    label = t("Invite again") if representative.joined else t("Make an invitation code")
+    style = "" if representative.joined or until else "primary"
     invite = button(
-        t("Make another code") if until else label, "people.invite", each.mandate_id, style=style
+        t("Make another code") if until else label,
+        "people.invite",
+        representative.mandate_id,
+        style=style,
     )
     changes = [
         *([(t("End the codes that are out"), "people.revoke")] if until else []),
         (t("Correct the name"), "people.rename"),
     ]
     back = make_units_row(cluster_id, t)
-    if each.role == Role.APPRAISER:
+    if representative.role == Role.APPRAISER:
         changes.append((t("Somebody else"), "moving.other"))
         back = (button(t("Bodies from outside"), "outside.show", cluster_id, role="back"),)
-    elif each.unit_id is not None:
+    elif representative.unit_id is not None:
         changes += [(t("Somebody else"), "moving.other"), (t("Another unit"), "moving.units")]
-        back = _make_unit_row(cluster_id, each.unit_id, t)
+        back = _make_unit_row(cluster_id, representative.unit_id, t)
     changes.append((t("Ends representing the unit"), "people.ending"))
-    menu = [button(words, route, each.mandate_id, role="menu") for words, route in changes]
+    menu = [
+        button(words, route, representative.mandate_id, role="menu") for words, route in changes
+    ]
     return compose(
         layout,
         ((invite,), *split_into_rows(menu, 2), back),
-        route=pack("people.person", each.mandate_id),
+        route=pack("people.person", representative.mandate_id),
         topic=people_topic(cluster_id),
     )
 
@@ -345,28 +352,28 @@ def _make_unit_row(cluster_id: int, unit_id: int, t: Translator) -> tuple[Button
     return (button(t("◀️ Back to the unit"), "people.unit", cluster_id, unit_id, role="back"),)
 
 
-def confirm_seat_end(each: Speaker, t: Translator, *, waits: bool = False) -> Screen:
+def confirm_seat_end(representative: Speaker, t: Translator, *, waits: bool = False) -> Screen:
     """Ask before ending a seat. `waits`: it ends only once somebody else has consented."""
     body = (
         t(
             "The seat of %(who)s ends only when somebody of the unit or of the deputy's unit "
             "confirms; then they lose access. What was done stays. Send the request?",
-            who=address_as_comrade(each.name, t),
+            who=address_as_comrade(representative.name, t),
         )
         if waits
         else t(
             "%(who)s will no longer see or change anything of this unit in the cluster. What was "
             "done stays. End now?",
-            who=address_as_comrade(each.name, t),
+            who=address_as_comrade(representative.name, t),
         )
     )
     label = t("End once confirmed") if waits else t("End")
     rows = (
-        (button(t("◀️ No"), "people.person", each.mandate_id),),
-        (button(label, "people.end", each.mandate_id, style="danger"),),
+        (button(t("◀️ No"), "people.person", representative.mandate_id),),
+        (button(label, "people.end", representative.mandate_id, style="danger"),),
     )
     layout = Layout(t("Ends representing the unit"), body=body)
-    return compose(layout, rows, route=pack("people.ending", each.mandate_id))
+    return compose(layout, rows, route=pack("people.ending", representative.mandate_id))
 
 
 def make_placeholder_name(unit: str, t: Translator) -> str:
@@ -379,16 +386,18 @@ def is_placeholder_for_unit(name: str, unit: str) -> bool:
     return any(name == make_placeholder_name(unit, translator(locale)) for locale in LOCALES)
 
 
-def ask_corrected_name(each: Speaker, t: Translator) -> Screen:
+def ask_corrected_name(representative: Speaker, t: Translator) -> Screen:
     """Ask for the correct name of a person who has one already."""
     layout = Layout(
-        each.name, question=t("Please type the person's full name."), placeholder=t("Name")
+        representative.name,
+        question=t("Please type the person's full name."),
+        placeholder=t("Name"),
     )
     return compose(
         layout,
-        (make_person_row(each, t),),
-        route=pack("people.rename", each.mandate_id),
-        asks=pack("people.renamed", each.mandate_id),
+        (make_person_row(representative, t),),
+        route=pack("people.rename", representative.mandate_id),
+        asks=pack("people.renamed", representative.mandate_id),
     )
 
 
@@ -453,14 +462,14 @@ MAX_NAMED = 30
 
 def render_missing_letter(
     cluster_id: int,
-    found: Sequence[tuple[str, str]],
+    people: Sequence[tuple[str, str]],
     bot_name: str,
     t: Translator,
     *,
     has_group: bool,
 ) -> Screen:
     """Render the letter that tells the head whom the bot's new account cannot reach yet."""
-    unnamed_count = len(found) - MAX_NAMED
+    unnamed_count = len(people) - MAX_NAMED
     layout = Layout(
         t("The bot has a new account in Telegram"),
         body=join_lines(
@@ -468,7 +477,7 @@ def render_missing_letter(
             t("Please ask them to open this link and press Start. Nothing of theirs is lost."),
             Markup("https://t.me/{}").format(bot_name),
         ),
-        entries=tuple(Entry(name, note=unit) for name, unit in found[:MAX_NAMED]),
+        entries=tuple(Entry(name, note=unit) for name, unit in people[:MAX_NAMED]),
         footnote=join_lines(
             unnamed_count > 0
             and t.n("and %(count)s more person", "and %(count)s more people", unnamed_count),

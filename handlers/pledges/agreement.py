@@ -197,7 +197,7 @@ def sign_or_decline_agreement(
     if _load_agreement(turn, agreement_id).replaced:
         return redraw_reservation_or_refusal(turn, agreement_id, unit_id, signed)
     args = (turn.session, turn.me, agreement_id, unit_id, text_hash, turn.now)
-    act.sign_or_decline(*args, signed=signed, said=remark)
+    act.sign_or_decline(*args, signed=signed, text=remark)
     store_signed_agreement_edition(turn, agreement_id)
     notice = (
         turn.t("✅ The unit has signed the agreement.")

@@ -61,7 +61,7 @@ def read_draft(kept: Any, cluster_id: int, year: int) -> AgreementDraft | None:
 
 
 def render_draft(
-    each: AgreementDraft,
+    draft: AgreementDraft,
     name: str,
     page: int,
     now: datetime,
@@ -69,12 +69,12 @@ def render_draft(
     room: int | None = ROOM,
 ) -> Screen:
     """List the draft's contents and ask for more. In a short list, each leads to its editing."""
-    args, per_page = (each.cluster_id, each.year), count_clauses_per_page(each.contents, room)
-    pager = select_page(each.contents, page, per_page, "agreement.new", *args)
+    args, per_page = (draft.cluster_id, draft.year), count_clauses_per_page(draft.contents, room)
+    pager = select_page(draft.contents, page, per_page, "agreement.new", *args)
     is_long = len(pager.rows) > MENU_LIMIT
     layout = replace(
-        lay_out_heading(each.year, name, t),
-        due=format_deadline(each.sign_by, now, t) if each.sign_by else "",
+        lay_out_heading(draft.year, name, t),
+        due=format_deadline(draft.sign_by, now, t) if draft.sign_by else "",
         entries=tuple(
             Entry(format_agreement_clause(number, content))
             if is_long
@@ -93,10 +93,10 @@ def render_draft(
     )
     rows = make_rows(
         *pager.turning,
-        bool(each.contents)
+        bool(draft.contents)
         and button(t("▶️ Continue"), "agreement.sending", *args, style="primary"),
         is_long and button(t("Edit a content"), "agreement.pick", *args, role="link"),
-        bool(each.contents) and button(t("Sign by"), "agreement.date", *args, role="link"),
+        bool(draft.contents) and button(t("Sign by"), "agreement.date", *args, role="link"),
         home_button(t),
     )
     return compose(
@@ -105,7 +105,7 @@ def render_draft(
         route=pager.route,
         asks=pack("agreement.typed", *args),
         takes=pack("agreement.word", *args),
-        kept=each.kept(),
+        kept=draft.kept(),
     )
 
 
@@ -141,27 +141,29 @@ def lay_out_rewording(number: int, content: AgreementItem, t: Translator) -> Lay
     )
 
 
-def ask_clause_wording(each: AgreementDraft, number: int, t: Translator) -> Screen:
+def ask_clause_wording(draft: AgreementDraft, number: int, t: Translator) -> Screen:
     """Ask for a content's new wording, with a button that removes it."""
-    args = (each.cluster_id, each.year)
+    args = (draft.cluster_id, draft.year)
     rows = make_rows(
         button(t("Remove this content"), "agreement.drop", *args, number, role="link"),
         back_button(t, "agreement.new", *args),
     )
     return compose(
-        lay_out_rewording(number, each.contents[number - 1], t),
+        lay_out_rewording(number, draft.contents[number - 1], t),
         rows,
         route=pack("agreement.content", *args, number),
         asks=pack("agreement.changed", *args, number),
-        kept=each.kept(),
+        kept=draft.kept(),
     )
 
 
-def ask_signing_deadline(each: AgreementDraft, offers: Sequence[datetime], t: Translator) -> Screen:
+def ask_signing_deadline(
+    draft: AgreementDraft, offers: Sequence[datetime], t: Translator
+) -> Screen:
     """Ask for the deadline for signing."""
-    args = (each.cluster_id, each.year)
+    args = (draft.cluster_id, draft.year)
     layout = replace(
-        lay_out_heading(each.year, "", t),
+        lay_out_heading(draft.year, "", t),
         question=t("Until when are the units to sign? Press a day, or type it: 15/03."),
         placeholder="15/03",
     )
@@ -171,32 +173,32 @@ def ask_signing_deadline(each: AgreementDraft, offers: Sequence[datetime], t: Tr
     ]
     rows = make_rows(*split_into_rows(days, 2), back_button(t, "agreement.new", *args))
     route, asks = pack("agreement.date", *args), pack("agreement.dated", *args)
-    return compose(layout, rows, route=route, asks=asks, kept=each.kept())
+    return compose(layout, rows, route=route, asks=asks, kept=draft.kept())
 
 
 def confirm_sending(
-    each: AgreementDraft, units: int, now: datetime, t: Translator, *, signed: int
+    draft: AgreementDraft, units: int, now: datetime, t: Translator, *, signed: int
 ) -> Screen:
     """Ask before the units are asked to sign.
 
     `signed` is the number of signatures under the present text, which the new one voids.
     """
-    args = (each.cluster_id, each.year)
+    args = (draft.cluster_id, draft.year)
     voided = t.n(
         "%(count)s unit has signed the present text and will have to sign anew.",
         "%(count)s units have signed the present text and will have to sign anew.",
         signed,
     )
     layout = replace(
-        lay_out_heading(each.year, format_clause_count(each.contents, t), t),
-        due=format_deadline(each.sign_by, now, t) if each.sign_by else "",
+        lay_out_heading(draft.year, format_clause_count(draft.contents, t), t),
+        due=format_deadline(draft.sign_by, now, t) if draft.sign_by else "",
         entries=list_warnings([voided] if signed else []),
         question=t.n(
             "%(count)s unit is asked to sign.", "%(count)s units are asked to sign.", units
         ),
     )
-    send = button(t("📤 Have it signed"), "agreement.put", *args, each.draft_id, style="primary")
-    return _compose_sending(each, layout, send, t)
+    send = button(t("📤 Have it signed"), "agreement.put", *args, draft.draft_id, style="primary")
+    return _compose_sending(draft, layout, send, t)
 
 
 def _compose_sending(draft: AgreementDraft, layout: Layout, main: Button, t: Translator) -> Screen:
@@ -206,11 +208,11 @@ def _compose_sending(draft: AgreementDraft, layout: Layout, main: Button, t: Tra
 
 
 def render_still_consulted(
-    each: AgreementDraft, consultation_id: int, until: datetime, t: Translator
+    draft: AgreementDraft, consultation_id: int, until: datetime, t: Translator
 ) -> Screen:
     """Explain that the agreement cannot be signed while the units comment on its draft."""
-    layout = replace(lay_out_heading(each.year, "", t), body=CommentsBeforeSigning(until).said(t))
+    layout = replace(lay_out_heading(draft.year, "", t), body=CommentsBeforeSigning(until).said(t))
     label = t("To the draft and its comments")
     return _compose_sending(
-        each, layout, button(label, "consult.show", consultation_id, style="primary"), t
+        draft, layout, button(label, "consult.show", consultation_id, style="primary"), t
     )

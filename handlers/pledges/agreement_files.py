@@ -71,23 +71,23 @@ def store_signed_agreement_edition(turn: Turn, agreement_id: int) -> tuple[Editi
 
 
 def render_agreement_file(
-    turn: Turn, found: AgreementState, suffix: str, corrects: Edition | None = None
+    turn: Turn, agreement: AgreementState, suffix: str, corrects: Edition | None = None
 ) -> File:
     """Render the agreement as a file, naming the edition or the signed text that it replaces."""
-    t, day = turn.t, local_date(found.at)
-    head = load_letterhead(turn.session, found.cluster_id, day, year=found.year)
-    basis = load_basis(turn.session, found.cluster_id, found.year, day).lines
+    t, day = turn.t, local_date(agreement.at)
+    head = load_letterhead(turn.session, agreement.cluster_id, day, year=agreement.year)
+    basis = load_basis(turn.session, agreement.cluster_id, agreement.year, day).lines
     notes = [describe_correction(corrects, t)] if corrects else []
     codes = []
-    if old := find_replaced(turn.session, found):
+    if old := find_replaced(turn.session, agreement):
         notes.append(
             to_paper_text(t("This text replaces the agreement of %(day)s.", day=t.date(old.at)))
         )
         codes.append(
             to_paper_text(t("Code of the replaced text: %(code)s.", code=old.text_hash[:16]))
         )
-    edition_name = format_edition_suffix(found.year, corrects.number + 1 if corrects else 1)
-    name = build_file_name("giao-uoc-thi-dua", found.cluster_name, edition_name, suffix)
+    edition_name = format_edition_suffix(agreement.year, corrects.number + 1 if corrects else 1)
+    name = build_file_name("giao-uoc-thi-dua", agreement.cluster_name, edition_name, suffix)
     return make_deferred_paper_file(
-        name, build_agreement_paper(found, basis, head, t, notes, codes), t, turn.now
+        name, build_agreement_paper(agreement, basis, head, t, notes, codes), t, turn.now
     )

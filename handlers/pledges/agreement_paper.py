@@ -11,7 +11,7 @@ from models.pledges.queries.agreement import AgreementState, UnitWord
 
 
 def build_agreement_paper(
-    found: AgreementState,
+    agreement: AgreementState,
     basis: Sequence[str],
     head: Letterhead,
     t: Translator,
@@ -22,21 +22,23 @@ def build_agreement_paper(
 
     `notes` are printed below the contents, `codes` in the annex.
     """
-    subject = to_paper_text(t("Between the units of %(cluster)s", cluster=found.cluster_name))
-    paper = Official(to_paper_text(t("Emulation agreement %(year)s", year=found.year)), head.issuer)
+    subject = to_paper_text(t("Between the units of %(cluster)s", cluster=agreement.cluster_name))
+    paper = Official(
+        to_paper_text(t("Emulation agreement %(year)s", year=agreement.year)), head.issuer
+    )
     paper.head(format_letterhead(head, t))
-    paper.title(to_paper_text(t("EMULATION AGREEMENT %(year)s", year=found.year)), subject)
+    paper.title(to_paper_text(t("EMULATION AGREEMENT %(year)s", year=agreement.year)), subject)
     paper.basis(basis, t)
     paper.say(
         to_paper_text(
             t(
                 "The units of %(cluster)s agree to compete in the following contents in %(year)s:",
-                cluster=found.cluster_name,
-                year=found.year,
+                cluster=agreement.cluster_name,
+                year=agreement.year,
             )
         )
     )
-    for number, content in enumerate(found.contents, start=1):
+    for number, content in enumerate(agreement.contents, start=1):
         text = (
             f"{content.text.rstrip('.:')}: {content.planned}." if content.planned else content.text
         )
@@ -52,7 +54,7 @@ def build_agreement_paper(
         ],
         [
             [str(number), unit.name, _describe_signature(unit, t)]
-            for number, unit in enumerate((*found.units, *found.left), start=1)
+            for number, unit in enumerate((*agreement.units, *agreement.left), start=1)
         ],
     )
     paper.say(
@@ -60,11 +62,11 @@ def build_agreement_paper(
     )
     paper.signatures(list_signers(head, t))
     answered = defaultdict[str, list[str]](list)
-    for unit in (*found.units, *found.left):
+    for unit in (*agreement.units, *agreement.left):
         if unit.at:
             answered[t.moment(unit.at)].append(unit.name)
     confirmations = [f"{moment}: {'; '.join(units)}." for moment, units in answered.items()]
-    code = to_paper_text(t("Code of the text: %(code)s", code=found.text_hash[:16]))
+    code = to_paper_text(t("Code of the text: %(code)s", code=agreement.text_hash[:16]))
     annex = [
         (t("When the answers were recorded"), confirmations),
         (t("Codes for checking"), [f"{code}.", *codes]),

@@ -35,12 +35,12 @@ HASH_LENGTH = 10
 """Characters of the text's hash that a button carries and a person reads."""
 
 
-def format_agreement_clause(number: int, each: AgreementItem) -> Markup:
+def format_agreement_clause(number: int, clause: AgreementItem) -> Markup:
     """Format a content with its number and, for a target, the planned amount."""
     target = ""
-    if each.planned:
-        target = Markup(": <b>{}</b>").format(each.planned)
-    return Markup("{}. {}{}").format(number, each.text, target)
+    if clause.planned:
+        target = Markup(": <b>{}</b>").format(clause.planned)
+    return Markup("{}. {}{}").format(number, clause.text, target)
 
 
 def count_clauses_per_page(contents: Sequence[AgreementItem], room: int | None) -> int:
@@ -76,7 +76,7 @@ def render_no_agreement(
 
 
 def render_agreement(
-    found: AgreementState,
+    agreement: AgreementState,
     mine: Sequence[UnitWord],
     page: int,
     now: datetime,
@@ -90,16 +90,19 @@ def render_agreement(
 
     `signs` means that the reader may sign.
     """
-    agreement_id, per_page = found.agreement_id, count_clauses_per_page(found.contents, room)
-    pager = select_page(found.contents, page, per_page, "agreement.show", agreement_id)
-    waiting = [unit for unit in mine if not unit.signed and not found.replaced]
-    sign_by = min((unit.sign_by for unit in waiting), default=found.sign_by)
+    agreement_id, per_page = (
+        agreement.agreement_id,
+        count_clauses_per_page(agreement.contents, room),
+    )
+    pager = select_page(agreement.contents, page, per_page, "agreement.show", agreement_id)
+    waiting = [unit for unit in mine if not unit.signed and not agreement.replaced]
+    sign_by = min((unit.sign_by for unit in waiting), default=agreement.sign_by)
     clauses = (format_agreement_clause(*pair) for pair in enumerate(pager.rows, pager.first))
     layout = replace(
-        _lay_out_progress(found, t),
-        due="" if found.complete else format_deadline(sign_by, now, t),
+        _lay_out_progress(agreement, t),
+        due="" if agreement.complete else format_deadline(sign_by, now, t),
         body=join_lines(*clauses),
-        entries=_list_own_answers(found, mine, t),
+        entries=_list_own_answers(agreement, mine, t),
         footnote=t("The unit's leader signs it.") if waiting and not signs else "",
     )
     reads_on = signs and bool(waiting) and bool(pager.on)
@@ -120,7 +123,7 @@ def render_agreement(
         ),
         reads_on
         and button(read_on, "agreement.show", agreement_id, pager.number + 1, style="primary"),
-        bool(found.replaced) and _make_new_text_button(found, t),
+        bool(agreement.replaced) and _make_new_text_button(agreement, t),
         pager.back if reads_on else (*pager.back, *pager.on),
         button(t("Who has signed"), "agreement.units", agreement_id, role="link"),
         (
@@ -128,9 +131,13 @@ def render_agreement(
             button(t("Download as Word"), "agreement.paper", agreement_id, "docx", role="link"),
         ),
         runs
-        and not found.replaced
+        and not agreement.replaced
         and button(
-            t("Write another text"), "agreement.new", found.cluster_id, found.year, role="link"
+            t("Write another text"),
+            "agreement.new",
+            agreement.cluster_id,
+            agreement.year,
+            role="link",
         ),
         home_button(t),
     )
@@ -173,11 +180,11 @@ def _make_new_text_button(agreement: AgreementState, t: Translator) -> Button:
 # -- signing ----------------------------------------------------------------------------------
 
 
-def confirm_signing(found: AgreementState, unit: UnitWord, t: Translator) -> Screen:
+def confirm_signing(agreement: AgreementState, unit: UnitWord, t: Translator) -> Screen:
     """Ask before signing, naming the unit and the text's code."""
-    args, code = (found.agreement_id, unit.unit_id), found.text_hash[:HASH_LENGTH]
+    args, code = (agreement.agreement_id, unit.unit_id), agreement.text_hash[:HASH_LENGTH]
     layout = replace(
-        lay_out_heading(found.year, format_clause_count(found.contents, t), t),
+        lay_out_heading(agreement.year, format_clause_count(agreement.contents, t), t),
         body=t("Signing for: <b>%(unit)s</b>", unit=unit.name),
         question=t("Sign it?"),
         footnote=t(
@@ -190,7 +197,7 @@ def confirm_signing(found: AgreementState, unit: UnitWord, t: Translator) -> Scr
         button(t("✅ Sign"), "agreement.sign", *args, code, style="primary"),
         button(t("Sign with a reservation"), "agreement.say", *args, 1, role="link"),
         button(t("Not sign, and say why"), "agreement.say", *args, 0, role="link"),
-        button(t("◀️ Back to the text"), "agreement.show", found.agreement_id, role="back"),
+        button(t("◀️ Back to the text"), "agreement.show", agreement.agreement_id, role="back"),
     )
     return compose(
         layout, rows, route=pack("agreement.signing", *args), topic=agreement_topic(args[0])
@@ -198,12 +205,12 @@ def confirm_signing(found: AgreementState, unit: UnitWord, t: Translator) -> Scr
 
 
 def ask_reservation_or_refusal(
-    found: AgreementState, unit: UnitWord, t: Translator, *, signed: bool
+    agreement: AgreementState, unit: UnitWord, t: Translator, *, signed: bool
 ) -> Screen:
     """Ask for a reservation if the unit signs, otherwise for its reason not to sign."""
-    args = (found.agreement_id, unit.unit_id, int(signed))
+    args = (agreement.agreement_id, unit.unit_id, int(signed))
     layout = replace(
-        lay_out_heading(found.year, unit.name, t),
+        lay_out_heading(agreement.year, unit.name, t),
         question=t("Please type the reservation with which the unit signs.")
         if signed
         else t("Please type why the unit does not sign. The head and all units read it."),
@@ -216,32 +223,34 @@ def ask_reservation_or_refusal(
 
 
 def confirm_reservation_or_refusal(
-    found: AgreementState, unit: UnitWord, said: str, t: Translator, *, signed: bool
+    agreement: AgreementState, unit: UnitWord, text: str, t: Translator, *, signed: bool
 ) -> Screen:
     """Show the typed reservation or reason for confirmation."""
-    args = (found.agreement_id, unit.unit_id, int(signed))
+    args = (agreement.agreement_id, unit.unit_id, int(signed))
     question = (
         t("Sign with this reservation?") if signed else t("Tell everybody this and not sign?")
     )
     label = t("✅ Sign") if signed else t("❌ Not sign")
     rows = make_rows(
-        button(label, "agreement.speak", *args, found.text_hash[:HASH_LENGTH], style="primary"),
+        button(label, "agreement.speak", *args, agreement.text_hash[:HASH_LENGTH], style="primary"),
         button(t("Other words"), "agreement.say", *args, role="link"),
         back_button(t, "agreement.signing", *args[:2]),
     )
-    layout = replace(lay_out_heading(found.year, unit.name, t), body=quote(said), question=question)
-    if found.replaced:  # the typed text stays on screen, but cannot be sent
-        layout = replace(layout, entries=_list_own_answers(found, (), t), question="")
-        rows = ((_make_new_text_button(found, t),),)
+    layout = replace(
+        lay_out_heading(agreement.year, unit.name, t), body=quote(text), question=question
+    )
+    if agreement.replaced:  # the typed text stays on screen, but cannot be sent
+        layout = replace(layout, entries=_list_own_answers(agreement, (), t), question="")
+        rows = ((_make_new_text_button(agreement, t),),)
     return compose(
-        layout, rows, route=pack("agreement.spoken", *args), kept={"agreement-word": said}
+        layout, rows, route=pack("agreement.spoken", *args), kept={"agreement-word": text}
     )
 
 
-def render_signatures(found: AgreementState, page: int, t: Translator, *, runs: bool) -> Screen:
+def render_signatures(agreement: AgreementState, page: int, t: Translator, *, runs: bool) -> Screen:
     """List each unit's answer and signed page; the head can record a signature on paper."""
-    agreement_id, may_record = found.agreement_id, runs and not found.replaced
-    pager = select_page(found.units, page, UNITS_PER_PAGE, "agreement.units", agreement_id)
+    agreement_id, may_record = agreement.agreement_id, runs and not agreement.replaced
+    pager = select_page(agreement.units, page, UNITS_PER_PAGE, "agreement.units", agreement_id)
     entries = []
     for unit in pager.rows:
         entry, args = _make_answer_entry(unit, t), (agreement_id, unit.unit_id)
@@ -251,16 +260,16 @@ def render_signatures(found: AgreementState, page: int, t: Translator, *, runs: 
             entry = replace(entry, to=pack("agreement.unit", *args), action=t("Send its page"))
         entries.append(entry)
     layout = replace(
-        _lay_out_progress(found, t),
+        _lay_out_progress(agreement, t),
         entries=tuple(entries),
         footnote=t("Signed on paper? Press the unit and send the page.")
-        if may_record and not found.complete
+        if may_record and not agreement.complete
         else "",
     )
     rows = make_rows(
         *pager.turning,
         may_record
-        and len(_list_silent_units(found)) > 1
+        and len(_list_silent_units(agreement)) > 1
         and button(t("All others signed one page"), "agreement.unit", agreement_id, 0, role="link"),
         button(t("◀️ Back to the text"), "agreement.show", agreement_id, role="back"),
     )
@@ -272,37 +281,38 @@ def _list_silent_units(agreement: AgreementState) -> list[UnitWord]:
     return [unit for unit in agreement.units if unit.signed is None]
 
 
-def ask_signed_page(found: AgreementState, unit_id: int, t: Translator) -> Screen:
+def ask_signed_page(agreement: AgreementState, unit_id: int, t: Translator) -> Screen:
     """Ask for the page that a unit has signed by hand; unit 0 stands for all silent units."""
-    args = (found.agreement_id, unit_id)
-    units = [found.unit(unit_id)] if unit_id else _list_silent_units(found)
+    args = (agreement.agreement_id, unit_id)
+    units = [agreement.unit(unit_id)] if unit_id else _list_silent_units(agreement)
     layout = replace(
-        lay_out_heading(found.year, found.cluster_name, t),
+        lay_out_heading(agreement.year, agreement.cluster_name, t),
         entries=tuple(Entry(name) for name in shorten_names([unit.name for unit in units])),
         file_buttons="photo",
         body=t("Please send a photo or scan of the page that the unit's leader has signed.")
         if unit_id
         else t("Please send a photo or scan of the page that all these units have signed."),
     )
-    rows = make_rows(back_button(t, "agreement.units", found.agreement_id))
+    rows = make_rows(back_button(t, "agreement.units", agreement.agreement_id))
     return compose(
         layout, rows, route=pack("agreement.unit", *args), takes=pack("agreement.page", *args)
     )
 
 
 def render_signed_page(
-    found: AgreementState, unit: UnitWord, t: Translator, *, runs: bool
+    agreement: AgreementState, unit: UnitWord, t: Translator, *, runs: bool
 ) -> Screen:
     """Show the signature that goes with a signed page; the head can remove a mistaken one."""
-    args = (found.agreement_id, unit.unit_id)
+    args = (agreement.agreement_id, unit.unit_id)
     layout = replace(
-        lay_out_heading(found.year, found.cluster_name, t), entries=(_make_answer_entry(unit, t),)
+        lay_out_heading(agreement.year, agreement.cluster_name, t),
+        entries=(_make_answer_entry(unit, t),),
     )
     rows = make_rows(
         runs
-        and not found.replaced
+        and not agreement.replaced
         and button(t("Noted by mistake"), "agreement.forget", *args, role="link"),
-        back_button(t, "agreement.units", found.agreement_id),
+        back_button(t, "agreement.units", agreement.agreement_id),
     )
     return compose(
         layout, rows, route=pack("agreement.signed", *args), topic=agreement_topic(args[0])
@@ -313,40 +323,44 @@ def render_signed_page(
 
 
 def render_signing_letter(
-    found: AgreementState, mine: Sequence[UnitWord], now: datetime, t: Translator
+    agreement: AgreementState, mine: Sequence[UnitWord], now: datetime, t: Translator
 ) -> Screen:
     """Render the letter that asks the reader's units to sign, or shows their answers."""
-    waiting = [unit for unit in mine if unit.signed is None and not found.replaced]
+    waiting = [unit for unit in mine if unit.signed is None and not agreement.replaced]
     name = t("Signing of the emulation agreement")
-    subject = f"agreement:{found.agreement_id}"
+    subject = f"agreement:{agreement.agreement_id}"
     tells = tuple(
-        (make_duty_key(found.cluster_id, subject, found.agreement_id, unit.unit_id), str(name))
+        (
+            make_duty_key(agreement.cluster_id, subject, agreement.agreement_id, unit.unit_id),
+            str(name),
+        )
         for unit in waiting
     )
     changed = t("The text has been changed. Please read it and sign anew.")
     layout = replace(
-        lay_out_heading(found.year, format_clause_count(found.contents, t), t),
-        due=format_deadline(found.sign_by, now, t),
+        lay_out_heading(agreement.year, format_clause_count(agreement.contents, t), t),
+        due=format_deadline(agreement.sign_by, now, t),
         body=t(
-            "%(cluster)s puts up its emulation agreement for signing.", cluster=found.cluster_name
+            "%(cluster)s puts up its emulation agreement for signing.",
+            cluster=agreement.cluster_name,
         ),
         entries=(
-            *list_warnings([changed] if waiting and found.renewed else []),
-            *_list_own_answers(found, mine, t),
+            *list_warnings([changed] if waiting and agreement.renewed else []),
+            *_list_own_answers(agreement, mine, t),
         ),
     )
     label = t("✍️ Read and sign") if waiting else layout.title
-    open_button = button(label, "agreement.show", found.agreement_id, style="primary")
-    if found.replaced:
-        open_button = _make_new_text_button(found, t)
+    open_button = button(label, "agreement.show", agreement.agreement_id, style="primary")
+    if agreement.replaced:
+        open_button = _make_new_text_button(agreement, t)
     return compose(layout, ((open_button,),), tells=tells)
 
 
-def render_signed_letter(found: AgreementState, t: Translator) -> Screen:
+def render_signed_letter(agreement: AgreementState, t: Translator) -> Screen:
     """Render the letter that says that all units have signed."""
-    title = t("All units have signed the emulation agreement %(year)s.", year=found.year)
-    pdf = button(t("Download as PDF"), "agreement.paper", found.agreement_id, "pdf")
-    return compose(Layout(title, context=found.cluster_name, kind="success"), ((pdf,),))
+    title = t("All units have signed the emulation agreement %(year)s.", year=agreement.year)
+    pdf = button(t("Download as PDF"), "agreement.paper", agreement.agreement_id, "pdf")
+    return compose(Layout(title, context=agreement.cluster_name, kind="success"), ((pdf,),))
 
 
 def lay_out_heading(year: int, context: str, t: Translator) -> Layout:

@@ -36,18 +36,18 @@ def name_goal(key: str, goals: Mapping[str, Goal], t: Translator) -> str:
 
 
 def render_item_goal_links(
-    found: GoalsState,
+    state: GoalsState,
     bound: Sequence[Bound],
     goals: Mapping[str, Goal],
     page: int,
     t: Translator,
 ) -> Screen:
     """List the items that ask for a result, and suggest targets with similar names."""
-    args = (found.cluster_id, found.year)
+    args = (state.cluster_id, state.year)
     pager = select_page(bound, page, ITEMS_PER_PAGE, "goal.items", *args)
     layout = Layout(
         t("Results taken over into the sheet"),
-        context=found.cluster_name,
+        context=state.cluster_name,
         body=t(
             "An item can take over a target's result, or the number of good practices. The unit "
             "is offered it there, and decides itself."
@@ -96,28 +96,31 @@ def describe_saved_link(code: str, key: str, goals: Mapping[str, Goal], t: Trans
 
 
 def ask_goal_for_criteria_item(
-    found: GoalsState, each: Bound, goals: Mapping[str, Goal], page: int, t: Translator
+    state: GoalsState, linkable_item: Bound, goals: Mapping[str, Goal], page: int, t: Translator
 ) -> Screen:
     """Ask which target an item is linked to; those with a similar name come first."""
-    args = (found.cluster_id, found.year, each.item.code)
-    pager = select_page(each.fits, page, TARGETS_PER_PAGE, "goal.item", *args)
+    args = (state.cluster_id, state.year, linkable_item.item.code)
+    pager = select_page(linkable_item.fits, page, TARGETS_PER_PAGE, "goal.item", *args)
     layout = Layout(
-        format_with_code(each.item, t),
-        context=each.key and t("Bound to: %(name)s", name=name_goal(each.key, goals, t)),
+        format_with_code(linkable_item.item, t),
+        context=linkable_item.key
+        and t("Bound to: %(name)s", name=name_goal(linkable_item.key, goals, t)),
         body=t("What does this item ask for?")
-        if each.fits
+        if linkable_item.fits
         else t("There are no targets with a number to reach yet."),
         entries=tuple(
             Entry(
-                name_goal(key, goals, t), to=pack("goal.bind", *args, key), selected=key == each.key
+                name_goal(key, goals, t),
+                to=pack("goal.bind", *args, key),
+                selected=key == linkable_item.key,
             )
             for key in pager.rows
         ),
-        footnote=_explain_share(t) if each.item.is_given else "",
+        footnote=_explain_share(t) if linkable_item.item.is_given else "",
     )
     rows = make_rows(
         *pager.turning,
-        bool(each.key) and button(t("To none"), "goal.bind", *args, "none", role="link"),
+        bool(linkable_item.key) and button(t("To none"), "goal.bind", *args, "none", role="link"),
         back_button(t, "goal.items", *args[:2]),
     )
     return compose(layout, rows, route=pager.route)

@@ -34,9 +34,9 @@ NEXT_LABEL_LENGTH = 34
 HEADING_LENGTH = 60
 
 
-def make_topic(found: GoalsState) -> str:
+def make_topic(goals: GoalsState) -> str:
     """Return the topic of the screens about a year's targets."""
-    return targets_topic(found.cluster_id, found.year)
+    return targets_topic(goals.cluster_id, goals.year)
 
 
 def format_planned_amount(content: AgreementItem, t: Translator) -> Markup:
@@ -64,7 +64,7 @@ def format_progress(goal: Goal, t: Translator) -> Markup:
 
 
 def render_unit_goals(
-    found: GoalsState,
+    goals: GoalsState,
     unit: UnitGoals,
     page: int,
     t: Translator,
@@ -77,11 +77,11 @@ def render_unit_goals(
 
     `sheet` is the id of the reader's own sheet while it is being filled in, else 0.
     """
-    args = (found.cluster_id, found.year, unit.unit_id)
+    args = (goals.cluster_id, goals.year, unit.unit_id)
     pager = select_page(unit.goals, page, GOALS_PER_PAGE, "goal.list", *args)
     told, total = len(unit.goals) - len(unit.untold), len(unit.goals)
     layout = replace(
-        _lay_out_heading(found, unit.name, t),
+        _lay_out_heading(goals, unit.name, t),
         figure=count_units(told, total, t("targets are told")) if total else None,
         body=""
         if total
@@ -90,18 +90,18 @@ def render_unit_goals(
             _make_goal_entry(number, goal, pack("goal.one", *args, goal.key), t)
             for number, goal in enumerate(pager.rows, pager.first)
         ),
-        footnote=t("To be told before the scoring of %(day)s.", day=t.date(found.next_at))
-        if unit.untold and found.next_at
+        footnote=t("To be told before the scoring of %(day)s.", day=t.date(goals.next_at))
+        if unit.untold and goals.next_at
         else "",
     )
     rows = make_rows(
-        own and bool(unit.untold) and _make_next_button(found, unit, t),
+        own and bool(unit.untold) and _make_next_button(goals, unit, t),
         *pager.turning,
         bool(sheet) and _make_sheet_button(sheet, t),
         sees_all and button(t("Targets of all units"), "goal.board", *args[:2], role="link"),
         home_button(t),
     )
-    return compose(layout, rows, route=pager.route, topic=make_topic(found))
+    return compose(layout, rows, route=pager.route, topic=make_topic(goals))
 
 
 def _make_sheet_button(sheet: int, t: Translator) -> Button:
@@ -123,16 +123,16 @@ def _make_next_button(state: GoalsState, unit: UnitGoals, t: Translator) -> Butt
 
 
 def render_goal(
-    found: GoalsState, unit: UnitGoals, goal: Goal, t: Translator, *, own: bool, sheet: int
+    goals: GoalsState, unit: UnitGoals, goal: Goal, t: Translator, *, own: bool, sheet: int
 ) -> Screen:
     """Show a target's plan and progress, and ask its own unit for the latest.
 
     `sheet` is as for `render_unit_goals`.
     """
-    args = (found.cluster_id, found.year, unit.unit_id, goal.key)
+    args = (goals.cluster_id, goals.year, unit.unit_id, goal.key)
     report, is_numeric = goal.told, goal.planned is not None
     layout = replace(
-        _lay_out_heading(found, unit.name, t),
+        _lay_out_heading(goals, unit.name, t),
         title=goal.content.text,
         body=format_planned_amount(goal.content, t),
         entries=(
@@ -154,7 +154,7 @@ def render_goal(
         and tuple(
             button(label, "goal.done", *args, done, role="choice") for label, done in choices
         ),
-        own and goal.fresh and bool(unit.untold) and _make_next_button(found, unit, t),
+        own and goal.fresh and bool(unit.untold) and _make_next_button(goals, unit, t),
         bool(report and report.file_name)
         and button(t("Open the file"), "goal.file", *args, role="link"),
         bool(sheet) and _make_sheet_button(sheet, t),
@@ -164,7 +164,7 @@ def render_goal(
         layout,
         rows,
         route=pack("goal.one", *args),
-        topic=make_topic(found),
+        topic=make_topic(goals),
         asks=pack("goal.told", *args) if own else "",
         takes=pack("goal.proof", *args) if own else "",
     )
@@ -195,15 +195,15 @@ def _format_question(goal: Goal, t: Translator) -> Markup:
 
 
 def render_goal_progress_board(
-    found: GoalsState, page: int, t: Translator, *, runs: bool
+    goals: GoalsState, page: int, t: Translator, *, runs: bool
 ) -> Screen:
     """List how much each unit has reported and reached, and name those with unreported targets."""
-    args = (found.cluster_id, found.year)
-    pager = select_page(found.units, page, UNITS_PER_PAGE, "goal.board", *args)
-    silent = [unit.short_name for unit in found.units if unit.untold]
+    args = (goals.cluster_id, goals.year)
+    pager = select_page(goals.units, page, UNITS_PER_PAGE, "goal.board", *args)
+    silent = [unit.short_name for unit in goals.units if unit.untold]
     layout = replace(
-        _lay_out_heading(found, found.cluster_name, t),
-        due=t("Next scoring: %(day)s", day=t.date(found.next_at)) if found.next_at else "",
+        _lay_out_heading(goals, goals.cluster_name, t),
+        due=t("Next scoring: %(day)s", day=t.date(goals.next_at)) if goals.next_at else "",
         entries=tuple(
             _make_unit_entry(unit, pack("goal.list", *args, unit.unit_id), t) for unit in pager.rows
         ),
@@ -213,17 +213,17 @@ def render_goal_progress_board(
     )
     remind = t.n("📨 Remind %(count)s unit", "📨 Remind %(count)s units", len(silent))
     rows = make_rows(
-        bool(found.common)
+        bool(goals.common)
         and button(t("Target by target"), "goal.across", *args, 0, style="primary"),
         *pager.turning,
         runs and bool(silent) and button(remind, "goal.remind", *args, role="link"),
         runs and button(t("Targets in the self-score sheet"), "goal.items", *args, role="link"),
         home_button(t),
     )
-    return compose(layout, rows, route=pager.route, topic=make_topic(found))
+    return compose(layout, rows, route=pager.route, topic=make_topic(goals))
 
 
-def render_reminder_letter(found: GoalsState, units: Sequence[UnitGoals], t: Translator) -> Screen:
+def render_reminder_letter(goals: GoalsState, units: Sequence[UnitGoals], t: Translator) -> Screen:
     """Render the letter that asks the reader's units to report on their targets."""
     lines = (
         t.n(
@@ -235,10 +235,10 @@ def render_reminder_letter(found: GoalsState, units: Sequence[UnitGoals], t: Tra
         for unit in units
     )
     layout = replace(
-        _lay_out_heading(found, "", t),
+        _lay_out_heading(goals, "", t),
         body=t(
             "%(cluster)s asks the units to tell how far they are with the year's targets.",
-            cluster=found.cluster_name,
+            cluster=goals.cluster_name,
         ),
         entries=tuple(map(Entry, lines)),
     )
@@ -246,8 +246,8 @@ def render_reminder_letter(found: GoalsState, units: Sequence[UnitGoals], t: Tra
         button(
             t("🎯 Tell: %(unit)s", unit=unit.short_name) if units[1:] else t("🎯 Tell now"),
             "goal.list",
-            found.cluster_id,
-            found.year,
+            goals.cluster_id,
+            goals.year,
             unit.unit_id,
             style="primary",
         )
@@ -269,11 +269,11 @@ def _make_unit_entry(unit: UnitGoals, to: str, t: Translator) -> Entry:
     )
 
 
-def build_goal_progress_table(found: GoalsState, t: Translator) -> WideTable:
+def build_goal_progress_table(goals: GoalsState, t: Translator) -> WideTable:
     """Build the table of each unit's progress on each target of the agreement."""
     names = (
         to_plain_text(Markup("{}. {}").format(number, goal.content.text), HEADING_LENGTH)
-        for number, goal in enumerate(found.common, start=1)
+        for number, goal in enumerate(goals.common, start=1)
     )
     return WideTable(
         (to_plain_text(t("Unit")), to_plain_text(t("Told")), *names),
@@ -284,20 +284,20 @@ def build_goal_progress_table(found: GoalsState, t: Translator) -> WideTable:
                     f"{len(unit.goals) - len(unit.untold)}/{len(unit.goals)}",
                     *(
                         to_plain_text(format_progress(unit.goal(goal.key), t))
-                        for goal in found.common
+                        for goal in goals.common
                     ),
                 ),
-                pack("goal.list", found.cluster_id, found.year, unit.unit_id),
+                pack("goal.list", goals.cluster_id, goals.year, unit.unit_id),
             )
-            for unit in found.units
+            for unit in goals.units
         ),
     )
 
 
-def render_goal_by_unit(found: GoalsState, page: int, t: Translator) -> Screen:
+def render_goal_by_unit(goals: GoalsState, page: int, t: Translator) -> Screen:
     """Show every unit's progress on the agreement's targets, one target a page."""
-    args, layout = (found.cluster_id, found.year), _lay_out_heading(found, found.cluster_name, t)
-    pager = select_page(found.common, page, 1, "goal.across", *args)
+    args, layout = (goals.cluster_id, goals.year), _lay_out_heading(goals, goals.cluster_name, t)
+    pager = select_page(goals.common, page, 1, "goal.across", *args)
     for goal in pager.rows:
         layout = replace(
             layout,
@@ -305,11 +305,11 @@ def render_goal_by_unit(found: GoalsState, page: int, t: Translator) -> Screen:
             body=format_planned_amount(goal.content, t),
             entries=tuple(
                 _make_progress_entry(unit.short_name, unit.goal(goal.key), t)
-                for unit in found.units
+                for unit in goals.units
             ),
         )
     rows = make_rows(*pager.turning, button(t("◀️ All units"), "goal.board", *args, role="back"))
-    return compose(layout, rows, route=pager.route, topic=make_topic(found))
+    return compose(layout, rows, route=pager.route, topic=make_topic(goals))
 
 
 def _lay_out_heading(state: GoalsState, name: str, t: Translator) -> Layout:

@@ -10,22 +10,26 @@ from models.pledges.queries.registration import RegistrationState
 
 
 def render_registration_file(
-    found: RegistrationState, head: Letterhead, suffix: str, t: Translator, now: datetime
+    registration: RegistrationState, head: Letterhead, suffix: str, t: Translator, now: datetime
 ) -> bytes:
     """Render the summary of registrations as a PDF or a Word file."""
-    return render_file(build_registration_paper(found, head, t), suffix, t, now)
+    return render_file(build_registration_paper(registration, head, t), suffix, t, now)
 
 
-def build_registration_paper(found: RegistrationState, head: Letterhead, t: Translator) -> Official:
+def build_registration_paper(
+    registration: RegistrationState, head: Letterhead, t: Translator
+) -> Official:
     """Build the summary: titles and targets by unit, late changes, and missing units."""
-    paper = Official(to_paper_text(t("Registrations for %(year)s", year=found.year)), head.issuer)
+    paper = Official(
+        to_paper_text(t("Registrations for %(year)s", year=registration.year)), head.issuer
+    )
     paper.head(format_letterhead(head, t))
     subject = to_paper_text(
-        t("Year %(year)s, %(cluster)s", year=found.year, cluster=found.cluster_name)
+        t("Year %(year)s, %(cluster)s", year=registration.year, cluster=registration.cluster_name)
     )
     paper.title(to_paper_text(t("SUMMARY OF REGISTRATIONS")), subject)
     confirmed = [
-        (unit, text) for unit in found.units if (text := unit.confirmed) and any(text.said)
+        (unit, text) for unit in registration.units if (text := unit.confirmed) and any(text.said)
     ]
     paper.heading(to_paper_text(t("Titles and awards")))
     columns = [
@@ -53,26 +57,26 @@ def build_registration_paper(found: RegistrationState, head: Letterhead, t: Tran
                 for target in text.targets
             ],
         )
-    if late := list(_describe_late_changes(found, t)):
+    if late := list(_describe_late_changes(registration, t)):
         paper.heading(to_paper_text(t("Changed after the day for registering")))
         for change in late:
             paper.say(change)
     typed = {unit.unit_id for unit, _ in confirmed}
-    done = (unit for unit in found.units if unit.told or unit.confirmed)
+    done = (unit for unit in registration.units if unit.told or unit.confirmed)
     if without_contents := [unit.name for unit in done if unit.unit_id not in typed]:
         sentence = t(
             "Registered, contents not given here: %(units)s.", units=t.joined(without_contents)
         )
         paper.say(to_paper_text(sentence))
-    if found.missing:
-        names = t.joined(unit.name for unit in found.missing)
+    if registration.missing:
+        names = t.joined(unit.name for unit in registration.missing)
         paper.say(to_paper_text(t("Not registered yet: %(units)s.", units=names)))
     paper.say(
         to_paper_text(
             t(
                 "%(part)s of %(all)s units have registered.",
-                part=found.done,
-                all=len(found.units),
+                part=registration.done,
+                all=len(registration.units),
             )
         ),
         before_signing=True,

@@ -47,9 +47,9 @@ class RegistrationReader:
     """All units that they represent in the cluster."""
 
 
-def make_topic(found: RegistrationState) -> str:
+def make_topic(registration: RegistrationState) -> str:
     """Return the topic of the screens about a year's registrations."""
-    return registration_topic(found.cluster_id, found.year)
+    return registration_topic(registration.cluster_id, registration.year)
 
 
 def lay_out_heading(year: int, name: str, t: Translator) -> Layout:
@@ -63,7 +63,7 @@ def lay_out_heading(year: int, name: str, t: Translator) -> Layout:
 
 
 def render_registration(
-    found: RegistrationState,
+    registration: RegistrationState,
     unit: UnitRegistration,
     page: int,
     reader: RegistrationReader,
@@ -71,13 +71,13 @@ def render_registration(
     t: Translator,
 ) -> Screen:
     """Show what a unit has registered, with the buttons that the reader may use."""
-    args, last = (found.cluster_id, found.year, unit.unit_id), unit.last
+    args, last = (registration.cluster_id, registration.year, unit.unit_id), unit.last
     pager = select_page(
         last.targets if last else (), page, TARGETS_PER_PAGE, "registration.show", *args
     )
-    is_due = found.planned and not last and not unit.told
+    is_due = registration.planned and not last and not unit.told
     layout = replace(
-        lay_out_heading(found.year, unit.name, t),
+        lay_out_heading(registration.year, unit.name, t),
         status=_find_status(unit, t),
         due=format_deadline(unit.due_at, now, t, is_suggested=unit.is_suggested) if is_due else "",
         body=join_lines(
@@ -92,8 +92,8 @@ def render_registration(
         if unit.waiting and not reader.confirms
         else "",
     )
-    rows = make_rows(*pager.turning, *_list_actions(found, unit, reader, t), home_button(t))
-    return compose(layout, rows, route=pager.route, topic=make_topic(found))
+    rows = make_rows(*pager.turning, *_list_actions(registration, unit, reader, t), home_button(t))
+    return compose(layout, rows, route=pager.route, topic=make_topic(registration))
 
 
 def list_honours(titles: Sequence[str], t: Translator) -> tuple[Entry, ...]:
@@ -184,23 +184,25 @@ def _format_target(target: AgreementItem) -> str:
 
 
 def render_changes(
-    found: RegistrationState, unit: UnitRegistration, page: int, t: Translator
+    registration: RegistrationState, unit: UnitRegistration, page: int, t: Translator
 ) -> Screen:
     """Show what a unit has changed since it first registered."""
-    args = (found.cluster_id, found.year, unit.unit_id)
+    args = (registration.cluster_id, registration.year, unit.unit_id)
     pager = select_page(
         tuple(_list_changes(unit, t)), page, CHANGES_PER_PAGE, "registration.changes", *args
     )
-    layout = replace(lay_out_heading(found.year, unit.name, t), entries=tuple(pager.rows))
+    layout = replace(lay_out_heading(registration.year, unit.name, t), entries=tuple(pager.rows))
     back = (button(t("◀️ Back to the registration"), "registration.show", *args, role="back"),)
-    return compose(layout, (*pager.turning, back), route=pager.route, topic=make_topic(found))
+    return compose(
+        layout, (*pager.turning, back), route=pager.route, topic=make_topic(registration)
+    )
 
 
 # -- all units ------------------------------------------------------------------------------------
 
 
 def render_unit_registrations(
-    found: RegistrationState,
+    registration: RegistrationState,
     page: int,
     now: datetime,
     t: Translator,
@@ -209,40 +211,40 @@ def render_unit_registrations(
     runs: bool,
 ) -> Screen:
     """List what each unit has registered. `reminds` offers to remind the missing ones."""
-    args = (found.cluster_id, found.year)
-    pager = select_page(found.units, page, UNITS_PER_PAGE, "registration.units", *args)
+    args = (registration.cluster_id, registration.year)
+    pager = select_page(registration.units, page, UNITS_PER_PAGE, "registration.units", *args)
     layout = replace(
-        lay_out_heading(found.year, found.cluster_name, t),
-        due=format_deadline(found.due_at, now, t, is_suggested=found.is_suggested)
-        if found.missing and found.planned
+        lay_out_heading(registration.year, registration.cluster_name, t),
+        due=format_deadline(registration.due_at, now, t, is_suggested=registration.is_suggested)
+        if registration.missing and registration.planned
         else "",
-        figure=count_units(found.done, len(found.units), t("units have registered")),
-        progress=ProgressBar(found.done, len(found.units)),
-        entries=tuple(_make_unit_entry(found, unit, t) for unit in pager.rows),
+        figure=count_units(registration.done, len(registration.units), t("units have registered")),
+        progress=ProgressBar(registration.done, len(registration.units)),
+        entries=tuple(_make_unit_entry(registration, unit, t) for unit in pager.rows),
     )
-    remind = t.n("📨 Remind %(count)s unit", "📨 Remind %(count)s units", len(found.missing))
+    remind = t.n("📨 Remind %(count)s unit", "📨 Remind %(count)s units", len(registration.missing))
     rows = make_rows(
         reminds and button(remind, "registration.remind", *args, style="primary"),
         *pager.turning,
         runs
-        and bool(found.missing)
+        and bool(registration.missing)
         and button(t("Registered on paper"), "registration.missing", *args, role="link"),
-        any(unit.confirmed for unit in found.units)
+        any(unit.confirmed for unit in registration.units)
         and (
             button(t("Download as PDF"), "registration.paper", *args, "pdf", role="link"),
             button(t("Download as Word"), "registration.paper", *args, "docx", role="link"),
         ),
         home_button(t),
     )
-    return compose(layout, rows, route=pager.route, topic=make_topic(found))
+    return compose(layout, rows, route=pager.route, topic=make_topic(registration))
 
 
-def ask_paper_unit(found: RegistrationState, page: int, t: Translator) -> Screen:
+def ask_paper_unit(registration: RegistrationState, page: int, t: Translator) -> Screen:
     """Ask which of the missing units has registered on paper."""
-    args = (found.cluster_id, found.year)
-    pager = select_page(found.missing, page, UNITS_PER_PAGE, "registration.missing", *args)
+    args = (registration.cluster_id, registration.year)
+    pager = select_page(registration.missing, page, UNITS_PER_PAGE, "registration.missing", *args)
     layout = replace(
-        lay_out_heading(found.year, found.cluster_name, t),
+        lay_out_heading(registration.year, registration.cluster_name, t),
         body=t("Which unit has registered on paper?"),
         entries=tuple(
             Entry(unit.short_name, to=pack("registration.on", *args, unit.unit_id))
@@ -253,12 +255,18 @@ def ask_paper_unit(found: RegistrationState, page: int, t: Translator) -> Screen
     return compose(layout, rows, route=pager.route)
 
 
-def ask_signed_page(found: RegistrationState, unit: UnitRegistration, t: Translator) -> Screen:
+def ask_signed_page(
+    registration: RegistrationState, unit: UnitRegistration, t: Translator
+) -> Screen:
     """Ask for the signed page on which a unit has registered."""
-    args = (found.cluster_id, found.year, unit.unit_id)
+    args = (registration.cluster_id, registration.year, unit.unit_id)
     question = t("Please send a photo or scan of the page that the unit's leader has signed.")
     return compose(
-        replace(lay_out_heading(found.year, unit.name, t), question=question, file_buttons="photo"),
+        replace(
+            lay_out_heading(registration.year, unit.name, t),
+            question=question,
+            file_buttons="photo",
+        ),
         make_rows(back_button(t, "registration.missing", *args[:2])),
         route=pack("registration.on", *args),
         takes=pack("registration.take", *args),
@@ -277,12 +285,12 @@ def _make_unit_entry(state: RegistrationState, unit: UnitRegistration, t: Transl
     return Entry(unit.short_name, status=status, note=note, to=to)
 
 
-def build_registration_table(found: RegistrationState, t: Translator) -> WideTable:
+def build_registration_table(registration: RegistrationState, t: Translator) -> WideTable:
     """Build the table of every unit's registration."""
     headings = (t("Unit"), t("State"), t("Titles and awards"), t("Targets"))
     return WideTable(
         tuple(map(to_plain_text, headings)),
-        tuple(_build_table_row(found, unit, t) for unit in found.units),
+        tuple(_build_table_row(registration, unit, t) for unit in registration.units),
     )
 
 
@@ -320,7 +328,7 @@ def _count_contents(registered: Registered, t: Translator) -> str:
 
 
 def render_confirmation_letter(
-    found: RegistrationState, unit: UnitRegistration, text: Registered, t: Translator
+    registration: RegistrationState, unit: UnitRegistration, text: Registered, t: Translator
 ) -> Screen:
     """Render the letter that asks the leader to confirm what a colleague has typed."""
     body = t(
@@ -328,6 +336,8 @@ def render_confirmation_letter(
         who=address_as_comrade(text.by, t),
         what=_count_contents(text, t),
     )
-    args = (found.cluster_id, found.year, unit.unit_id)
+    args = (registration.cluster_id, registration.year, unit.unit_id)
     open_button = button(t("📝 Read and confirm"), "registration.show", *args, style="primary")
-    return compose(replace(lay_out_heading(found.year, unit.name, t), body=body), ((open_button,),))
+    return compose(
+        replace(lay_out_heading(registration.year, unit.name, t), body=body), ((open_button,),)
+    )

@@ -9,16 +9,16 @@ from models.practices.queries import PracticeState
 
 
 def build_practice_paper(
-    found: Sequence[PracticeState], year: int, head: Letterhead, t: Translator
+    practices: Sequence[PracticeState], year: int, head: Letterhead, t: Translator
 ) -> Official:
     """Build the paper: each practice's unit, method and results, and its followers' results."""
     subject = to_paper_text(t("Commended in %(year)s to all units", year=year))
     paper = Official(to_paper_text(t("Good practices of %(year)s", year=year)), head.issuer)
     paper.head(format_letterhead(head, t))
     paper.title(to_paper_text(t("NEW MODELS, GOOD PRACTICES, ADVANCED EXAMPLES")), subject)
-    if not found:
+    if not practices:
         paper.say(to_paper_text(t("None has been commended yet.")))
-    for number, practice in enumerate(reversed(found), start=1):
+    for number, practice in enumerate(reversed(practices), start=1):
         paper.heading(f"{number}. {practice.name}")
         paper.point(to_paper_text(t("Unit:")), practice.unit_name)
         for row in filter(None, practice.said.split("\n")):

@@ -107,28 +107,28 @@ def _lay_out_practice(practice: PracticeState | PracticeDraft, unit: str, t: Tra
 
 
 def render_practice(
-    found: PracticeState, mine: frozenset[int], page: int, t: Translator, *, runs: bool
+    practice: PracticeState, mine: frozenset[int], page: int, t: Translator, *, runs: bool
 ) -> Screen:
     """Show a practice and its followers' results. `mine` are the reader's units."""
-    practice_id = found.practice_id
-    pager = select_page(found.followers, page, FOLLOWERS_PER_PAGE, "practice.show", practice_id)
+    practice_id = practice.practice_id
+    pager = select_page(practice.followers, page, FOLLOWERS_PER_PAGE, "practice.show", practice_id)
     followers = (Entry(follower.name, note=follower.said) for follower in pager.rows)
     layout = replace(
-        _lay_out_practice(found, found.unit_name, t),
-        status=_find_status(found, t),
-        entries=group(_count_followers(found, t), followers),
+        _lay_out_practice(practice, practice.unit_name, t),
+        status=_find_status(practice, t),
+        entries=group(_count_followers(practice, t), followers),
     )
-    commend = t("Commend it no more") if found.commended_at else t("Commend it to all units")
+    commend = t("Commend it no more") if practice.commended_at else t("Commend it to all units")
     rows = make_rows(
         *pager.turning,
-        *_list_unit_actions(found, mine, t),
+        *_list_unit_actions(practice, mine, t),
         runs
         and button(
-            commend, "practice.commend", practice_id, int(not found.commended_at), role="link"
+            commend, "practice.commend", practice_id, int(not practice.commended_at), role="link"
         ),
-        bool(found.sha256)
+        bool(practice.sha256)
         and button(t("Open the file"), "practice.file", practice_id, role="link"),
-        (_make_list_button(found.cluster_id, t), home_button(t)),
+        (_make_list_button(practice.cluster_id, t), home_button(t)),
     )
     return compose(layout, rows, route=pager.route, topic=practice_topic(practice_id))
 
@@ -155,22 +155,22 @@ def _list_unit_actions(
     )
 
 
-def make_attachment(found: PracticeState) -> File:
+def make_attachment(practice: PracticeState) -> File:
     """Return the practice's file for sending: a picture as a photo, anything else as a document."""
     return File(
-        found.file_name,
-        stored=found.sha256,
-        kind="photo" if found.file_kind == "image" else "document",
-        caption=Markup("💡 {}").format(found.name),
+        practice.file_name,
+        stored=practice.sha256,
+        kind="photo" if practice.file_kind == "image" else "document",
+        caption=Markup("💡 {}").format(practice.name),
     )
 
 
-def ask_practice_result(found: PracticeState, t: Translator) -> Screen:
+def ask_practice_result(practice: PracticeState, t: Translator) -> Screen:
     """Ask a follower how the practice worked in their unit."""
-    practice_id = found.practice_id
+    practice_id = practice.practice_id
     layout = Layout(
-        found.name,
-        context=found.unit_name,
+        practice.name,
+        context=practice.unit_name,
         question=t("How did it go in your unit? Please type it, with figures if there are any."),
         placeholder=t("Say how it went"),
     )
@@ -183,12 +183,12 @@ def ask_practice_result(found: PracticeState, t: Translator) -> Screen:
     )
 
 
-def confirm_withdrawal(found: PracticeState, t: Translator) -> Screen:
+def confirm_withdrawal(practice: PracticeState, t: Translator) -> Screen:
     """Ask before the practice is withdrawn for everybody."""
-    practice_id = found.practice_id
+    practice_id = practice.practice_id
     layout = Layout(
-        found.name,
-        context=_count_followers(found, t) if found.followers else "",
+        practice.name,
+        context=_count_followers(practice, t) if practice.followers else "",
         question=t("Withdraw it? It is then on no list and no paper any more."),
     )
     rows = make_rows(
@@ -282,18 +282,22 @@ def render_preview(draft: PracticeDraft, unit_name: str, t: Translator) -> Scree
 # -- letters ----------------------------------------------------------------------------------
 
 
-def render_commendation(found: PracticeState, mine: frozenset[int], t: Translator) -> Screen:
+def render_commendation(practice: PracticeState, mine: frozenset[int], t: Translator) -> Screen:
     """Render the letter that commends a practice, or says that it is no longer commended."""
-    if found.commended_at is None:
+    if practice.commended_at is None:
         return compose(
-            Layout("", body=t("The head no longer commends “%(name)s”.", name=found.name))
+            Layout("", body=t("The head no longer commends “%(name)s”.", name=practice.name))
         )
-    layout = _lay_out_practice(found, found.unit_name, t)
-    commended = t("%(cluster)s commends a good practice to all units.", cluster=found.cluster_name)
-    may_follow = bool(mine) and found.unit_id not in mine and not any(map(found.follower, mine))
+    layout = _lay_out_practice(practice, practice.unit_name, t)
+    commended = t(
+        "%(cluster)s commends a good practice to all units.", cluster=practice.cluster_name
+    )
+    may_follow = (
+        bool(mine) and practice.unit_id not in mine and not any(map(practice.follower, mine))
+    )
     rows = make_rows(
-        button(t("See the practice"), "practice.show", found.practice_id, style="primary"),
-        may_follow and button(t("Follow it"), "practice.follow", found.practice_id),
+        button(t("See the practice"), "practice.show", practice.practice_id, style="primary"),
+        may_follow and button(t("Follow it"), "practice.follow", practice.practice_id),
     )
     return compose(replace(layout, body=join_paragraphs(commended, layout.body)), rows)
 

@@ -27,9 +27,9 @@ TITLE = 80
 """The longest title of a vote that a line shows, in characters."""
 
 
-def describe_milestone(each: RecordEntryView, t: Translator) -> Markup:
+def describe_milestone(entry: RecordEntryView, t: Translator) -> Markup:
     """Describe in a few words what a milestone records."""
-    title, number = to_plain_text(each.title, TITLE), each.number
+    title, number = to_plain_text(entry.title, TITLE), entry.number
     return {
         "opened": t("Vote opened: %(title)s", title=title),
         "extended": t("Vote given more time: %(title)s", title=title),
@@ -55,13 +55,13 @@ def describe_milestone(each: RecordEntryView, t: Translator) -> Markup:
             "forwarded": t("Dossier of honours sent to the standing body"),
             "proposed": t("Dossier of honours recorded as not sent"),
             "withdrawn": t("Proposal for an honour withdrawn"),
-        }.get(each.state, t("Decision on an honour recorded")),
+        }.get(entry.state, t("Decision on an honour recorded")),
         "elected": t("Office given by election"),
         "named": t("Next head recorded without an election: %(unit)s", unit=title),
         "term-withdrawn": t("Naming of the next head withdrawn: %(unit)s", unit=title),
         "handover": t("Handover confirmed by both units"),
         "paper": t("Document No. %(n)s numbered", n=number),
-    }.get(each.kind, t("Entry of the record"))
+    }.get(entry.kind, t("Entry of the record"))
 
 
 def format_checkpoint(seq: int, head: str) -> Markup:
@@ -153,12 +153,12 @@ def verifier_caption(name: str, state: RecordState, t: Translator) -> Markup:
     )
 
 
-def render_checkpoint(each: RecordEntryView, year: int, bot_name: str, t: Translator) -> Screen:
+def render_checkpoint(entry: RecordEntryView, year: int, bot_name: str, t: Translator) -> Screen:
     """Render a silent checkpoint message, which nobody can alter once the group has it."""
     layout = Layout(
-        t("Record of %(year)s, entry No. %(seq)s", year=year, seq=each.seq),
-        context=describe_milestone(each, t),
-        body=t("Checkpoint: %(mark)s", mark=format_checkpoint(each.seq, each.hash)),
+        t("Record of %(year)s, entry No. %(seq)s", year=year, seq=entry.seq),
+        context=describe_milestone(entry, t),
+        body=t("Checkpoint: %(mark)s", mark=format_checkpoint(entry.seq, entry.hash)),
         footnote=t(
             "Please keep this message: with this checkpoint anyone can show that nothing up "
             "to this entry has been changed."

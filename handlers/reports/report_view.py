@@ -69,8 +69,8 @@ def _format_movement(name: str, percent: int | None, t: Translator) -> Markup:
 
 
 def render_report(
-    found: Reports,
-    each: ReportState,
+    reports: Reports,
+    report: ReportState,
     due_at: datetime,
     now: datetime,
     t: Translator,
@@ -86,47 +86,50 @@ def render_report(
     of targets on which the unit has yet to report. `told` offers to begin the results with the
     reported targets.
     """
-    args = (*_get_half_key(found.half), each.unit_id)
-    is_editable = each.unit_id in found.mine and found.sent_on is None
-    missing = REPORT.missing(each.words) if is_editable and not each.sha256 else None
-    is_due = each.handed_in_at is None and found.sent_on is None
+    args = (*_get_half_key(reports.half), report.unit_id)
+    is_editable = report.unit_id in reports.mine and reports.sent_on is None
+    missing = REPORT.missing(report.words) if is_editable and not report.sha256 else None
+    is_due = report.handed_in_at is None and reports.sent_on is None
     layout = replace(
-        _lay_out_heading(each, t),
-        status=_find_status(found, each, t),
+        _lay_out_heading(report, t),
+        status=_find_status(reports, report, t),
         due=format_deadline(due_at, now, t, is_suggested=is_suggested) if is_due else "",
-        entries=(*_list_parts(each, t, is_editable=is_editable), *_offer_targets(each, untold, t)),
+        entries=(
+            *_list_parts(report, t, is_editable=is_editable),
+            *_offer_targets(report, untold, t),
+        ),
         question=t(missing.question) if missing else "",
         placeholder=t(missing.label) if missing else "",
         footnote=join_lines(
             missing and t("Or send the finished report as a file: Word, PDF or Excel."),
             is_editable
-            and each.handed_in_at
+            and report.handed_in_at
             and t("It can be changed until the head sends the dossier."),
-            found.sent_on and t("The dossier was sent on %(day)s.", day=t.date(found.sent_on)),
+            reports.sent_on and t("The dossier was sent on %(day)s.", day=t.date(reports.sent_on)),
         ),
-        details=_fold_known_facts(each.known, t),
+        details=_fold_known_facts(report.known, t),
         file_buttons="file" if missing else "",
     )
     hand_in = button(t("📤 Hand in the report"), "report.given", *args, style="primary")
     rows = make_rows(
-        is_editable and is_due and not each.empty and hand_in,
-        is_editable and _offer_sheet(each, t),
+        is_editable and is_due and not report.empty and hand_in,
+        is_editable and _offer_sheet(report, t),
         told and button(t("Take over the targets' results"), "report.goals", *args, "results"),
         collect(
-            bool(each.words.results)
+            bool(report.words.results)
             and button(t("Download as Word"), "report.word", *args, role="link"),
             is_editable
-            and bool(each.sha256)
+            and bool(report.sha256)
             and button(t("Remove the file"), "report.drop", *args, role="link"),
         ),
-        _make_navigation_row(found, t),
+        _make_navigation_row(reports, t),
     )
     more = pack("report.more", *args, last) if is_editable and last else ""
     return compose(
         layout,
         rows,
         route=pack("report.show", *args, *([last] if last else [])),
-        topic=make_topic(found.half),
+        topic=make_topic(reports.half),
         asks=pack("report.typed", *args, missing.name) if missing else more,
         takes=pack("report.file", *args) if is_editable else "",
     )
@@ -205,10 +208,10 @@ def _make_navigation_row(overview: Reports, t: Translator) -> tuple[Button, ...]
     return collect(overview.may_see and all_units, home_button(t))
 
 
-def split_into_pages(said: str) -> list[str]:
+def split_into_pages(text: str) -> list[str]:
     """Split a text into pages that fit into a message, between lines or else between words."""
     pages = [""]
-    for row in said.splitlines():
+    for row in text.splitlines():
         for chunk in wrap(row, PART_PAGE_LENGTH) or [""]:
             if pages[-1] and len(pages[-1]) + len(chunk) >= PART_PAGE_LENGTH:
                 pages.append(chunk)
@@ -218,23 +221,23 @@ def split_into_pages(said: str) -> list[str]:
 
 
 def render_report_section(
-    found: Reports, each: ReportState, name: str, page: int, t: Translator
+    reports: Reports, report: ReportState, name: str, page: int, t: Translator
 ) -> Screen:
     """Show one part in full, page by page; its unit can type a replacement."""
-    args, field = (*_get_half_key(found.half), each.unit_id), REPORT.field(name)
-    is_editable = each.unit_id in found.mine and found.sent_on is None
-    part_text = getattr(each.words, name)
+    args, field = (*_get_half_key(reports.half), report.unit_id), REPORT.field(name)
+    is_editable = report.unit_id in reports.mine and reports.sent_on is None
+    part_text = getattr(report.words, name)
     pager = select_page(split_into_pages(part_text), page, 1, "report.part", *args, name)
-    heading = _lay_out_heading(each, t)
+    heading = _lay_out_heading(report, t)
     layout = replace(
         heading,
         title=t(field.label),
-        context=Markup("{} · {}").format(heading.title, each.unit_name),
+        context=Markup("{} · {}").format(heading.title, report.unit_name),
         body=join_lines(*pager.rows),
         question=t(field.question) if is_editable else "",
         placeholder=t(field.label) if is_editable else "",
         footnote=join_lines(
-            found.sent_on and t("The dossier was sent on %(day)s.", day=t.date(found.sent_on)),
+            reports.sent_on and t("The dossier was sent on %(day)s.", day=t.date(reports.sent_on)),
             is_editable and part_text and t("What is typed takes the place of the text above."),
         ),
     )
@@ -247,17 +250,17 @@ def render_report_section(
         button(t("◀️ Back to the report"), "report.show", *args, role="back"),
     )
     asks = pack("report.typed", *args, name) if is_editable else ""
-    return compose(layout, rows, route=pager.route, asks=asks, topic=make_topic(found.half))
+    return compose(layout, rows, route=pager.route, asks=asks, topic=make_topic(reports.half))
 
 
-def render_form(each: ReportState, asked: str, today: date, t: Translator) -> Screen:
+def render_form(report: ReportState, asked: str, today: date, t: Translator) -> Screen:
     """Render all parts as a form for the page."""
-    args = (*_get_half_key(each.half), each.unit_id)
+    args = (*_get_half_key(report.half), report.unit_id)
     return compose(
-        _lay_out_heading(each, t),
+        _lay_out_heading(report, t),
         ((button(t("◀️ Back to the report"), "report.show", *args, role="back"),),),
         route=pack("report.part", *args, asked),
-        fields=list_page_fields(REPORT, REPORT.fields, each.words, asked, today, t),
+        fields=list_page_fields(REPORT, REPORT.fields, report.words, asked, today, t),
         fills=pack("report.filled", *args),
     )
 
@@ -266,7 +269,7 @@ def render_form(each: ReportState, asked: str, today: date, t: Translator) -> Sc
 
 
 def render_report_list(
-    found: Reports,
+    reports: Reports,
     page: int,
     due_at: datetime,
     now: datetime,
@@ -280,7 +283,7 @@ def render_report_list(
 
     `late` is the number of units that can be reminded now.
     """
-    key = _get_half_key(found.half)
+    key = _get_half_key(reports.half)
     entries = [
         Entry(
             report.short_name,
@@ -289,15 +292,15 @@ def render_report_list(
             else Status(t("Not handed in yet"), "waiting"),
             to=pack("report.show", *key, report.unit_id),
         )
-        for report in found.units
+        for report in reports.units
     ]
     pager = select_page(entries, page, UNITS_SHOWN, "report.list", *key)
     layout = Layout(
-        name_report(found.half.code, found.half.year, t),
-        context=found.cluster_name,
-        due="" if found.sent_on else format_deadline(due_at, now, t, is_suggested=is_suggested),
-        figure=count_units(found.handed_in, len(entries), t("units have handed it in")),
-        progress=ProgressBar(found.handed_in, len(entries)),
+        name_report(reports.half.code, reports.half.year, t),
+        context=reports.cluster_name,
+        due="" if reports.sent_on else format_deadline(due_at, now, t, is_suggested=is_suggested),
+        figure=count_units(reports.handed_in, len(entries), t("units have handed it in")),
+        progress=ProgressBar(reports.handed_in, len(entries)),
         entries=tuple(pager.rows),
         section=t("Reports of the year"),
     )
@@ -314,7 +317,7 @@ def render_report_list(
         ),
         home_button(t),
     )
-    return compose(layout, rows, route=pager.route, topic=make_topic(found.half))
+    return compose(layout, rows, route=pager.route, topic=make_topic(reports.half))
 
 
 def _lay_out_heading(report: ReportState, t: Translator) -> Layout:

@@ -329,30 +329,31 @@ def _name_missing_part(item: MotionItem, missing: Refusal, t: Translator) -> Mar
     return sentences.get(type(missing)) or missing.said(t)
 
 
-def format_warnings(found: Warnings, t: Translator) -> Markup:
+def format_warnings(warnings: Warnings, t: Translator) -> Markup:
     """Format what those who prepare a session should know before opening its votes."""
     return join_lines(
-        found.few
+        warnings.few
         and t(
             "⚠️ Only %(count)s units vote: from the result everybody may infer who voted how, "
             "even in a secret ballot.",
-            count=found.few,
+            count=warnings.few,
         ),
-        found.silent and t("⚠️ Nobody can vote here for: %(units)s.", units=t.joined(found.silent)),
+        warnings.silent
+        and t("⚠️ Nobody can vote here for: %(units)s.", units=t.joined(warnings.silent)),
         *(
             t(
                 "⚠️ Item %(place)s: the rule behind its majority (%(source)s) is not in force.",
                 place=place,
                 source=source,
             )
-            for place, source in found.out_of_force
+            for place, source in warnings.out_of_force
         ),
-        found.no_roll
+        warnings.no_roll
         and t(
             "⚠️ Without a meeting there is no roll call, on which these items rest: %(places)s.",
-            places=t.joined([str(place) for place in found.no_roll]),
+            places=t.joined([str(place) for place in warnings.no_roll]),
         ),
-        found.both_offices
+        warnings.both_offices
         and t(
             "⚠️ Units stand for head and for deputy: the deputy is best elected once the head has "
             "been."

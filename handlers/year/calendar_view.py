@@ -398,13 +398,13 @@ def render_move_letter(calendar: YearCalendar, steps: Sequence[YearStep], t: Tra
 
 
 def confirm_copying_last_year_dates(
-    calendar: YearCalendar, found: Sequence[Copied], t: Translator
+    calendar: YearCalendar, copies: Sequence[Copied], t: Translator
 ) -> Screen:
     """List last year's dates, and ask before they are taken over."""
     key = get_calendar_key(calendar)
     layout = Layout(
         t("Dates of %(last)s for the year %(year)s", last=calendar.year - 1, year=calendar.year),
-        entries=tuple(_make_copied_entry(copied, t) for copied in found),
+        entries=tuple(_make_copied_entry(copied, t) for copied in copies),
         footnote=t("The other steps keep their dates. Every date can still be moved afterwards."),
     )
     confirm = button(t("✅ Take these dates"), "calendar.copied", *key, style="primary")

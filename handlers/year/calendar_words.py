@@ -95,7 +95,7 @@ def explain_day_off(day: date, t: Translator) -> Markup:
     return t("public holiday: %(name)s", name=name) if name else t("weekend")
 
 
-def warn_of_days_off(found: Iterable[tuple[YearStep, datetime]], t: Translator) -> list[Markup]:
+def warn_of_days_off(steps: Iterable[tuple[YearStep, datetime]], t: Translator) -> list[Markup]:
     """Return a warning for each step that falls on a weekend or a public holiday."""
     return [
         t(
@@ -104,7 +104,7 @@ def warn_of_days_off(found: Iterable[tuple[YearStep, datetime]], t: Translator) 
             when=format_step_date(at, t),
             why=explain_day_off(local_date(at), t),
         )
-        for step, at in found
+        for step, at in steps
         if not is_working(local_date(at))
     ]
 

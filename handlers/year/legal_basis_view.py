@@ -8,7 +8,7 @@ from handlers.year.layout_parts import list_warnings, make_rows
 from models.year.queries.legal_basis import Basis
 
 
-def render_legal_basis(cluster_id: int, year: int, found: Basis, t: Translator) -> Screen:
+def render_legal_basis(cluster_id: int, year: int, basis: Basis, t: Translator) -> Screen:
     """List the legal texts, warn of those out of force, and ask for another list."""
     args = (cluster_id, year)
     expired = (
@@ -17,22 +17,22 @@ def render_legal_basis(cluster_id: int, year: int, found: Basis, t: Translator) 
             number=law.number,
             day=t.date(law.since),
         )
-        for law in found.expired
+        for law in basis.expired
     )
     layout = Layout(
         t("What papers of %(year)s are based on", year=year),
-        entries=(*list_warnings(expired), *(Entry(line) for line in found.lines)),
+        entries=(*list_warnings(expired), *(Entry(line) for line in basis.lines)),
         question=t(
             "To change the list, please type or paste all texts, one a line: laws, decisions, the"
             " regulation of the cluster."
         ),
         footnote=""
-        if found.own
+        if basis.own
         else t("These are the laws of the day; they change by themselves."),
         placeholder=t("Legal basis"),
     )
     rows = make_rows(
-        bool(found.own) and button(t("The laws of the day"), "basis.usual", *args, role="link"),
+        bool(basis.own) and button(t("The laws of the day"), "basis.usual", *args, role="link"),
         button(t("◀️ Calendar of the year"), "calendar.show", *args, role="back"),
     )
     route = pack("basis.show", *args)

@@ -140,7 +140,7 @@ def confirm_announcement(session: Session, me: Actor, announcement_id: int, now:
 
 
 def correct_announcement(
-    session: Session, me: Actor, announcement_id: int, said: str, now: datetime, *, anew: bool
+    session: Session, me: Actor, announcement_id: int, text: str, now: datetime, *, anew: bool
 ) -> bool:
     """Change the text of a sent announcement, and return whether it differs.
 
@@ -148,7 +148,7 @@ def correct_announcement(
     asks all its units to confirm it again. The same text changes nothing. Refuses: NotForYou,
     NotYourCluster, AnnouncementWithdrawn, NothingTyped, TextTooLong.
     """
-    row, words = _sent(session, me, announcement_id), clean_announcement_text(said)
+    row, words = _sent(session, me, announcement_id), clean_announcement_text(text)
     if row.said == words:
         return False
     old, row.said, row.corrected_at = row.said, words, now

@@ -352,19 +352,21 @@ _LETTERS = select_columns(Letter.person_id, Letter.state, Letter.not_before, Let
 )
 
 
-def load_delivery(session: Session, found: Announced, today: date) -> tuple[UnitDelivery, ...]:
+def load_delivery(
+    session: Session, announcement: Announced, today: date
+) -> tuple[UnitDelivery, ...]:
     """Load the announcement's delivery status for each unit and person."""
-    units = list_addressed_units(session, found.announcement_id)
+    units = list_addressed_units(session, announcement.announcement_id)
     people = [
         speaker
-        for speaker in list_representatives(session, found.cluster_id, today)
+        for speaker in list_representatives(session, announcement.cluster_id, today)
         if speaker.unit_id in units
     ]
-    keys = [letter_key(found.announcement_id, speaker.person_id) for speaker in people]
+    keys = [letter_key(announcement.announcement_id, speaker.person_id) for speaker in people]
     letters = {row.person_id: row for row in fetch_prepared(session, _LETTERS, keys=keys)}
-    read = load_confirmations(session, found.announcement_id)
+    read = load_confirmations(session, announcement.announcement_id)
     names = unit_names(session, sorted(units), today)
-    members = [unit.unit_id for unit in member_units(session, found.cluster_id, today)]
+    members = [unit.unit_id for unit in member_units(session, announcement.cluster_id, today)]
     left = sorted(units.difference(members))  # they come last
     return tuple(
         UnitDelivery(

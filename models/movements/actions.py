@@ -167,7 +167,7 @@ def report_progress(
     movement_id: int,
     unit_id: int,
     percent: int,
-    said: str,
+    text: str,
     now: datetime,
 ) -> None:
     """Record a unit's progress on a movement.
@@ -186,7 +186,7 @@ def report_progress(
         raise NotRegistered
     if not 0 <= percent <= WHOLE:
         raise NotAPercent(str(percent))
-    words = many_lines(said) if said.strip() else ""
+    words = many_lines(text) if text.strip() else ""
     due_on = find_current_report_day(movement.report_on, local_date(row.at), today) or today
     last = _last_report(session, movement_id, unit_id)
     if last is not None and (last.due_on, last.percent, last.said) == (due_on, percent, words):

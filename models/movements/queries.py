@@ -198,20 +198,20 @@ _REPORTS = (
 
 
 def list_unit_progress(
-    session: Session, found: MovementState, today: date
+    session: Session, movement: MovementState, today: date
 ) -> tuple[UnitProgress, ...]:
     """List all member units, in the roster's order, with their pledges and reports."""
-    movement = found.movement_id
+    movement_id = movement.movement_id
     registered = {
-        row.unit_id: row for row in fetch_prepared(session, _REGISTERED, movement=movement)
+        row.unit_id: row for row in fetch_prepared(session, _REGISTERED, movement=movement_id)
     }
     reports: dict[int, list[Report]] = defaultdict(list)
-    for row in fetch_prepared(session, _REPORTS, movement=movement):
+    for row in fetch_prepared(session, _REPORTS, movement=movement_id):
         report = Report(row.due_on, row.percent, row.said, row.by, row.at)
         reports[row.unit_id].append(report)
     return tuple(
         _progress(unit, registered.get(unit.unit_id), reports)
-        for unit in member_units(session, found.cluster_id, today)
+        for unit in member_units(session, movement.cluster_id, today)
     )
 
 

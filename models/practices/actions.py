@@ -165,13 +165,13 @@ def _other(me: Actor, row: Practice) -> int:
     return unit_id
 
 
-def report_results(session: Session, me: Actor, practice_id: int, said: str, now: datetime) -> None:
+def report_results(session: Session, me: Actor, practice_id: int, text: str, now: datetime) -> None:
     """Record a unit's results with another's practice, which also makes it a follower.
 
     Who: anybody of another member unit. When: it is not withdrawn. Does: replaces the unit's
     earlier report. Refuses: as `follow_practice`, and NothingTyped, TextTooLong.
     """
-    words = many_lines(said, RESULTS_AT_MOST)
+    words = many_lines(text, RESULTS_AT_MOST)
     follow_practice(session, me, practice_id, now, wanted=True)
     row = _standing(session, me, practice_id)
     unit_id = _other(me, row)

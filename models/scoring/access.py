@@ -293,11 +293,11 @@ def load_sheet_for_evidence(session: Session, me: Actor, sheet_id: int, today: d
 
 
 def part_of_sheet(
-    session: Session, me: Actor, found: OpenSheet, today: date
+    session: Session, me: Actor, open_sheet: OpenSheet, today: date
 ) -> frozenset[str] | None:
     """Return the item codes that the actor is limited to in a sheet, or None without a limit."""
-    reader = build_reader(session, me, found.period, today)
-    return reader.charged if reader.sees_only_part(found.sheet) else None
+    reader = build_reader(session, me, open_sheet.period, today)
+    return reader.charged if reader.sees_only_part(open_sheet.sheet) else None
 
 
 def require_sheet_to_judge(

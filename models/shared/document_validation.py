@@ -310,8 +310,8 @@ def check_share(path: Path, value: object) -> Iterator[Fault]:
         yield make_fault(path, "not_a_share", value=abbreviate_value(value))
 
 
-def expect_list(each: Check, least: int = 0) -> Check:
-    """Build a check for a list of at least `least` values that all pass `each`."""
+def expect_list(check_entry: Check, least: int = 0) -> Check:
+    """Build a check for a list of at least `least` values that all pass `check_entry`."""
 
     def check(path: Path, value: object) -> Iterator[Fault]:
         if not isinstance(value, list | tuple):
@@ -320,12 +320,12 @@ def expect_list(each: Check, least: int = 0) -> Check:
         if len(value) < least:
             yield make_fault(path, "list_empty")
         for index, entry in enumerate(value):
-            yield from each((*path, index), entry)
+            yield from check_entry((*path, index), entry)
 
     return check
 
 
-def expect_mapping(key: Check, each: Check) -> Check:
+def expect_mapping(key: Check, check_entry: Check) -> Check:
     """Build a check for a mapping with free keys, such as the codes of the evidence types."""
 
     def check(path: Path, value: object) -> Iterator[Fault]:
@@ -335,7 +335,7 @@ def expect_mapping(key: Check, each: Check) -> Check:
         for name, entry in value.items():
             place = (*path, name if isinstance(name, str) else abbreviate_value(name))
             yield from key(place, name)
-            yield from each(place, entry)
+            yield from check_entry(place, entry)
 
     return check
 

@@ -103,10 +103,10 @@ class WorkbookDocument:
         faults = [fault for fault in check(self.data) if fault.path not in reported]
         return [*self.faults, *map(self.named, faults)]
 
-    def named(self, found: Fault) -> Fault:
+    def named(self, fault: Fault) -> Fault:
         """Return the fault with the workbook's own words in place of keys and codes."""
-        params = dict(found.params)
-        place = self._places.get(found.path, CellPlace(""))
+        params = dict(fault.params)
+        place = self._places.get(fault.path, CellPlace(""))
         if "key" in params:
             params["key"] = place.heading or params["key"]
         if "choices" in params:
@@ -115,7 +115,7 @@ class WorkbookDocument:
         for name in WORDED:
             if name in params:
                 params[name] = self._words.get(params[name], params[name])
-        return replace(found, params=params)
+        return replace(fault, params=params)
 
 
 def build_unreadable_file_result(code: str, **params: str) -> WorkbookDocument:

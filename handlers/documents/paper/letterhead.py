@@ -60,24 +60,24 @@ class Letterhead:
     """False for a paper that is not numbered, such as a score table or an agreement."""
 
 
-def build_letterhead(found: Issuing, dated: date, code: str = "", number: str = "") -> Letterhead:
+def build_letterhead(issuing: Issuing, dated: date, code: str = "", number: str = "") -> Letterhead:
     """Build the letterhead of a cluster's paper of that day.
 
     `code`: the type of the paper in its sign, “BC-CTĐ10”; without one it needs no number.
     `number`: as the head gave it, bare or with a sign.
     """
-    sign = "-".join(filter(None, (code, found.sign)))
+    sign = "-".join(filter(None, (code, issuing.sign)))
     return Letterhead(
-        found.issuer,
-        parent=found.parent,
-        kind=found.kind,
-        place=found.place,
+        issuing.issuer,
+        parent=issuing.parent,
+        kind=issuing.kind,
+        place=issuing.place,
         number=complete_number(number, sign),
         sign=sign,
         dated=dated,
-        head=found.head,
-        secretary=found.secretary,
-        head_post=format_job_title(found.head_title, found.head_unit),
+        head=issuing.head,
+        secretary=issuing.secretary,
+        head_post=format_job_title(issuing.head_title, issuing.head_unit),
         has_number=bool(code),
     )
 

@@ -45,81 +45,81 @@ FAILURE_REASONS = {
 """Why a letter was not sent, by the error that was stored with it."""
 
 
-def describe_seat(each: SeatHeld, t: Translator) -> Markup:
+def describe_seat(seat: SeatHeld, t: Translator) -> Markup:
     """Describe a seat in one line: role, unit, cluster and dates."""
-    until = Markup(" – {}").format(t.date(each.to_on)) if each.to_on else ""
+    until = Markup(" – {}").format(t.date(seat.to_on)) if seat.to_on else ""
     code = (
-        t("; a code is out until the end of %(day)s", day=t.date(last_day(each.code_until)))
-        if each.code_until
+        t("; a code is out until the end of %(day)s", day=t.date(last_day(seat.code_until)))
+        if seat.code_until
         else ""
     )
-    place = ", ".join(filter(None, (each.unit, each.cluster)))
+    place = ", ".join(filter(None, (seat.unit, seat.cluster)))
     return Markup("{}, {}: {}{}{}").format(
-        role_name(each.role, t), place, t.date(each.from_on), until, code
+        role_name(seat.role, t), place, t.date(seat.from_on), until, code
     )
 
 
-def describe_login(each: WayIn, t: Translator) -> Markup:
+def describe_login(login: WayIn, t: Translator) -> Markup:
     """Describe a login in one line, with whether messages reach it."""
-    name = t("the page in a browser") if each.channel == "page" else each.channel.title()
-    if each.unreachable_at:
+    name = t("the page in a browser") if login.channel == "page" else login.channel.title()
+    if login.unreachable_at:
         return t(
-            "%(way)s: takes no messages since %(at)s", way=name, at=t.moment(each.unreachable_at)
+            "%(way)s: takes no messages since %(at)s", way=name, at=t.moment(login.unreachable_at)
         )
-    if each.channel == "page":
+    if login.channel == "page":
         return t("%(way)s: connected", way=name)
     return t("%(way)s: messages arrive", way=name)
 
 
-def describe_message(each: MessageSummary, now: datetime, t: Translator) -> Markup:
+def describe_message(message: MessageSummary, now: datetime, t: Translator) -> Markup:
     """Describe a letter's subject, time and delivery in one line, but never its text."""
-    about = t(ABOUT.get(each.kind, "Things to do"))
+    about = t(ABOUT.get(message.kind, "Things to do"))
     return t(
         "%(at)s  %(about)s: %(fate)s",
-        at=t.moment(each.made_at),
+        at=t.moment(message.made_at),
         about=about,
-        fate=describe_delivery(each, now, t),
+        fate=describe_delivery(message, now, t),
     )
 
 
-def describe_delivery(each: MessageSummary, now: datetime, t: Translator) -> Markup:
+def describe_delivery(message: MessageSummary, now: datetime, t: Translator) -> Markup:
     """Say whether a letter was sent, is waiting, or why it was not sent."""
-    if each.state is LetterState.SENT:
+    if message.state is LetterState.SENT:
         return t("sent")
-    if each.state is LetterState.DROPPED:
+    if message.state is LetterState.DROPPED:
         return t("not sent: it was no longer true")
-    if each.state is LetterState.DEAD:
+    if message.state is LetterState.DEAD:
         reason = (
-            t(FAILURE_REASONS[each.error])
-            if each.error in FAILURE_REASONS
+            t(FAILURE_REASONS[message.error])
+            if message.error in FAILURE_REASONS
             else t("an error in the program")
         )
         return t("not sent: %(why)s", why=reason)
-    if each.not_before > now:
-        return t("waits until %(at)s", at=t.moment(each.not_before))
+    if message.not_before > now:
+        return t("waits until %(at)s", at=t.moment(message.not_before))
     return t("waits to be sent")
 
 
 def describe_person(
-    found: PersonalData, now: datetime, t: Translator, messages: int
+    personal_data: PersonalData, now: datetime, t: Translator, messages: int
 ) -> Iterator[Markup]:
     """Yield lines for the operator about a person and the letters that they were sent."""
-    yield Markup("{}  #{}").format(found.name, found.person_id)
-    yield from (Markup("  {}").format(describe_seat(seat, t)) for seat in found.seats)
-    yield from (Markup("  {}").format(describe_login(login, t)) for login in found.ways)
-    if not found.ways:
+    yield Markup("{}  #{}").format(personal_data.name, personal_data.person_id)
+    yield from (Markup("  {}").format(describe_seat(seat, t)) for seat in personal_data.seats)
+    yield from (Markup("  {}").format(describe_login(login, t)) for login in personal_data.ways)
+    if not personal_data.ways:
         yield Markup("  {}").format(t("has not joined"))
-    if found.addresses:
-        kinds = ", ".join(kind for kind, _ in found.addresses)
+    if personal_data.addresses:
+        kinds = ", ".join(kind for kind, _ in personal_data.addresses)
         yield Markup("  {}").format(t("is told of news by %(kinds)s", kinds=kinds))
-    yield from (describe_message(letter, now, t) for letter in found.messages[:messages])
-    if messages and not found.messages:
+    yield from (describe_message(letter, now, t) for letter in personal_data.messages[:messages])
+    if messages and not personal_data.messages:
         yield t("Nothing has been sent to this person yet.")
 
 
-def describe_retained_data(found: PersonalData, t: Translator) -> Markup:
+def describe_retained_data(personal_data: PersonalData, t: Translator) -> Markup:
     """Say what is not deleted on request, and why."""
-    papers = [t(PAPERS[paper]) for paper in found.papers]
+    papers = [t(PAPERS[paper]) for paper in personal_data.papers]
     return join_lines(
         t(
             "What was done for units stays with them: scores, evidence, votes, the log of changes. "
@@ -137,7 +137,7 @@ def describe_retained_data(found: PersonalData, t: Translator) -> Markup:
     )
 
 
-def render_personal_data(found: PersonalData, t: Translator) -> Screen:
+def render_personal_data(personal_data: PersonalData, t: Translator) -> Screen:
     """Render the settings screen that offers people their own data."""
     layout = Layout(
         t("My data"),
@@ -146,7 +146,7 @@ def render_personal_data(found: PersonalData, t: Translator) -> Screen:
             "To have it deleted, please write to who runs this bot once you no longer represent a "
             "unit."
         ),
-        details=Details(t("What cannot be deleted"), describe_retained_data(found, t)),
+        details=Details(t("What cannot be deleted"), describe_retained_data(personal_data, t)),
         section=t("Settings"),
     )
     rows = (

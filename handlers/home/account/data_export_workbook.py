@@ -16,7 +16,7 @@ from handlers.reminders.notification_text import ABOUT
 from models.personal_data import PersonalData
 
 
-def build_personal_workbook(found: PersonalData, now: datetime, t: Translator) -> bytes:
+def build_personal_workbook(personal_data: PersonalData, now: datetime, t: Translator) -> bytes:
     """Build a workbook of the person's details, messages and work, and of what is retained."""
     writer = Writer()
     subtitle = str(t("As of %(now)s, on request (Law 91/2025/QH15).", now=t.moment(now)))
@@ -26,7 +26,10 @@ def build_personal_workbook(found: PersonalData, now: datetime, t: Translator) -
     )
     writer.list(
         Listing(str(t("Personal data")), subtitle, sheet),
-        [{"what": str(label), "kept": str(value)} for label, value in _list_details(found, t)],
+        [
+            {"what": str(label), "kept": str(value)}
+            for label, value in _list_details(personal_data, t)
+        ],
     )
     sent = (
         ListColumn(str(t("When")), "at", width=22),
@@ -41,7 +44,7 @@ def build_personal_workbook(found: PersonalData, now: datetime, t: Translator) -
                 "about": str(t(ABOUT.get(message.kind, "Things to do"))),
                 "fate": str(describe_delivery(message, now, t).unescape()),
             }
-            for message in found.messages
+            for message in personal_data.messages
         ],
     )
     return writer.finish()

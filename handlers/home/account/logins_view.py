@@ -21,7 +21,7 @@ from models.people.queries.logins import SignIn
 from models.people.rules.pin import MOST_TRIES
 
 
-def render_logins(found: Collection[str], t: Translator, *, may_forget: bool) -> Screen:
+def render_logins(channels: Collection[str], t: Translator, *, may_forget: bool) -> Screen:
     """List the channels through which the person signs in, and offer a code to add one."""
     names = {"page": t("Browser"), "telegram": t("Telegram"), "zalo": "Zalo"}
     in_use = Status(t("In use"), "good")
@@ -32,7 +32,7 @@ def render_logins(found: Collection[str], t: Translator, *, may_forget: bool) ->
             "person with one vote, and everything looks the same everywhere."
         ),
         entries=tuple(
-            Entry(name, status=in_use) for channel, name in names.items() if channel in found
+            Entry(name, status=in_use) for channel, name in names.items() if channel in channels
         ),
         section=t("Settings"),
     )

@@ -72,7 +72,7 @@ REMARK = "remark"
 
 def render_item(
     view: AppraisalView,
-    found: AppraisedItem,
+    appraised: AppraisedItem,
     pieces: Sequence[Piece],
     uses: Uses,
     computed: Decimal | None,
@@ -83,37 +83,37 @@ def render_item(
     `uses`: evidence that other units use too. `computed`: for an item whose points are computed,
     those that follow from the recognised results of the whole cluster.
     """
-    args = make_item_route_args(view, found)
+    args = make_item_route_args(view, appraised)
     body = (
         bold(view.sheet.status.unit_name),
-        describe_declaration(found.state, found.working, NO_WORDS, t),
+        describe_declaration(appraised.state, appraised.working, NO_WORDS, t),
         *(
             line
             for piece in pieces
             for line in list_reuse_warnings(piece, uses[piece.evidence_id], t)
         ),
-        _describe_judgement(found, computed, t),
-        *format_questions_and_replies(found, t),
+        _describe_judgement(appraised, computed, t),
+        *format_questions_and_replies(appraised, t),
     )
     rules = join_lines(
-        explain_scoring(found.state, t), name_required_evidence(view.sheet, found.state, t)
+        explain_scoring(appraised.state, t), name_required_evidence(view.sheet, appraised.state, t)
     )
     layout = replace(
-        lay_out_item(view.sheet, found.state, t, *body),
+        lay_out_item(view.sheet, appraised.state, t, *body),
         status=Status(t("To be appraised again"), "bad")
-        if found.stale
-        else make_mark_status(found, t),
+        if appraised.stale
+        else make_mark_status(appraised, t),
         details=Details(t("Rules"), rules) if rules else None,
-        footnote=_explain_changing(found, t) if can_appraise(view) else "",
+        footnote=_explain_changing(appraised, t) if can_appraise(view) else "",
         placeholder=t("Correction and reason") if can_appraise(view) else "",
         section=t("Appraising"),
     )
     return compose(
         layout,
-        _list_buttons(view, found, t),
+        _list_buttons(view, appraised, t),
         route=pack("appraisal.item", *args),
         topic=sheet_topic(args[0]),
-        asks=pack("appraisal.typed", *args, found.version) if can_appraise(view) else "",
+        asks=pack("appraisal.typed", *args, appraised.version) if can_appraise(view) else "",
     )
 
 
@@ -245,16 +245,16 @@ def offer_as_reason(screen: Screen, text: str, t: Translator) -> Screen:
 
 
 def render_history(
-    view: AppraisalView, found: AppraisedItem, changes: Sequence[ItemChange], t: Translator
+    view: AppraisalView, appraised: AppraisedItem, changes: Sequence[ItemChange], t: Translator
 ) -> Screen:
     """Show who changed the recognised points, when, from what to what, and why."""
-    args = make_item_route_args(view, found)
+    args = make_item_route_args(view, appraised)
     entries = tuple(
-        _list_change(found, change, t) for change in changes if change.layer is Layer.STANDING
+        _list_change(appraised, change, t) for change in changes if change.layer is Layer.STANDING
     )
     layout = Layout(
         t("History of the appraisal"),
-        context=join_lines(view.sheet.status.unit_name, name_item(found.state.item, t, 200)),
+        context=join_lines(view.sheet.status.unit_name, name_item(appraised.state.item, t, 200)),
         body="" if entries else t("Nothing has been changed yet."),
         entries=entries,
         section=t("Appraising"),
@@ -286,12 +286,12 @@ def _format_value(item: AppraisedItem, answer: Answer | None, points: str, t: Tr
 # -- questions and explanations -------------------------------------------------------------------
 
 
-def ask_question(view: AppraisalView, found: AppraisedItem, t: Translator) -> Screen:
+def ask_question(view: AppraisalView, appraised: AppraisedItem, t: Translator) -> Screen:
     """Ask the appraiser to type a question to the unit."""
-    args = make_item_route_args(view, found)
+    args = make_item_route_args(view, appraised)
     layout = replace(
-        lay_out_appraised_item(view, found, t),
-        body=join_paragraphs(*format_questions_and_replies(found, t)),
+        lay_out_appraised_item(view, appraised, t),
+        body=join_paragraphs(*format_questions_and_replies(appraised, t)),
         question=t("Please type the question to the unit (at most 1000 characters)."),
         placeholder=t("Question of the appraiser"),
     )
@@ -305,32 +305,33 @@ def ask_question(view: AppraisalView, found: AppraisedItem, t: Translator) -> Sc
 
 
 def render_explanation(
-    view: AppraisalView, found: AppraisedItem, said: ItemExchange, t: Translator
+    view: AppraisalView, appraised: AppraisedItem, exchange: ItemExchange, t: Translator
 ) -> Screen:
     """Show a unit's explanation; the appraiser types other points or keeps the old ones."""
-    answerable = said.waits and can_appraise(view)
+    answerable = exchange.waits and can_appraise(view)
     layout = replace(
-        lay_out_appraised_item(view, found, t),
-        body=format_exchange(said, t, item=found),
-        entries=list_points(found, t),
+        lay_out_appraised_item(view, appraised, t),
+        body=format_exchange(exchange, t, item=appraised),
+        entries=list_points(appraised, t),
     )
     if answerable:
         layout = replace(
             layout,
             question=t("Type other points and the reason, or keep what was recognised."),
             footnote=""
-            if found.computed or found.declared is None
+            if appraised.computed or appraised.declared is None
             else t(
-                "For example: %(points)s vì đã bổ sung quyết định", points=t.points(found.declared)
+                "For example: %(points)s vì đã bổ sung quyết định",
+                points=t.points(appraised.declared),
             ),
             placeholder=t("Correction and reason"),
         )
     return compose(
         layout,
-        _list_explanation_buttons(view, found, said, answerable=answerable, t=t),
-        route=pack("appraisal.exchange", said.exchange_id),
+        _list_explanation_buttons(view, appraised, exchange, answerable=answerable, t=t),
+        route=pack("appraisal.exchange", exchange.exchange_id),
         topic=sheet_topic(view.sheet.status.sheet_id),
-        asks=pack("appraisal.conceded", said.exchange_id) if answerable else "",
+        asks=pack("appraisal.conceded", exchange.exchange_id) if answerable else "",
     )
 
 
@@ -356,21 +357,21 @@ def _list_explanation_buttons(
 
 
 def ask_reason_to_keep(
-    view: AppraisalView, found: AppraisedItem, said: ItemExchange, t: Translator
+    view: AppraisalView, appraised: AppraisedItem, exchange: ItemExchange, t: Translator
 ) -> Screen:
     """Ask why the recognised points stay despite the unit's explanation."""
     layout = replace(
-        lay_out_appraised_item(view, found, t),
-        body=format_exchange(said, t),
+        lay_out_appraised_item(view, appraised, t),
+        body=format_exchange(exchange, t),
         question=t("Please type why it stays as appraised; the unit will read it."),
         placeholder=t("Reason"),
     )
     return compose(
         layout,
-        (go_back(t, "appraisal.exchange", said.exchange_id),),
-        route=pack("appraisal.keep", said.exchange_id),
+        (go_back(t, "appraisal.exchange", exchange.exchange_id),),
+        route=pack("appraisal.keep", exchange.exchange_id),
         topic=sheet_topic(view.sheet.status.sheet_id),
-        asks=pack("appraisal.kept", said.exchange_id),
+        asks=pack("appraisal.kept", exchange.exchange_id),
     )
 
 

@@ -77,19 +77,19 @@ def format_questions_and_replies(item: AppraisedItem, t: Translator) -> list[Mar
 
 
 def format_exchange(
-    said: ItemExchange, t: Translator, limit: int = 1000, item: AppraisedItem | None = None
+    exchange: ItemExchange, t: Translator, limit: int = 1000, item: AppraisedItem | None = None
 ) -> Markup:
     """Format a question or an explanation with its answer, each cut to `limit` characters.
 
     While the `item` still differs from its declaration, an acceptance is called partial.
     """
-    is_question = said.kind is ExchangeKind.QUESTION
+    is_question = exchange.kind is ExchangeKind.QUESTION
     title = t("Question of the appraiser") if is_question else t("Explanation of the unit")
     return join_lines(
-        join_with_dots(bold(title), _format_author(said.by, t.moment(said.at), t)),
-        quote(to_plain_text(said.said, limit)),
+        join_with_dots(bold(title), _format_author(exchange.by, t.moment(exchange.at), t)),
+        quote(to_plain_text(exchange.said, limit)),
         *_format_answer(
-            said, t, limit, is_partial=item is not None and item.mark is AppraisalMark.CHANGED
+            exchange, t, limit, is_partial=item is not None and item.mark is AppraisalMark.CHANGED
         ),
     )
 
@@ -251,14 +251,16 @@ def _lead_to_score_table(view: AppraisalView, t: Translator, route: str, *args: 
     return ((button(t("See the points, or object"), route, *args, style="primary"),),)
 
 
-def render_item(view: AppraisalView, found: AppraisedItem, now: datetime, t: Translator) -> Screen:
+def render_item(
+    view: AppraisalView, appraised: AppraisedItem, now: datetime, t: Translator
+) -> Screen:
     """Show an item's appraisal; a typed text or a file begins the unit's explanation."""
-    args = _locate_item(view, found)
-    is_explainable = is_item_open_for_explanation(view, found, now)
+    args = _locate_item(view, appraised)
+    is_explainable = is_item_open_for_explanation(view, appraised, now)
     layout = replace(
-        lay_out_appraised_item(view, found, t),
-        body=join_paragraphs(*format_questions_and_replies(found, t)),
-        entries=(*list_points(found, t), _count_evidence(found, t)),
+        lay_out_appraised_item(view, appraised, t),
+        body=join_paragraphs(*format_questions_and_replies(appraised, t)),
+        entries=(*list_points(appraised, t), _count_evidence(appraised, t)),
     )
     if is_explainable:
         layout = replace(
@@ -267,20 +269,20 @@ def render_item(view: AppraisalView, found: AppraisedItem, now: datetime, t: Tra
             footnote=t("Before sending it, files and pictures may be added here as evidence."),
             placeholder=t("Explain"),
         )
-    elif found.waits:
+    elif appraised.waits:
         hint = t("Until the answer comes, files and pictures may be added here.")
         layout = replace(layout, footnote=hint)
     return compose(
         layout,
         (
             *_lead_to_score_table(view, t, "ranking.item", *args),
-            *_list_item_buttons(view, found, t),
+            *_list_item_buttons(view, appraised, t),
             _lead_back_to_result(view, t),
         ),
         route=pack("explaining.item", *args),
         topic=sheet_topic(args[0]),
         asks=pack("explaining.typed", *args) if is_explainable else "",
-        takes=pack("explaining.take", *args) if is_explainable or found.waits else "",
+        takes=pack("explaining.take", *args) if is_explainable or appraised.waits else "",
     )
 
 
@@ -329,14 +331,14 @@ def _locate_item(view: AppraisalView, item: AppraisedItem) -> tuple[int, int]:
 
 
 def confirm_explanation(
-    view: AppraisalView, found: AppraisedItem, said: str, t: Translator
+    view: AppraisalView, appraised: AppraisedItem, text: str, t: Translator
 ) -> Screen:
     """Read the explanation back before it is sent."""
-    args = _locate_item(view, found)
+    args = _locate_item(view, appraised)
     layout = replace(
-        lay_out_appraised_item(view, found, t),
-        body=join_lines(bold(t("Explanation of the unit")), quote(said)),
-        entries=(*list_points(found, t), _count_evidence(found, t)),
+        lay_out_appraised_item(view, appraised, t),
+        body=join_lines(bold(t("Explanation of the unit")), quote(text)),
+        entries=(*list_points(appraised, t), _count_evidence(appraised, t)),
         footnote=t("An item is explained once. Files may still be added here before sending."),
     )
     rows = (
@@ -351,20 +353,20 @@ def confirm_explanation(
         topic=sheet_topic(args[0]),
         asks=pack("explaining.typed", *args),
         takes=pack("explaining.take", *args),
-        kept={"said": said},
+        kept={"said": text},
     )
 
 
 def render_question(
-    view: AppraisalView, found: AppraisedItem, said: ItemExchange, t: Translator
+    view: AppraisalView, appraised: AppraisedItem, exchange: ItemExchange, t: Translator
 ) -> Screen:
     """Show the appraiser's question, and ask for the answer while it waits."""
     layout = replace(
-        lay_out_appraised_item(view, found, t),
-        body=format_exchange(said, t),
-        entries=(_count_evidence(found, t),),
+        lay_out_appraised_item(view, appraised, t),
+        body=format_exchange(exchange, t),
+        entries=(_count_evidence(appraised, t),),
     )
-    if said.waits:
+    if exchange.waits:
         layout = replace(
             layout,
             question=t("Please type the answer (at most 1000 characters)."),
@@ -374,10 +376,10 @@ def render_question(
     return compose(
         layout,
         (_lead_back_to_result(view, t),),
-        route=pack("explaining.question", said.exchange_id),
+        route=pack("explaining.question", exchange.exchange_id),
         topic=sheet_topic(view.sheet.status.sheet_id),
-        asks=pack("explaining.replied", said.exchange_id) if said.waits else "",
-        takes=pack("explaining.enclose", said.exchange_id) if said.waits else "",
+        asks=pack("explaining.replied", exchange.exchange_id) if exchange.waits else "",
+        takes=pack("explaining.enclose", exchange.exchange_id) if exchange.waits else "",
     )
 
 
@@ -407,23 +409,23 @@ def render_result_letter(view: AppraisalView, now: datetime, t: Translator) -> S
 
 
 def render_question_letter(
-    view: AppraisalView, found: AppraisedItem, said: ItemExchange, t: Translator
+    view: AppraisalView, appraised: AppraisedItem, exchange: ItemExchange, t: Translator
 ) -> Screen:
     """Bring the appraiser's question to the unit."""
     answer = button(
-        t("❓ Answer the question"), "explaining.question", said.exchange_id, style="primary"
+        t("❓ Answer the question"), "explaining.question", exchange.exchange_id, style="primary"
     )
-    return compose(_lay_out_exchange(view, found, said, t), ((answer,),))
+    return compose(_lay_out_exchange(view, appraised, exchange, t), ((answer,),))
 
 
 def render_reply_letter(
-    view: AppraisalView, found: AppraisedItem, said: ItemExchange, t: Translator
+    view: AppraisalView, appraised: AppraisedItem, exchange: ItemExchange, t: Translator
 ) -> Screen:
     """Bring the unit's answer to the appraiser who asked."""
     look = button(
-        t("⚖️ Go to the item"), "appraisal.item", *_locate_item(view, found), style="primary"
+        t("⚖️ Go to the item"), "appraisal.item", *_locate_item(view, appraised), style="primary"
     )
-    return compose(_lay_out_exchange(view, found, said, t), ((look,),))
+    return compose(_lay_out_exchange(view, appraised, exchange, t), ((look,),))
 
 
 def render_explained_letter(view: AppraisalView, waiting: int, t: Translator) -> Screen:
@@ -440,12 +442,14 @@ def render_explained_letter(view: AppraisalView, waiting: int, t: Translator) ->
 
 
 def render_answer_letter(
-    view: AppraisalView, found: AppraisedItem, said: ItemExchange, t: Translator
+    view: AppraisalView, appraised: AppraisedItem, exchange: ItemExchange, t: Translator
 ) -> Screen:
     """Tell the unit how its explanation was answered, and the points that count now."""
-    points = Entry(t("Points now"), format_points(found, t).striptags())
-    look = button(t("⚖️ See the item"), "explaining.item", *_locate_item(view, found))
-    return compose(replace(_lay_out_exchange(view, found, said, t), entries=(points,)), ((look,),))
+    points = Entry(t("Points now"), format_points(appraised, t).striptags())
+    look = button(t("⚖️ See the item"), "explaining.item", *_locate_item(view, appraised))
+    return compose(
+        replace(_lay_out_exchange(view, appraised, exchange, t), entries=(points,)), ((look,),)
+    )
 
 
 def _lay_out_exchange(

@@ -62,28 +62,28 @@ def render_sheets(
 
 
 def render_part_cross_scores(
-    found: SheetResults, parts: Sequence[Group], place: int, page: int, t: Translator
+    results: SheetResults, parts: Sequence[Group], place: int, page: int, t: Translator
 ) -> Screen:
     """Show one page of a part's items with their cross-scores and the outlying ones."""
     part = parts[place]
     items = select_page(
-        found.in_part(part.code), page, SHOWN, "cross.results", found.sheet_id, place
+        results.in_part(part.code), page, SHOWN, "cross.results", results.sheet_id, place
     )
     layout = Layout(
         format_with_code(part, t),
-        context=join_with_dots(period_name(found.code, found.year, t), found.unit_name),
-        entries=tuple(_list_item(found, item, t) for item in items.rows),
+        context=join_with_dots(period_name(results.code, results.year, t), results.unit_name),
+        entries=tuple(_list_item(results, item, t) for item in items.rows),
         footnote=t("Missing scores are left out; they never count as 0 points."),
         section=t("Results of cross-scoring"),
     )
-    appraise = make_secondary_button(t("⚖️ Appraisal"), "appraisal.sheet", found.sheet_id)
+    appraise = make_secondary_button(t("⚖️ Appraisal"), "appraisal.sheet", results.sheet_id)
     rows = (
         *items.turning,
-        *set_button_role("choice", _offer_other_parts(found, parts, place, t)),
-        *([(appraise,)] if found.stage is Stage.APPRAISAL else []),
-        make_back_row(t("◀️ All units"), "cross.sheets", found.period_id),
+        *set_button_role("choice", _offer_other_parts(results, parts, place, t)),
+        *([(appraise,)] if results.stage is Stage.APPRAISAL else []),
+        make_back_row(t("◀️ All units"), "cross.sheets", results.period_id),
     )
-    return compose(layout, rows, route=items.route, topic=cross_round_topic(found.period_id))
+    return compose(layout, rows, route=items.route, topic=cross_round_topic(results.period_id))
 
 
 def _list_item(results: SheetResults, item: ItemResult, t: Translator) -> Entry:
@@ -139,28 +139,28 @@ def _format_outlier(score: PeerScore, t: Translator) -> Markup:
     )
 
 
-def render_peer_scores(found: SheetResults, result: ItemResult, t: Translator) -> Screen:
+def render_peer_scores(results: SheetResults, result: ItemResult, t: Translator) -> Screen:
     """Show every peer's points and comment for one item."""
     layout = Layout(
         format_with_code(result.item, t),
-        context=found.unit_name,
+        context=results.unit_name,
         body=join_lines(
             summarize_scores(result, t), not result.scores and t("No score has been received.")
         ),
         entries=tuple(_list_score(score, result, t) for score in result.scores),
         section=t("Results of cross-scoring"),
     )
-    parts = [part for part in found.loaded.table.parts if found.in_part(part.code)]
+    parts = [part for part in results.loaded.table.parts if results.in_part(part.code)]
     position = [part.code for part in parts].index(result.part)
-    page = find_page_number(result, found.in_part(result.part), SHOWN)
-    args = (found.sheet_id, result.number)
+    page = find_page_number(result, results.in_part(result.part), SHOWN)
+    args = (results.sheet_id, result.number)
     appraise = button(t("⚖️ Go to the item"), "appraisal.item", *args)
     rows = (
-        *([(appraise,)] if found.stage is Stage.APPRAISAL else []),
-        go_back(t, "cross.results", found.sheet_id, position, page),
+        *([(appraise,)] if results.stage is Stage.APPRAISAL else []),
+        go_back(t, "cross.results", results.sheet_id, position, page),
     )
     return compose(
-        layout, rows, route=pack("cross.result", *args), topic=cross_round_topic(found.period_id)
+        layout, rows, route=pack("cross.result", *args), topic=cross_round_topic(results.period_id)
     )
 
 

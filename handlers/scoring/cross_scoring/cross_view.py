@@ -276,21 +276,21 @@ def confirm_accept_remaining_items(task: TaskView, t: Translator) -> Screen:
 # -- one item -------------------------------------------------------------------------------------
 
 
-def render_item(task: TaskView, found: CrossItem, t: Translator) -> Screen:
+def render_item(task: TaskView, cross_item: CrossItem, t: Translator) -> Screen:
     """Show an item; the rater gives it the declared points or types others."""
-    args = (task.task_id, found.state.number)
+    args = (task.task_id, cross_item.state.number)
     layout = replace(
-        _lay_out_item(task, found, t),
-        status=None if found.given else Status(t("Not scored yet"), "waiting"),
-        body=describe_declaration(found.state, found.working, NO_WORDS, t),
-        entries=_list_score(found, t),
+        _lay_out_item(task, cross_item, t),
+        status=None if cross_item.given else Status(t("Not scored yet"), "waiting"),
+        body=describe_declaration(cross_item.state, cross_item.working, NO_WORDS, t),
+        entries=_list_score(cross_item, t),
     )
     if task.editable:
         layout = replace(
             layout,
             question=t(
                 "Press the button, or type the points, 0 to %(max)s.",
-                max=format_highest_points(found.state.item, t),
+                max=format_highest_points(cross_item.state.item, t),
             ),
             footnote=t(
                 "More than a tenth of the maximum above or below the declared points needs a "
@@ -300,10 +300,10 @@ def render_item(task: TaskView, found: CrossItem, t: Translator) -> Screen:
         )
     return compose(
         layout,
-        _list_item_buttons(task, found, t),
+        _list_item_buttons(task, cross_item, t),
         route=pack("cross.item", *args),
         topic=cross_task_topic(task.task_id),
-        asks=pack("cross.typed", *args, found.version) if task.editable else "",
+        asks=pack("cross.typed", *args, cross_item.version) if task.editable else "",
         kept={"task": task.task_id},  # the way back from the evidence
     )
 

@@ -68,32 +68,32 @@ def _name_other_unit(objection: Objection, t: Translator) -> Markup:
     return t("On the points of %(unit)s", unit=to_plain_text(objection.unit, 100))
 
 
-def confirm_objection(row: TableRow, item: Item, number: int, said: str, t: Translator) -> Screen:
+def confirm_objection(row: TableRow, item: Item, number: int, text: str, t: Translator) -> Screen:
     """Read the objection back before it is sent."""
     args = (row.sheet_id, number)
     send = button(t("📨 Send the objection"), "objections.objected", *args, style="primary")
     return compose(
-        replace(_lay_out_item(t("Object"), row.name, item, t), body=quote(said)),
+        replace(_lay_out_item(t("Object"), row.name, item, t), body=quote(text)),
         ((send,), go_back(t, "ranking.item", *args)),
         route=pack("objections.resaid", *args),
-        kept={"said": said},
+        kept={"said": text},
     )
 
 
 def render_objections(
-    period_id: int, found: tuple[Objection, ...], t: Translator, page: int = 0
+    period_id: int, objections: tuple[Objection, ...], t: Translator, page: int = 0
 ) -> Screen:
     """Show one page of a period's objections, which are given with the waiting ones first."""
-    waiting = sum(objection.waits for objection in found)
-    listed = select_page(found, page, LISTED, "objections.objections", period_id)
+    waiting = sum(objection.waits for objection in objections)
+    listed = select_page(objections, page, LISTED, "objections.objections", period_id)
     layout = Layout(
         t("Objections"),
         body=t(
             "%(waiting)s waiting, %(answered)s answered.",
             waiting=waiting,
-            answered=len(found) - waiting,
+            answered=len(objections) - waiting,
         )
-        if found
+        if objections
         else t("No unit has objected."),
         entries=tuple(
             Entry(
@@ -123,40 +123,40 @@ def _make_status(objection: Objection, t: Translator) -> Status:
 
 
 def render_objection(
-    found: Objection, item: Item, points: Markup, t: Translator, *, answers: bool, runs: bool
+    objection: Objection, item: Item, points: Markup, t: Translator, *, answers: bool, runs: bool
 ) -> Screen:
     """Show one objection, and ask for the answer if the reader `answers` for that sheet.
 
     Somebody else must answer an objection to the head's own points, so a reader who `runs` the
     cluster is offered to appoint them.
     """
-    asks = answers and found.waits
+    asks = answers and objection.waits
     entries = [Entry(t("Points"), note=points)]
-    if not found.waits:
-        entries.append(Entry(t("Answer to the objection"), note=found.answer))
+    if not objection.waits:
+        entries.append(Entry(t("Answer to the objection"), note=objection.answer))
     layout = replace(
-        _lay_out_dispute(found, item, t),
-        status=_make_status(found, t),
-        due=join_with_dots(found.by, t.moment(found.at)),
-        body=quote(found.said),
+        _lay_out_dispute(objection, item, t),
+        status=_make_status(objection, t),
+        due=join_with_dots(objection.by, t.moment(objection.at)),
+        body=quote(objection.said),
         entries=tuple(entries),
     )
     if asks:
         question = _explain_answering(item, t)
         layout = replace(layout, question=question, placeholder=t("Correction and reason"))
-    elif found.waits:
+    elif objection.waits:
         layout = replace(
             layout,
             footnote=t("It is answered by who appraises that unit, never by the unit itself."),
         )
-    back = go_back(t, "objections.objections", found.period_id)
-    team = (button(t("👥 Appoint who appraises"), "appraisal.team", found.period_id),)
+    back = go_back(t, "objections.objections", objection.period_id)
+    team = (button(t("👥 Appoint who appraises"), "appraisal.team", objection.period_id),)
     return compose(
         layout,
-        (team, back) if runs and found.waits and not answers else (back,),
-        route=pack("objections.objection", found.exchange_id),
-        asks=pack("objections.answer", found.exchange_id) if asks else "",
-        topic=score_table_topic(found.period_id),
+        (team, back) if runs and objection.waits and not answers else (back,),
+        route=pack("objections.objection", objection.exchange_id),
+        asks=pack("objections.answer", objection.exchange_id) if asks else "",
+        topic=score_table_topic(objection.period_id),
     )
 
 
@@ -178,24 +178,26 @@ def _explain_answering(item: Item, t: Translator) -> Markup:
     )
 
 
-def confirm_answer(found: Objection, item: Item, typed: str, why: str, t: Translator) -> Screen:
+def confirm_answer(objection: Objection, item: Item, typed: str, why: str, t: Translator) -> Screen:
     """Read the answer to an objection back before it is sent; ask for a missing reason."""
     verdict = t("Accept the objection") if typed else t("The points stay as they are.")
     layout = replace(
-        _lay_out_dispute(found, item, t),
-        body=quote(found.said),
+        _lay_out_dispute(objection, item, t),
+        body=quote(objection.said),
         entries=(Entry(verdict, typed, note=why),),
         question="" if why else t("Please type the reason, which the unit will read."),
         footnote=_explain_correcting(t) if typed else _explain_answering(item, t),
         placeholder=t("Correction and reason"),
     )
-    send = button(t("📨 Send the answer"), "objections.send", found.exchange_id, style="primary")
-    back = go_back(t, "objections.objection", found.exchange_id)
+    send = button(
+        t("📨 Send the answer"), "objections.send", objection.exchange_id, style="primary"
+    )
+    back = go_back(t, "objections.objection", objection.exchange_id)
     return compose(
         layout,
         ((send,), back) if why else (back,),
-        route=pack("objections.answered", found.exchange_id),
-        asks=pack("objections.answer", found.exchange_id),
+        route=pack("objections.answered", objection.exchange_id),
+        asks=pack("objections.answer", objection.exchange_id),
         kept=store_ruling(Ruling(typed, why)),
     )
 
@@ -207,11 +209,11 @@ def _explain_correcting(t: Translator) -> Markup:
     )
 
 
-def ask_accepted_points(found: Objection, item: Item, why: str, t: Translator) -> Screen:
+def ask_accepted_points(objection: Objection, item: Item, why: str, t: Translator) -> Screen:
     """Ask for the points of an answer that accepts the objection without naming them."""
     layout = replace(
-        _lay_out_dispute(found, item, t),
-        body=quote(found.said),
+        _lay_out_dispute(objection, item, t),
+        body=quote(objection.said),
         entries=(Entry(t("Reason"), note=why),) if why else (),
         question=ask_for_points(item, t),
         footnote=t("To keep the points, type “giữ nguyên vì …”."),
@@ -219,9 +221,9 @@ def ask_accepted_points(found: Objection, item: Item, why: str, t: Translator) -
     )
     return compose(
         layout,
-        (go_back(t, "objections.objection", found.exchange_id),),
-        route=pack("objections.answered", found.exchange_id),
-        asks=pack("objections.answer", found.exchange_id),
+        (go_back(t, "objections.objection", objection.exchange_id),),
+        route=pack("objections.answered", objection.exchange_id),
+        asks=pack("objections.answer", objection.exchange_id),
         kept=store_ruling(Ruling("", why, lacks_points=True)),
     )
 
@@ -266,10 +268,10 @@ def confirm_agreed_points(
     )
 
 
-def render_objection_letter(found: Objection, t: Translator) -> Screen:
+def render_objection_letter(objection: Objection, t: Translator) -> Screen:
     """Tell whoever appraises the sheet that a unit objects."""
-    answer = button(t("💬 Answer"), "objections.objection", found.exchange_id, style="primary")
-    return compose(_lay_out_objection(found, t), ((answer,),))
+    answer = button(t("💬 Answer"), "objections.objection", objection.exchange_id, style="primary")
+    return compose(_lay_out_objection(objection, t), ((answer,),))
 
 
 def _lay_out_objection(objection: Objection, t: Translator) -> Layout:
@@ -287,15 +289,15 @@ def _name_code(objection: Objection, t: Translator) -> Markup:
     return t("On item %(code)s", code=objection.code)
 
 
-def render_questioned_letter(found: Objection, t: Translator) -> Screen:
+def render_questioned_letter(objection: Objection, t: Translator) -> Screen:
     """Invite the unit whose points are in question to speak before they are decided."""
     hint = t(
         "Nothing is decided yet. If the unit sees it otherwise, open its result, choose the item "
         "and press “Object”."
     )
-    look = button(t("💬 Look"), "objections.objection", found.exchange_id, style="primary")
-    own = make_secondary_button(t("Our result"), "ranking.unit", found.sheet_id, 0)
-    return compose(replace(_lay_out_objection(found, t), footnote=hint), ((look,), (own,)))
+    look = button(t("💬 Look"), "objections.objection", objection.exchange_id, style="primary")
+    own = make_secondary_button(t("Our result"), "ranking.unit", objection.sheet_id, 0)
+    return compose(replace(_lay_out_objection(objection, t), footnote=hint), ((look,), (own,)))
 
 
 def render_points_letter(
@@ -320,14 +322,14 @@ def render_points_letter(
     return compose(layout, ((to_item,),))
 
 
-def render_answer_letter(found: Objection, t: Translator) -> Screen:
+def render_answer_letter(objection: Objection, t: Translator) -> Screen:
     """Tell the unit that objected what the answer is."""
     layout = Layout(
         t("The unit's objection is accepted")
-        if found.accepted
+        if objection.accepted
         else t("The unit's objection is answered; the points stay"),
-        context=join_with_dots(_name_code(found, t), found.unit),
-        body=quote(found.answer),
+        context=join_with_dots(_name_code(objection, t), objection.unit),
+        body=quote(objection.answer),
     )
-    look = button(t("💬 Look"), "objections.objection", found.exchange_id, style="primary")
+    look = button(t("💬 Look"), "objections.objection", objection.exchange_id, style="primary")
     return compose(layout, ((look,),))

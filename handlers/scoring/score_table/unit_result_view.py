@@ -338,7 +338,7 @@ def list_layers(row: TableRow, item: Item, t: Translator) -> tuple[Entry, ...]:
 def render_item(
     state: ScoreTable,
     row: TableRow,
-    found: Item,
+    item: Item,
     number: int,
     declared: Markup,
     objections: int,
@@ -349,16 +349,16 @@ def render_item(
 
     `objections`: how many objections to it wait for an answer.
     """
-    final, period_id = row.items[found.code].final, state.period.period_id
+    final, period_id = row.items[item.code].final, state.period.period_id
     waiting = t.n("%(count)s objection waits", "%(count)s objections wait", objections)
-    caption = t("/%(max)s points", max=format_standard_points(found, t))
+    caption = t("/%(max)s points", max=format_standard_points(item, t))
     layout = Layout(
-        format_with_code(found, t),
+        format_with_code(item, t),
         context=join_with_dots(row.name, format_who_entered_sheet(row.proxy, t)),
         status=Status(waiting, "waiting") if objections else None,
         figure=None if final is None else Figure(t.points(final), caption),
         body=declared and t("Declared: %(answer)s", answer=declared),
-        entries=list_layers(row, found, t),
+        entries=list_layers(row, item, t),
         section=t("Results of scoring"),
     )
     return compose(
@@ -382,13 +382,13 @@ def _lead_back_to_list(
     )
 
 
-def ask_what_if(row: TableRow, found: Item, number: int, t: Translator) -> Screen:
+def ask_what_if(row: TableRow, item: Item, number: int, t: Translator) -> Screen:
     """Ask for trial points, to show what they would change."""
     layout = Layout(
         t("What if the points change?"),
-        context=join_with_dots(row.name, name_item(found, t)),
+        context=join_with_dots(row.name, name_item(item, t)),
         question=t(
-            "Please type the points, from 0 to %(max)s.", max=format_highest_points(found, t)
+            "Please type the points, from 0 to %(max)s.", max=format_highest_points(item, t)
         ),
         footnote=t("Nothing is saved: this only shows what would move."),
         placeholder=t("Points"),

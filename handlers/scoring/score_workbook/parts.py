@@ -318,19 +318,21 @@ class PartWriter:
         sheet.set_v_pagebreaks(breaks)
 
 
-def plan_printing(units: int, each: int) -> tuple[int, list[int]]:
+def plan_printing(units: int, columns_per_unit: int) -> tuple[int, list[int]]:
     """Return the print scale in per cent, and the columns before which a new page begins.
 
-    A unit has `each` columns and is never split; every page holds about as many units. Excel's own
-    fit to width cannot place such breaks.
+    A unit's columns are never split, and every page holds about as many units. Excel's own fit to
+    width cannot place such breaks.
     """
     names_width = sum(map(_convert_to_pixels, (CODE_WIDTH, NAME_WIDTH, POINTS_WIDTH)))
-    unit_width = each * _convert_to_pixels(POINTS_WIDTH)
+    unit_width = columns_per_unit * _convert_to_pixels(POINTS_WIDTH)
     max_per_page = max(1, int(A4_ACROSS * 100 / MIN_PRINT_SCALE - names_width) // unit_width)
     pages = -(-units // max_per_page) or 1
     per_page = -(-units // pages)
     scale = min(100, A4_ACROSS * 100 // (names_width + per_page * unit_width))
-    return scale, [FIRST_COLUMN + index * each for index in range(per_page, units, per_page or 1)]
+    return scale, [
+        FIRST_COLUMN + index * columns_per_unit for index in range(per_page, units, per_page or 1)
+    ]
 
 
 def _convert_to_pixels(width: float) -> int:

@@ -290,11 +290,11 @@ def mark_choice(
 
 
 def confirm_choice(
-    state: BallotState, line: RollLine, marks: Marks, said: str, word: str, t: Translator
+    state: BallotState, line: RollLine, marks: Marks, text: str, word: str, t: Translator
 ) -> Screen:
     """Read the choice back; one more press casts it."""
     chosen = (
-        quote(said)
+        quote(text)
         if state.method is Method.COMMENT
         else join_lines(t("Choice:"), format_ballot_choice(state, marks, t))
     )

@@ -37,24 +37,30 @@ REASON = 140
 
 
 def render_results_letter(
-    found: SessionResults, results: Sequence[Result], t: Translator, *, shares: bool = False
+    session_results: SessionResults,
+    results: Sequence[Result],
+    t: Translator,
+    *,
+    shares: bool = False,
 ) -> Screen:
     """Render one letter for all votes that were opened together; `shares`: for an organiser."""
     only = results[0] if len(results) == 1 else None
     link = (
         button(t("📊 See the result"), "results.show", only.motion_id, style="primary")
         if only
-        else button(t("📊 See the results"), "results.list", found.session_id, 0, style="primary")
+        else button(
+            t("📊 See the results"), "results.list", session_results.session_id, 0, style="primary"
+        )
     )
-    rows = ((link,), (make_share_button(found, t),)) if shares else ((link,),)
-    return compose(_announce_results(found, results, t), rows)
+    rows = ((link,), (make_share_button(session_results, t),)) if shares else ((link,),)
+    return compose(_announce_results(session_results, results, t), rows)
 
 
 def render_results_group_letter(
-    found: SessionResults, results: Sequence[Result], bot: str, t: Translator
+    session_results: SessionResults, results: Sequence[Result], bot: str, t: Translator
 ) -> Screen:
     """Render the results of votes that were opened together for the cluster's group."""
-    return compose(_announce_results(found, results, t), ((bot_button(bot, t),),))
+    return compose(_announce_results(session_results, results, t), ((bot_button(bot, t),),))
 
 
 def _announce_results(

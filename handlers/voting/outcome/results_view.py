@@ -57,24 +57,24 @@ class ResultsReader:
 
 
 def render_results(
-    found: SessionResults, page: int, reader: ResultsReader, t: Translator
+    results: SessionResults, page: int, reader: ResultsReader, t: Translator
 ) -> Screen:
     """Render the list of a session's results."""
-    current_page = select_page(found.results, page, PER_PAGE, "results.list", found.session_id)
+    current_page = select_page(results.results, page, PER_PAGE, "results.list", results.session_id)
     layout = Layout(
-        t("Results: %(title)s", title=found.title),
-        body="" if found.results else t("Nothing has been opened yet."),
+        t("Results: %(title)s", title=results.title),
+        body="" if results.results else t("Nothing has been opened yet."),
         entries=tuple(_link_result(result, t) for result in current_page.rows),
-        section=found.cluster_name,
+        section=results.cluster_name,
     )
     rows = (
         *current_page.turning,
-        *_list_export_buttons(found, reader, t),
-        list_ways_back(button(t("◀️ The agenda"), "agenda.show", found.session_id), t),
+        *_list_export_buttons(results, reader, t),
+        list_ways_back(button(t("◀️ The agenda"), "agenda.show", results.session_id), t),
     )
-    table = _tabulate_results(found.results, t)
+    table = _tabulate_results(results.results, t)
     return compose(
-        layout, rows, route=current_page.route, topic=agenda_topic(found.session_id), table=table
+        layout, rows, route=current_page.route, topic=agenda_topic(results.session_id), table=table
     )
 
 
@@ -126,7 +126,7 @@ def make_share_button(results: SessionResults, t: Translator) -> Button:
 
 
 def render_count_minutes(
-    found: SessionResults,
+    results: SessionResults,
     made: Sequence[NumberedPaper],
     reader: ResultsReader,
     t: Translator,
@@ -136,7 +136,7 @@ def render_count_minutes(
     """List the numbered count minutes. `more`: some results are in none of them yet."""
     may_number = more and reader.prepares
     layout = Layout(
-        t("Count minutes: %(title)s", title=found.title),
+        t("Count minutes: %(title)s", title=results.title),
         body="" if made else t("No minutes have a number yet."),
         entries=tuple(
             Entry(t("No. %(n)s, made at %(when)s", n=paper.full, when=t.moment(paper.at)))
@@ -149,15 +149,17 @@ def render_count_minutes(
     rows: list[tuple[Button, ...]] = []
     if may_number:
         label = t("📄 Make the minutes")
-        rows.append((button(label, "results.number", found.session_id, style="primary"),))
+        rows.append((button(label, "results.number", results.session_id, style="primary"),))
     for paper in made[-3:]:
         word = button(
             t("⬇️ No. %(n)s (Word)", n=f"{paper.number:02}"), "results.docx", paper.paper_id
         )
         rows += as_links(word, button(t("⬇️ PDF"), "results.pdf", paper.paper_id))
-    rows.append(list_ways_back(button(t("📊 All results"), "results.list", found.session_id, 0), t))
-    route = pack("results.papers", found.session_id)
-    return compose(layout, tuple(rows), route=route, topic=agenda_topic(found.session_id))
+    rows.append(
+        list_ways_back(button(t("📊 All results"), "results.list", results.session_id, 0), t)
+    )
+    route = pack("results.papers", results.session_id)
+    return compose(layout, tuple(rows), route=route, topic=agenda_topic(results.session_id))
 
 
 NAME = 60
@@ -433,10 +435,10 @@ def _describe_named_vote(result: Result, vote: NamedVote, t: Translator) -> Entr
 
 
 def render_fingerprints(
-    result: Result, found: Sequence[tuple[int, Named, str]], page: int, t: Translator
+    result: Result, fingerprints: Sequence[tuple[int, Named, str]], page: int, t: Translator
 ) -> Screen:
     """Render a page with the fingerprint of each unit's opened envelope."""
-    current_page = select_page(found, page, PER_PAGE, "results.prints", result.motion_id)
+    current_page = select_page(fingerprints, page, PER_PAGE, "results.prints", result.motion_id)
     layout = Layout(
         t("Check marks: %(title)s", title=results_words.format_result_title(result, t)),
         entries=tuple(Entry(unit.short_name, mark[:PRINT]) for _, unit, mark in current_page.rows),

@@ -59,9 +59,9 @@ def name_count_line(name: str, state: PaperCounts, t: Translator) -> Markup:
     return fixed.get(name, Markup("{}").format(name))
 
 
-def find_count_error(state: PaperCounts, said: Sequence[int]) -> CountsDoNotAddUp | None:
+def find_count_error(state: PaperCounts, counts: Sequence[int]) -> CountsDoNotAddUp | None:
     """Return the error of a complete count whose numbers do not add up, or None."""
-    numbers = {WRITTEN: 0, **dict(zip(state.lines, said, strict=True))}
+    numbers = {WRITTEN: 0, **dict(zip(state.lines, counts, strict=True))}
     try:
         check_numbers(state.method, state.terms.seats, state.entitled, numbers)
     except CountsDoNotAddUp as error:
@@ -220,28 +220,28 @@ def _link_result(state: PaperCounts, t: Translator) -> Rows:
 # -- one's own ------------------------------------------------------------------------------------
 
 
-def render_count_entry(state: PaperCounts, said: Sequence[int], t: Translator) -> Screen:
+def render_count_entry(state: PaperCounts, counts: Sequence[int], t: Translator) -> Screen:
     """Ask for the next number of a count, or read all of them back."""
-    complete = len(said) == len(state.lines)
+    complete = len(counts) == len(state.lines)
     layout = replace(
         _lay_out(state, t),
         entries=tuple(
             parts.Entry(Markup("{}. {}").format(line, name_count_line(name, state, t)), str(number))
-            for line, (name, number) in enumerate(zip(state.lines, said, strict=False), 1)
+            for line, (name, number) in enumerate(zip(state.lines, counts, strict=False), 1)
         ),
-        question=_ask_confirmation(state, said, t)
+        question=_ask_confirmation(state, counts, t)
         if complete
-        else _ask_next_number(state, said, t),
+        else _ask_next_number(state, counts, t),
         footnote=join_lines(
             t("To correct a line, type its number and the right number, for example 3=8."),
             _describe_order(state, 0, t),
         )
         if complete
-        else _describe_order(state, len(said), t),
+        else _describe_order(state, len(counts), t),
     )
     rows = (
-        *(_offer_confirmation(state, said, t) if complete else _offer_numbers(state, said)),
-        *_offer_undo(state, said, t),
+        *(_offer_confirmation(state, counts, t) if complete else _offer_numbers(state, counts)),
+        *_offer_undo(state, counts, t),
         list_ways_back(button(t("◀️ Back"), "tellers.show", state.motion_id), t),
     )
     return compose(
@@ -249,13 +249,13 @@ def render_count_entry(state: PaperCounts, said: Sequence[int], t: Translator) -
         rows,
         route=pack("tellers.enter", state.motion_id),
         asks=pack("tellers.typed", state.motion_id),
-        kept=serialize_count(state.motion_id, said),
+        kept=serialize_count(state.motion_id, counts),
     )
 
 
-def serialize_count(motion_id: int, said: Sequence[int]) -> Mapping[str, Any]:
+def serialize_count(motion_id: int, counts: Sequence[int]) -> Mapping[str, Any]:
     """Return a count that is being entered in the form in which the screen keeps it."""
-    return {"paper": motion_id, "said": list(said)}
+    return {"paper": motion_id, "said": list(counts)}
 
 
 def _ask_next_number(state: PaperCounts, numbers: Sequence[int], t: Translator) -> Markup:

@@ -119,15 +119,15 @@ def _describe_unit(state: Writing, unit: OnRoll, t: Translator) -> Layout:
 # -- one unit -------------------------------------------------------------------------------------
 
 
-def render_opinion(state: Writing, found: Opinion, t: Translator) -> Screen:
+def render_opinion(state: Writing, opinion: Opinion, t: Translator) -> Screen:
     """Render the written opinion that was entered for a unit."""
-    args = (state.motion_id, found.unit.unit_id)
+    args = (state.motion_id, opinion.unit.unit_id)
     layout = replace(
-        _describe_unit(state, found.unit, t),
+        _describe_unit(state, opinion.unit, t),
         body=join_lines(
-            t("Heard in writing:"), quote(_format_choices(state, found.marks, found.said, t))
+            t("Heard in writing:"), quote(_format_choices(state, opinion.marks, opinion.said, t))
         ),
-        footnote=t("Paper: %(name)s", name=found.paper_name),
+        footnote=t("Paper: %(name)s", name=opinion.paper_name),
     )
     links = as_links(
         button(t("📎 See the paper"), "tellers.paper", *args),
@@ -138,9 +138,9 @@ def render_opinion(state: Writing, found: Opinion, t: Translator) -> Screen:
     )
 
 
-def make_opinion_file(found: Opinion) -> File:
+def make_opinion_file(opinion: Opinion) -> File:
     """Return the paper of a written opinion as a file to send."""
-    return File(found.paper_name or "van-ban", stored=found.paper)
+    return File(opinion.paper_name or "van-ban", stored=opinion.paper)
 
 
 def _format_choices(state: Writing, marks: Sequence[str], comment: str, t: Translator) -> Markup:

@@ -259,14 +259,14 @@ def _describe_hands(result: Result, t: Translator) -> Iterator[str]:
         yield to_paper_text(describe_who_witnessed(result, t))
 
 
-def cite_checkpoint(each: Checkpoint, t: Translator) -> str:
+def cite_checkpoint(checkpoint: Checkpoint, t: Translator) -> str:
     """Say where in the record these results can be checked."""
     return to_paper_text(
         t(
             "These results stand in the record of %(year)s up to entry No. %(seq)s; code for "
             "checking: %(mark)s. Anyone who holds the record can check them by it.",
-            year=each.year,
-            seq=each.seq,
-            mark=each.hash[:SHORT],
+            year=checkpoint.year,
+            seq=checkpoint.seq,
+            mark=checkpoint.hash[:SHORT],
         )
     )

@@ -20,9 +20,9 @@ _TITLE_FITS, _OUTCOME_FITS, _BASIS_FITS = 58, 66, 76
 """Pixels of a line of each sort, and the characters that it takes."""
 
 
-def count_vote_pictures(found: SessionResults, t: Translator) -> int:
+def count_vote_pictures(results: SessionResults, t: Translator) -> int:
     """Return how many pictures the results need: at least one."""
-    return len(_split_into_pages(found, t))
+    return len(_split_into_pages(results, t))
 
 
 def _split_into_pages(results: SessionResults, t: Translator) -> list[list[Result]]:
@@ -57,26 +57,26 @@ def _count_lines(text: object, line_length: int) -> int:
 
 
 def render_vote_picture(
-    found: SessionResults, t: Translator, now: datetime, leaf: int = 0
+    results: SessionResults, t: Translator, now: datetime, leaf: int = 0
 ) -> bytes:
     """Return the results of page `leaf`, counted from 0, as a PNG that is 1080 pixels wide.
 
     Raises IndexError if there is no such page.
     """
-    return typeset_png("vote_picture.typ", build_vote_picture_data(found, t, now, leaf))
+    return typeset_png("vote_picture.typ", build_vote_picture_data(results, t, now, leaf))
 
 
 def build_vote_picture_data(
-    found: SessionResults, t: Translator, now: datetime, leaf: int = 0
+    results: SessionResults, t: Translator, now: datetime, leaf: int = 0
 ) -> Data:
     """Return the picture's content for its template: all text, except the bars' lengths."""
-    pages, brief = _split_into_pages(found, t), len(found.ended) > IN_FULL
+    pages, brief = _split_into_pages(results, t), len(results.ended) > IN_FULL
     if not 0 <= leaf < len(pages):
         raise IndexError(leaf)
     return {
         "lang": t.locale,
         "title": unescape_text(t("RESULTS OF VOTES")),
-        "subtitle": f"{found.cluster_name} · {found.title}",
+        "subtitle": f"{results.cluster_name} · {results.title}",
         "results": [_describe_result(result, t, brief=brief) for result in pages[leaf]],
         "edition": unescape_text(t("Made at %(when)s", when=t.moment(now))),
         "leaf": f"{leaf + 1}/{len(pages)}" if len(pages) > 1 else "",

@@ -54,17 +54,17 @@ def render_sessions(
     cluster_id: int,
     cluster_name: str,
     year: int,
-    found: Sequence[ListedSession],
+    sessions: Sequence[ListedSession],
     page: int,
     t: Translator,
     *,
     prepares: bool,
 ) -> Screen:
     """List the cluster's sessions, with links to the honours, the record and the handover."""
-    current_page = select_page(found, page, SESSIONS_PER_PAGE, "agenda.list", cluster_id)
+    current_page = select_page(sessions, page, SESSIONS_PER_PAGE, "agenda.list", cluster_id)
     layout = Layout(
         t("Votes and results"),
-        body="" if found else t("There is no scoring session yet."),
+        body="" if sessions else t("There is no scoring session yet."),
         entries=tuple(_describe_session(review, t) for review in current_page.rows),
         section=cluster_name,
     )
@@ -134,7 +134,7 @@ def ask_session_kind(
 
 
 def render_office_agenda(
-    found: Agenda,
+    agenda: Agenda,
     warned: Warnings,
     page: int,
     t: Translator,
@@ -143,32 +143,32 @@ def render_office_agenda(
     votes: bool,
 ) -> Screen:
     """Render the agenda for those who prepare it."""
-    session_id = found.session_id
-    current_page = select_page(found.motions, page, PER_PAGE, "agenda.show", session_id)
+    session_id = agenda.session_id
+    current_page = select_page(agenda.motions, page, PER_PAGE, "agenda.show", session_id)
     motions = (
         replace(_describe_motion(motion, t), to=_find_route(motion)) for motion in current_page.rows
     )
     layout = replace(
-        _describe_agenda(found, t),
+        _describe_agenda(agenda, t),
         body=""
-        if found.motions
+        if agenda.motions
         else t("Nothing is on the agenda yet. Please take the usual items, or add one."),
         entries=(
             *motions,
-            *_warn_of_missing_voters(found, warned, t),
-            *_warn_of_rules(found, warned, t),
+            *_warn_of_missing_voters(agenda, warned, t),
+            *_warn_of_rules(agenda, warned, t),
         ),
         footnote="" if runs else t("The cluster's head opens the votes."),
     )
     rows = (
-        *_list_main_rows(found, t, runs=runs, votes=votes),
+        *_list_main_rows(agenda, t, runs=runs, votes=votes),
         *current_page.turning,
         *as_links(
             button(t("➕ Add an item"), "agenda.kinds", session_id),
             button(t("👤 Who votes"), "agenda.voters", session_id, 0),
-            *_list_secondary_buttons(found, t, runs=runs),
+            *_list_secondary_buttons(agenda, t, runs=runs),
         ),
-        _list_ways_to_sessions(found.cluster_id, t),
+        _list_ways_to_sessions(agenda.cluster_id, t),
     )
     return compose(layout, rows, route=current_page.route, topic=agenda_topic(session_id))
 
@@ -270,19 +270,19 @@ def _list_secondary_buttons(agenda: Agenda, t: Translator, *, runs: bool) -> lis
 
 
 def render_member_agenda(
-    found: Agenda, own: Sequence[int], page: int, t: Translator, *, votes: bool = True
+    agenda: Agenda, own: Sequence[int], page: int, t: Translator, *, votes: bool = True
 ) -> Screen:
     """Render the agenda for a member: the opened motions, and who votes for their units.
 
     `own` holds the units that the reader leads. `votes` is false for an observer, who gets no
     button to vote.
     """
-    session_id = found.session_id
-    current_page = select_page(found.motions, page, PER_PAGE, "agenda.show", session_id)
+    session_id = agenda.session_id
+    current_page = select_page(agenda.motions, page, PER_PAGE, "agenda.show", session_id)
     rows: list[tuple[Button, ...]] = []
-    if found.is_open and votes:
+    if agenda.is_open and votes:
         rows.append((button(t("🗳 Vote"), "ballot.list", session_id, style="primary"),))
-    if found.openings:
+    if agenda.openings:
         rows.append((button(t("📊 Results"), "results.list", session_id, style="primary"),))
     voters = (
         Entry(
@@ -290,15 +290,15 @@ def render_member_agenda(
             note=_name_voter(unit, t),
             to=pack("agenda.voter", session_id, unit.unit_id),
         )
-        for unit in found.units
+        for unit in agenda.units
         if unit.unit_id in own
     )
     layout = replace(
-        _describe_agenda(found, t),
-        body="" if found.motions else t("Nothing has been put to the vote yet."),
+        _describe_agenda(agenda, t),
+        body="" if agenda.motions else t("Nothing has been put to the vote yet."),
         entries=(*(_describe_motion(motion, t) for motion in current_page.rows), *voters),
     )
-    rows += [*current_page.turning, _list_ways_to_sessions(found.cluster_id, t)]
+    rows += [*current_page.turning, _list_ways_to_sessions(agenda.cluster_id, t)]
     return compose(layout, tuple(rows), route=current_page.route, topic=agenda_topic(session_id))
 
 
@@ -308,9 +308,9 @@ def render_member_agenda(
 CANDIDATES_SHOWN = 8
 
 
-def ask_nomination_method(found: Agenda, t: Translator) -> Screen:
+def ask_nomination_method(agenda: Agenda, t: Translator) -> Screen:
     """Ask how the candidates for head and deputy are nominated."""
-    session_id = found.session_id
+    session_id = agenda.session_id
     ways = {
         Nomination.FREE: (t("Free: all but the present head"), Markup()),
         Nomination.ROTATION: (
@@ -330,7 +330,7 @@ def ask_nomination_method(found: Agenda, t: Translator) -> Screen:
             for way, (name, note) in ways.items()
         ),
         footnote=join_lines(
-            *(_list_candidates(election, t) for election in _list_elections(found)),
+            *(_list_candidates(election, t) for election in _list_elections(agenda)),
             t("With one unit only, the question is yes or no."),
         ),
     )
@@ -348,11 +348,11 @@ def _list_elections(agenda: Agenda) -> list[MotionItem]:
     return [draft for draft in agenda.drafts if draft.kind in (MotionKind.HEAD, MotionKind.DEPUTY)]
 
 
-def ask_session_title(found: Agenda, t: Translator) -> Screen:
+def ask_session_title(agenda: Agenda, t: Translator) -> Screen:
     """Ask for the session's new title."""
-    session_id = found.session_id
+    session_id = agenda.session_id
     layout = Layout(
-        found.title,
+        agenda.title,
         question=t("Please type the new title of the session."),
         placeholder=t("New title"),
     )
@@ -360,15 +360,15 @@ def ask_session_title(found: Agenda, t: Translator) -> Screen:
     return compose_agenda_screen(session_id, layout, (), t, route=route, asks=asks)
 
 
-def confirm_cancelling_session(found: Agenda, t: Translator) -> Screen:
+def confirm_cancelling_session(agenda: Agenda, t: Translator) -> Screen:
     """Ask before a session is given up."""
-    session_id = found.session_id
+    session_id = agenda.session_id
     layout = Layout(
-        t("Give up the session “%(title)s”?", title=found.title),
+        t("Give up the session “%(title)s”?", title=agenda.title),
         body=t.n(
             "Its %(count)s item goes with it. Nothing of it was opened.",
             "Its %(count)s items go with it. Nothing of it was opened.",
-            len(found.motions),
+            len(agenda.motions),
         ),
     )
     yes = button(t("🗑 Give up"), "agenda.dropped", session_id, style="danger")
@@ -383,10 +383,10 @@ def confirm_cancelling_session(found: Agenda, t: Translator) -> Screen:
 VOTERS_PER_PAGE = 6
 
 
-def render_voters(found: Agenda, page: int, t: Translator, *, chooses: bool) -> Screen:
+def render_voters(agenda: Agenda, page: int, t: Translator, *, chooses: bool) -> Screen:
     """List who votes for each unit; with `chooses`, each row leads to changing that."""
-    session_id = found.session_id
-    current_page = select_page(found.units, page, VOTERS_PER_PAGE, "agenda.voters", session_id)
+    session_id = agenda.session_id
+    current_page = select_page(agenda.units, page, VOTERS_PER_PAGE, "agenda.voters", session_id)
     entries = tuple(
         Entry(
             unit.short_name,
@@ -396,7 +396,7 @@ def render_voters(found: Agenda, page: int, t: Translator, *, chooses: bool) -> 
         for unit in current_page.rows
     )
     layout = Layout(
-        t("Who votes for each unit"), entries=entries, footnote=_explain_voter_rule(found, t)
+        t("Who votes for each unit"), entries=entries, footnote=_explain_voter_rule(agenda, t)
     )
     return compose_agenda_screen(
         session_id, layout, current_page.turning, t, route=current_page.route
@@ -422,10 +422,10 @@ def _explain_voter_rule(agenda: Agenda, t: Translator) -> Markup:
 
 
 def ask_voter(
-    found: Agenda, unit: VotingUnit, people: Sequence[PossibleVoter], t: Translator
+    agenda: Agenda, unit: VotingUnit, people: Sequence[PossibleVoter], t: Translator
 ) -> Screen:
     """Ask which of a unit's people casts its vote; nobody is offered while a vote is open."""
-    session_id = found.session_id
+    session_id = agenda.session_id
     layout = Layout(
         t("Who votes for %(unit)s?", unit=unit.name),
         context=t("Now: %(who)s", who=_name_voter(unit, t)),
@@ -439,9 +439,9 @@ def ask_voter(
                 selected=person.person_id == unit.person_id,
             )
             for person in people
-            if not found.is_open
+            if not agenda.is_open
         ),
-        footnote=_explain_voter_rule(found, t) if people else "",
+        footnote=_explain_voter_rule(agenda, t) if people else "",
     )
     return compose_agenda_screen(
         session_id, layout, (), t, route=pack("agenda.voter", session_id, unit.unit_id)
@@ -453,7 +453,7 @@ def _name_person(person: PossibleVoter, t: Translator) -> Markup:
     return Markup("{} ({})").format(person.name, role)
 
 
-def render_voter_change(found: Agenda, unit: VotingUnit, t: Translator, *, votes: bool) -> Screen:
+def render_voter_change(agenda: Agenda, unit: VotingUnit, t: Translator, *, votes: bool) -> Screen:
     """Tell a person that they vote in the place of a unit's leader, or no longer do."""
     if votes:
         title = t("You vote for %(unit)s in its leader's place", unit=unit.name)
@@ -461,15 +461,15 @@ def render_voter_change(found: Agenda, unit: VotingUnit, t: Translator, *, votes
     else:
         title = t("You no longer vote for %(unit)s", unit=unit.name)
         body = t("Now: %(who)s", who=_name_voter(unit, t))
-    agenda = button(t("🗳 See the session"), "agenda.show", found.session_id)
-    return compose(Layout(title, context=found.title, body=body), ((agenda,),))
+    see_session = button(t("🗳 See the session"), "agenda.show", agenda.session_id)
+    return compose(Layout(title, context=agenda.title, body=body), ((see_session,),))
 
 
-def render_voter_notice(found: Agenda, unit: VotingUnit, by: str, t: Translator) -> Screen:
+def render_voter_notice(agenda: Agenda, unit: VotingUnit, by: str, t: Translator) -> Screen:
     """Tell a unit's people of a proxy that was registered or withdrawn."""
     layout = Layout(
         t("Voting for %(unit)s: %(who)s", unit=unit.name, who=_name_voter(unit, t)),
-        context=found.title,
+        context=agenda.title,
         body=t("Arranged by %(who)s.", who=address_as_comrade(by, t)),
     )
-    return compose(layout, ((button(t("🗳 See the session"), "agenda.show", found.session_id),),))
+    return compose(layout, ((button(t("🗳 See the session"), "agenda.show", agenda.session_id),),))

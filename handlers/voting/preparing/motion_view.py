@@ -53,10 +53,10 @@ WITH_OPTIONS = frozenset(
 )
 
 
-def ask_motion_kind(found: Agenda, t: Translator) -> Screen:
+def ask_motion_kind(agenda: Agenda, t: Translator) -> Screen:
     """Ask which kind of motion is to be added."""
-    session_id, cluster = found.session_id, found.cluster_kind
-    last_place = max((motion.place for motion in found.motions), default=0)
+    session_id, cluster = agenda.session_id, agenda.cluster_kind
+    last_place = max((motion.place for motion in agenda.motions), default=0)
     entries = tuple(
         Entry(
             label_motion_kind(kind, cluster, t),
@@ -318,16 +318,16 @@ def ask_proposed_unit(
 
 
 def ask_proposed_honour(
-    item: MotionItem, unit_id: int, name: str, found: Sequence[Honour], t: Translator
+    item: MotionItem, unit_id: int, name: str, honours: Sequence[Honour], t: Translator
 ) -> Screen:
     """Ask for an honour of the year's criteria table; a row carries its number there."""
     args = (item.motion_id, item.version, unit_id)
-    honours = (
+    entries = (
         Entry(name_honour(honour, t), to=pack("agenda.about", *args, number))
-        for number, honour in enumerate(found, 1)
+        for number, honour in enumerate(honours, 1)
     )
     other = Entry(t("Another commendation"), to=pack("agenda.about", *args, 0))
-    layout = Layout(t("For what is %(unit)s proposed?", unit=name), entries=(*honours, other))
+    layout = Layout(t("For what is %(unit)s proposed?", unit=name), entries=(*entries, other))
     return compose_motion_screen(
         item, layout, (), t, route=pack("agenda.honours", item.motion_id, unit_id)
     )

@@ -199,13 +199,13 @@ def join_articles(articles: Iterable[Article]) -> str:
     )
 
 
-def format_article(each: Article) -> str:
+def format_article(article: Article) -> str:
     """Return an article's text with its number in front, as the document shows it."""
-    label = re.sub(r" \(\d+\)$", "", each.label)
+    label = re.sub(r" \(\d+\)$", "", article.label)
     number = label if " " in label else label.rpartition(".")[2]
-    if not number or number.startswith(PARAGRAPH) or _names_part(number, each.above):
-        return each.text
-    return f"{number}{')' if _LETTERED.match(f'{number})') else '.'} {each.text}".strip()
+    if not number or number.startswith(PARAGRAPH) or _names_part(number, article.above):
+        return article.text
+    return f"{number}{')' if _LETTERED.match(f'{number})') else '.'} {article.text}".strip()
 
 
 def _names_part(number: str, above: str) -> bool:
@@ -263,14 +263,14 @@ def _mark_of(article: Article) -> re.Pattern[str] | None:
 _CONSENT = frozenset({"nhat tri", "nhat tri toan bo", "dong y", "thong nhat", "i agree", "agreed"})
 
 
-def is_consent(said: str) -> bool:
+def is_consent(text: str) -> bool:
     """Return whether the text says only “I agree”, in Vietnamese or English."""
-    return fold_text(said).strip(" .!") in _CONSENT
+    return fold_text(text).strip(" .!") in _CONSENT
 
 
-def find_cited_article(articles: Iterable[Article], said: str) -> int:
+def find_cited_article(articles: Iterable[Article], text: str) -> int:
     """Return the key of the article that a comment begins with (“Điều 5: …”), else `WHOLE`."""
-    words = fold_text(said)
+    words = fold_text(text)
     for article in articles:
         label = fold_text(article.label)
         if " " in label and words.startswith(label) and not words[len(label) :][:1].isalnum():
@@ -284,7 +284,7 @@ ALIKE = 0.5
 """The least share of common words at which two texts count as versions of one article."""
 
 
-def with_keys(found: Sequence[Article], known: Sequence[Article]) -> tuple[Article, ...]:
+def with_keys(articles: Sequence[Article], known: Sequence[Article]) -> tuple[Article, ...]:
     """Give each article the key of its match in `known`, or a new key if it has none.
 
     Articles are matched first by identical text, then by the most similar text, then by label.
@@ -298,22 +298,22 @@ def with_keys(found: Sequence[Article], known: Sequence[Article]) -> tuple[Artic
         kept[place] = key
         del free[key]
 
-    for place, article in enumerate(found):
+    for place, article in enumerate(articles):
         same = [key for key, old in free.items() if old.text == article.text]
         if same:
             take(place, next((key for key in same if free[key].label == article.label), same[0]))
-    for likeness, place, key in sorted(_likenesses(found, kept, free), reverse=True):
+    for likeness, place, key in sorted(_likenesses(articles, kept, free), reverse=True):
         if likeness >= ALIKE and place not in kept and key in free:
             take(place, key)
-    for place, article in enumerate(found):
+    for place, article in enumerate(articles):
         same = [key for key, old in free.items() if old.label == article.label]
         if place not in kept and same:
             take(place, same[0])
     after = max([WHOLE, *(article.key for article in known)]) + 1
-    new = iter(range(after, after + len(found)))
+    new = iter(range(after, after + len(articles)))
     return tuple(
         replace(article, key=kept[place] if place in kept else next(new))
-        for place, article in enumerate(found)
+        for place, article in enumerate(articles)
     )
 
 

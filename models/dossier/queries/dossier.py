@@ -161,14 +161,14 @@ def read_sent_state(session: Session, me: Actor, cluster_id: int, year: int) -> 
     return replace(state, papers=papers, as_sent=True)
 
 
-def read_report(session: Session, me: Actor, found: DossierState, now: datetime) -> ClusterReport:
+def read_report(session: Session, me: Actor, dossier: DossierState, now: datetime) -> ClusterReport:
     """Return the year's report as of `now`, with the proposals that belong in this dossier."""
-    half = Half(found.cluster_id, found.year, PeriodCode.YEAR_END)
+    half = Half(dossier.cluster_id, dossier.year, PeriodCode.YEAR_END)
     report = cluster_report(session, me, half, now)
-    if not found.as_sent:
+    if not dossier.as_sent:
         return report
     sent = [proposal for proposal in report.proposals if proposal.state is not HonourState.PROPOSED]
-    sent += _list_withdrawn_since(session, me, found, now)
+    sent += _list_withdrawn_since(session, me, dossier, now)
     codes = [proposal.code for proposal in sent]
     sent.sort(key=lambda proposal: codes.index(proposal.code))
     figures = replace(report.figures, proposals=len(sent))

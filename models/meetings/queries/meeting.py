@@ -410,10 +410,10 @@ def _invited(
 
 
 def own_invitation(
-    me: Actor, cluster_id: int, found: Sequence[InvitedUnit], unit_id: int | None = None
+    me: Actor, cluster_id: int, units: Sequence[InvitedUnit], unit_id: int | None = None
 ) -> InvitedUnit | None:
     """Pick the invitation that the actor answers for, choosing as `invited_unit` does."""
-    of_unit = {invitation.unit_id: invitation for invitation in found}
+    of_unit = {invitation.unit_id: invitation for invitation in units}
     own = _own_units(me, cluster_id, unit_id)
     return next((of_unit[own_unit_id] for own_unit_id in own if own_unit_id in of_unit), None)
 

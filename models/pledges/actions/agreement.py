@@ -112,7 +112,7 @@ def sign_or_decline(
     now: datetime,
     *,
     signed: bool,
-    said: str = "",
+    text: str = "",
 ) -> None:
     """Sign the agreement for a unit, with an optional reservation, or decline with a reason.
 
@@ -129,8 +129,8 @@ def sign_or_decline(
         raise LeaderSigns
     if len(text_hash) < len("12345678") or not agreement.text_hash.startswith(text_hash):
         raise AgreementReplaced
-    words = (many_lines(said) if said.strip() else "") if signed else checked_reason(said)
-    _keep(session, me, agreement, unit_id, now, signed=signed, said=words)
+    words = (many_lines(text) if text.strip() else "") if signed else checked_reason(text)
+    _keep(session, me, agreement, unit_id, now, signed=signed, text=words)
 
 
 def record_paper_signature(
@@ -186,7 +186,7 @@ def _keep(
     now: datetime,
     *,
     signed: bool,
-    said: str = "",
+    text: str = "",
     sha256: str = "",
     file_name: str = "",
 ) -> None:
@@ -199,7 +199,7 @@ def _keep(
     agreement.unit(unit_id)
     before = session.get(AgreementWord, (agreement.agreement_id, unit_id), populate_existing=True)
     if before is not None and before.signed:
-        if signed and (before.said, before.sha256) == (said, sha256):
+        if signed and (before.said, before.sha256) == (text, sha256):
             return
         raise SignedAlready
     word = before or AgreementWord(
@@ -209,7 +209,7 @@ def _keep(
         person_id=me.person_id,
         at=now,
     )
-    word.signed, word.said, word.person_id, word.at = signed, said, me.person_id, now
+    word.signed, word.said, word.person_id, word.at = signed, text, me.person_id, now
     word.sha256, word.file_name = sha256, file_name
     session.add(word)
     session.flush()  # the query below must see this answer

@@ -90,9 +90,9 @@ _BOUND = select_columns(GoalItem.code, GoalItem.goal).where(
 )
 
 
-def collect_planned_goals(found: GoalsState) -> dict[str, Goal]:
+def collect_planned_goals(goals: GoalsState) -> dict[str, Goal]:
     """Return all units' targets that have a planned figure, by key, the agreement's first."""
-    every = sorted((goal for unit in found.units for goal in unit.goals), key=_own_last)
+    every = sorted((goal for unit in goals.units for goal in unit.goals), key=_own_last)
     return {goal.key: goal for goal in every if goal.planned is not None}
 
 
@@ -100,18 +100,18 @@ def _own_last(goal: Goal) -> bool:
     return not goal.common
 
 
-def list_linkable_items(session: Session, found: GoalsState) -> tuple[Bound, ...]:
+def list_linkable_items(session: Session, state: GoalsState) -> tuple[Bound, ...]:
     """List the linkable items of the year's criteria table; empty without a table."""
-    row = find_current(session, found.cluster_id, found.year)
+    row = find_current(session, state.cluster_id, state.year)
     if row is None:
         return ()
     items = get_cached_table(session, row.id, row.content_hash).table.items
     bound, goals = (
-        map_item_links(session, found.cluster_id, found.year),
-        collect_planned_goals(found),
+        map_item_links(session, state.cluster_id, state.year),
+        collect_planned_goals(state),
     )
     return tuple(
-        _bound(item, bound.get(item.code, ""), goals.values(), found)
+        _bound(item, bound.get(item.code, ""), goals.values(), state)
         for item in items
         if takes_target(item) or asks_practices(item)
     )

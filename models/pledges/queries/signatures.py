@@ -14,13 +14,13 @@ def list_signatures_and_refusals(session: Session, agreement_id: int) -> Sequenc
     return session.exec(select(AgreementWord).filter_by(agreement_id=agreement_id)).all()
 
 
-def find_replaced(session: Session, found: AgreementState) -> Agreement | None:
+def find_replaced(session: Session, agreement: AgreementState) -> Agreement | None:
     """Return the last earlier text of the same year that a unit had signed."""
     query = (
         select(Agreement)
-        .filter_by(cluster_id=found.cluster_id, year=found.year)
+        .filter_by(cluster_id=agreement.cluster_id, year=agreement.year)
         .join(AgreementWord)
-        .where(col(Agreement.id) < found.agreement_id, col(AgreementWord.signed))
+        .where(col(Agreement.id) < agreement.agreement_id, col(AgreementWord.signed))
         .order_by(col(Agreement.id).desc())
     )
     return session.exec(query).first()

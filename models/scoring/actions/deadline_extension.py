@@ -25,21 +25,21 @@ from models.shared.refusals import DateInPast
 from models.shared.text import checked_reason
 
 
-def require_extendable(found: OpenSheet) -> None:
+def require_extendable(open_sheet: OpenSheet) -> None:
     """Raise WrongStage, ComesOfPeriods or NeedsNoTime if the sheet cannot use more time."""
-    require_running(found.period)
-    if is_of_periods(found.period):
+    require_running(open_sheet.period)
+    if is_of_periods(open_sheet.period):
         raise ComesOfPeriods
-    if found.sheet.state == SheetState.SUBMITTED:
+    if open_sheet.sheet.state == SheetState.SUBMITTED:
         raise NeedsNoTime
 
 
-def require_later(found: OpenSheet, due_at: datetime, now: datetime) -> None:
+def require_later(open_sheet: OpenSheet, due_at: datetime, now: datetime) -> None:
     """Raise DateInPast or NoMoreTime unless `due_at` is after now and the period's deadline."""
     if due_at <= now:
         raise DateInPast(due_at)
-    if due_at <= found.period.due_at:
-        raise NoMoreTime(found.period.due_at)
+    if due_at <= open_sheet.period.due_at:
+        raise NoMoreTime(open_sheet.period.due_at)
 
 
 def ask_for_time(session: Session, me: Actor, sheet_id: int, why: str, now: datetime) -> None:

@@ -234,13 +234,13 @@ def _explained(desk: AppraisalDesk, key: str) -> AppraisedItem:
     return item
 
 
-def _keep(desk: AppraisalDesk, code: str, kind: ExchangeKind, said: str, unit_id: int) -> Exchange:
+def _keep(desk: AppraisalDesk, code: str, kind: ExchangeKind, text: str, unit_id: int) -> Exchange:
     row = Exchange(
         period_id=desk.found.period.id,
         sheet_id=desk.sheet_id,
         code=code,
         kind=kind,
-        said=said,
+        said=text,
         by=desk.me.person_id,
         unit_id=unit_id,
         at=desk.now,

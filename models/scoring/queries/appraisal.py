@@ -291,17 +291,17 @@ class AppraisalView:
 
 
 def appraisal_view(
-    session: Session, found: OpenSheet, reader: Reader, now: datetime
+    session: Session, open_sheet: OpenSheet, reader: Reader, now: datetime
 ) -> AppraisalView:
     """Load a sheet's appraisal as this reader may see it."""
-    part, period = reader.part(found.sheet), found.period
-    sheet = sheet_view(session, found, now, part=part)
+    part, period = reader.part(open_sheet.sheet), open_sheet.period
+    sheet = sheet_view(session, open_sheet, now, part=part)
     bodies = list_outside_bodies(
         session, period.cluster_id, period.year, sheet.loaded, local_date(now)
     )
     scorers = scored_by(bodies)
-    sheet_id, told = sheet.status.sheet_id, found.sheet.appraised_at
-    sees = reader.sees(found.sheet, Layer.STANDING)
+    sheet_id, told = sheet.status.sheet_id, open_sheet.sheet.appraised_at
+    sees = reader.sees(open_sheet.sheet, Layer.STANDING)
     judgements = _judgements(session, sheet_id) if sees else {}
     exchanges = list_exchanges(session, sheet_id)
     return AppraisalView(
@@ -317,7 +317,7 @@ def appraisal_view(
             for code, state in sheet.items.items()
         },
         told,
-        found.sheet.explain_until,
+        open_sheet.sheet.explain_until,
         accepted=told is not None and (sheet_id, told) in accepted_by_units(session, [sheet_id]),
         from_outside=part is not None,
     )

@@ -309,16 +309,16 @@ class AppraisalSummary:
 
 
 def summarize_appraisal(
-    session: Session, me: Actor, found: OpenSheet, now: datetime
+    session: Session, me: Actor, open_sheet: OpenSheet, now: datetime
 ) -> AppraisalSummary | None:
     """Summarise a unit's appraisal for that unit; return None while there is nothing to show."""
-    if found.period.stage is not Stage.APPRAISAL or is_of_periods(found.period):
+    if open_sheet.period.stage is not Stage.APPRAISAL or is_of_periods(open_sheet.period):
         return None
-    told = found.sheet.appraised_at is not None
-    if not told and not list_exchanges(session, found.sheet.id):
+    told = open_sheet.sheet.appraised_at is not None
+    if not told and not list_exchanges(session, open_sheet.sheet.id):
         return None
-    reader = build_reader(session, me, found.period, local_date(now))
-    view = appraisal_view(session, found, reader, now)
+    reader = build_reader(session, me, open_sheet.period, local_date(now))
+    view = appraisal_view(session, open_sheet, reader, now)
     questions = len(view.waiting(ExchangeKind.QUESTION))
     if not told and not questions:
         return None

@@ -180,9 +180,9 @@ def asked_codes(
     )
 
 
-def task_view(session: Session, found: OpenTask, now: datetime, today: date) -> TaskView:
+def task_view(session: Session, open_task: OpenTask, now: datetime, today: date) -> TaskView:
     """Load a cross-scoring task with the scores given so far."""
-    task, opened = found.task, found.found
+    task, opened = open_task.task, open_task.found
     sheet = sheet_view(session, opened, now)
     readable = opened.sheet.state == SheetState.SUBMITTED
     answered = [code for code, item in sheet.items.items() if item.answer is not None]
@@ -201,8 +201,8 @@ def task_view(session: Session, found: OpenTask, now: datetime, today: date) -> 
         items={
             code: CrossItem(sheet.items[code], workings[code], given.get(code)) for code in codes
         },
-        due_at=found.crossing.due_at,
-        closed_at=found.crossing.closed_at,
+        due_at=open_task.crossing.due_at,
+        closed_at=open_task.crossing.closed_at,
         submitted_at=task.submitted_at,
         submitted_by=by.name if by else "",
         readable=readable,

@@ -67,7 +67,7 @@ def cast_vote(
 
 
 def store_named_answer(
-    session: Session, me: Actor, motion_id: int, unit_id: int, said: str, now: datetime
+    session: Session, me: Actor, motion_id: int, unit_id: int, text: str, now: datetime
 ) -> None:
     """Store a unit's named answer to an open question, replacing any earlier one.
 
@@ -76,7 +76,7 @@ def store_named_answer(
     motion, _ = check_casting(session, me, motion_id, unit_id, now)
     if choose_method(motion.kind, read_options(motion.options)) is not Method.COMMENT:
         raise MarksInvalid
-    _put_open(session, me, motion_id, unit_id, (), many_lines(said), now)
+    _put_open(session, me, motion_id, unit_id, (), many_lines(text), now)
     _changed(session, me, motion, now)
 
 
@@ -105,7 +105,7 @@ def _put_open(
     motion_id: int,
     unit_id: int,
     marks: Sequence[str],
-    said: str,
+    text: str,
     now: datetime,
 ) -> None:
     put_row(
@@ -114,7 +114,7 @@ def _put_open(
         motion_id=motion_id,
         unit_id=unit_id,
         marks=list(marks),
-        said=said,
+        said=text,
         person_id=me.person_id,
         at=now,
         written="",

@@ -27,11 +27,11 @@ RECENT = timedelta(days=30)
 
 
 def note_voters(
-    session: Session, found: ReviewSession, units: Sequence[VotingUnit], now: datetime
+    session: Session, agenda: ReviewSession, units: Sequence[VotingUnit], now: datetime
 ) -> tuple[VoterNote, ...]:
     """List the units of a roll whose voter is anything but their long-standing leader."""
-    changed, notes = _find_changes(session, found, now), []
-    givers = _map_givers(session, found.id) if any(unit.substitute for unit in units) else {}
+    changed, notes = _find_changes(session, agenda, now), []
+    givers = _map_givers(session, agenda.id) if any(unit.substitute for unit in units) else {}
     for unit in units:
         same = [
             other_unit.code

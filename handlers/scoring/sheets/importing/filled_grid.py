@@ -42,9 +42,9 @@ NEIGHBOURS, MOST_OFFERED = 2, 30
 """A row can be given to the items around its own, and to so many that have no row."""
 
 
-def keep_file(sheet_id: int, found: FilledTable) -> dict[str, Any]:
+def keep_file(sheet_id: int, table: FilledTable) -> dict[str, Any]:
     """Return what a screen keeps for the grid."""
-    rows = [asdict(row) for row in found.file]
+    rows = [asdict(row) for row in table.file]
     return {"file": {"sheet": sheet_id, "rows": rows, "corrections": []}}
 
 
@@ -93,28 +93,32 @@ def correct_file(
 
 
 def add_grid(
-    screen: Screen, found: FilledTable | None, table: CriteriaTable, fills: str, t: Translator
+    screen: Screen,
+    filled_table: FilledTable | None,
+    table: CriteriaTable,
+    fills: str,
+    t: Translator,
 ) -> Screen:
     """Return the screen with the file's grid, whose changes go to the route `fills`."""
-    if found is None:
+    if filled_table is None:
         return screen
-    starts = find_table_starts(found.file)
+    starts = find_table_starts(filled_table.file)
     sections = (
-        _build_section(found, table, list(places), t)
+        _build_section(filled_table, table, list(places), t)
         for _, places in groupby(range(len(starts)), starts.__getitem__)
     )
-    filled = [row for row in found.rows.values() if row.scanned.cell or row.is_lost]
+    filled = [row for row in filled_table.rows.values() if row.scanned.cell or row.is_lost]
     unused = sum(row.is_lost or row.code == SKIP for row in filled)
     ignored = sum(
         bool(cell_points(cell))
-        for at, row in found.rows.items()
-        for cell in found.file[at].cells[row.scanned.column + 1 :]
+        for at, row in filled_table.rows.items()
+        for cell in filled_table.file[at].cells[row.scanned.column + 1 :]
     )
     hint = t("Change what a column or a row is, and the sums follow at once.").unescape()
-    counts = {"done": len(found.answers), "all": len(table.codes)}
-    points = t.points(sum_points(table, found))
+    counts = {"done": len(filled_table.answers), "all": len(table.codes)}
+    points = t.points(sum_points(table, filled_table))
     grid = FileGrid(
-        _describe_status(found, table, t),
+        _describe_status(filled_table, table, t),
         f"{describe_use(len(filled) - unused, unused, ignored, t)} {hint}",
         tuple(filter(None, sections)),
         t("%(done)s/%(all)s items · %(points)s points", points=points, **counts).unescape(),

@@ -36,7 +36,7 @@ def read_filled_table(content: bytes, kind: str, table: CriteriaTable) -> Filled
     return read_self_scores(read_rows(content, kind), table)
 
 
-def describe_refused_cells(found: FilledTable, t: Translator) -> dict[str, Markup]:
+def describe_refused_cells(table: FilledTable, t: Translator) -> dict[str, Markup]:
     """Map each code whose cell was refused to the reason."""
     return {
         code: t(
@@ -44,13 +44,13 @@ def describe_refused_cells(found: FilledTable, t: Translator) -> dict[str, Marku
             cell=to_plain_text(cell, CELL_SHOWN),
             why=refusal.said(t),
         )
-        for code, cell, refusal in found.refused
+        for code, cell, refusal in table.refused
     }
 
 
-def describe_unmatched(found: FilledTable, t: Translator) -> Iterator[tuple[str, Markup]]:
+def describe_unmatched(table: FilledTable, t: Translator) -> Iterator[tuple[str, Markup]]:
     """Yield the label of each filled row that matches no item, with a warning about it."""
-    for label, cell in found.unmatched:
+    for label, cell in table.unmatched:
         value = to_plain_text(cell, CELL_SHOWN)
         yield f"“{label}”", t("this row matches no item; “%(cell)s” was not taken.", cell=value)
 
@@ -77,7 +77,7 @@ def sum_points(table: CriteriaTable, filled: FilledTable) -> Decimal:
 
 
 def compare_filled_table_to_sheet(
-    found: FilledTable, sheet: SheetView, t: Translator
+    table: FilledTable, sheet: SheetView, t: Translator
 ) -> tuple[tuple[WorkbookChange, ...], list[tuple[str, Markup]]]:
     """Return what a unit's filled table changes in its own sheet, and the warnings about it.
 
@@ -85,9 +85,9 @@ def compare_filled_table_to_sheet(
     """
     changes, warnings = (
         [],
-        [*describe_refused_cells(found, t).items(), *describe_unmatched(found, t)],
+        [*describe_refused_cells(table, t).items(), *describe_unmatched(table, t)],
     )
-    for code, answer in found.answers.items():
+    for code, answer in table.answers.items():
         state = sheet.items[code]
         working = compute_item_points(
             state.item, state.answer or Answer(), assigned_target=state.target
@@ -98,5 +98,5 @@ def compare_filled_table_to_sheet(
             state.complete and working.points is not None and working.points == answer.points
         ):
             changes.append(WorkbookChange(code, state.answer, answer, state.note, state.note))
-    warnings += describe_mismatched_totals(sheet.loaded.table, found.answers, found.totals, t)
+    warnings += describe_mismatched_totals(sheet.loaded.table, table.answers, table.totals, t)
     return tuple(changes), warnings

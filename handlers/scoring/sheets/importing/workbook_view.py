@@ -90,7 +90,7 @@ def format_caption(t: Translator) -> Markup:
 
 
 def render_preview(
-    view: SheetView, found: Preview, page: int, t: Translator, *, has_grid: bool = False
+    view: SheetView, preview: Preview, page: int, t: Translator, *, has_grid: bool = False
 ) -> Screen:
     """List the invalid cells and the changes, a page at a time, with buttons to apply them.
 
@@ -98,21 +98,23 @@ def render_preview(
     """
     status = view.status
     listed = [
-        change for change in found.changes if not (found.total and _gives_full_points(view, change))
+        change
+        for change in preview.changes
+        if not (preview.total and _gives_full_points(view, change))
     ]
-    full = len(found.changes) - len(listed)
+    full = len(preview.changes) - len(listed)
     listed = [change for change in listed if change.old or not has_grid]
-    entries = [*_list_errors(found, t), *_list_changes(view, listed, t)]
-    entries += _list_conflicts(view, found, t)
+    entries = [*_list_errors(preview, t), *_list_changes(view, listed, t)]
+    entries += _list_conflicts(view, preview, t)
     current_page = select_page(entries, page, LINES_PER_PAGE, "workbook.preview", status.sheet_id)
-    pages, invalid = current_page.last + 1, _count_invalid_cells(found)
+    pages, invalid = current_page.last + 1, _count_invalid_cells(preview)
     layout = Layout(
-        t.n("%(count)s item would change", "%(count)s items would change", len(found.changes)),
+        t.n("%(count)s item would change", "%(count)s items would change", len(preview.changes)),
         context=name_sheet(status, t),
         status=Status(t.n("%(count)s cell is wrong", "%(count)s cells are wrong", invalid), "bad")
         if invalid
         else Status(t("Not saved yet"), "waiting"),
-        figure=Figure(found.total, t("self-scored points")) if found.total else None,
+        figure=Figure(preview.total, t("self-scored points")) if preview.total else None,
         body=join_lines(
             full
             and t.n("%(count)s item has full points.", "%(count)s items have full points.", full),
@@ -127,7 +129,7 @@ def render_preview(
         section=t("Self-assessment"),
     )
     rows = (
-        *_offer_applying(view, found, t),
+        *_offer_applying(view, preview, t),
         *current_page.turning,
         _offer_back(view, t),
     )

@@ -105,10 +105,10 @@ def _convert_draft(table: CriteriaTable, draft: ProxyDraft) -> act.Received:
     return act.Received(answers, draft.received_on, draft.files, draft.notes)
 
 
-def preview_draft(turn: Turn, found: OpenSheet, draft: ProxyDraft) -> SheetView:
+def preview_draft(turn: Turn, open_sheet: OpenSheet, draft: ProxyDraft) -> SheetView:
     """Return the sheet as saving the draft would leave it."""
-    received = _convert_draft(_load_table(turn, found), draft)
-    return act.preview_sheet(turn.session, turn.me, found, received, turn.now)
+    received = _convert_draft(_load_table(turn, open_sheet), draft)
+    return act.preview_sheet(turn.session, turn.me, open_sheet, received, turn.now)
 
 
 def _render_draft(turn: Turn, opened: OpenSheet, draft: ProxyDraft, page: int = 0) -> Screen:

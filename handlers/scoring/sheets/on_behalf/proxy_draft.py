@@ -77,11 +77,11 @@ class ProxyDraft(BaseModel):
         else:
             self.totals[code] = answer.actual or ZERO
 
-    def take_table(self, found: FilledTable, t: Translator) -> None:
+    def take_table(self, table: FilledTable, t: Translator) -> None:
         """Replace all points by those of a filled table."""
         self.clear_points()
-        self.answers, self.totals = dict(found.answers), dict(found.totals)
-        self._warn(found, t)
+        self.answers, self.totals = dict(table.answers), dict(table.totals)
+        self._warn(table, t)
 
     def take_pairs(
         self,

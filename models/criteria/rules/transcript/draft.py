@@ -138,15 +138,15 @@ class TableDraft:
 
 
 def build_draft(
-    found: Transcript, answers: Sequence[DoubtAnswer], years: Sequence[int]
+    transcript: Transcript, answers: Sequence[DoubtAnswer], years: Sequence[int]
 ) -> TableDraft:
     """Return the table that the lines make with the answers; `years`: those it may be for.
 
     The draft is usable whatever is still in doubt: each doubt has a safe default.
     """
     choices = {answer.what: answer.value for answer in answers if answer.line == WHOLE}
-    root = _build_tree(found, answers)
-    stated = _uncount_bonus(root, found.total, found.grades)
+    root = _build_tree(transcript, answers)
+    stated = _uncount_bonus(root, transcript.total, transcript.grades)
     spans = list_spans(root)
     marked = [*_take_marked(root), *split_bonuses(root)]
     place_prices(root)
@@ -160,40 +160,40 @@ def build_draft(
     bonus_limits = limit_bonuses(root, bonus, spans)
     for node in (node for node in marked if not any(node is row for row in own)):
         (bonus if node.line.marked == RowKind.BONUS else minus).append(node)
-    is_below = bool(bonus) and all(node.line.row < found.total_row for node in bonus)
-    if is_below and stated == found.total == root.added + (find_cap(bonus) or ZERO):
+    is_below = bool(bonus) and all(node.line.row < transcript.total_row for node in bonus)
+    if is_below and stated == transcript.total == root.added + (find_cap(bonus) or ZERO):
         stated = root.added
     missing = None if stated is None else stated - root.added
     doubts = list(_settle_children(root, missing))
     total = root.added
-    stated = total if found.total == total else stated
+    stated = total if transcript.total == total else stated
     if not doubts and Say.ADD_UP not in choices and stated not in (None, total):
         doubts.append(
             NumberDoubt(Open.TOTAL, given=stated, found=total, offers=(DoubtAnswer(Say.ADD_UP),))
         )
     doubts = [] if Say.ENOUGH in choices else doubts
-    if _has_unused_rows(found):
+    if _has_unused_rows(transcript):
         doubts = list(map(_drop_corrections, doubts))
     unsettled = tuple(doubts)
-    year = int(choices.get(Say.YEAR) or 0) or _choose_year(found, years)
+    year = int(choices.get(Say.YEAR) or 0) or _choose_year(transcript, years)
     if year not in years:
         offers = tuple(DoubtAnswer(Say.YEAR, value=Decimal(year)) for year in years)
         doubts.insert(0, NumberDoubt(Open.YEAR, offers=offers))
     allowed = max(MOST_QUESTIONS - len(answers), year not in years)
     base = _without_frame(root.children)
     frame = None if base is root.children else root.children[0]
-    if stated is None and frame and found.lines[frame.at].points == total:
+    if stated is None and frame and transcript.lines[frame.at].points == total:
         stated = total  # “A. Điểm chuẩn: 100” above all parts is the file's total
     return TableDraft(
         base,
         bonus,
         minus,
-        choices.get(Say.CAP) or found.gain_limit or find_cap(bonus),
-        found.loss_limit or find_stated_cap(minus),
+        choices.get(Say.CAP) or transcript.gain_limit or find_cap(bonus),
+        transcript.loss_limit or find_stated_cap(minus),
         year,
         total,
         tuple(doubts[:allowed]),
-        found,
+        transcript,
         stated,
         unsettled,
         frame,
@@ -202,8 +202,8 @@ def build_draft(
     )
 
 
-def _has_unused_rows(found: Transcript) -> bool:
-    unused = (*found.unused, *(entry for line in found.lines for entry in line.unused))
+def _has_unused_rows(transcript: Transcript) -> bool:
+    unused = (*transcript.unused, *(entry for line in transcript.lines for entry in line.unused))
     return any(entry.kind is UnusedKind.ROW and entry.points for entry in unused)
 
 
@@ -213,37 +213,43 @@ def _drop_corrections(doubt: NumberDoubt) -> NumberDoubt:
     return replace(doubt, offers=offers or doubt.offers)
 
 
-def _choose_year(found: Transcript, years: Sequence[int]) -> int | None:
+def _choose_year(transcript: Transcript, years: Sequence[int]) -> int | None:
     """Return the year that the file was sent for, unless it names a later allowed one."""
-    if found.year and found.year in years and found.year > (found.sent_for or 0):
-        return found.year
-    return found.sent_for or found.year
+    if (
+        transcript.year
+        and transcript.year in years
+        and transcript.year > (transcript.sent_for or 0)
+    ):
+        return transcript.year
+    return transcript.sent_for or transcript.year
 
 
 ALIKE = 2
 """A table with half as many lines as the longest may be the one that is meant."""
 
 
-def find_chosen_table(found: Sequence[Transcript], answers: Sequence[DoubtAnswer]) -> int | None:
+def find_chosen_table(tables: Sequence[Transcript], answers: Sequence[DoubtAnswer]) -> int | None:
     """Return the index of the table that was chosen, or of the only long one; else None."""
     named = [int(answer.value or 0) for answer in answers if answer.what is Say.TABLE]
     if named:
         return named[-1]
-    longest = max(len(transcript.lines) for transcript in found)
-    likely = [at for at, transcript in enumerate(found) if ALIKE * len(transcript.lines) >= longest]
+    longest = max(len(transcript.lines) for transcript in tables)
+    likely = [
+        at for at, transcript in enumerate(tables) if ALIKE * len(transcript.lines) >= longest
+    ]
     return likely[0] if len(likely) == 1 else None
 
 
 # -- the tree -------------------------------------------------------------------------------------
 
 
-def _build_tree(found: Transcript, answers: Sequence[DoubtAnswer]) -> Node:
+def _build_tree(transcript: Transcript, answers: Sequence[DoubtAnswer]) -> Node:
     """Nest the lines by their levels, with the answers applied."""
     choices: dict[int, dict[Say, Decimal | None]] = {}
     for answer in answers:
         choices.setdefault(answer.line, {})[answer.what] = answer.value
-    path = [Node(WHOLE, Line(-1, "", found.title))]
-    for at, written in enumerate(found.lines):
+    path = [Node(WHOLE, Line(-1, "", transcript.title))]
+    for at, written in enumerate(transcript.lines):
         own = choices.get(at, {})
         line = _apply_choices(written, own)
         node = Node(at, line, levels=line.levels or Say.LEVELS in own, whole=Say.ONE_ITEM in own)

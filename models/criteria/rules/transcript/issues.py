@@ -422,18 +422,20 @@ class _Finder:
         elif key not in self.marks:
             yield Issue(IssueCause.START, remedies=remedies)
 
-    def _compare_total(self, given: Decimal, found: Decimal) -> Issue:
+    def _compare_total(self, given: Decimal, computed: Decimal) -> Issue:
         table = self.review.table
         total = table.transcript.total or given
         row = max((at for at, points in table.sums.items() if points == total), default=NO_ROW)
         key = f"points.{row}"
-        remedies = (Remedy(key, str(total + found - given)), Remedy(key)) if row >= 0 else ()
+        remedies = (Remedy(key, str(total + computed - given)), Remedy(key)) if row >= 0 else ()
         related = self._list_rows(self.review.draft.base)
         last = self.review.draft.base[-1]
-        if last.worth == found - given and (at := self.lines[last.at].row) != NO_ROW:
+        if last.worth == computed - given and (at := self.lines[last.at].row) != NO_ROW:
             kinds = tuple(Remedy(self.keys[last.at], kind) for kind in ASIDE)
-            return Issue(IssueCause.EXCESS, at, (*kinds, *remedies[:1]), "", given, found, related)
-        return Issue(IssueCause.TOTAL, row, remedies, "", given, found, related)
+            return Issue(
+                IssueCause.EXCESS, at, (*kinds, *remedies[:1]), "", given, computed, related
+            )
+        return Issue(IssueCause.TOTAL, row, remedies, "", given, computed, related)
 
     def _list_rows(self, nodes: Sequence[Node]) -> tuple[int, ...]:
         return tuple(self.lines[node.at].row for node in nodes)

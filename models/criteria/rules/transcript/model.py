@@ -189,9 +189,9 @@ class Transcript:
     """The file's owner has chosen that bonuses do not lift a sheet above the total."""
 
 
-def as_data(found: Transcript) -> dict[str, Any]:
+def as_data(transcript: Transcript) -> dict[str, Any]:
     """Convert a transcript to plain values for storage."""
-    return asdict(found)
+    return asdict(transcript)
 
 
 def from_data(data: Mapping[str, Any]) -> Transcript:

@@ -93,9 +93,9 @@ def find_represented_unit(me: Actor, period: Period) -> int:
     raise NotYourCluster
 
 
-def get_table_item(session: Session, found: OpenSheet, code: str) -> Item:
+def get_table_item(session: Session, open_sheet: OpenSheet, code: str) -> Item:
     """Return the item with this code in the sheet's criteria table. Raises UnknownItem."""
-    loaded = load_sheet_table(session, found)
+    loaded = load_sheet_table(session, open_sheet)
     item = loaded.items.get(code)
     if item is None:
         raise UnknownItem(code)
@@ -105,7 +105,7 @@ def get_table_item(session: Session, found: OpenSheet, code: str) -> Item:
 def change_points(
     session: Session,
     me: Actor,
-    found: OpenSheet,
+    open_sheet: OpenSheet,
     code: str,
     typed: str,
     reason: str,
@@ -119,12 +119,14 @@ def change_points(
     Raises UnknownItem, SheetNotHandedIn, LeftOut, OutOfRange, and what `parse_points` and
     `parse_answer` raise.
     """
-    item = get_table_item(session, found, code)
-    change = read_change(session, found, item, typed)
+    item = get_table_item(session, open_sheet, code)
+    change = read_change(session, open_sheet, item, typed)
     if change.result is not None:
-        return _recognise(session, me, found, item, change.result, change.before, reason, now)
+        return _recognise(session, me, open_sheet, item, change.result, change.before, reason, now)
     points = change.points or ZERO
-    return _agree_points(session, me, found, item, points, change.before, reason, exchange_id, now)
+    return _agree_points(
+        session, me, open_sheet, item, points, change.before, reason, exchange_id, now
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -289,7 +291,7 @@ def _said(points: Decimal | None) -> dict[str, str | None]:
 def note_item(
     session: Session,
     me: Actor,
-    found: OpenSheet,
+    open_sheet: OpenSheet,
     verb: str,
     code: str,
     now: datetime,
@@ -301,22 +303,22 @@ def note_item(
         session,
         now,
         verb,
-        f"sheet:{found.sheet.id}",
+        f"sheet:{open_sheet.sheet.id}",
         part=code,
         person_id=me.person_id,
-        unit_id=found.sheet.unit_id,
-        cluster_id=found.period.cluster_id,
+        unit_id=open_sheet.sheet.unit_id,
+        cluster_id=open_sheet.period.cluster_id,
         why=why,
         **values,
     )
 
 
-def invalidate_score_table_screens(session: Session, found: OpenSheet, me: Actor) -> None:
+def invalidate_score_table_screens(session: Session, open_sheet: OpenSheet, me: Actor) -> None:
     """Invalidate the screens of the score table, the sheet and the cluster."""
-    period = found.period
+    period = open_sheet.period
     topics = (
         score_table_topic(period.id),
-        sheet_topic(found.sheet.id),
+        sheet_topic(open_sheet.sheet.id),
         cluster_topic(period.cluster_id),
     )
     invalidate_screens(session, *topics, but=me.chat)

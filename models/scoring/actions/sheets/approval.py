@@ -35,13 +35,15 @@ def set_approval_required(
         invalidate_screens(session, people_topic(cluster_id), but=me.chat)
 
 
-def find_approver(session: Session, me: Actor, found: OpenSheet, now: datetime) -> Speaker | None:
+def find_approver(
+    session: Session, me: Actor, open_sheet: OpenSheet, now: datetime
+) -> Speaker | None:
     """Return the leader who must approve the sheet, or None if the actor may submit it.
 
     A leader needs no approval. Nor does a unit whose leaders cannot be reached, so that it does not
     miss a deadline.
     """
-    cluster_id, unit_id = found.period.cluster_id, found.sheet.unit_id
+    cluster_id, unit_id = open_sheet.period.cluster_id, open_sheet.sheet.unit_id
     if not session.get_one(Cluster, cluster_id).leaders_approve:
         return None
     people = list_representatives(session, cluster_id, local_date(now), unit_id=unit_id)
@@ -51,9 +53,9 @@ def find_approver(session: Session, me: Actor, found: OpenSheet, now: datetime) 
     return leaders[0]
 
 
-def require_approval(session: Session, me: Actor, found: OpenSheet, now: datetime) -> None:
+def require_approval(session: Session, me: Actor, open_sheet: OpenSheet, now: datetime) -> None:
     """Raise LeaderApproves if the sheet needs its leader's approval before the actor submits it."""
-    leader = find_approver(session, me, found, now)
+    leader = find_approver(session, me, open_sheet, now)
     if leader is not None:
         raise LeaderApproves(leader.name)
 

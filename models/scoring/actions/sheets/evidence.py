@@ -128,7 +128,7 @@ def attach_link(
 def add_evidence(
     session: Session,
     me: Actor,
-    found: OpenSheet,
+    open_sheet: OpenSheet,
     code: str,
     given: NewEvidence,
     caption: str,
@@ -141,20 +141,20 @@ def add_evidence(
     The caller has checked the right and the stage. `later` marks evidence added after submission,
     which does not count for the submitted points. Raises UnknownItem, ItemOver, EvidenceFull.
     """
-    sheet, period = found.sheet, found.period
-    item = load_sheet_table(session, found, draft=not later).items.get(code)
+    sheet, period = open_sheet.sheet, open_sheet.period
+    item = load_sheet_table(session, open_sheet, draft=not later).items.get(code)
     if item is None:
         raise UnknownItem(code)
-    if not later and found.entry is None:
+    if not later and open_sheet.entry is None:
         check_item_due(item, sheet, period, now)
     standing = _standing(session, sheet.id, code)
     same = next((row for row in standing if row.sha256 == given.sha256), None)
     if same is not None:
         if same.later and not later:
             same.later = False
-            _to_be_seen_again(session, found, code, now)
+            _to_be_seen_again(session, open_sheet, code, now)
         if same.later == later and _keep_caption(same, caption, now):  # what is handed in stays
-            _note(session, me, found, same, "described", now, new=_kept(same))
+            _note(session, me, open_sheet, same, "described", now, new=_kept(same))
         return _attached(same, new=False)
     if len(standing) >= PIECES_AT_MOST:
         raise EvidenceFull(PIECES_AT_MOST)
@@ -174,9 +174,9 @@ def add_evidence(
     session.add(row)
     session.flush()  # the screen that follows names the piece by its id
     verb = "linked" if given.kind is EvidenceKind.LINK else "attached"
-    _note(session, me, found, row, verb, now, new=_kept(row))
+    _note(session, me, open_sheet, row, verb, now, new=_kept(row))
     if not later:
-        _to_be_seen_again(session, found, code, now)
+        _to_be_seen_again(session, open_sheet, code, now)
     return _attached(row, new=True)
 
 

@@ -65,19 +65,21 @@ class Received:
 
 
 def preview_sheet(
-    session: Session, me: Actor, found: OpenSheet, received: Received, now: datetime
+    session: Session, me: Actor, open_sheet: OpenSheet, received: Received, now: datetime
 ) -> SheetView:
     """Return the view of the sheet as `enter_sheet` would leave it, without saving anything.
 
     Raises ComesOfPeriods, ReceivedDayNeeded.
     """
-    if is_of_periods(found.period):
+    if is_of_periods(open_sheet.period):
         raise ComesOfPeriods
-    year = min(found.period.year, local_date(found.period.opened_at).year)
+    year = min(open_sheet.period.year, local_date(open_sheet.period.opened_at).year)
     if not date(year, 1, 1) <= received.on <= local_date(now):
         raise ReceivedDayNeeded(year)
     proxy = Proxy(0, me.person_id, me.name, now, received.on, "", replacing=False)
-    return preview_entry(session, found, ProxyEntry(proxy, received.answers, received.notes), now)
+    return preview_entry(
+        session, open_sheet, ProxyEntry(proxy, received.answers, received.notes), now
+    )
 
 
 def enter_sheet(
@@ -212,22 +214,27 @@ def _read_received(session: Session, sheet_id: int, entry: ProxyEntry) -> Receiv
     return Received(entry.answers, entry.proxy.received_on, files, entry.notes)
 
 
-def discard_entry(session: Session, me: Actor, found: OpenSheet, now: datetime) -> None:
+def discard_entry(session: Session, me: Actor, open_sheet: OpenSheet, now: datetime) -> None:
     """Remove the proxy entry of a locked sheet, restore the unit's draft, and send notices.
 
     The caller has checked the right. Raises what `retire_entry` raises.
     """
-    retire_entry(session, me, found, {}, (), now)
-    set_files(session, me, found, {}, now, by_proxy=True)
-    sheet = found.sheet
+    retire_entry(session, me, open_sheet, {}, (), now)
+    set_files(session, me, open_sheet, {}, now, by_proxy=True)
+    sheet = open_sheet.sheet
     sheet.state, sheet.late_days, sheet.computed = SheetState.DRAFT, 0, {}
-    loaded = get_cached_table(session, found.period.criteria_set_id, found.content_hash)
-    sum_up(LockedSheet(session, me, found, loaded, found.targets, now))
-    people = _list_concerned(session, me, found, now)
+    loaded = get_cached_table(session, open_sheet.period.criteria_set_id, open_sheet.content_hash)
+    sum_up(LockedSheet(session, me, open_sheet, loaded, open_sheet.targets, now))
+    people = _list_concerned(session, me, open_sheet, now)
     enqueue_letters(
-        session, now, "proxy-removed", f"{sheet.id}:{found.entry_number}", people, sheet=sheet.id
+        session,
+        now,
+        "proxy-removed",
+        f"{sheet.id}:{open_sheet.entry_number}",
+        people,
+        sheet=sheet.id,
     )
-    _update_period(session, me, found, now)
+    _update_period(session, me, open_sheet, now)
 
 
 def confirm_entry(

@@ -94,20 +94,20 @@ def lock_sheet_for_editing(
 
 
 def require_editable_sheet(
-    session: Session, me: Actor, found: OpenSheet, now: datetime
+    session: Session, me: Actor, open_sheet: OpenSheet, now: datetime
 ) -> LockedSheet:
     """Return the desk for a sheet that is locked already, if it can still be changed.
 
     Raises SheetHandedIn, EnteredByProxy, PeriodOver.
     """
-    sheet, period = found.sheet, found.period
+    sheet, period = open_sheet.sheet, open_sheet.period
     if sheet.state == SheetState.SUBMITTED:
-        if not found.is_being_replaced:
-            raise EnteredByProxy if found.entry else SheetHandedIn
+        if not open_sheet.is_being_replaced:
+            raise EnteredByProxy if open_sheet.entry else SheetHandedIn
     elif is_sheet_closed(sheet, period, now):
         raise PeriodOver(sheet_closes_at(sheet, period))
-    loaded = get_cached_table(session, period.criteria_set_id, found.content_hash)
-    return LockedSheet(session, me, found, loaded, found.targets, now)
+    loaded = get_cached_table(session, period.criteria_set_id, open_sheet.content_hash)
+    return LockedSheet(session, me, open_sheet, loaded, open_sheet.targets, now)
 
 
 def sum_up(desk: LockedSheet, rows: SheetRows | None = None) -> Totals:

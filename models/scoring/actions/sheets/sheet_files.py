@@ -72,7 +72,13 @@ def _lock_own_files(
 
 
 def set_files(
-    session: Session, me: Actor, found: OpenSheet, wanted: Files, now: datetime, *, by_proxy: bool
+    session: Session,
+    me: Actor,
+    open_sheet: OpenSheet,
+    wanted: Files,
+    now: datetime,
+    *,
+    by_proxy: bool,
 ) -> None:
     """Set the unit's own files, or the proxy entry's, to `wanted`, and log each change.
 
@@ -80,12 +86,12 @@ def set_files(
     """
     if len(wanted) > FILES_AT_MOST:
         raise SheetFilesFull(FILES_AT_MOST)
-    sheet_id, new = found.sheet.id, dict(wanted)
+    sheet_id, new = open_sheet.sheet.id, dict(wanted)
     for row in list_files(session, sheet_id):
         if row.by_proxy == by_proxy and new.pop(row.sha256, None) is None:
-            _hide_file(session, me, found, row, now)
+            _hide_file(session, me, open_sheet, row, now)
     for sha256, name in new.items():
-        _add_file(session, me, found, sha256, name, now, by_proxy=by_proxy)
+        _add_file(session, me, open_sheet, sha256, name, now, by_proxy=by_proxy)
     invalidate_screens(session, sheet_topic(sheet_id), but=me.chat)
 
 

@@ -20,7 +20,7 @@ Entries = Mapping[str, Mapping[str, Any]]
 def retire_entry(
     session: Session,
     me: Actor,
-    found: OpenSheet,
+    open_sheet: OpenSheet,
     following: Entries,
     codes: Collection[str],
     now: datetime,
@@ -31,7 +31,7 @@ def retire_entry(
     receipt, and drops appraised and agreed points of the items that change, since they would
     outweigh the new ones. The log keeps them. Refuses: ObjectionsWaiting, ExplanationsWaiting.
     """
-    sheet = found.sheet
+    sheet = open_sheet.sheet
     row = session.get_one(ProxySheet, sheet.id)
     receipt = session.exec(
         select(Submission).where(Submission.sheet_id == sheet.id, Submission.number == row.number)
@@ -48,7 +48,7 @@ def retire_entry(
     if outdated:
         sheet.appraised_at = sheet.explain_until = None
     old = {"receipt": receipt.receipt, "judged": sorted({judgement.code for judgement in outdated})}
-    note_item(session, me, found, "proxy-retired", "", now, old=old)
+    note_item(session, me, open_sheet, "proxy-retired", "", now, old=old)
     receipt.withdrawn_at = now
     session.delete(row)
     session.flush()  # a correction adds a row with the same key

@@ -247,15 +247,15 @@ def _use(here: Row[Any], there: Row[Any], *, same_period: bool, unit: str = "") 
     return Use(here.id, there.code, not _same_file(here, there), period, there.year, unit)
 
 
-def find_reused_evidence(session: Session, found: OpenSheet) -> dict[int, tuple[Use, ...]]:
+def find_reused_evidence(session: Session, open_sheet: OpenSheet) -> dict[int, tuple[Use, ...]]:
     """Find the sheet's evidence that its unit also uses for another item in the same year.
 
     The same item in another period of the year is not a second use. Source: the law's principle
     *không khen thưởng nhiều lần cho một thành tích* (one achievement is rewarded once).
     """
-    rows = fetch_prepared(session, _USED_BY_UNIT, **_where(found))
+    rows = fetch_prepared(session, _USED_BY_UNIT, **_where(open_sheet))
     uses: dict[int, tuple[Use, ...]] = {}
-    for here, there in _pairs([row for row in rows if row.sheet_id == found.sheet.id], rows):
+    for here, there in _pairs([row for row in rows if row.sheet_id == open_sheet.sheet.id], rows):
         if here.code != there.code:
             use = _use(here, there, same_period=there.sheet_id == here.sheet_id)
             uses[here.id] = (*uses.get(here.id, ()), use)
@@ -263,20 +263,20 @@ def find_reused_evidence(session: Session, found: OpenSheet) -> dict[int, tuple[
 
 
 def cross_duplicates(
-    session: Session, me: Actor, found: OpenSheet, today: date
+    session: Session, me: Actor, open_sheet: OpenSheet, today: date
 ) -> dict[int, tuple[Use, ...]]:
     """Find the sheet's evidence that other units also use, as far as the actor may see both.
 
     A unit is not told of others before the table is open, whatever office it holds.
     """
-    rows = fetch_prepared(session, _USED_BY_UNIT, **_where(found))
-    mine = [row for row in rows if row.sheet_id == found.sheet.id]
-    if not mine or _is_for_others(build_reader(session, me, found.period, today), found):
+    rows = fetch_prepared(session, _USED_BY_UNIT, **_where(open_sheet))
+    mine = [row for row in rows if row.sheet_id == open_sheet.sheet.id]
+    if not mine or _is_for_others(build_reader(session, me, open_sheet.period, today), open_sheet):
         return {}
     others = session.execute(
         _USED_BY_OTHERS,
         {
-            **_where(found),
+            **_where(open_sheet),
             "files": [row.sha256 for row in mine if row.sha256],
             "decisions": [row.doc_key for row in mine if row.doc_key],
         },
@@ -285,7 +285,7 @@ def cross_duplicates(
     names = unit_names(session, [row.Sheet.unit_id for row in seen], today)
     uses: dict[int, tuple[Use, ...]] = {}
     for here, there in _pairs(mine, seen):
-        same = there.Period.id == found.period.id
+        same = there.Period.id == open_sheet.period.id
         use = _use(here, there, same_period=same, unit=names[there.Sheet.unit_id][1])
         uses[here.id] = (*uses.get(here.id, ()), use)
     return uses

@@ -241,9 +241,9 @@ class SheetView:
         return self.items[next_code] if next_code and next_code != code else None
 
 
-def sheet_status(found: OpenSheet, now: datetime) -> SheetStatus:
+def sheet_status(open_sheet: OpenSheet, now: datetime) -> SheetStatus:
     """Return a sheet's status, without its items."""
-    return _status(found, now)
+    return _status(open_sheet, now)
 
 
 def _status(open_sheet: OpenSheet, now: datetime) -> SheetStatus:
@@ -306,7 +306,7 @@ def my_sheet(
 
 def sheet_view(
     session: Session,
-    found: OpenSheet,
+    open_sheet: OpenSheet,
     now: datetime,
     viewer: int | None = None,
     part: frozenset[str] | None = None,
@@ -318,16 +318,18 @@ def sheet_view(
     unit, gets the draft that is to replace it. `part` limits the view and its sums to these item
     codes. `rows` are the sheet's rows, if this transaction has read them since their last change.
     """
-    sheet, period = found.sheet, found.period
+    sheet, period = open_sheet.sheet, open_sheet.period
     receipt = _receipt(session, sheet)
-    status = _status(found, now)
+    status = _status(open_sheet, now)
     files = (
-        len(select_handed_in(list_files(session, status.sheet_id), found.entry)) if receipt else 0
+        len(select_handed_in(list_files(session, status.sheet_id), open_sheet.entry))
+        if receipt
+        else 0
     )
-    if found.entry and not (viewer and found.is_being_replaced):
-        view = _view_entry(session, found, found.entry, status, part)
+    if open_sheet.entry and not (viewer and open_sheet.is_being_replaced):
+        view = _view_entry(session, open_sheet, open_sheet.entry, status, part)
         return replace(view, receipt=receipt, files=files) if part is None else view
-    loaded = get_cached_table(session, period.criteria_set_id, found.content_hash)
+    loaded = get_cached_table(session, period.criteria_set_id, open_sheet.content_hash)
     if part is not None:
         loaded = restrict_to_items(loaded, part)
     rows = rows or load_sheet_rows(session, status.sheet_id)
@@ -335,7 +337,7 @@ def sheet_view(
     totals = add_up_answers(
         loaded,
         answers,
-        found.targets,
+        open_sheet.targets,
         status.late_days,
         period,
         sheet.computed,
@@ -347,7 +349,7 @@ def sheet_view(
             code,
             entries.get(code),
             answers.get(code),
-            found.targets,
+            open_sheet.targets,
             totals,
             proofs.get(code, NO_PROOF),
         )
@@ -360,11 +362,11 @@ def sheet_view(
     if part is not None:
         status = replace(_with_totals(status, totals), late_points=ZERO)
         return SheetView(status, loaded, items, totals, receipt=None)
-    if found.entry:
+    if open_sheet.entry:
         draft = replace(status, state=SheetState.DRAFT, editable=True, replaces=status.proxy)
         status, receipt = replace(_with_totals(draft, totals), proxy=None), None
     view = SheetView(status, loaded, items, totals, receipt, files=files)
-    return _add_editing_aids(session, view, found, viewer, now) if status.editable else view
+    return _add_editing_aids(session, view, open_sheet, viewer, now) if status.editable else view
 
 
 def _add_editing_aids(
@@ -392,21 +394,23 @@ def _with_totals(status: SheetStatus, totals: Totals) -> SheetStatus:
     )
 
 
-def load_sheet_table(session: Session, found: OpenSheet, *, draft: bool = False) -> Loaded:
+def load_sheet_table(session: Session, open_sheet: OpenSheet, *, draft: bool = False) -> Loaded:
     """Return the table that the sheet is scored by, or the one for the unit's own `draft`."""
-    loaded = get_cached_table(session, found.period.criteria_set_id, found.content_hash)
-    return adapt_table(loaded, found.entry.answers) if found.entry and not draft else loaded
+    loaded = get_cached_table(session, open_sheet.period.criteria_set_id, open_sheet.content_hash)
+    return (
+        adapt_table(loaded, open_sheet.entry.answers) if open_sheet.entry and not draft else loaded
+    )
 
 
 def preview_entry(
-    session: Session, found: OpenSheet, entry: ProxyEntry, now: datetime
+    session: Session, open_sheet: OpenSheet, entry: ProxyEntry, now: datetime
 ) -> SheetView:
     """Build a sheet's view with an unsaved proxy entry. Receipt on the due day is not late."""
-    status, period = _status(found, now), found.period
+    status, period = _status(open_sheet, now), open_sheet.period
     days = max((entry.proxy.received_on - local_date(status.due_at)).days, 0)
     fine = late_points(days, period.late_per_day, period.late_cap)
     status = replace(status, late_days=days, late_points=fine, proxy=entry.proxy)
-    return _view_entry(session, found, entry, status, None, saved=False)
+    return _view_entry(session, open_sheet, entry, status, None, saved=False)
 
 
 def _view_entry(
