@@ -118,6 +118,7 @@ from handlers.voting.open_votes import (
 from handlers.voting.open_votes import cancelling as vote_cancelling
 from handlers.voting.outcome import (
     results,
+    results_letters,
     results_text,
     slip_count,
     tellers,

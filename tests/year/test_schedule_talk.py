@@ -7,7 +7,7 @@ import pytest
 from models.meetings.tables import Meeting
 from models.people.tables import EmulationYear
 from models.reminders.queries import list_all_duties
-from models.scoring.queries.period import accepted_until
+from models.scoring.queries.sheet_deadlines import accepted_until
 from models.scoring.tables import PeriodCode
 from models.shared.audit import Audit
 from models.shared.messaging_tables import Letter

@@ -15,7 +15,7 @@ from handlers.reminders.public_duties_view import describe_public_duties, format
 from handlers.reminders.reminders import load_public_duties
 from handlers.screen import join_lines, join_paragraphs
 from handlers.turn import Turn
-from handlers.voting.outcome.results import select_announced
+from handlers.voting.outcome.results_letters import select_announced
 from models.meetings.queries.notices import list_coming_meetings, load_meeting_notice
 from models.people.rules.zalo_posts import GroupQuestion, PostTopic
 from models.people.tables import Cluster

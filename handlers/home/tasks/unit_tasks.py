@@ -21,7 +21,8 @@ from models.people.queries.consent import find_approvers, list_hall_people, list
 from models.people.tables import Role
 from models.scoring.queries.appraisal_overview import AppraisalSummary
 from models.scoring.queries.latest_period import Glance
-from models.scoring.queries.period import is_of_periods, is_sheet_closed, sheet_due
+from models.scoring.queries.period import is_of_periods
+from models.scoring.queries.sheet_deadlines import is_sheet_closed, sheet_due
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet, SheetState
 from models.shared.duties import DutyKind

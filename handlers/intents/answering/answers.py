@@ -44,9 +44,9 @@ from handlers.scoring.score_table.ranking import read_table
 from handlers.screen import Button, Screen, button, join_lines
 from handlers.turn import Turn
 from models.scoring.access import period_for
-from models.scoring.queries.period import accepted_until
 from models.scoring.queries.progress_board import BoardStatus, UnitRow
 from models.scoring.queries.score_table.scores import ScoreTable
+from models.scoring.queries.sheet_deadlines import accepted_until
 from models.scoring.queries.sheets.sheet import SheetStatus, my_sheet
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode, SheetState

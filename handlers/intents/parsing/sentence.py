@@ -12,6 +12,7 @@ from typing import Any, NamedTuple, Self
 from unicodedata import normalize
 
 from handlers.intents.definitions import load_matcher
+from handlers.intents.parsing.regional_words import find_standard_words
 from models.shared.text import fold_text
 
 BREAKS = frozenset(",;:?")
@@ -22,33 +23,6 @@ _TOKEN = re.compile(
     r"|(?P<word>[đĐdD]/[cC]\b|[^\W_]+(?:['’][a-z]+)?)|(?P<sign>[,;:?.!\n]|(?<= )[-–](?= ))"
 )
 _TONE_PLACES = {"oà": "òa", "oá": "óa", "oả": "ỏa", "oạ": "ọa", "uỷ": "ủy", "uỳ": "ùy"}
-_VARIANTS = """
-    tui=tôi tớ=tôi tụi=chúng bọn=chúng hông=không hổng=không hem=không nỏ=không khum=không
-    hong=không hôg=không chửa=chưa rùi=rồi ròi=rồi rui=rồi gởi=gửi goi=gửi mần=làm răng=sao
-    rứa=vậy rua=vậy dậy=vậy dzậy=vậy zậy=vậy ni=này nớ=đó nì=này chừ=giờ bữa=hôm bua=hôm
-    giùm=giúp dùm=giúp gium=giúp nghen=nhé hen=nhé nghe=nhé nha=nhé nhá=nhé hỉ=nhỉ hè=nhỉ
-    vầng=vâng í=đó vc=việc s=sao sl=số_liệu đk=đăng_ký mí=mấy ri=vậy nt=nhắn_tin t=tôi hổm=hôm
-    giở=mở dìa=về chớ=chứ hén=nhỉ nhể=nhỉ ngó=xem vô=vào biểu=bảo nạp=nộp nhứt=nhất mô=nào
-    chi=gì kì=kỳ lí=lý kí=ký đ/c=đồng_chí d/c=đồng_chí ổng=ông bả=bà bển=bên_đó trển=trên
-"""
-_STANDARD = {
-    variant: tuple(words.split("_"))
-    for variant, words in (entry.split("=") for entry in _VARIANTS.split())
-}
-_ONLY_WHERE = {
-    "mô": r"mô(?! (hình|tả|hinh))",
-    "chi": r"(cái|việc|làm|thiếu|có|những|tin|là|mục|mần|nộp) chi(?! (cục|nhánh|tiết|tiêu|bộ))",
-    "nha": r"nha(?! nuoc| khach| van)",
-    "hen": r"hen\W*$",
-    "nghe": r"nghe\W*$",
-    "biểu": r"(?<!đại )(?<!phát )(?<!tiêu )biểu (mấy|họ|tụi|bên|các)",
-    "chớ": r"chớ(?! (nhắn|nhắc|gửi|báo))",
-    "t": r"(?<![0-9] )(?<![0-9])\bt\b",
-    "nạp": r"(?<!kết )nạp",
-    "goi": r"goi (bang|bai|bao|minh|file|anh)",
-    "hong": r"hong(?! [a-z]+ (di|du|pho))",
-}
-"""Variants that are also ordinary words, and the surroundings in which they are variants."""
 
 
 class Token(NamedTuple):
@@ -190,16 +164,9 @@ def _normalise_token(match: re.Match[str]) -> tuple[str, ...]:
         return (typed if typed in BREAKS else "," if typed in "-–" else ";",)
     if match["literal"]:
         return (typed,)
-    if typed in _STANDARD and _is_variant(typed, match):
-        return _STANDARD[typed]
+    if standard := find_standard_words(match):
+        return standard
     spelt = load_matcher().split(typed)
     if typed.isascii() or spelt != (fold_text(typed),):
         return spelt
     return (typed[:-2] + _TONE_PLACES.get(typed[-2:], typed[-2:]),)
-
-
-def _is_variant(word: str, match: re.Match[str]) -> bool:
-    if match[0].istitle() and match.start():  # part of a name
-        return False
-    around = match.string[max(match.start() - 8, 0) : match.end() + 16].lower()
-    return word not in _ONLY_WHERE or bool(re.search(_ONLY_WHERE[word], around))

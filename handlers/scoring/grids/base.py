@@ -19,7 +19,7 @@ from handlers.turn import Turn
 from models.criteria.refusals import TableChanged
 from models.criteria.rules.table import CriteriaTable, Group, Item
 from models.scoring.access import OpenSheet
-from models.scoring.queries.period import sheet_closes_at, sheet_due
+from models.scoring.queries.sheet_deadlines import sheet_closes_at, sheet_due
 from models.scoring.queries.sheets.evidence import Uses, list_evidence_pieces
 from models.scoring.queries.sheets.revision import find_last_change
 from models.scoring.queries.sheets.sheet import ItemState, SheetView, sheet_status

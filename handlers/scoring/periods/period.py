@@ -27,18 +27,14 @@ from models.scoring import access as scoring_access
 from models.scoring.actions import derived_periods
 from models.scoring.actions import period as act
 from models.scoring.queries.derived_periods import load_source_periods
-from models.scoring.queries.period import (
-    PeriodState,
-    accepted_until,
-    find_cancelled,
-    periods_in,
-)
+from models.scoring.queries.period import PeriodState, find_cancelled, periods_in
 from models.scoring.queries.progress_board import (
     find_sheet_id,
     latest_period,
     list_cluster_periods,
     opened_codes,
 )
+from models.scoring.queries.sheet_deadlines import accepted_until
 from models.scoring.refusals import PeriodExists, PeriodNotInTable
 from models.scoring.rules.periods import find_period_days
 from models.scoring.tables import REVIEWS, Period, PeriodCode

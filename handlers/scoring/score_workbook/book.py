@@ -11,7 +11,7 @@ from decimal import Decimal
 from io import BytesIO
 from typing import TYPE_CHECKING
 
-from handlers.criteria.sheetbook.layout import compute_row_height
+from handlers.criteria.sheetbook.styles import compute_row_height
 from handlers.documents.cell_names import name_cell
 from handlers.documents.paper.letterhead import format_roman
 from handlers.documents.paper.typesetting import unescape_text

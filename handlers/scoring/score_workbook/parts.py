@@ -12,7 +12,8 @@ from handlers.criteria.sheetbook.cells import (
     format_formula_number,
     limit_formula,
 )
-from handlers.criteria.sheetbook.layout import compute_row_height, write_max_points
+from handlers.criteria.sheetbook.layout import write_max_points
+from handlers.criteria.sheetbook.styles import compute_row_height
 from handlers.documents.cell_names import name_cell
 from handlers.documents.paper.typesetting import unescape_text
 from handlers.i18n import Translator

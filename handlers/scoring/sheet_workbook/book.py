@@ -36,11 +36,8 @@ from handlers.criteria.sheetbook.layout import (
     RESULT,
     TARGET,
     UNIT,
-    BandFormats,
     Heading,
     ItemBlock,
-    Style,
-    compute_row_height,
     compute_sheet_stamp,
     lay_out_sheet,
     list_level_labels,
@@ -50,6 +47,7 @@ from handlers.criteria.sheetbook.layout import (
     to_cell_number,
     write_max_points,
 )
+from handlers.criteria.sheetbook.styles import BandFormats, Style, compute_row_height
 from handlers.documents.file_names import build_file_name, name_period_in_file
 from handlers.formatting import period_of
 from handlers.i18n import Translator

@@ -20,7 +20,7 @@ from models.criteria.rules.answers import Answer
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.kinds.rule import Compared, Working
 from models.criteria.rules.table import Item
-from models.scoring.queries.period import item_due
+from models.scoring.queries.sheet_deadlines import item_due
 from models.scoring.queries.sheets.sheet import ItemState, SheetView
 from models.scoring.rules.evidence import asked_types
 from models.shared.points import ZERO, round_points

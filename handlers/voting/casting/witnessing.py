@@ -16,6 +16,7 @@ from handlers.voting.conference.chair_view import redraw_step
 from handlers.voting.next_screen import find_chair_screen
 from handlers.voting.outcome import results
 from handlers.voting.outcome.hands_words import list_reservations
+from handlers.voting.outcome.results_letters import write_results_letter
 from handlers.voting.words import format_title
 from models.people.access import Right, extend_head_rights_to_year, list_own_unit_ids, may
 from models.people.queries.members import member_units
@@ -325,7 +326,7 @@ def write_counted_hands(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     reader = _load_reader(turn, params["agenda"])
     hands = _list_own_hands(turn, reader, MotionState.CLOSED)
     hands = [hand for hand in hands if hand.motion.opening == params["opening"]]
-    message = results.write_results_letter(turn, params)
+    message = write_results_letter(turn, params)
     return view.add_own_hands(message, hands, reader, turn.t) if message and hands else message
 
 

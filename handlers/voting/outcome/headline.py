@@ -7,7 +7,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.turn import Turn
-from handlers.voting.outcome.results import select_announced
+from handlers.voting.outcome.results_letters import select_announced
 from handlers.voting.outcome.results_view import name_verdict
 from handlers.voting.outcome.results_words import describe_outcome
 from handlers.voting.words import format_vote_number

@@ -20,7 +20,7 @@ from models.people.tables import (
     holds_office_on,
     valid_on,
 )
-from models.scoring.queries.period import days_late
+from models.scoring.queries.sheet_deadlines import days_late
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import NOT_CANCELLED, NOT_EXCUSED, Period, PeriodCode, Sheet, SheetState
 from models.shared.dates import local_date

@@ -14,7 +14,8 @@ from models.people.queries.members import list_other_people, member_units
 from models.scoring.access import lock_period_with_right
 from models.scoring.actions.period import move_deadline
 from models.scoring.actions.time_limits import set_timer
-from models.scoring.queries.period import accepted_until, find_period
+from models.scoring.queries.period import find_period
+from models.scoring.queries.sheet_deadlines import accepted_until
 from models.scoring.queries.time_limits import Timer, list_limits
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode

@@ -18,7 +18,8 @@ from models.meetings.tables import MeetingKind
 from models.people.tables import Office
 from models.reminders.duties.active_subjects import Survey
 from models.reminders.duties.calendar import ASKED_AFTER, Heads, list_responsible_heads
-from models.scoring.queries.period import accepted_until, periods_in
+from models.scoring.queries.period import periods_in
+from models.scoring.queries.sheet_deadlines import accepted_until
 from models.scoring.rules.periods import A_WEEK, find_period_days, usual_due
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import (

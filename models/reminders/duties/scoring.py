@@ -11,7 +11,7 @@ from models.criteria.queries import get_cached_table
 from models.criteria.tables import CriteriaSet
 from models.reminders.duties import appraisal
 from models.reminders.duties.active_subjects import Survey
-from models.scoring.queries.period import accepted_until, item_due
+from models.scoring.queries.sheet_deadlines import accepted_until, item_due
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import (
     NOT_EXCUSED,

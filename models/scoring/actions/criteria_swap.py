@@ -23,8 +23,8 @@ from models.scoring.actions.sheets.evidence import include_late_evidence
 from models.scoring.actions.sheets.proxy import discard_entry
 from models.scoring.actions.sheets.submission import compute_leaders
 from models.scoring.queries.criteria_swap import Swap, plan_swap
-from models.scoring.queries.period import sheet_due
 from models.scoring.queries.progress_board import Targets, period_sheets
+from models.scoring.queries.sheet_deadlines import sheet_due
 from models.scoring.refusals import SwapChanged
 from models.scoring.rules.proxy import ProxyEntry
 from models.scoring.rules.stages import Stage

@@ -16,8 +16,9 @@ from models.scoring.actions.period_helpers import (
     refresh_period,
     require_running,
 )
-from models.scoring.queries.period import is_of_periods, sheet_due
+from models.scoring.queries.period import is_of_periods
 from models.scoring.queries.progress_board import period_sheets
+from models.scoring.queries.sheet_deadlines import sheet_due
 from models.scoring.refusals import AnsweredAlready, ComesOfPeriods, NeedsNoTime, NoMoreTime
 from models.scoring.tables import SheetState
 from models.shared.dates import local_date

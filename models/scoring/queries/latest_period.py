@@ -7,7 +7,7 @@ from sqlalchemy import bindparam
 from sqlmodel import Session, col
 
 from models.people.tables import Mandate, has_account, valid_on
-from models.scoring.queries.period import is_sheet_closed
+from models.scoring.queries.sheet_deadlines import is_sheet_closed
 from models.scoring.tables import NOT_CANCELLED, NOT_EXCUSED, Period, ProxySheet, Sheet, SheetState
 from models.shared.dates import local_date
 from models.shared.tables import TODAY, select_columns

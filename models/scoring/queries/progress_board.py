@@ -28,13 +28,8 @@ from models.people.tables import (
     valid_on,
 )
 from models.scoring.access import list_entries
-from models.scoring.queries.period import (
-    PeriodState,
-    days_late,
-    is_sheet_closed,
-    period_state,
-    sheet_due,
-)
+from models.scoring.queries.period import PeriodState, period_state
+from models.scoring.queries.sheet_deadlines import days_late, is_sheet_closed, sheet_due
 from models.scoring.queries.sheets.evidence import proven_in_period
 from models.scoring.queries.sheets.proxy import adapt_table
 from models.scoring.queries.sheets.sheet import add_up_answers, has_lateness_deduction

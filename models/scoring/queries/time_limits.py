@@ -7,8 +7,8 @@ from enum import StrEnum
 from sqlmodel import Session
 
 from models.people.queries.members import member_units
-from models.scoring.queries.period import is_sheet_closed, sheet_closes_at
 from models.scoring.queries.progress_board import sheets_in
+from models.scoring.queries.sheet_deadlines import is_sheet_closed, sheet_closes_at
 from models.scoring.refusals import WrongStage
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet, SheetState

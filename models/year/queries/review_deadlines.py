@@ -8,7 +8,8 @@ from datetime import datetime
 from sqlmodel import Session, col
 
 from models.meetings.tables import Meeting, MeetingKind
-from models.scoring.queries.period import accepted_until, find_period
+from models.scoring.queries.period import find_period
+from models.scoring.queries.sheet_deadlines import accepted_until
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
 from models.shared.tables import CLUSTERS, YEARS, fetch_prepared, select_columns

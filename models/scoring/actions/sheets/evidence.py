@@ -19,7 +19,7 @@ from models.people.outbox import invalidate_screens
 from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions.sheets.sheet import LockedSheet, require_editable_sheet, sum_up
-from models.scoring.queries.period import check_item_due
+from models.scoring.queries.sheet_deadlines import check_item_due
 from models.scoring.queries.sheets.sheet import load_sheet_table
 from models.scoring.refusals import EvidenceFull, EvidenceGone, SheetHandedIn, UnknownItem
 from models.scoring.rules.evidence import (

@@ -19,7 +19,7 @@ from models.people.access import Actor
 from models.people.outbox import invalidate_screens
 from models.scoring import access
 from models.scoring.access import OpenSheet
-from models.scoring.queries.period import (
+from models.scoring.queries.sheet_deadlines import (
     check_item_due,
     days_late,
     is_sheet_closed,

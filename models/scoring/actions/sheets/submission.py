@@ -19,8 +19,8 @@ from models.scoring.actions.sheets.approval import require_approval
 from models.scoring.actions.sheets.evidence import include_late_evidence
 from models.scoring.actions.sheets.sheet import LockedSheet, require_editable_sheet, sum_up
 from models.scoring.actions.sheets.superseding import Entries, retire_entry
-from models.scoring.queries.period import sheet_due
 from models.scoring.queries.progress_board import PeriodSheets, period_sheets
+from models.scoring.queries.sheet_deadlines import sheet_due
 from models.scoring.queries.sheets.evidence import Piece, list_evidence_pieces
 from models.scoring.queries.sheets.sheet import has_lateness_deduction
 from models.scoring.refusals import (

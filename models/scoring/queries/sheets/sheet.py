@@ -20,12 +20,11 @@ from models.criteria.rules.table import Item
 from models.people.access import Actor, Right, may
 from models.people.tables import Person
 from models.scoring.access import OpenSheet, own_sheet
-from models.scoring.queries.period import (
-    PeriodState,
+from models.scoring.queries.period import PeriodState, period_state
+from models.scoring.queries.sheet_deadlines import (
     days_late,
     find_missed_deadline,
     is_sheet_closed,
-    period_state,
     sheet_due,
 )
 from models.scoring.queries.sheets.evidence import (

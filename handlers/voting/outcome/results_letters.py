@@ -1,0 +1,66 @@
+"""Announce the results of votes in letters, to members and to the group."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from handlers import on
+from handlers.record.record_view import describe_checkpoint
+from handlers.screen import Screen
+from handlers.turn import Turn
+from handlers.voting.outcome import results_letters_view
+from handlers.voting.words import extend_letter
+from models.people.access import Right, may
+from models.record.queries import find_chain_head
+from models.voting.queries.results import (
+    ENDED,
+    Result,
+    SessionResults,
+    load_group_results,
+    session_results,
+)
+
+
+@on.letter("ballot-results")
+def write_results_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
+    """Announce the results of all votes that were opened together, once all have ended.
+
+    A vote that is declared void before the others have ended is announced alone.
+    """
+    results = session_results(turn.session, turn.me, params["agenda"])
+    together = select_announced(results, params)
+    if not together:
+        return None
+    organises = may(turn.me, results.cluster_id, Right.PREPARE)
+    screen = results_letters_view.render_results_letter(results, together, turn.t, shares=organises)
+    # In Zalo this letter is also the notification, from which a member keeps the checkpoint.
+    is_kept = turn.by_zalo and not any(result.is_provisional for result in together)
+    if not (organises or is_kept):
+        return screen
+    head = find_chain_head(turn.session, results.cluster_id, results.year)
+    return extend_letter(screen, footnote=describe_checkpoint(head, turn.t))
+
+
+@on.follow_up("ballot-results")
+def update_results_letter(turn: Turn, params: Mapping[str, Any], _told: object) -> Screen | None:
+    """Rewrite sent results that are no longer provisional."""
+    return write_results_letter(turn, params)
+
+
+@on.group_letter("ballot-counted")
+def write_results_group_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
+    """Announce the results of votes that were opened together in the cluster's group."""
+    results = load_group_results(turn.session, params["agenda"])
+    together = select_announced(results, params)
+    return (
+        results_letters_view.render_results_group_letter(results, together, turn.bot_name, turn.t)
+        if together
+        else None
+    )
+
+
+def select_announced(session: SessionResults, params: Mapping[str, Any]) -> list[Result]:
+    """Return the results that a letter announces; none while one of its votes is open."""
+    if "motion" in params:
+        return [result for result in session.results if result.motion_id == params["motion"]]
+    results = [result for result in session.results if result.opening == params["opening"]]
+    return results if all(result.state in ENDED for result in results) else []
