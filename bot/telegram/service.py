@@ -20,7 +20,7 @@ from bot.telegram.interface import Callbacks, TokenUnknownError, WebhookEndpoint
 from bot.telegram.receiver import Poller, webhook_app
 from bot.turns.events import ALLOWED_UPDATES
 from bot.web_server import serve_on_socket
-from handlers.home.welcome_view import list_commands
+from handlers.home.help_view import list_commands
 from handlers.i18n import LOCALES, translator
 from models.shared.channel_status import Receiving
 

@@ -8,7 +8,7 @@ from enum import StrEnum
 from markupsafe import Markup
 
 from handlers.formatting import bold
-from handlers.home.welcome_view import link_guides
+from handlers.home.help_view import link_guides
 from handlers.i18n import Translator
 from handlers.route import pack, url_of
 from handlers.screen import Button, Screen, join_lines, join_paragraphs, to_plain_text

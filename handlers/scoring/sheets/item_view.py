@@ -10,12 +10,7 @@ from handlers.formatting import describe_highest_points, format_with_code
 from handlers.i18n import Translator
 from handlers.layout import Layout
 from handlers.scoring.sheets.on_behalf.proxy_words import format_who_entered_sheet
-from handlers.screen import (
-    NO_WORDS,
-    InputField,
-    join_lines,
-    to_plain_text,
-)
+from handlers.screen import NO_WORDS, InputField, join_lines, to_plain_text
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.kinds.rule import Compared, Working

@@ -41,7 +41,7 @@ from models.shared.topic_names import agenda_topic, group_topic, turnout_topic
 from models.voting.queries.open_votes import OnRoll, VoteBoard, VoteProgress
 from models.voting.queries.witnessing import HandList, find_asked_last
 from models.voting.rules.motion import Absent, Method, VotingForm
-from models.voting.rules.turnout import allows_hands
+from models.voting.rules.voting_method import allows_hands
 from models.voting.tables import MotionState
 
 PER_PAGE = 7

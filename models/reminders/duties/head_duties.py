@@ -36,12 +36,7 @@ from models.scoring.tables import (
 from models.shared.dates import end_of_day, end_of_working_day, local_date, working_day_by
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, YEARS, fetch_prepared, select_columns
-from models.year.queries.calendar import (
-    MEETING_OF,
-    PERIOD_OF,
-    Key,
-    group_dates,
-)
+from models.year.queries.calendar import MEETING_OF, PERIOD_OF, Key, group_dates
 from models.year.queries.review_deadlines import Schedules, build_schedules
 from models.year.queries.suggested_dates import list_suggested_steps
 from models.year.rules.review_deadlines import Milestone

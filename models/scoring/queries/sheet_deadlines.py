@@ -6,11 +6,7 @@ from models.criteria.rules.points import closes_at, late_days
 from models.criteria.rules.table import Item
 from models.scoring.refusals import ItemOver
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import (
-    Period,
-    Sheet,
-    SheetState,
-)
+from models.scoring.tables import Period, Sheet, SheetState
 from models.shared.dates import end_of_day, local_date
 
 

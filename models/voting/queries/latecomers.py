@@ -15,7 +15,7 @@ from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.conferences.absent_voters import list_absent_voters
 from models.voting.queries.motion import map_meeting_voters
 from models.voting.rules.motion import VotingForm, choose_method, read_options
-from models.voting.rules.turnout import allows_hands
+from models.voting.rules.voting_method import allows_hands
 from models.voting.tables import Elector, Envelope, Motion, MotionState, OpenVote, ReviewSession
 
 

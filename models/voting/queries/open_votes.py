@@ -42,7 +42,7 @@ from models.voting.rules.motion import (
     read_terms,
 )
 from models.voting.rules.tally import quorum_met
-from models.voting.rules.turnout import allows_hands
+from models.voting.rules.voting_method import allows_hands
 from models.voting.tables import Elector, Motion, MotionState, ReviewSession
 
 # -- voting ---------------------------------------------------------------------------------------

@@ -23,7 +23,7 @@ from models.voting.rules.motion import (
     read_options,
     read_terms,
 )
-from models.voting.rules.turnout import allows_hands
+from models.voting.rules.voting_method import allows_hands
 from models.voting.tables import (
     IS_ENTERED,
     OWN_HAND,

@@ -1,6 +1,6 @@
 """How many units must take part before a motion can succeed."""
 
-from models.voting.rules.motion import Base, Method, MotionTerms, QuorumOn, VotingForm
+from models.voting.rules.motion import Base, Method, MotionTerms, QuorumOn
 from models.voting.rules.tally import quorum_needed
 
 
@@ -16,8 +16,3 @@ def count_voters_needed(method: Method, terms: MotionTerms, entitled: int, prese
         ]
         needed.append(terms.min_yes)
     return max(needed)
-
-
-def allows_hands(form: VotingForm, method: Method) -> bool:
-    """Say whether units can vote on such a motion by raising a hand."""
-    return form is VotingForm.OPEN and method in (Method.APPROVE, Method.CHOOSE)

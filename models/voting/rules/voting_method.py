@@ -3,7 +3,7 @@
 from enum import StrEnum
 
 from models.criteria.rules.settings import BallotRules
-from models.voting.rules.motion import MotionKind, VotingForm, get_default_voting_form
+from models.voting.rules.motion import Method, MotionKind, VotingForm, get_default_voting_form
 
 
 class Manner(StrEnum):
@@ -40,3 +40,8 @@ def find_manner(form: VotingForm, preferred: Manner) -> Manner:
     if form is VotingForm.OPEN:
         return Manner.PHONES if preferred is Manner.PHONES else Manner.HANDS
     return Manner.PAPER if form is VotingForm.PAPER else Manner.PHONES
+
+
+def allows_hands(form: VotingForm, method: Method) -> bool:
+    """Say whether units can vote on such a motion by raising a hand."""
+    return form is VotingForm.OPEN and method in (Method.APPROVE, Method.CHOOSE)

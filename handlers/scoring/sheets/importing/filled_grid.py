@@ -24,7 +24,8 @@ from handlers.file_grid import (
 )
 from handlers.i18n import Translator
 from handlers.layout import Status
-from handlers.scoring.sheets.importing.filled_table import describe_mismatched_totals, sum_points
+from handlers.scoring.sheets.importing.filled_table import sum_points
+from handlers.scoring.sheets.importing.filled_table_view import describe_mismatched_totals
 from handlers.screen import Screen, to_plain_text
 from handlers.turn import Turn
 from models.criteria.rules.table import CriteriaTable

@@ -1,6 +1,5 @@
-"""Read a sheet's points from an uploaded file, and describe what could not be read."""
+"""Read a sheet's points from an uploaded file, and compare them with the sheet."""
 
-from collections.abc import Iterator, Mapping
 from decimal import Decimal
 
 from markupsafe import Markup
@@ -9,7 +8,11 @@ from handlers.criteria.sheetbook.file import OpenedWorkbook, open_workbook
 from handlers.documents.readers.rows import read_rows
 from handlers.i18n import Translator
 from handlers.scoring.sheet_workbook.reading import WorkbookChange
-from handlers.screen import to_plain_text
+from handlers.scoring.sheets.importing.filled_table_view import (
+    describe_mismatched_totals,
+    describe_refused_cells,
+    describe_unmatched,
+)
 from handlers.turn import Turn, Upload
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.items import compute_item_points
@@ -18,9 +21,7 @@ from models.criteria.rules.table import CriteriaTable
 from models.scoring.queries.sheets.sheet import SheetView
 from models.scoring.refusals import NotOurWorkbook, ResultNeeded
 from models.scoring.rules.filled_table import FilledTable, needs_result, read_self_scores
-from models.scoring.rules.totals_only import WHOLE, collapse_parts
-
-CELL_SHOWN = 20
+from models.scoring.rules.totals_only import collapse_parts
 
 
 def find_workbook(turn: Turn, upload: Upload) -> OpenedWorkbook | None:
@@ -34,41 +35,6 @@ def find_workbook(turn: Turn, upload: Upload) -> OpenedWorkbook | None:
 def read_filled_table(content: bytes, kind: str, table: CriteriaTable) -> FilledTable:
     """Read the self-score column of a file; run it by `Turn.parse`. Raises Refusal."""
     return read_self_scores(read_rows(content, kind), table)
-
-
-def describe_refused_cells(table: FilledTable, t: Translator) -> dict[str, Markup]:
-    """Map each code whose cell was refused to the reason."""
-    return {
-        code: t(
-            "“%(cell)s” was not taken. %(why)s",
-            cell=to_plain_text(cell, CELL_SHOWN),
-            why=refusal.said(t),
-        )
-        for code, cell, refusal in table.refused
-    }
-
-
-def describe_unmatched(table: FilledTable, t: Translator) -> Iterator[tuple[str, Markup]]:
-    """Yield the label of each filled row that matches no item, with a warning about it."""
-    for label, cell in table.unmatched:
-        value = to_plain_text(cell, CELL_SHOWN)
-        yield f"“{label}”", t("this row matches no item; “%(cell)s” was not taken.", cell=value)
-
-
-def describe_mismatched_totals(
-    table: CriteriaTable,
-    answers: Mapping[str, Answer],
-    totals: Mapping[str, Decimal],
-    t: Translator,
-) -> Iterator[tuple[str, Markup]]:
-    """Yield each written total that the answers do not add up to, with both numbers."""
-    sums = sum_sheet(collapse_parts(table, answers), answers)
-    for code, written in totals.items():
-        added = sums.final if code == WHOLE else sums.by_part[code]
-        # Many forms put their total above the bonus and the deductions.
-        if written != added and not (code == WHOLE and written == sums.base):
-            params = {"written": t.points(written), "added": t.points(added)}
-            yield code, t("%(written)s is written, but the points add up to %(added)s.", **params)
 
 
 def sum_points(table: CriteriaTable, filled: FilledTable) -> Decimal:

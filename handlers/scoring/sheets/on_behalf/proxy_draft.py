@@ -11,7 +11,7 @@ from unicodedata import normalize
 from pydantic import BaseModel
 
 from handlers.i18n import Translator
-from handlers.scoring.sheets.importing.filled_table import (
+from handlers.scoring.sheets.importing.filled_table_view import (
     describe_refused_cells,
     describe_unmatched,
 )

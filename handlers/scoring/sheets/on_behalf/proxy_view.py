@@ -6,17 +6,13 @@ from datetime import date, timedelta
 
 from markupsafe import Markup
 
-from handlers.formatting import (
-    format_highest_points,
-    format_with_code,
-    period_of,
-)
+from handlers.formatting import format_highest_points, format_with_code, period_of
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Figure, Layout, Status
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.scoring.buttons import make_back_row, set_button_role
-from handlers.scoring.sheets.importing.filled_table import describe_mismatched_totals
+from handlers.scoring.sheets.importing.filled_table_view import describe_mismatched_totals
 from handlers.scoring.sheets.item_view import format_answer
 from handlers.scoring.sheets.on_behalf.proxy_draft import ProxyDraft
 from handlers.scoring.sheets.sheet_view import make_part_entry

@@ -1,0 +1,82 @@
+"""The help screen, its links to the guides, and the menu of commands."""
+
+from markupsafe import Markup
+
+from handlers.formatting import make_home_row
+from handlers.i18n import Translator
+from handlers.layout import Details, Layout
+from handlers.route import GUIDES_PATH
+from handlers.screen import Button, Screen, compose, join_lines, join_paragraphs, to_plain_text
+from models.people.access import Seat
+from models.people.tables import Office
+
+
+def list_commands(t: Translator) -> list[tuple[str, str]]:
+    """Return the name and description of each command."""
+    return [
+        ("start", t("What is to be done now").unescape()),
+        ("tasks", t("All that the unit has to do").unescape()),
+        ("bieuquyet", t("Quick vote").unescape()),
+        ("settings", t("Language, notices, cluster at hand").unescape()),
+        ("help", t("How to use the bot").unescape()),
+    ]
+
+
+def list_guides(seat: Seat | None, t: Translator) -> list[tuple[Markup, str]]:
+    """Return the title and the path of each guide that this person needs."""
+    if seat is None:
+        return []
+    guides = [(t("Open the guide for representatives"), f"{GUIDES_PATH}dai-dien")]
+    if Office.HEAD in seat.offices:
+        guides.append((t("Open the guide for the head of the cluster"), f"{GUIDES_PATH}cum-truong"))
+    return guides
+
+
+def link_guides(seat: Seat | None, page: str, t: Translator) -> Markup:
+    """Return a line with the address of each guide; nothing if the page has no address.
+
+    Text, not buttons: Telegram refuses a whole message whose button has a local address.
+    """
+    guides = list_guides(seat, t) if page else []
+    return join_lines(
+        *(Markup("{}: {}{}").format(name, page.rstrip("/"), to) for name, to in guides)
+    )
+
+
+def render_help(
+    seat: Seat | None, t: Translator, *, by_page: bool = False, page: str = ""
+) -> Screen:
+    """Explain how to use the bot, for this person's role and for a chat or the page."""
+    tips = join_paragraphs(
+        t("Numbers may be written with a comma or a point: 92,5 or 92.5."),
+        t(
+            "In the list of a section several answers may be typed at once, a line for each: "
+            "the item's number, an equals sign, the result."
+        ),
+        seat is not None
+        and Office.HEAD in seat.offices
+        and t(
+            "The head of the cluster opens periods, follows the board, reminds and "
+            "invites with the buttons of the home card."
+        ),
+    )
+    layout = Layout(
+        t("Help"),
+        body=join_paragraphs(
+            t("Press a button, or ask in your own words: “when is the deadline”, “our points”.")
+            if seat is not None
+            else t("Press a button, or type the answer when a question is asked."),
+            t(
+                "Every answer is saved at once. It is safe to stop and to go on later, on any "
+                "device."
+            ),
+            t("“Home page” in the menu ☰ always leads home.")
+            if by_page
+            else t("/start always shows the present screen again."),
+        ),
+        details=Details(t("More tips"), tips),
+        footnote="" if by_page else link_guides(seat, page, t),
+    )
+    guides = list_guides(seat, t) if by_page else []
+    rows = tuple((Button(to_plain_text(name), url=path, role="menu"),) for name, path in guides)
+    return compose(layout, (*rows, make_home_row(t)), route="help.show")

@@ -1,0 +1,51 @@
+"""Warnings about an uploaded table: refused cells, unmatched rows and totals that differ."""
+
+from collections.abc import Iterator, Mapping
+from decimal import Decimal
+
+from markupsafe import Markup
+
+from handlers.i18n import Translator
+from handlers.screen import to_plain_text
+from models.criteria.rules.answers import Answer
+from models.criteria.rules.points import sum_sheet
+from models.criteria.rules.table import CriteriaTable
+from models.scoring.rules.filled_table import FilledTable
+from models.scoring.rules.totals_only import WHOLE, collapse_parts
+
+CELL_SHOWN = 20
+
+
+def describe_refused_cells(table: FilledTable, t: Translator) -> dict[str, Markup]:
+    """Map each code whose cell was refused to the reason."""
+    return {
+        code: t(
+            "“%(cell)s” was not taken. %(why)s",
+            cell=to_plain_text(cell, CELL_SHOWN),
+            why=refusal.said(t),
+        )
+        for code, cell, refusal in table.refused
+    }
+
+
+def describe_unmatched(table: FilledTable, t: Translator) -> Iterator[tuple[str, Markup]]:
+    """Yield the label of each filled row that matches no item, with a warning about it."""
+    for label, cell in table.unmatched:
+        value = to_plain_text(cell, CELL_SHOWN)
+        yield f"“{label}”", t("this row matches no item; “%(cell)s” was not taken.", cell=value)
+
+
+def describe_mismatched_totals(
+    table: CriteriaTable,
+    answers: Mapping[str, Answer],
+    totals: Mapping[str, Decimal],
+    t: Translator,
+) -> Iterator[tuple[str, Markup]]:
+    """Yield each written total that the answers do not add up to, with both numbers."""
+    sums = sum_sheet(collapse_parts(table, answers), answers)
+    for code, written in totals.items():
+        added = sums.final if code == WHOLE else sums.by_part[code]
+        # Many forms put their total above the bonus and the deductions.
+        if written != added and not (code == WHOLE and written == sums.base):
+            params = {"written": t.points(written), "added": t.points(added)}
+            yield code, t("%(written)s is written, but the points add up to %(added)s.", **params)
