@@ -63,7 +63,7 @@ test-all: $(VENV)/.dev ## every test, with PostgreSQL, Chromium and LibreOffice 
 test-slow: $(VENV)/.dev ## only what make test leaves out
 	$(PYTEST) --tier=slow
 
-test-install: $(VENV)/.dev ## install 0.3.0 by pip, pipx and uv, upgrade, clean the caches (needs an index)
+test-install: $(VENV)/.dev ## install the last release by pip, pipx and uv, upgrade, clean the caches (needs an index)
 	$(BIN)/python -m pytest tests/operations/real_installs.py
 
 test-windows: $(VENV)/bin/python ## from set-up to a restored backup, under Wine (needs MinGW, micromamba)
