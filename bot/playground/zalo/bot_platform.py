@@ -5,6 +5,7 @@ import itertools
 import json
 from collections import Counter, deque
 from email.utils import formatdate
+from random import Random
 from typing import Any
 
 from starlette.applications import Starlette
@@ -40,6 +41,12 @@ class BotPlatform:
         self._clock, self._token, self._idle = clock, token, idle
         self.quota = quota
         self.arrivals = Arrivals()
+        self.keeps_messages = True
+        """Whether a message waits for the next poll. Public sources disagree on what Zalo does."""
+        self.dropped: list[dict[str, Any]] = []
+        """The events that met no open poll, or that `lose_share` has picked."""
+        self.open_polls = 0
+        self._lost_share, self._rng = 0.0, Random(0)  # noqa: S311 - must be repeatable
         self.lost = 0
         """How many more updates are taken from the queue but never arrive."""
         self.failures = 0
@@ -89,6 +96,11 @@ class BotPlatform:
         """Let the bot write to a person, as if they had written to it some time ago."""
         self._known.add(person)
 
+    def lose_share(self, share: float, seed: int = 0) -> None:
+        """From now on, drop this share of people's messages, whether polled or posted."""
+        self._lost_share = share
+        self._rng.seed(seed)
+
     def compose(self, person: str, text: str = "", photo: bytes = b"") -> dict[str, Any]:
         """Record a person's text or photo (with neither, a document); return its event."""
         self._known.add(person)
@@ -127,20 +139,33 @@ class BotPlatform:
 
     def write(self, person: str, text: str, photo: bytes = b"") -> None:
         """Queue a person's text or photo for a bot that polls."""
-        self._waiting.append(self.compose(person, text, photo))
-        self._news.set()
+        self.enqueue(self.compose(person, text, photo))
 
     def write_in_group(self, group: str, person: str, text: str) -> None:
         """Queue a group's message for a bot that polls, which hears it only if it is mentioned."""
         event = self.compose_in_group(group, person, text)
         if group in self.groups and f"@{BOT_NAME}" in text:
+            self.enqueue(event)
+
+    def enqueue(self, event: dict[str, Any]) -> None:
+        """Offer an event to a bot that polls. An open poll takes only one."""
+        has_taker = self.keeps_messages or self.open_polls > len(self._waiting)
+        if self._rng.random() < self._lost_share or not has_taker:
+            self.dropped.append(event)
+        else:
             self._waiting.append(event)
             self._news.set()
 
     async def post(self, event: dict[str, Any]) -> int:
-        """Call the bot's webhook with an event; return its status, or 0 if there is none."""
+        """Call the bot's webhook with an event; return its status, or 0 if there is none.
+
+        A dropped event counts as 200, since its writer notices nothing.
+        """
         if not self.webhook or self.deliver is None or self.webhook_outcome != WEBHOOK_OK:
             return 0
+        if self._rng.random() < self._lost_share:
+            self.dropped.append(event)
+            return 200
         body = json.dumps({"ok": True, "result": event}).encode()
         return await self.deliver(body, {"X-Bot-Api-Secret-Token": self._secret})
 
@@ -154,8 +179,7 @@ class BotPlatform:
             if self.failures:
                 self.failures -= 1
                 raise BotError(403, "Internal server error")  # noqa: TRY301
-            body = await request.json() if await request.body() else {}
-            result = await method(body)
+            result = await method(await _read_parameters(request))
         except BotError as error:
             reply = {"ok": False, "error_code": error.code, "description": error.description}
             return self._answer(reply)
@@ -204,13 +228,17 @@ class BotPlatform:
             raise BotError(400, "A webhook is set")
         if self.stuck:
             return self.stuck
+        self.open_polls += 1
         try:
             async with asyncio.timeout(min(self._idle, float(body.get("timeout", 30)))):
                 while not self._waiting:
                     self._news.clear()
                     await self._news.wait()
         except TimeoutError:
-            raise BotError(408, "Request timeout") from None
+            if not self._waiting:
+                raise BotError(408, "Request timeout") from None
+        finally:
+            self.open_polls -= 1
         update = self._waiting.popleft()
         if self.lost:
             self.lost -= 1
@@ -242,3 +270,18 @@ class BotPlatform:
         bold = tuple((run["start"], run["len"]) for run in styles if "b" in run["st"])
         self.arrivals.append(ArrivedMessage(WAY, person, text, now, key=number, bold=bold))
         return {"message_id": number, "date": next(self._times)}
+
+
+async def _read_parameters(request: Request) -> dict[str, Any]:
+    """Read a call's parameters from its query, and from a form or JSON."""
+    parameters: dict[str, Any] = dict(request.query_params)
+    try:
+        if "form" in request.headers.get("content-type", ""):
+            parameters.update(await request.form())
+        elif await request.body():
+            parameters.update(await request.json())
+        if isinstance(styles := parameters.get("text_styles"), str):
+            parameters["text_styles"] = json.loads(styles)
+    except (ValueError, TypeError):
+        raise BotError(400, "Bad request") from None
+    return parameters
