@@ -23,6 +23,7 @@ from handlers.intents.fields.unconfirmed_text import (
 )
 from handlers.intents.replies import ScreenOpening, point_to_screen
 from handlers.intents.reply_view import render_reply
+from handlers.intents.slash_commands import serve_unknown_command
 from handlers.intents.typed_confirmations import TypedPress
 from handlers.route import get_route_name, unpack
 from handlers.routing_tables import (
@@ -83,6 +84,8 @@ def handle_event(turn: Turn, event: Event, card: Card) -> HandlerResult:
     """Call the event's handler. Raises Refusal, or DownloadNeeded for a file not yet here."""
     if event.kind == "text" and (result := _handle_typed_request(turn, event, card)):
         return result
+    if event.kind == "command" and (result := _handle_unknown_command(turn, event, card)):
+        return result
     turn = hide_conversation(turn, {"tap": event.text, "text": card.asks}.get(event.kind, ""))
     drafts = Drafts(strip_return_route(turn), card, event.text if event.kind == "tap" else "")
     result = _dispatch_by_kind(drafts.turn, event, card)
@@ -137,7 +140,7 @@ def _handle_tap(turn: Turn, event: Event, card: Card) -> HandlerResult:
 def _handle_command(turn: Turn, event: Event) -> HandlerResult:
     if not event.private:
         return HandlerResult(telegram_group.show_group_status(turn), below=True)
-    handler = COMMANDS.get(event.command, COMMANDS["start"])
+    handler = COMMANDS.get(event.command, COMMANDS["start"])  # a stranger can only join
     return HandlerResult(handler(replace(turn, text=event.text)), below=True)
 
 
@@ -154,6 +157,19 @@ def _handle_typed_request(turn: Turn, event: Event, card: Card) -> HandlerResult
         return None
     reply = interpret_text(replace(turn, text=event.text), _describe_place(turn, card))
     return None if reply is None else _serve_reply(turn, event, card, reply)
+
+
+def _handle_unknown_command(turn: Turn, event: Event, card: Card) -> HandlerResult | None:
+    """Serve a member's private command as a typed request; None if it has a handler or a code."""
+    is_member = turn.person is not None and turn.person.everywhere
+    if not (event.private and is_member) or event.command in COMMANDS:
+        return None
+    if home.looks_like_invitation_code(event.text):
+        return None
+    text = "" if is_encrypted(card.screen) else event.text  # it may be the secret choice
+    place = _describe_place(turn, card)
+    reply = serve_unknown_command(replace(turn, text=text), event.command, place)
+    return _serve_reply(turn, event, card, reply)
 
 
 def _serve_reply(turn: Turn, event: Event, card: Card, reply: Reply | TypedPress) -> HandlerResult:

@@ -14,12 +14,31 @@ from models.people.tables import Office
 def list_commands(t: Translator) -> list[tuple[str, str]]:
     """Return the name and description of each command."""
     return [
+        ("tucham", t("Score and submit the unit's sheet").unescape()),
+        ("bieuquyet", t("Open a vote, or cast yours").unescape()),
+        ("nhacviec", t("Deadlines and reminders").unescape()),
+        ("ketqua", t("Results of the votes").unescape()),
         ("start", t("What is to be done now").unescape()),
         ("tasks", t("All that the unit has to do").unescape()),
-        ("bieuquyet", t("Quick vote").unescape()),
         ("settings", t("Language, notices, cluster at hand").unescape()),
         ("help", t("How to use the bot").unescape()),
     ]
+
+
+def explain_main_jobs(seat: Seat | None, t: Translator) -> Markup:
+    """Return a line each on scoring, voting and reminders; nothing for somebody without a seat."""
+    if seat is None:
+        return Markup()
+    is_head = Office.HEAD in seat.offices
+    return join_lines(
+        t("<b>Self-scoring:</b> send /tucham to score, and /nop to submit."),
+        t("<b>Votes:</b> send /bieuquyet with your question, and /ketqua for the result.")
+        if is_head
+        else t("<b>Votes:</b> answer when the bot asks, and send /ketqua for the result."),
+        t("<b>Reminders</b> go out before each deadline. Send /nhacviec to remind the units now.")
+        if is_head
+        else t("<b>Reminders</b> come before each deadline. Send /nhacviec to see what is due."),
+    )
 
 
 def list_guides(seat: Seat | None, t: Translator) -> list[tuple[Markup, str]]:
@@ -63,6 +82,7 @@ def render_help(
     layout = Layout(
         t("Help"),
         body=join_paragraphs(
+            explain_main_jobs(seat, t),
             t("Press a button, or ask in your own words: “when is the deadline”, “our points”.")
             if seat is not None
             else t("Press a button, or type the answer when a question is asked."),

@@ -31,6 +31,8 @@ _FILLERS = frozenset(
     )
 )
 LONGEST_TERM = 4
+LONGEST_JOINED = 32
+"""The most letters that are cut into words: the longest name of a command in Telegram."""
 SHORTLIST = 10
 """How many intents have their examples compared one by one."""
 SHORTEST_CORRECTED = 3
@@ -75,6 +77,16 @@ class Matcher:
     def split(self, text: str) -> Words:
         """Return the words of a text, however it was typed."""
         return split_words(text, self._counts)
+
+    def separate_words(self, joined: str) -> Words:
+        """Cut `ketqua` into known words that follow each other in examples; else leave it whole."""
+        cuts: dict[int, Words] = {0: ()}
+        for end in range(1, min(len(joined), LONGEST_JOINED) + 1):
+            longer = ((*words, joined[start:end]) for start, words in cuts.items())
+            known = [x for x in longer if x[-1] in self._counts and self.has_phrase(x)]
+            if known:
+                cuts[end] = min(known, key=len)
+        return cuts.get(len(joined), (joined,))
 
     def find_exact(self, words: Words) -> str:
         """Return the intent that has these very words as an example; empty if none has."""

@@ -1,0 +1,66 @@
+"""A command without a handler is read as a typed request."""
+
+import random
+
+import pytest
+
+from handlers.home.help_view import list_commands
+from handlers.i18n import translator
+from handlers.intents.definitions import load_matcher
+from models.scoring.tables import Entry
+
+
+@pytest.mark.parametrize("words", ["ket qua", "tu cham", "nop", "bang xep hang", "remind", "xyz"])
+def test_a_name_is_cut_into_its_words(words):
+    assert load_matcher().separate_words(words.replace(" ", "")) == tuple(words.split())
+
+
+def test_cutting_a_name_loses_no_letter():
+    rng = random.Random(1)
+    for _ in range(200):
+        name = "".join(rng.choices(["ket", "qua", "nop", "bang", "q", "9"], k=rng.randrange(15)))
+        assert "".join(load_matcher().separate_words(name)) == name
+
+
+async def test_commands_do_what_they_say(stage):
+    stage.open_period()
+    head, member = await stage.head(), await stage.joins("Cục Hải quan")
+
+    for phone, command, words in [
+        (member, "/tucham", "Bảng tự chấm điểm"),
+        (member, "/nop", "Kiểm tra trước khi nộp"),
+        (member, "/nhacviec", "Việc cần làm"),
+        (member, "/ketqua", "Thứ hạng sẽ có khi"),
+        (member, "/xyz", "Bot chưa hiểu"),
+        (head, "/remind 9h mai nộp báo cáo", "Nhắc 2 đơn vị nộp bảng?"),
+    ]:
+        await phone.send(command)
+        assert words in phone.card
+
+
+async def test_a_command_never_answers_the_open_question(stage):
+    stage.open_period()
+    member = await stage.joins("Cục Hải quan")
+    await member.send("mục I.1.1")
+    await member.send("/95")
+    assert stage.rows(Entry) == []
+
+    await member.send("mục I.1.1")
+    await member.send("95%")
+    assert len(stage.rows(Entry)) == 1
+
+
+async def test_a_stranger_is_asked_for_her_invitation(stage):
+    stranger = stage.stranger()
+    await stranger.send("/ketqua")
+    assert "nhập mã tham gia" in stranger.card
+
+
+async def test_help_and_the_menu_begin_with_the_three_main_jobs(stage):
+    head = await stage.head()
+    await head.send("/help")
+
+    lines = [line for line in head.card.splitlines() if line][1:4]
+    assert [line.partition(":")[0] for line in lines] == ["Tự chấm điểm", "Biểu quyết", "Nhắc việc"]
+    names = [name for name, _ in list_commands(translator("vi"))]
+    assert names[:3] == ["tucham", "bieuquyet", "nhacviec"]
