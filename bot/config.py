@@ -4,7 +4,7 @@ import re
 from collections.abc import Collection, Mapping
 from contextlib import suppress
 from email.utils import parseaddr
-from ipaddress import ip_network
+from ipaddress import ip_address, ip_network
 from pathlib import Path
 from typing import Any, Literal
 from urllib.parse import urlsplit
@@ -28,6 +28,7 @@ SQLITE = "sqlite:///"
 TELEGRAM = "https://api.telegram.org"
 STORAGE = frozenset({"database_url", "files_dir", "keys_dir", "backup_dir"})
 """The settings that say where the data is."""
+_EVERY_INTERFACE = frozenset({"0.0.0.0", "[::]", "::"})  # noqa: S104 - recognised, not bound
 _MAY_BE_EMPTY = frozenset({"web_listen", "monitor_listen"})
 
 
@@ -302,6 +303,34 @@ class Config(BaseSettings):
         return [channel for channel, is_set in channels.items() if is_set]
 
     @property
+    def has_bot(self) -> bool:
+        """Whether members can come through Zalo or Telegram."""
+        return bool(self.telegram_token or self.zalo_bot_token or self.zalo_oa_app_id)
+
+    @property
+    def page_url(self) -> str:
+        """The address at which the operator opens the page; empty if there is no page."""
+        if self.public_url or not self.web_listen:
+            return self.public_url
+        host, _, port = self.web_listen.rpartition(":")
+        return f"http://{'127.0.0.1' if host in _EVERY_INTERFACE else host}:{port}"
+
+    @property
+    def is_page_reachable(self) -> bool:
+        """Whether people at other machines can open the page."""
+        is_published = bool(self.public_url or (self.web_listen and self.plain_http))
+        return is_published and not is_loopback_url(self.page_url)
+
+    @property
+    def link_url(self) -> str:
+        """The page's address in messages and invitations; empty if their readers cannot open it.
+
+        Without a bot or mail no message leaves this machine, so a trial on it keeps its links.
+        """
+        sends_messages = self.has_bot or bool(self.smtp_host)
+        return self.page_url if self.is_page_reachable or not sends_messages else ""
+
+    @property
     def public_url_has_path(self) -> bool:
         """Whether PUBLIC_URL has a path after its host. The page's own links ignore it."""
         return "/" in self.public_url.partition("://")[2]
@@ -362,6 +391,16 @@ def _is_local(host: str) -> bool:
     """Say whether a host is an IP address, or a name that only its own network knows."""
     ending = re.search(r"\.([a-z]{2,})\.?$", host.lower())
     return ending is None or ending[1] in _LOCAL_ENDINGS
+
+
+def is_loopback_url(url: str) -> bool:
+    """Say whether a URL leads whoever opens it to their own machine."""
+    host = ""
+    with suppress(ValueError):  # a name, not an IP address
+        host = urlsplit(url).hostname or ""
+        address = ip_address(host)
+        return address.is_loopback or address.is_unspecified
+    return host.rpartition(".")[2] == "localhost"
 
 
 def normalize_database_url(url: str) -> str:

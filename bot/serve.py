@@ -146,7 +146,7 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
         if config.web_listen
         else None
     )
-    address = config.public_url or ("" if token else f"http://{config.web_listen}")
+    address = config.link_url
     notifiers = create_notifiers(config, database, system_clock)
     quota = Quota(config.zalo_bot_monthly)
     chats = ZaloChats(database, system_clock, address, notifiers, quota)
@@ -160,7 +160,7 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
         address=address,
         notifiers=chats.notifiers,
         zalo=chats,
-        pusher=WebPusher(address, contact=config.choose_push_contact())
+        pusher=WebPusher(config.public_url, contact=config.choose_push_contact())
         if config.offers_push
         else None,
     )
@@ -169,7 +169,15 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
     # An administrator who chooses the mail server could read the sign-in codes.
     app.dispatcher.mail_signs_in = config.is_fixed("mail")
     visits = AdminVisits(database, system_clock)
-    admin = Services(config, database, store, system_clock, visits, lambda: app.ways.username)
+    admin = Services(
+        config,
+        database,
+        store,
+        system_clock,
+        visits,
+        lambda: app.ways.username,
+        app.dispatcher.notifier_contacts,
+    )
     try:
         if telegram is not None:
             await telegram.greet_first(make_callbacks(app))

@@ -57,7 +57,7 @@ class Turn:
     keys: Keys = field(default_factory=NoKeys, repr=False)
     """The keys of open secret ballots."""
     page: str = ""
-    """The page's public address; empty if it has none."""
+    """The page's address; empty if other people cannot open it."""
     notifier_contacts: Mapping[str, str] = field(default_factory=dict)
     """The configured kinds of notification, each with the contact at which people subscribe."""
     read: dict[tuple[int, ...], Any] = field(default_factory=dict, repr=False)

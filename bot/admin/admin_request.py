@@ -50,6 +50,7 @@ class Services:
     clock: Clock
     visits: AdminVisits
     bot_name: Callable[[], str] = str
+    notifier_contacts: Mapping[str, str] = field(default_factory=dict)
 
 
 @dataclass(slots=True)

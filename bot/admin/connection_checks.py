@@ -8,9 +8,8 @@ from dataclasses import dataclass
 from bot.admin.admin_request import Services
 from bot.admin.channel_status import send_trial_mail
 from bot.channel import ChannelError, ChatUnreachable, NotConfigured
-from bot.config import Config
+from bot.config import Config, is_loopback_url
 from bot.notifiers import create_notifiers
-from bot.page.signing_in.visitor_cookies import LOOPBACK
 from bot.telegram.interface import TokenUnknownError
 from handlers.i18n import Translator
 from models.people.tables import AddressKind
@@ -73,7 +72,7 @@ async def _try_address(config: Config, t: Translator) -> SettingsTrial:
     from bot.page.public_address import find_proxy_fault
 
     url = config.public_url
-    if url.startswith("http://") and not config.plain_http and not _is_loopback(url):
+    if url.startswith("http://") and not config.plain_http and not is_loopback_url(url):
         message = t("Nobody could sign in without HTTPS, unless the server has PLAIN_HTTP=true.")
         return SettingsTrial(good=False, said=message)
     if fault := await find_proxy_fault(url, t):
@@ -88,11 +87,6 @@ def _try_contact(config: Config, t: Translator) -> SettingsTrial:
         return SettingsTrial(good=False, said=t("Apple refuses an address at a local name."))
     message = t("The settings are accepted: %(answer)s", answer=config.push_contact)
     return SettingsTrial(good=True, said=message)
-
-
-def _is_loopback(url: str) -> bool:
-    host = url.removeprefix("http://")
-    return host in LOOPBACK or host.rpartition(":")[0] in LOOPBACK
 
 
 async def _try_telegram(config: Config) -> str:

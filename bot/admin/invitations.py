@@ -8,12 +8,12 @@ from starlette.responses import Response
 
 from bot.admin.admin_request import Visit, redirect_to, respond_with_file
 from bot.admin.clusters import find_cluster
-from bot.admin.links import find_address
 from handlers.documents.file_names import build_file_name
 from handlers.people.invitation_files import (
     WaysIn,
     build_invitations_workbook,
     format_plain_invitation,
+    get_zalo_link,
 )
 from handlers.people.invitation_slips import build_invitation_slips
 from models.admin.actions.invitations import ask_head_to_invite, describe_codes, invite_members
@@ -21,7 +21,8 @@ from models.people.actions.bulk_invitations import InvitedPerson
 
 
 def _find_ways_in(visit: Visit) -> WaysIn:
-    return WaysIn(find_address(visit.load_config()), visit.services.bot_name())
+    zalo = get_zalo_link(visit.services.notifier_contacts)
+    return WaysIn(visit.load_config().link_url, visit.services.bot_name(), zalo)
 
 
 async def create_invitations(visit: Visit) -> Response:

@@ -1,4 +1,4 @@
-"""The addresses that are printed or passed on: the page's own, and one-time links to sign in."""
+"""One-time links that sign an administrator in."""
 
 from datetime import datetime
 
@@ -10,23 +10,15 @@ from models.admin.actions.sign_in import list_keys, make_link, make_spare_link
 from models.admin.tables import AdminRole
 from models.people.tables import Cluster
 
-_EVERY_INTERFACE = {"0.0.0.0", "[::]", "::"}  # noqa: S104 - recognised, not bound
-
-
-def find_address(config: Config) -> str:
-    """Return the public address; without one, that which opens on this machine."""
-    host, _, port = config.web_listen.rpartition(":")
-    return config.public_url or f"http://{'127.0.0.1' if host in _EVERY_INTERFACE else host}:{port}"
-
 
 def create_link(session: Session, config: Config, role: AdminRole, now: datetime) -> str:
     """Return a new link. Its secret follows `#`, so that it reaches no proxy's log."""
-    return f"{find_address(config)}{ROOT}{SIGN_IN}#{make_link(session, role, now)}"
+    return f"{config.page_url}{ROOT}{SIGN_IN}#{make_link(session, role, now)}"
 
 
 def create_spare_link(session: Session, config: Config, now: datetime) -> str:
     """Return a new spare link, in place of the earlier one."""
-    return f"{find_address(config)}{ROOT}{SIGN_IN}#{make_spare_link(session, now)}"
+    return f"{config.page_url}{ROOT}{SIGN_IN}#{make_spare_link(session, now)}"
 
 
 def offer_first_link(session: Session, config: Config, now: datetime, *, watched: bool) -> str:

@@ -57,7 +57,7 @@ def create_invitations(
     )
 
     with create_output_files(paths, codes) as files:
-        ways = load_page_url_and_bot_name(config)
+        ways = load_page_url_and_bot_name(config, database)
         made = database.do(work)
         write_invitations(files, made, ways, now)
     return made

@@ -4,23 +4,28 @@ import asyncio
 import os
 import sys
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from datetime import datetime
 from pathlib import Path
 
 import typer
 
 from bot.channel import ChannelError
+from bot.clock import system_clock
 from bot.commands.terminal import err, get_translator, print_line
 from bot.config import Config
+from bot.database import Database
+from bot.notifiers import create_notifiers
 from bot.telegram.interface import TokenUnknownError
 from handlers.people.invitation_files import (
     WaysIn,
     build_invitations_text,
     build_invitations_workbook,
+    get_zalo_link,
 )
 from handlers.people.invitation_slips import build_invitation_slips
 from models.people.actions.bulk_invitations import InvitedPerson
+from models.people.tables import AddressKind
 
 EACH = "{cluster}"
 """The placeholder in a file name that asks for one file per cluster."""
@@ -79,25 +84,40 @@ def write_invitations(
             print_line(f"{path}: {len(for_it)}")
 
 
-def load_page_url_and_bot_name(config: Config) -> WaysIn:
-    """Return the page's address and the bot's name; warn if the links will not work for others."""
-    page = config.public_url or (f"http://{config.web_listen}" if config.web_listen else "")
-    t, name = get_translator(), ""
+def load_page_url_and_bot_name(config: Config, database: Database | None = None) -> WaysIn:
+    """Return where codes can be used; warn if the links will not work for others.
+
+    Zalo is asked only with a `database`, which holds an Official Account's tokens.
+    """
+    t, name, zalo = get_translator(), "", ""
     if config.telegram_token:
         with err.status(str(t("Asking Telegram for the bot's name…"))):
             name = asyncio.run(_bot_name(config))
         if not name:
             print_line(t("Telegram does not answer: the codes are without its links."), to=err)
-    if not config.public_url and name:
-        return WaysIn("", name)
-    if not config.public_url:
+    if database and (config.zalo_bot_token or config.zalo_oa_app_id):
+        zalo = asyncio.run(_fetch_zalo_link(config, database))
+        if not zalo:
+            print_line(t("Zalo does not answer: the codes are without its link."), to=err)
+    if not (config.is_page_reachable or config.has_bot):
         local = t(
             "PUBLIC_URL is not set in .env: the links and QR codes open on this machine only."
         )
         print_line(local, to=err)
         if sys.stdin.isatty() and not typer.confirm(str(t("Make them all the same?"))):
             raise typer.Exit(1)
-    return WaysIn(page, name)
+    return WaysIn(config.link_url, name, zalo)
+
+
+async def _fetch_zalo_link(config: Config, database: Database) -> str:
+    """Ask Zalo for the link to the chat; return an empty string if that fails."""
+    notifiers = create_notifiers(config, database, system_clock)
+    for kind, notifier in notifiers.items():
+        if kind is not AddressKind.MAIL:
+            with suppress(ChannelError, TimeoutError):
+                await notifier.check_connection()
+        await notifier.stop()
+    return get_zalo_link({kind: notifier.contact for kind, notifier in notifiers.items()})
 
 
 async def _bot_name(config: Config) -> str:

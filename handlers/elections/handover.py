@@ -10,7 +10,8 @@ from handlers.arguments import PageNumber
 from handlers.elections import handover_view as view
 from handlers.elections.record_term_button import make_record_term_button
 from handlers.field_kinds import OwnValue
-from handlers.people.invitation_view import format_invitation, list_invitation_links
+from handlers.people.invitation_files import find_ways_in
+from handlers.people.invitation_view import format_invitation
 from handlers.people.representatives_view import add_invitation, make_placeholder_name
 from handlers.screen import Button, Screen, button
 from handlers.turn import Turn
@@ -243,7 +244,7 @@ def invite_successor(turn: Turn, handover_id: int) -> Screen:
     state = _load_state(turn, handover_id)
     people = list_representatives(session, state.cluster_id, turn.today, unit_id=state.incoming_id)
     person = next(speaker for speaker in people if speaker.mandate_id == mandate_id)
-    links = list_invitation_links(code, turn.page, turn.bot_name)
+    links = find_ways_in(turn).links(code)
     message = format_invitation(person, state.incoming, code, links, turn.now + VALID_FOR, t)
     return add_invitation(_show_list(turn, handover_id), message, t)
 

@@ -5,7 +5,8 @@ from dataclasses import replace
 from handlers import on
 from handlers.meetings.invitation_reply import show_invitation
 from handlers.meetings.meeting import show_unit_answer
-from handlers.people.invitation_view import format_invitation, list_invitation_links
+from handlers.people.invitation_files import find_ways_in
+from handlers.people.invitation_view import format_invitation
 from handlers.route import get_route_name
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -32,7 +33,7 @@ def send_delegate_code(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
     people = list_representatives(session, cluster_id, turn.today, unit_id=unit_id)
     delegate = next(person for person in people if person.mandate_id == mandate_id)
     unit_name, _ = unit_names(session, [unit_id], turn.today)[unit_id]
-    links = list_invitation_links(code, turn.page, turn.bot_name)
+    links = find_ways_in(turn).links(code)
     message = format_invitation(delegate, unit_name, code, links, turn.now + VALID_FOR, t)
     rows = tuple(row for row in screen.rows if get_route_name(row[0].to) != "invited.code")
     notice = t("Pass this code on to comrade %(name)s only.", name=delegate.name)

@@ -1,6 +1,6 @@
 """Files with many people's invitation codes: a workbook, or messages to forward."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from handlers.documents.list_workbook.layout import DAY, ListColumn, Listing
@@ -13,8 +13,10 @@ from handlers.people.invitation_view import (
     list_invitation_links,
 )
 from handlers.screen import join_paragraphs
+from handlers.turn import Turn
 from models.people.actions.bulk_invitations import InvitedPerson
 from models.people.rules.invitation_expiry import last_day
+from models.people.tables import AddressKind
 
 SEPARATOR = "-" * 40
 """Stands between two messages, so that none is forwarded with a part of the next."""
@@ -22,14 +24,26 @@ SEPARATOR = "-" * 40
 
 @dataclass(frozen=True, slots=True)
 class WaysIn:
-    """The page and the bot at which codes can be used; either may be missing."""
+    """The page and the bots at which codes can be used; each may be missing."""
 
     page: str = ""
     bot_name: str = ""
+    zalo: str = ""
+    """The link that opens the chat in Zalo. It cannot carry a code."""
 
     def links(self, code: str) -> list[str]:
         """Return the links that open the invitation with this code."""
-        return list_invitation_links(code, self.page, self.bot_name)
+        return list_invitation_links(code, self.page, self.bot_name, self.zalo)
+
+
+def get_zalo_link(contacts: Mapping[str, str]) -> str:
+    """Return the link to the Zalo bot or else the Official Account; empty if there is neither."""
+    return contacts.get(AddressKind.ZALO_BOT) or contacts.get(AddressKind.ZALO_OA, "")
+
+
+def find_ways_in(turn: Turn) -> WaysIn:
+    """Return where the codes that are made in this turn can be used."""
+    return WaysIn(turn.page, turn.bot_name, get_zalo_link(turn.notifier_contacts))
 
 
 def build_invitations_workbook(made: Sequence[InvitedPerson], ways: WaysIn) -> bytes:

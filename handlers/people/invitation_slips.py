@@ -6,10 +6,11 @@ from io import BytesIO
 from itertools import groupby
 
 import segno
+from markupsafe import Markup
 
 from handlers.documents.paper.typesetting import Data, typeset_pdf
 from handlers.formatting import address_as_comrade, role_name
-from handlers.i18n import translator
+from handlers.i18n import Translator, translator
 from handlers.people.invitation_files import WaysIn
 from handlers.people.invitation_view import format_invitee_name, is_unnamed
 from models.people.actions.bulk_invitations import InvitedPerson
@@ -34,27 +35,41 @@ def _make_slip(invitee: InvitedPerson, ways: WaysIn) -> Data:
     t = translator(invitee.locale)
     links = ways.links(invitee.code)
     name = invitee.speaker.name
-    address = ways.page.partition("://")[2]
     return {
         "place": invitee.place,
         "name": format_invitee_name(name, t) if is_unnamed(name) else address_as_comrade(name, t),
         "purpose": t("Code for online self-scoring and voting"),
         "role": role_name(invitee.speaker.role, t),
         "code": invitee.code,
-        "how": t(
-            "Scan it with the phone's camera, or open %(address)s and type the code.",
-            address=address,
-        )
-        if ways.page
-        else t("Scan it, or open t.me/%(bot)s in Telegram and send the code.", bot=ways.bot_name)
-        if links
-        else "",
+        "how": _explain_slip(ways, t),
         "until": t(
             "Valid once, until the end of %(day)s. For this person only.",
             day=t.date(last_day(invitee.until)),
         ),
         "qr": make_qr_code(links[0]) if links else None,
     }
+
+
+def _explain_slip(ways: WaysIn, t: Translator) -> Markup:
+    """Say how to use the QR code, which holds the first link, and name the other bots."""
+    links = ways.links("")
+    if not links:
+        return Markup()
+    first, *others = (link.partition("://")[2].partition("?")[0] for link in links)
+    if ways.page:
+        how = t(
+            "Scan it with the phone's camera, or open %(address)s and type the code.",
+            address=ways.page.partition("://")[2],
+        )
+    elif ways.zalo:
+        how = t(
+            "Scan it with Zalo, or open %(address)s. Then send the bot the code.", address=first
+        )
+    else:
+        how = t("Scan it, or open t.me/%(bot)s in Telegram and send the code.", bot=ways.bot_name)
+    if not others:
+        return how
+    return Markup(" ").join((how, t("Or send the code to %(bots)s", bots=", ".join(others))))
 
 
 def make_qr_code(link: str) -> Data:

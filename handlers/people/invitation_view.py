@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from datetime import datetime
 
-from markupsafe import Markup
+from markupsafe import Markup, escape
 
 from handlers.formatting import address_as_comrade, role_name
 from handlers.i18n import Translator
@@ -12,12 +12,17 @@ from models.people.queries.members import Speaker
 from models.people.rules.invitation_expiry import last_day
 from models.shared.text import is_placeholder_name
 
+_TELEGRAM = "https://t.me/"
+_ZALO = "https://zalo.me/"
 
-def list_invitation_links(code: str, page: str, bot_name: str) -> list[str]:
-    """List the links that use a code: on the page at the address `page`, and in Telegram."""
+
+def list_invitation_links(code: str, page: str, bot_name: str, zalo: str = "") -> list[str]:
+    """List where a code is used: on the page at the address `page`, in Zalo, and in Telegram."""
     links = [f"{page}/vao#{code}"] if page else []
+    if zalo:
+        links.append(zalo)
     if bot_name:
-        links.append(f"https://t.me/{bot_name}?start={code.replace('-', '')}")
+        links.append(f"{_TELEGRAM}{bot_name}?start={code.replace('-', '')}")
     return links
 
 
@@ -42,23 +47,34 @@ def _format_addressee(speaker: Speaker, place: str, t: Translator) -> Markup:
     return t("Invitation for %(who)s – %(role)s, %(place)s", who=name, role=role, place=place)
 
 
+def _explain_code(code: str, links: Sequence[str], t: Translator) -> Markup:
+    """Give a code, and say what to do with it at the first of its links."""
+    if not links:
+        return t("The code is <code>%(code)s</code>", code=code)
+    if links[0].startswith(_ZALO):
+        return t(
+            "Open the link in Zalo, and send the bot this code: <code>%(code)s</code>", code=code
+        )
+    if links[0].startswith(_TELEGRAM):
+        return t("Press the link, or send this code to the bot: <code>%(code)s</code>", code=code)
+    return t("Open the link in any browser. The code is <code>%(code)s</code>", code=code)
+
+
+def _offer_other_link(link: str, t: Translator) -> Markup:
+    if link.startswith(_ZALO):
+        return join_lines(t("Or send the code to this bot in Zalo:"), escape(link))
+    return join_lines(t("Who uses Telegram can press this link instead:"), escape(link))
+
+
 def format_invitation(
     who: Speaker, place: str, code: str, links: Sequence[str], until: datetime, t: Translator
 ) -> Markup:
     """Format an invitation: the person, the unit, the code, its links and its expiry."""
     return join_paragraphs(
         _format_addressee(who, place, t),
-        t("Press the link, or send this code to the bot: <code>%(code)s</code>", code=code)
-        if len(links) == 1 and links[0].startswith("https://t.me/")
-        else t("Open the link in any browser. The code is <code>%(code)s</code>", code=code)
-        if links
-        else t("The code is <code>%(code)s</code>", code=code),
-        Markup("{}").format(links[0]) if links else "",
-        join_lines(
-            t("Who uses Telegram can press this link instead:"), Markup("{}").format(links[1])
-        )
-        if len(links) > 1
-        else "",
+        _explain_code(code, links, t),
+        *map(escape, links[:1]),
+        *(_offer_other_link(link, t) for link in links[1:]),
         (
             t(
                 "Valid once, until the end of %(day)s. Please pass this message on to that person "

@@ -11,7 +11,8 @@ from handlers.arguments import PageNumber
 from handlers.field_kinds import OwnValue, is_name
 from handlers.people import representatives_view as view
 from handlers.people.consent import request_consent
-from handlers.people.invitation_view import format_invitation, list_invitation_links
+from handlers.people.invitation_files import find_ways_in
+from handlers.people.invitation_view import format_invitation
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.dossier.queries.dossier import dossiers_sent
@@ -131,7 +132,7 @@ def invite_person(turn: Turn, mandate_id: int) -> Screen:
 
 def _format_invitation(turn: Turn, speaker: Speaker, place: str, code: str) -> Markup:
     """Format the message that is forwarded to the invited person."""
-    links = list_invitation_links(code, turn.page, turn.bot_name)
+    links = find_ways_in(turn).links(code)
     return format_invitation(speaker, place, code, links, turn.now + VALID_FOR, turn.t)
 
 

@@ -7,8 +7,8 @@ from handlers import on
 from handlers.arguments import PageNumber
 from handlers.field_kinds import OwnValue, is_name
 from handlers.meetings.rollcall import load_roll_as_keeper
+from handlers.people.invitation_files import find_ways_in
 from handlers.people.invitation_slips import render_qr_picture
-from handlers.people.invitation_view import list_invitation_links
 from handlers.people.representatives import load_managed_seat
 from handlers.screen import File, Screen
 from handlers.turn import Turn
@@ -101,10 +101,10 @@ def _bring_in(turn: Turn, meeting_id: int, unit_id: int, name: str) -> Screen:
     if not code:
         return follow_code(turn, meeting_id, unit_id, mandate_id)
     cluster_id, speaker, _ = load_managed_seat(turn, mandate_id)
-    links = list_invitation_links(code, turn.page, turn.bot_name)
+    links = find_ways_in(turn).links(code)
     screen = _render_code_card(turn, cluster_id, meeting_id, unit_id, speaker)
     screen = replace(screen, secrets=(view.describe_code(code, links, turn.t),))
-    if not links:
+    if turn.by_zalo or not links:
         return screen
     return screen.with_files(File("ma-qr.png", partial(render_qr_picture, links[0]), kind="photo"))
 

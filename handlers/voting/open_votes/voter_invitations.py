@@ -8,7 +8,7 @@ from markupsafe import escape
 from handlers import on
 from handlers.layout import Layout
 from handlers.paging import select_page
-from handlers.people.invitation_files import WaysIn
+from handlers.people.invitation_files import find_ways_in, format_plain_invitation
 from handlers.people.invitation_slips import build_invitation_slips, render_qr_picture
 from handlers.people.representatives_view import make_placeholder_name
 from handlers.route import pack
@@ -75,12 +75,17 @@ def issue_voter_invitation_codes(
     """Show one unit's code, so that nobody scans another's; without a unit, print them all."""
     args = (session_id, unit_id, partial(make_placeholder_name, t=turn.t))
     invitations = invite_missing_voters(turn.session, turn.me, *args, turn.now, turn.rng)
-    screen, entrances = list_missing_units(turn, session_id, page), WaysIn(turn.page, turn.bot_name)
+    screen, entrances = list_missing_units(turn, session_id, page), find_ways_in(turn)
     if not invitations:
         return screen
+    messages = tuple(escape(format_plain_invitation(person, entrances)) for person in invitations)
+    if turn.by_zalo:  # it carries no files
+        return replace(screen, secrets=messages)
     if unit_id and (links := entrances.links(invitations[0].code)):
         draw, caption = partial(render_qr_picture, links[0]), escape(invitations[0].place)
         screen = follow_unit_code(turn, session_id, page, unit_id)
+        if links[0] == entrances.zalo:  # this QR code only opens the chat
+            screen = replace(screen, secrets=messages)
         return screen.with_files(File("ma-qr.png", draw, kind="photo", caption=caption))
     return screen.with_files(
         File("phieu-moi.pdf", partial(build_invitation_slips, invitations, entrances, turn.now))
