@@ -267,6 +267,16 @@ def choose_method(kind: MotionKind, options: Sequence[Option]) -> Method:
     return Method.APPROVE
 
 
+def is_single_choice(method: Method, seats: int) -> bool:
+    """Return whether one mark makes a complete ballot."""
+    return method is Method.APPROVE or (method is Method.CHOOSE and seats == 1)
+
+
+def is_cast_by_one_tap(form: VotingForm, method: Method, seats: int) -> bool:
+    """Return whether a vote needs no confirmation: it is named, and takes one choice."""
+    return form is VotingForm.OPEN and is_single_choice(method, seats)
+
+
 def list_choices(method: Method, options: Sequence[Option]) -> tuple[str, ...]:
     """Return the keys that a ballot may mark."""
     return ANSWERS if method is Method.APPROVE else tuple(option.key for option in options)

@@ -1,0 +1,91 @@
+"""A vote's result as one sentence with its figures, the same on every channel."""
+
+from markupsafe import Markup
+
+from handlers.formatting import bold
+from handlers.i18n import Translator
+from handlers.screen import shorten_names, to_plain_text
+from handlers.voting.outcome import results_words
+from models.voting.queries.results import Result
+from models.voting.rules.motion import ABSTAIN, NO, YES, Method
+from models.voting.rules.tally import Count
+
+_OPTIONS_SHOWN = 4
+_NAMES_LENGTH = 160
+"""The characters that the names in either half of the sentence share."""
+
+
+def state_result(result: Result, t: Translator) -> Markup:
+    """Say what was decided and by how many votes; of a few secret ballots, only the turnout."""
+    count = result.count
+    if count is None or result.method is Method.COMMENT:
+        return results_words.describe_outcome(result, t)
+    decision = _name_decision(result, count, t)
+    if result.standing_correction:
+        return Markup("{}.").format(bold(t("No longer stands")))
+    if result.is_provisional:
+        decision = t("%(verdict)s (provisional)", verdict=decision)
+    if result.few:
+        return t(
+            "<b>%(decision)s</b> (%(voted)s/%(all)s units took part).",
+            decision=decision,
+            voted=count.sizes.cast,
+            all=count.sizes.entitled,
+        )
+    list_figures = _list_answers if result.method is Method.APPROVE else _list_options
+    first, *others = list_figures(result, count, t)
+    return Markup(", ").join([Markup("<b>{}: {}</b>").format(decision, first), *others]) + "."
+
+
+def _name_decision(result: Result, count: Count, t: Translator) -> Markup:
+    if result.method is Method.APPROVE:
+        verdict = t("Adopted") if result.passed else t("Not adopted")
+        # The title of an election does not say who stood alone.
+        names = [result.names[option.key].short_name for option in result.options]
+        return Markup("{} ({})").format(verdict, names[0]) if names else verdict
+    if not result.elected:
+        return t("Not decided in this round") if count.further else t("Nothing chosen")
+    winners = [result.names[key].short_name for key in result.elected]
+    if result.method is Method.RANK:
+        winners = [result.names[key].short_name for key in result.elected if count.places[key] == 1]
+    listed = to_plain_text(t.joined(winners), _NAMES_LENGTH)
+    if result.method is Method.RANK:
+        return t("%(names)s ranked first", names=listed)
+    if count.further:
+        return t("%(names)s chosen, the rest undecided", names=listed)
+    if result.lot:
+        return t("%(names)s chosen after a lot", names=listed)
+    return t("%(names)s chosen", names=listed)
+
+
+def _list_answers(result: Result, count: Count, t: Translator) -> list[Markup]:
+    size = results_words.get_base_size(result)
+    figures = [t("%(votes)s/%(size)s agree", votes=count.votes.get(YES, 0), size=size)]
+    if against := count.votes.get(NO):
+        figures.append(t("%(votes)s disagree", votes=against))
+    if abstaining := count.votes.get(ABSTAIN):
+        figures.append(t("%(votes)s with no opinion", votes=abstaining))
+    return figures
+
+
+def _list_options(result: Result, count: Count, t: Translator) -> list[Markup]:
+    """List the leading options' votes, and how many options are left out."""
+    keys = sorted(results_words.sort_option_keys(result), key=lambda key: key not in result.elected)
+    shown = keys[:_OPTIONS_SHOWN]
+    names = shorten_names([result.names[key].short_name for key in shown], _NAMES_LENGTH)
+    size = results_words.get_base_size(result)
+    figures = []
+    for key, name in zip(shown, names, strict=True):
+        votes = count.votes.get(key, 0)
+        figure = (
+            t("%(points)s points", points=votes)
+            if result.method is Method.RANK
+            else t("%(votes)s/%(size)s votes", votes=votes, size=size)
+        )
+        is_sole_winner = result.elected == (key,) and not count.further
+        figures.append(
+            figure if is_sole_winner else t("%(name)s has %(figure)s", name=name, figure=figure)
+        )
+    if omitted := len(keys) - len(shown):
+        figures.append(t.n("and %(count)s other option", "and %(count)s other options", omitted))
+    return figures
