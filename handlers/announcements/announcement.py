@@ -233,7 +233,7 @@ def show_full_text(turn: Turn, announcement_id: int) -> Screen:
     return delivery_view.render_full_text(_load_readable(turn, announcement_id), turn.t)
 
 
-@on.show("announce.file")
+@on.show("announce.file", needs="file")
 def send_attachment(turn: Turn, announcement_id: int) -> Screen:
     """Send the announcement's file, if it has one."""
     announcement, screen = (

@@ -213,13 +213,13 @@ def retract_consent_to_draft(turn: Turn, consultation_id: int, draft_number: int
 # -- papers -----------------------------------------------------------------------------------
 
 
-@on.show("consult.papers")
+@on.show("consult.papers", needs="file")
 def list_papers(turn: Turn, consultation_id: int) -> Screen:
     """Offer the consultation's papers as files."""
     return view.render_papers(load_consultation(turn, consultation_id), turn.t)
 
 
-@on.show("consult.table")
+@on.show("consult.table", needs="file")
 def export_comments(turn: Turn, consultation_id: int, file_format: str) -> Screen:
     """Send all comments with their answers as a Word or PDF paper."""
     state = load_consultation(turn, consultation_id)
@@ -229,7 +229,7 @@ def export_comments(turn: Turn, consultation_id: int, file_format: str) -> Scree
     return _send_paper(turn, state, "tong-hop-gop-y", file_format, render)
 
 
-@on.show("consult.text")
+@on.show("consult.text", needs="file")
 def export_draft(turn: Turn, consultation_id: int, file_format: str) -> Screen:
     """Send the newest draft as a Word or PDF paper."""
     state = load_consultation(turn, consultation_id)
@@ -252,7 +252,7 @@ def _send_paper(
     return view.render_papers(state, turn.t).with_files(file)
 
 
-@on.show("consult.file")
+@on.show("consult.file", needs="file")
 def send_attachment(turn: Turn, consultation_id: int) -> Screen:
     """Send the file that came with the draft, if there is one."""
     state = load_consultation(turn, consultation_id)

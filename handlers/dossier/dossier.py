@@ -82,7 +82,7 @@ def issue_numbered_count_minutes(turn: Turn, cluster_id: int, year: int) -> Scre
     return show_editable_papers(turn, cluster_id, year)
 
 
-@on.act("dossier.download", idempotent=True)
+@on.act("dossier.download", idempotent=True, needs="file")
 def download_draft(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Send the papers to be signed as one ZIP; recording them as sent is then the next step."""
     dossier = load_dossier(turn, cluster_id, year)
@@ -98,7 +98,7 @@ def _send_draft(turn: Turn, dossier: DossierState) -> Screen:
     return view.warn_of_unnumbered_minutes(screen, dossier, turn.t)
 
 
-@on.show("dossier.zip")
+@on.show("dossier.zip", needs="file")
 def send_archive(turn: Turn, cluster_id: int, year: int, number: int = 0) -> Screen:
     """Send one ZIP: the edition with that number, else the last one sent, else the draft."""
     dossier = load_dossier(turn, cluster_id, year)
@@ -126,7 +126,7 @@ def show_paper(turn: Turn, cluster_id: int, year: int, name: str) -> Screen:
     return view.render_paper(progress, _read_kind(name), turn.today, turn.t)
 
 
-@on.show("dossier.draft")
+@on.show("dossier.draft", needs="file")
 def send_paper_draft(turn: Turn, cluster_id: int, year: int, name: str) -> Screen:
     """Send the draft of one paper."""
     dossier = load_dossier(turn, cluster_id, year)
@@ -150,7 +150,7 @@ def replace_draft_with_upload(turn: Turn, cluster_id: int, year: int, name: str)
     )
 
 
-@on.show("dossier.finished")
+@on.show("dossier.finished", needs="file")
 def send_own_file(turn: Turn, cluster_id: int, year: int, name: str) -> Screen:
     """Send the file that the head has put in the place of a draft."""
     paper_state = load_dossier(turn, cluster_id, year).paper(_read_kind(name))
@@ -252,7 +252,7 @@ def accept_dossier_spellings(turn: Turn, cluster_id: int, year: int) -> Screen:
     )
 
 
-@on.show("dossier.preview")
+@on.show("dossier.preview", needs="file")
 def preview_correction(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Send the draft of the correction as one ZIP."""
     return _send_draft(turn, load_dossier(turn, cluster_id, year))

@@ -50,7 +50,7 @@ def show_report(turn: Turn, cluster_id: int, year: int, code: str) -> Screen:
     )
 
 
-@on.show("report.draft")
+@on.show("report.draft", needs="file")
 def send_report(turn: Turn, cluster_id: int, year: int, code: str) -> Screen:
     """Send the cluster's report, and the units' own files that it cites."""
     return _prepare_report(

@@ -12,7 +12,7 @@ from handlers.turn import Turn
 from models.elections.queries.handover_minutes import load_handover_minutes
 
 
-@on.show("handover.minutes")
+@on.show("handover.minutes", needs="file")
 def send_handover_minutes(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Send the minutes as Word and PDF, to anybody of the cluster."""
     state = load_handover_minutes(turn.session, turn.me, cluster_id, year)

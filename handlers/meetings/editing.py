@@ -282,7 +282,7 @@ def remove_paper(turn: Turn, paper_id: int) -> Screen:
     return view.render_papers(meeting_state(turn.session, meeting), turn.t)
 
 
-@on.show("meeting.letter")
+@on.show("meeting.letter", needs="file")
 def export_guest_invitation(turn: Turn, meeting_id: int) -> Screen:
     """Send the invitation for the standing body and other guests as a Word file."""
     _, state = load_editable_meeting(turn, meeting_id)
@@ -292,7 +292,7 @@ def export_guest_invitation(turn: Turn, meeting_id: int) -> Screen:
     return view.render_papers(state, turn.t).with_files(paper)
 
 
-@on.show("meeting.fetch")
+@on.show("meeting.fetch", needs="file")
 def send_papers(turn: Turn, meeting_id: int) -> Screen:
     """Send the meeting's papers to the person who prepares it."""
     _, state = load_editable_meeting(turn, meeting_id)

@@ -79,7 +79,7 @@ def show_programme(turn: Turn, meeting_id: int, page: int) -> Screen:
     return view.render_programme(state, page, turn.t)
 
 
-@on.show("invited.papers")
+@on.show("invited.papers", needs="file")
 def send_papers(
     turn: Turn, meeting_id: int, _version: int = 0, unit_id: int | None = None
 ) -> Screen:
@@ -89,7 +89,7 @@ def send_papers(
     return screen.with_files(*letters.make_paper_files(state.papers))
 
 
-@on.show("invited.ics")
+@on.show("invited.ics", needs="file")
 def send_calendar_file(
     turn: Turn, meeting_id: int, _version: int = 0, unit_id: int | None = None
 ) -> Screen:

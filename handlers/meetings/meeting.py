@@ -247,7 +247,7 @@ def show_unit_answer(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
     return reply_list_view.render_unit_answer(state, invitee, turn.t, may_invite=may_invite)
 
 
-@on.show("meeting.proof")
+@on.show("meeting.proof", needs="file")
 def send_authorisation(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
     """Send the authorisation of a unit's substitute."""
     _, invitee = _load_answer(turn, meeting_id, unit_id)

@@ -102,7 +102,7 @@ def list_signatures(turn: Turn, agreement_id: int, page: PageNumber = 0) -> Scre
     return view.render_signatures(agreement, page, turn.t, runs=is_head)
 
 
-@on.show("agreement.paper")
+@on.show("agreement.paper", needs="file")
 def export_agreement(turn: Turn, agreement_id: int, file_format: str, number: int = 0) -> Screen:
     """Send the edition with that number, else the last one, else the draft."""
     screen, suffix = show_agreement(turn, agreement_id), "docx" if file_format == "docx" else "pdf"
@@ -229,7 +229,7 @@ def save_signed_page(turn: Turn, agreement_id: int, unit_id: int) -> Screen:
     return list_signatures(turn, agreement_id).with_notice(notice)
 
 
-@on.show("agreement.signed")
+@on.show("agreement.signed", needs="file")
 def send_signed_page(turn: Turn, agreement_id: int, unit_id: int) -> Screen:
     """Send the page that a unit has signed by hand; without one, list the signatures."""
     agreement = _load_agreement(turn, agreement_id)

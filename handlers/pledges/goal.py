@@ -121,7 +121,7 @@ def attach_proof(turn: Turn, cluster_id: int, year: int, unit_id: int, key: str)
     return show_goal(turn, cluster_id, year, unit_id, key).with_notice(notice)
 
 
-@on.show("goal.file")
+@on.show("goal.file", needs="file")
 def send_proof(turn: Turn, cluster_id: int, year: int, unit_id: int, key: str) -> Screen:
     """Send the file that proves the target's progress, if there is one."""
     unit, _ = _get_readable_unit(turn, _load_goals(turn, cluster_id, year), unit_id)

@@ -428,7 +428,7 @@ def save_signed_page(turn: Turn, cluster_id: int, year: int, unit_id: int) -> Sc
     return show_registration(turn, cluster_id, year, unit_id).with_notice(notice)
 
 
-@on.show("registration.page")
+@on.show("registration.page", needs="file")
 def send_signed_page(turn: Turn, cluster_id: int, year: int, unit_id: int) -> Screen:
     """Send the signed page of a unit's registration, if it has one."""
     state = _load_registrations(turn, cluster_id, year)
@@ -439,7 +439,7 @@ def send_signed_page(turn: Turn, cluster_id: int, year: int, unit_id: int) -> Sc
     return screen.with_files(File(last.file_name, stored=last.sha256))
 
 
-@on.show("registration.paper")
+@on.show("registration.paper", needs="file")
 def export_registrations(turn: Turn, cluster_id: int, year: int, file_format: str) -> Screen:
     """Send the summary of all registrations as a Word or PDF paper."""
     state = _load_board(turn, cluster_id, year)

@@ -42,7 +42,7 @@ def list_practices(turn: Turn, cluster_id: int, page: int = 0) -> Screen:
     return view.render_list(cluster_id, name, rows, page, turn.t, shares=shares, scored_in=year)
 
 
-@on.show("practice.paper")
+@on.show("practice.paper", needs="file")
 def export_commended_practices(turn: Turn, cluster_id: int, file_format: str) -> Screen:
     """Send the year's commended practices as a Word or PDF paper for the conference."""
     access.seat_in(turn.me, cluster_id)
@@ -72,7 +72,7 @@ def show_practice(turn: Turn, practice_id: int, page: int = 0) -> Screen:
     return view.render_practice(practice, my_units, page, turn.t, runs=is_head)
 
 
-@on.show("practice.file")
+@on.show("practice.file", needs="file")
 def send_attachment(turn: Turn, practice_id: int) -> Screen:
     """Send the practice's picture or file, if it has one."""
     practice, screen = _load_practice(turn, practice_id), show_practice(turn, practice_id)

@@ -263,7 +263,7 @@ def remove_file(turn: Turn, cluster_id: int, year: int, code: PeriodCode, unit_i
     return show_report(turn, cluster_id, year, code, unit_id).with_notice(notice)
 
 
-@on.show("report.open")
+@on.show("report.open", needs="file")
 def send_attachment(
     turn: Turn, cluster_id: int, year: int, code: PeriodCode, unit_id: int
 ) -> Screen:
@@ -276,7 +276,7 @@ def send_attachment(
     return screen.with_files(File(report.file_name, stored=report.sha256))
 
 
-@on.show("report.word")
+@on.show("report.word", needs="file")
 def export_report(turn: Turn, cluster_id: int, year: int, code: PeriodCode, unit_id: int) -> Screen:
     """Send the written report as a Word file, to be signed."""
     overview = _load_reports(turn, cluster_id, year, code)

@@ -43,7 +43,7 @@ def _save_basis(turn: Turn, cluster_id: int, year: int, text: str) -> Screen:
     return show_legal_basis(turn, cluster_id, year).with_notice(notice)
 
 
-@on.show("basis.plan")
+@on.show("basis.plan", needs="file")
 def export_year_plan(turn: Turn, cluster_id: int, year: int | None = None) -> Screen:
     """Send the year's plan as a Word file that can be finished by hand."""
     calendar = load_visible_calendar(turn, cluster_id, year)

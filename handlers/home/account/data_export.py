@@ -9,7 +9,7 @@ from handlers.turn import Turn
 from models.personal_data import load_personal_data
 
 
-@on.show("personal.show")
+@on.show("personal.show", needs="personal data")
 def show_personal_data(turn: Turn) -> Screen:
     """Offer the person's data as a file, and say what cannot be deleted."""
     return view.render_personal_data(
@@ -17,7 +17,7 @@ def show_personal_data(turn: Turn) -> Screen:
     )
 
 
-@on.show("personal.file")
+@on.show("personal.file", needs="personal data")
 def export_personal_data(turn: Turn) -> Screen:
     """Send all data about the person as a workbook."""
     dossier, now, t = (

@@ -31,7 +31,7 @@ def create_login_code(turn: Turn) -> Screen:
     return view.attach_login_code(screen, code, turn.page, turn.bot_name, turn.t)
 
 
-@on.act("ways.forget")
+@on.act("ways.forget", needs="pin")
 def remove_pin(turn: Turn) -> Screen:
     """Remove the person's PIN."""
     pins.delete_forgotten_pin(turn.session, turn.me, turn.now)

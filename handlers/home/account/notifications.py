@@ -24,7 +24,7 @@ def _get_topic(turn: Turn) -> str:
     return act.addresses_topic(turn.me.person_id)
 
 
-@on.show("bells.show")
+@on.show("bells.show", needs="token")
 def show_notification_settings(turn: Turn) -> Screen:
     """Show the addresses and devices at which the person is notified."""
     addresses = list_notification_addresses(turn.session, turn.me.person_id)
@@ -48,21 +48,21 @@ def _list_devices(turn: Turn) -> tuple[PushDevice, ...]:
     )
 
 
-@on.show("bells.device")
+@on.show("bells.device", needs="token")
 def explain_push(turn: Turn) -> Screen:
     """Say why this browser shows no notifications. Where it can, a script answers the button."""
     kind = next((device.kind for device in _list_devices(turn) if device.id == turn.device), "")
     return view.explain_push(kind, turn.t)
 
 
-@on.act("bells.mute")
+@on.act("bells.mute", needs="token")
 def stop_push(turn: Turn, device_id: str) -> Screen:
     """Switch off the notifications of one of my browsers."""
     delete_subscription(turn.session, turn.me, device_id, turn.now)
     return show_notification_settings(turn).with_notice(view.say_address_removed(turn.t))
 
 
-@on.show("bells.mail")
+@on.show("bells.mail", needs="token")
 def ask_mail_address(turn: Turn) -> Screen:
     """Ask for an e-mail address, if the operator has set up mail."""
     _require_channel(turn, AddressKind.MAIL)
@@ -87,7 +87,7 @@ def confirm_mail_code(turn: Turn) -> Screen:
     )
 
 
-@on.act("bells.bind")
+@on.act("bells.bind", needs="token")
 def connect_zalo(turn: Turn, kind: AddressKind) -> Screen:
     """Show a code that connects the Zalo account from which it is sent."""
     _require_channel(turn, kind)
@@ -97,7 +97,7 @@ def connect_zalo(turn: Turn, kind: AddressKind) -> Screen:
     return view.render_zalo_code(kind, turn.notifier_contacts[kind], code, _get_topic(turn), turn.t)
 
 
-@on.act("bells.try")
+@on.act("bells.try", needs="token")
 def send_trial_notification(turn: Turn, kind: AddressKind) -> Screen:
     """Send a trial notification, unless one was sent a moment ago."""
     _require_channel(turn, kind)
@@ -107,14 +107,14 @@ def send_trial_notification(turn: Turn, kind: AddressKind) -> Screen:
     )
 
 
-@on.act("bells.remove")
+@on.act("bells.remove", needs="token")
 def remove_notification_address(turn: Turn, kind: AddressKind) -> Screen:
     """Stop notifying the person through this channel."""
     act.remove_address(turn.session, turn.me, kind, turn.now)
     return show_notification_settings(turn).with_notice(view.say_address_removed(turn.t))
 
 
-@on.show("bells.login")
+@on.show("bells.login", needs="token")
 def ask_sign_in(turn: Turn) -> Screen:
     """Say what signing in by mail means, before it is allowed."""
     for state in list_notification_addresses(turn.session, turn.me.person_id):
@@ -123,7 +123,7 @@ def ask_sign_in(turn: Turn) -> Screen:
     raise NoSuchAddress
 
 
-@on.act("bells.allow")
+@on.act("bells.allow", needs="token")
 def choose_sign_in(turn: Turn, allowed: bool) -> Screen:
     """Allow or forbid signing in by mail."""
     act.allow_sign_in(turn.session, turn.me, turn.now, allowed=allowed)

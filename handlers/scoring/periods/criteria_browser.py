@@ -71,7 +71,7 @@ def _render_part(turn: Turn, version: CriteriaSet, part: int, page: int) -> Scre
     )
 
 
-@on.show("criteria.paper")
+@on.show("criteria.paper", needs="file")
 def export_criteria(turn: Turn, set_id: int) -> Screen:
     """Send the criteria as a PDF to be signed, with the changes since the previous year's."""
     version = _load_version(turn, set_id)

@@ -327,7 +327,7 @@ def _name_file(state: ScoreTable, suffix: str, page_mark: str = "") -> str:
     return build_file_name("bang-tong-hop-diem", state.period.cluster_name, period, suffix)
 
 
-@on.show("ranking.picture")
+@on.show("ranking.picture", needs="file")
 def export_pictures(turn: Turn, period_id: int) -> Screen:
     """Send the table as a picture for phones; a long one as several."""
     state = read_table(turn, access.period_for(turn.session, turn.me, period_id))
@@ -342,7 +342,7 @@ def export_pictures(turn: Turn, period_id: int) -> Screen:
     return show_table(turn, period_id).with_files(*files)
 
 
-@on.show("ranking.pdf")
+@on.show("ranking.pdf", needs="file")
 def export_pdf(turn: Turn, period_id: int) -> Screen:
     """Send the table for printing: a summary, and an annex for each part."""
     period = access.period_for(turn.session, turn.me, period_id)
@@ -357,7 +357,7 @@ def make_table_file(turn: Turn, state: ScoreTable, head: Letterhead) -> File:
     return make_deferred_template_pdf(_name_file(state, "pdf"), TEMPLATE, data, turn.now)
 
 
-@on.show("ranking.excel")
+@on.show("ranking.excel", needs="file")
 def export_workbook(turn: Turn, period_id: int) -> Screen:
     """Send the table as an Excel workbook with its formulas."""
     state = read_table(turn, access.period_for(turn.session, turn.me, period_id))

@@ -77,7 +77,7 @@ def show_ballot(turn: Turn, motion_id: int, unit_id: int | None = None) -> Scree
     return view.render_no_vote(state, _explain_no_vote(turn, state), turn.t)
 
 
-@on.show("ballot.paper")
+@on.show("ballot.paper", needs="file")
 def send_document(turn: Turn, motion_id: int, unit_id: int | None = None) -> Screen:
     """Send the document that is voted on, if the motion has one."""
     state, screen = _load_ballot(turn, motion_id), show_ballot(turn, motion_id, unit_id)

@@ -50,7 +50,7 @@ def move_to_paper(turn: Turn, session_id: int, opens: bool = False) -> Screen:
     return screen.with_notice(turn.t("Changed to paper. Print the ballots and hand them out."))
 
 
-@on.show("voting.ballots")
+@on.show("voting.ballots", needs="file")
 def send_ballots(turn: Turn, session_id: int) -> Screen:
     """Send the ballots of every paper motion that has not ended."""
     ballots = _make_ballots(turn, session_id)

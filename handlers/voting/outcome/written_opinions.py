@@ -43,7 +43,7 @@ def show_opinion(turn: Turn, motion_id: int, unit_id: int) -> Screen:
     return ask_opinion(turn, motion_id, unit_id)
 
 
-@on.show("tellers.paper")
+@on.show("tellers.paper", needs="file")
 def send_opinion_paper(turn: Turn, motion_id: int, unit_id: int) -> Screen:
     """Send the paper that holds a unit's written opinion."""
     state = _load_opinions(turn, motion_id)

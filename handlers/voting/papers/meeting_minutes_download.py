@@ -22,7 +22,7 @@ from models.voting.queries.conferences.programme import REVIEWED
 from models.voting.queries.minutes import load_minutes
 
 
-@on.show("rollcall.minutes")
+@on.show("rollcall.minutes", needs="file")
 def send_minutes(turn: Turn, meeting_id: int) -> Screen:
     """Send the minutes as drafted from what has happened so far."""
     state = load_roll_as_keeper(turn, meeting_id)

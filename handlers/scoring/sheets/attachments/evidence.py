@@ -262,7 +262,7 @@ def show_evidence(turn: Turn, evidence_id: int) -> Screen:
     return view.render_evidence(sheet, piece, _find_position(turn, piece), uses, turn.t)
 
 
-@on.show("evidence.see")
+@on.show("evidence.see", needs="file")
 def send_own_file(turn: Turn, evidence_id: int) -> Screen:
     """Send a file of the unit's own evidence."""
     piece = _load_piece(turn, evidence_id)
@@ -430,7 +430,7 @@ def _offer_back(turn: Turn, opened: OpenSheet, sheet: SheetView, code: str) -> B
     return button(turn.t("◀️ Back to the sheet"), "board.sheet", sheet_id, page)
 
 
-@on.show("evidence.send")
+@on.show("evidence.send", needs="file")
 def send_file_to_reviewer(turn: Turn, evidence_id: int) -> Screen:
     """Send one file of evidence to a reviewer."""
     piece = _load_piece(turn, evidence_id)
@@ -442,7 +442,7 @@ def send_file_to_reviewer(turn: Turn, evidence_id: int) -> Screen:
     return screen.with_files(view.make_file(piece, turn.t)) if piece.is_file else screen
 
 
-@on.show("evidence.all")
+@on.show("evidence.all", needs="file")
 def send_page_of_files(turn: Turn, sheet_id: int, number: int, page: PageNumber = 0) -> Screen:
     """Send all files on a page of the reviewer's list; pictures go as an album."""
     opened, sheet = _load_for_reviewer(turn, sheet_id)

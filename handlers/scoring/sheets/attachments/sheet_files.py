@@ -80,7 +80,7 @@ def _find_back_route(turn: Turn, opened: OpenSheet) -> str:
     return pack("board.sheet", opened.sheet.id, 0)
 
 
-@on.show("sheetfiles.send")
+@on.show("sheetfiles.send", needs="file")
 def send_file(turn: Turn, sheet_id: int, file_id: int) -> Screen:
     """Send one of the sheet's files."""
     file = next(

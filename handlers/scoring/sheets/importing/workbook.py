@@ -53,13 +53,13 @@ def _load_sheet(turn: Turn, sheet_id: int) -> SheetView:
     return my_sheet(turn.session, turn.me, sheet_id, turn.now)
 
 
-@on.show("workbook.show")
+@on.show("workbook.show", needs="file")
 def show_instructions(turn: Turn, sheet_id: int) -> Screen:
     """Explain how the workbook is filled in and sent back."""
     return workbook_view.render_instructions(_load_sheet(turn, sheet_id), turn.t)
 
 
-@on.show("workbook.get")
+@on.show("workbook.get", needs="file")
 def send_workbook(turn: Turn, sheet_id: int) -> Screen:
     """Send the sheet's workbook, with the screen that receives it back."""
     sheet = _load_sheet(turn, sheet_id)
@@ -197,7 +197,7 @@ def show_preview(turn: Turn, sheet_id: int, page: int) -> Screen:
     return _render_preview(turn, sheet, page)
 
 
-@on.show("workbook.grid")
+@on.show("workbook.grid", needs="grid")
 def show_sent_file(turn: Turn, sheet_id: int) -> Screen:
     """Go on with the filled table that was sent in a chat; if it is gone, ask for it again."""
     sheet = _load_sheet(turn, sheet_id)

@@ -119,7 +119,7 @@ def _render_draft(turn: Turn, opened: OpenSheet, draft: ProxyDraft, page: int = 
     )
 
 
-@on.show("proxy.form")
+@on.show("proxy.form", needs="grid")
 def show_form(turn: Turn, sheet_id: int) -> Screen:
     """Show the page's form for all points at once."""
     opened, draft = open_draft(turn, sheet_id)
@@ -134,7 +134,7 @@ def review_draft(turn: Turn, sheet_id: int, page: int = 0) -> Screen:
     return _render_with_file(turn, *open_draft(turn, sheet_id), turn.kept, page)
 
 
-@on.show("proxy.grid")
+@on.show("proxy.grid", needs="grid")
 def show_sent_file(turn: Turn, sheet_id: int) -> Screen:
     """Go on with the unit's filled table that was sent in a chat."""
     kept = find_sent_file(turn, sheet_id, "proxy")
@@ -229,7 +229,7 @@ def _import_workbook(
     draft.notes = {change.code: change.note_new for change in filled.changes if change.note_new}
 
 
-@on.show("proxy.workbook")
+@on.show("proxy.workbook", needs="file")
 def send_workbook(turn: Turn, sheet_id: int) -> Screen:
     """Send the unit's blank workbook, to be passed on to it."""
     opened, draft = open_draft(turn, sheet_id)
