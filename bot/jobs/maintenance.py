@@ -23,6 +23,7 @@ from bot.turns.dispatch import Dispatcher
 from bot.turns.inbox import Lanes
 from handlers import formatting
 from models.people.actions.channels.bot_account import record_bot_account
+from models.people.actions.channels.zalo_guests import delete_old_guests
 from models.people.outbox import recheck_reminders
 from models.people.tables import PAGE_NUMBERS
 from models.scoring.actions.membership import align_sheets, list_scoring_clusters
@@ -114,11 +115,12 @@ class Upkeep:
     # -- recovery -----------------------------------------------------------------------------
 
     async def delete_old_rows(self) -> None:
-        """Delete the updates, letters and replies that are past their retention."""
+        """Delete the updates, letters, replies and guests that are past their retention."""
         for delete in (
             inbox.delete_old_updates,
             outbox.delete_old_letters,
             browser_replies.delete_old_replies,
+            delete_old_guests,
         ):
             await self._database.run(partial(delete, now=self._clock()))
 

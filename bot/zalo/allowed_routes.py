@@ -12,6 +12,7 @@ from urllib.parse import unquote
 from sqlmodel import Session
 
 from handlers.home import zalo_view as view
+from handlers.home.home import show_home
 from handlers.route import get_route_name
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -23,6 +24,9 @@ HOME = "home.show"
 _OFFERED = {
     "home": "show seat",
     "help": "show",
+    "join": "accept way decline next",
+    "consent": "show give decline",
+    "settings": "name",
     "ask": "answer offer keep head send inquiry reply list command edit fill run take rule"
     " confirm append drop",
     "menu": "all cluster meetings news papers scoring",
@@ -61,6 +65,7 @@ BINDING = frozenset(
         "approval.hand",
         "approval.submit",
         "ballot.cast",
+        "consent.give",
         "hands.confirm",
         "hands.deny",
         "hands.dispute",
@@ -125,7 +130,7 @@ def refer_to_page(turn: Turn, title: str, route: str, origin: str) -> Screen:
 def restrict_to_zalo(turn: Turn, screen: Screen, origin: str) -> Screen:
     """Return the screen if Zalo may show it, and otherwise the link to it."""
     if turn.person is None or not turn.person.everywhere:
-        return view.refer_to_page("", turn.page, HOME, turn.t)
+        return screen if screen.route == HOME else show_home(turn)
     is_public = not screen.secret_version and not is_secret_ballot(turn.session, screen.route)
     if get_route_name(screen.route) == "help.show":
         shown = view.render_zalo_help(turn.page, turn.t, turn.person.seat)

@@ -34,7 +34,7 @@ from bot.zalo.text_menu import Prompt, strip_tags
 from handlers.home.zalo_wording import load_zalo_translator
 from handlers.turn import Turn
 from models.people import access
-from models.people.queries.zalo_consent import ZaloLink, find_link, number_chat
+from models.people.queries.zalo_consent import ZaloLink, find_reply_address, number_chat
 from models.people.tables import AddressKind
 from models.shared.dates import local_date
 from models.shared.stored_screen import StoredScreen
@@ -93,7 +93,7 @@ class ZaloChats(TextOnlyChannel):
         return await self._messengers[(await self._find(chat)).kind].fetch(file)
 
     async def _find(self, chat: int) -> ZaloLink:
-        link = await self._database.run(partial(find_link, chat=chat))
+        link = await self._database.run(partial(find_reply_address, chat=chat))
         if link is None or link.kind not in self._messengers:
             raise MessageRejected
         return link

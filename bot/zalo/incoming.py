@@ -1,7 +1,8 @@
-"""Receives Zalo messages: a code links the address; after consent, others go to the inbox."""
+"""Receives Zalo messages: those of members and of people who are joining go to the inbox."""
 
 import hashlib
 from collections.abc import Awaitable, Callable, Mapping
+from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
 from typing import Any
@@ -18,7 +19,7 @@ from bot.zalo.incoming_messages import ZaloMessage
 from bot.zalo.quota import Quota, record_sent
 from bot.zalo.text_menu import Prompt
 from bot.zalo.turns import WORDS
-from handlers.home import zalo_view
+from handlers.home import welcome_view, zalo_view
 from handlers.home.account.notifications_view import (
     write_reply_to_unreadable_message,
     write_zalo_reply,
@@ -28,10 +29,14 @@ from models.people.actions.channels.notification_addresses import (
     link_zalo_address,
     unlink_zalo_address,
 )
+from models.people.actions.channels.zalo_guests import admit_guest, renew_guest
+from models.people.actions.signing_in.invitation_codes import count_wrong_code
 from models.people.queries.zalo_consent import find_link, is_bound, number_chat
+from models.people.refusals import WrongInvitation
 from models.people.tables import AddressKind
 from models.shared.channel_status import record_traffic
 from models.shared.messaging_tables import Card, Inbox
+from models.shared.refusals import Refusal
 from models.shared.tables import insert_new
 from models.shared.text import fold_text
 
@@ -39,12 +44,14 @@ _FIRST_ID = 1 << 61
 """Between the ids of Telegram's updates and those of the page's."""
 OLDEST = KEEP_DONE - timedelta(days=1)
 """An older message is ignored. The day is a margin between Zalo's clock and ours."""
+GUEST_ANSWER = 40
+"""The characters that are read of a guest's message, which can only be a yes or a no."""
 
 Accept = Callable[[list[Mapping[str, Any]]], Awaitable[None]]
 
 
 class Doorway:
-    """Sorts incoming messages. Without a person's consent to work in Zalo, none is stored."""
+    """Sorts incoming messages. None is stored before its chat has presented a valid code."""
 
     def __init__(
         self,
@@ -119,34 +126,68 @@ class Doorway:
     ) -> Mapping[str, Any] | str:
         """Return the update for the inbox, or else the reply."""
         kind, address, t = message.kind, message.address, translator("vi")
-        chat, number = number_chat(kind, address), message.number or now.isoformat()
-        was_code = link_zalo_address(session, kind, address, message.text, now)
-        may_talk = self._accept is not None and find_link(session, chat) is not None
-        is_known = is_bound(session, kind, address)
-        if kind is AddressKind.ZALO_OA and not is_known:
-            return ""  # a citizen, whom the public body's own staff answer
-        has_quota = self._quota.allows_reply(session, kind, now)
-        if may_talk and has_quota and not was_code:
-            return _to_update(session, message, _make_id(chat, number), now)
-        if not _is_first(session, _make_id(chat, number), now):
+        if link_zalo_address(session, kind, address, message.text, now):
+            reply = write_zalo_reply(self._page, t, bound=True)
+            return _ration_reply(session, message, reply, f"bound {message.number or now}", now)
+        if self._accept is None:
+            return self._answer_outsider(session, message, now)
+        chat = number_chat(kind, address)
+        if find_link(session, chat) is not None:
+            return self._pass_on(session, message, now)
+        try:
+            code = admit_guest(session, kind, address, message.text, now)
+        except Refusal as refusal:
+            return self._refuse_code(session, message, refusal, now)
+        if not renew_guest(session, chat, now):
+            return self._answer_outsider(session, message, now)
+        answer = replace(message, text=code or message.text[:GUEST_ANSWER], photo="", file_name="")
+        return self._pass_on(session, answer, now)
+
+    def _pass_on(
+        self, session: Session, message: ZaloMessage, now: datetime
+    ) -> Mapping[str, Any] | str:
+        """Return the update for the inbox, or the reply that the month's messages are spent."""
+        if self._quota.allows_reply(session, message.kind, now):
+            return _to_update(session, message, _identify_message(message, now), now)
+        reply = zalo_view.say_quota_spent(self._page, translator("vi"))
+        return _ration_reply(session, message, reply, f"week {now:%G-%V}", now)
+
+    def _refuse_code(
+        self, session: Session, message: ZaloMessage, refusal: Refusal, now: datetime
+    ) -> str:
+        """Count a wrong code, and return the reply that says why a code was refused."""
+        period = f"{type(refusal).__name__} {now:%F %R}"
+        if isinstance(refusal, WrongInvitation):
+            count_wrong_code(session, number_chat(message.kind, message.address), now)
+            period = f"wrong {message.number or now}"  # the limit on guessing rations these
+        if not self._may_answer(session, message, now):
             return ""
-        # Replies outside a conversation are rationed: they use up the month's messages, too.
-        if was_code:
-            reply, period = write_zalo_reply(self._page, t, bound=True), f"bound {number}"
-        elif may_talk:
-            reply, period = zalo_view.say_quota_spent(self._page, t), f"week {now:%G-%V}"
-        elif has_quota and not (is_known or message.text or message.photo):
-            reply, period = write_reply_to_unreadable_message(self._page, t), f"no text {now:%F %R}"
-        elif has_quota:
-            reply, period = write_zalo_reply(self._page, t, bound=False), f"minute {now:%F %R}"
-        else:
+        reply = welcome_view.explain_code_refused_in_zalo(refusal, translator("vi"))
+        return _ration_reply(session, message, reply, period, now)
+
+    def _answer_outsider(self, session: Session, message: ZaloMessage, now: datetime) -> str:
+        """Return the reply to a stranger, or to somebody who is only reminded in Zalo."""
+        if not self._may_answer(session, message, now):
             return ""
-        if not _is_first(session, _make_id(chat, period), now):
-            return ""
-        record_sent(session, kind, now)
-        if is_known and not may_talk and self._accept is not None:
+        t, period = translator("vi"), f"minute {now:%F %R}"
+        is_known = is_bound(session, message.kind, message.address)
+        if not (is_known or message.text or message.photo):
+            reply, period = write_reply_to_unreadable_message(self._page, t), f"no text {period}"
+        elif self._accept is None:
+            reply = write_zalo_reply(self._page, t, bound=False)
+        elif is_known:
+            reply = write_zalo_reply(self._page, t, bound=False)
             reply += "\n" + zalo_view.explain_zalo_chat_consent(self._page, t)
-        return reply
+        else:
+            reply = welcome_view.ask_for_invitation_in_zalo(t)
+        return _ration_reply(session, message, reply, period, now)
+
+    def _may_answer(self, session: Session, message: ZaloMessage, now: datetime) -> bool:
+        """Say whether somebody who does not work in Zalo gets a reply."""
+        kind = message.kind
+        if kind is AddressKind.ZALO_OA and not is_bound(session, kind, message.address):
+            return False  # a citizen, whom the public body's own staff answer
+        return self._quota.allows_reply(session, kind, now)
 
     def _answer_trial(self, session: Session, message: ZaloMessage, now: datetime) -> str:
         chat = number_chat(message.kind, message.address)
@@ -158,6 +199,23 @@ class Doorway:
             return ""
         record_sent(session, message.kind, now)
         return zalo_view.say_connection_works(translator("vi"))
+
+
+def _ration_reply(
+    session: Session, message: ZaloMessage, reply: str, period: str, now: datetime
+) -> str:
+    """Count and return a direct reply; empty if the chat has had one in this period."""
+    period_id = _make_id(number_chat(message.kind, message.address), period)
+    if not _is_first(session, _identify_message(message, now), now):
+        return ""
+    if not _is_first(session, period_id, now):
+        return ""
+    record_sent(session, message.kind, now)
+    return reply
+
+
+def _identify_message(message: ZaloMessage, now: datetime) -> int:
+    return _make_id(number_chat(message.kind, message.address), message.number or now.isoformat())
 
 
 def _is_replay(session: Session, message: ZaloMessage, now: datetime) -> bool:

@@ -54,7 +54,7 @@ _BY_ROUTE = {
     "ask.edit": Word.CHANGE,
     "ballot.vote": Word.CHANGE,
 }
-_READ_BACK = ("ask.run", "ask.append", "sheet.meant", "sheet.sure")
+_READ_BACK = ("ask.run", "ask.append", "sheet.meant", "sheet.sure", "join.accept", "join.way")
 """Besides the binding actions, these confirm what their screen has read back."""
 _SECOND_QUESTIONS = ("sheet.doubt", "sheet.faults")
 

@@ -28,7 +28,8 @@ from handlers.scoring.sheets.attachments.evidence import pack_removal
 from handlers.scoring.sheets.typed_lines import MAX_TYPED_LENGTH
 from handlers.screen import Screen
 from handlers.turn import Turn
-from models.people.refusals import LateReply, NoSuchChoice, PhotosOnly, Stranger
+from models.people.queries.zalo_consent import find_reply_address
+from models.people.refusals import LateReply, NoSuchChoice, PhotosOnly
 from models.scoring.queries.sheets.sheet import my_sheet
 from models.scoring.refusals import UnknownItem
 from models.shared.messaging_tables import Card
@@ -64,8 +65,6 @@ _CAPTION = re.compile(
 
 def handle_message(turn: Turn, event: Event, card: Card) -> Screen:
     """Return the screen that a message leads to. Raises what `handle_event` raises."""
-    if turn.person is None or not turn.person.everywhere:
-        raise Stranger
     prompt = Prompt.from_stored(card.screen)
     if event.from_group:
         card.route, card.asks, card.takes, card.kept = allowed_routes.HOME, "", "", {}
@@ -261,8 +260,8 @@ def store_reply(
     turn: Turn, event: Event, card: Card, screen: Screen, now: datetime, holder: str
 ) -> Effects:
     """End a turn: put the screen on the card as the chat's next message."""
-    if turn.person is None:  # the consent has ended since the message came
-        return Effects(kind=event.kind)
+    if turn.person is None and find_reply_address(turn.session, card.chat_id) is None:
+        return Effects(kind=event.kind)  # the consent has ended since the message came
     if screen.secrets:  # a sign-in code: it is the whole reply, and is stored nowhere
         return Effects(kind=event.kind, chat_id=card.chat_id, secrets=screen.secrets)
     screen, before = (

@@ -1,20 +1,17 @@
 """What a stranger sees, and the screens of joining and signing in."""
 
+from dataclasses import replace
+
 from markupsafe import Markup
 
 from handlers.formatting import address_as_comrade, role_name
 from handlers.i18n import Translator
 from handlers.layout import Layout
-from handlers.screen import Button, Screen, button, compose, join_paragraphs
+from handlers.screen import Button, Screen, button, compose, join_lines, join_paragraphs
 from models.people.queries.logins import InvitationState, LinkOffer
+from models.people.refusals import InvitationOver
+from models.shared.refusals import Refusal
 from models.shared.text import is_placeholder_name
-
-# -- commands -------------------------------------------------------------------------------------
-# The menu of commands: few, each also reachable by a button.
-
-
-# -- welcome --------------------------------------------------------------------------------------
-# What a stranger sees, joining, and help.
 
 
 def render_welcome(t: Translator) -> Screen:
@@ -53,6 +50,56 @@ def confirm_joining(state: InvitationState, t: Translator) -> Screen:
     return compose(layout, rows, route="home.show", kept={"invitation": state.invitation_id})
 
 
+def ask_for_invitation_in_zalo(t: Translator) -> str:
+    """Tell a stranger who has written in Zalo how to join."""
+    return t(
+        "This is the emulation cluster's bot. To join, send your invitation here, or only its "
+        "code. If you have none, ask the head of the cluster."
+    ).unescape()
+
+
+def explain_code_refused_in_zalo(refusal: Refusal, t: Translator) -> str:
+    """Say why a code opens nothing. Its sender may have used the invitation in a browser."""
+    advice = isinstance(refusal, InvitationOver) and _advise_adding_zalo(t)
+    return join_lines(refusal.said(t), advice).unescape()
+
+
+def _advise_adding_zalo(t: Translator) -> Markup:
+    return t(
+        "Already joined in a browser? Open “Devices” there, choose “Open on another device” and "
+        "send that code here, to use both."
+    )
+
+
+def confirm_joining_in_zalo(state: InvitationState, t: Translator) -> Screen:
+    """Name an invitation's seat and what passes through Zalo, and ask to agree to both."""
+    name = role_name(state.role, t) if is_placeholder_name(state.person_name) else state.person_name
+    seat = Markup(", ").join(filter(None, (name, state.unit_name, state.cluster_name)))
+    warning = join_lines(
+        t("⚠️ This seat is in use on another device, which loses it if you join here."),
+        _advise_adding_zalo(t),
+    )
+    yes = button(t("Yes, I agree to join"), "join.accept", state.invitation_id, style="primary")
+    screen = _ask_zalo_consent(seat, warning if state.is_held else "", yes, t)
+    return replace(screen, kept={"invitation": state.invitation_id})
+
+
+def confirm_login_in_zalo(offer: LinkOffer, t: Translator) -> Screen:
+    """Name a sign-in code's maker and what passes through Zalo, and ask to agree to both."""
+    yes = button(t("Yes, I agree to work in Zalo"), "join.way", style="primary")
+    return replace(_ask_zalo_consent(offer.name, "", yes, t), kept={"way": offer.code_hash})
+
+
+def _ask_zalo_consent(who: str, warning: str, yes: Button, t: Translator) -> Screen:
+    exposure = t(
+        "Names, points and named votes will pass through Zalo. Whoever uses this Zalo can act in "
+        "your name."
+    )
+    layout = Layout(t("Are you %(name)s?", name=who), body=join_paragraphs(exposure, warning))
+    no = button(t("That is not me"), "join.decline")
+    return compose(layout, ((yes,), (no,)), route="home.show")
+
+
 def _make_decline_row(t: Translator) -> tuple[Button]:
     return (button(t("No, this is a mistake"), "join.decline", role="link"),)
 
@@ -82,6 +129,7 @@ def render_declined_invitation(t: Translator) -> Screen:
     layout = Layout(
         t("Nothing has been confirmed"),
         body=t("Please return the code to the head of the cluster."),
+        question=t("If it is yours after all, just send the code again."),
     )
     return compose(layout, route="home.show")
 

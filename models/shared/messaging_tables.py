@@ -264,6 +264,17 @@ class ZaloToken(Table, table=True):
     """The hash of the token that the operator configured; a different one starts over."""
 
 
+class ZaloGuest(Table, table=True):
+    """Where a Zalo chat is answered between presenting a valid code and getting its account."""
+
+    chat_id: int = Field(
+        sa_type=BigInteger, primary_key=True, sa_column_kwargs={"autoincrement": False}
+    )
+    kind: str = Field(max_length=20)
+    address: str = Field(max_length=254)
+    heard_at: datetime
+
+
 class ZaloUsage(Table, table=True):
     """How many messages were sent through one of Zalo's platforms in a month."""
 

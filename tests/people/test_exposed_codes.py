@@ -84,6 +84,7 @@ async def test_a_code_for_connecting_zalo_in_a_group_connects_nobody(stage, grou
         visitor = await Visitor(stage, url).joins("Kho bạc")
         await visitor.look("/s/bells.show")
         await visitor.tap("Qua Zalo")
+        await visitor.tap("Chỉ nhận tin báo")
         code = visitor.secret[:9]
 
     assert SAID in await groups.write(code)

@@ -62,6 +62,13 @@ class Zalo:
         await asyncio.gather(*getattr(self.ours, "_under_way", ()))
         return response.status_code
 
+    async def accept_invitation(self, invitation, address):
+        """Return the chat of somebody who has sent an invitation there, and agreed."""
+        chat = Chat(self, address)
+        await chat.send(invitation)
+        await chat.choose("tôi đồng ý")
+        return chat
+
     async def join(self, unit, address=None, *, agrees=True):
         """Return the chat of somebody who has joined on the page and bound their Zalo there."""
         chat = Chat(self, address or unit)
@@ -69,6 +76,7 @@ class Zalo:
             visitor = await Visitor(self.stage, url).joins(unit)
             await visitor.look("/s/bells.show")
             await visitor.tap("Qua Zalo")
+            await visitor.tap("Chỉ nhận tin báo")
             await chat.send(visitor.secret[:9])
             if agrees:
                 await visitor.look("/may")

@@ -83,6 +83,7 @@ async def test_a_code_links_zalo_for_notifications_until_the_person_unfollows(st
         visitor = await Visitor(stage, url).joins("Kho bạc")
         await to_bells(visitor)
         await visitor.tap("Qua Zalo")
+        await visitor.tap("Chỉ nhận tin báo")
         code = visitor.secret[:9]
 
         assert f"https://zalo.me/{platform.oa_id}" in visitor.card

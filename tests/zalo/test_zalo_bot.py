@@ -45,6 +45,7 @@ async def answered(platform, count):
 async def code_on(visitor):
     await to_bells(visitor)
     await visitor.tap("Qua Zalo")
+    await visitor.tap("Chỉ nhận tin báo")
     return visitor.secret[:9]
 
 

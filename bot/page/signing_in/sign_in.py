@@ -60,6 +60,8 @@ PAPERS = re.compile(r"ballot\.(?:show|vote|pick|toggle|rank|page|sure|cast)")
 PASTED = 2000
 """The characters read of a field: many people paste the whole message that held their code."""
 _ID = re.compile(r"[0-9]{1,9}")
+_MAKE_CODES = ("ways.code", "bells.zalo")
+"""The routes that hand out a sign-in code."""
 CARRIED = ("to", "message", "seen", "form", "asks", "state")
 """The fields of a press, which are carried along while the PIN is asked for."""
 
@@ -280,7 +282,7 @@ class Door:
     async def asks_pin(self, request: Request, sent: Mapping[str, str]) -> Response | None:
         """Return the PIN prompt if this browser must pass it before the press; else None."""
         pressed = get_route_name(sent.get("to", ""))
-        if pressed != "ways.code" and not PAPERS.fullmatch(pressed):
+        if pressed not in _MAKE_CODES and not PAPERS.fullmatch(pressed):
             return None
         token = self._visits.token(request)
         work = partial(must_enter_pin, token=token, to=sent.get("to", ""), now=self._clock())
@@ -468,7 +470,7 @@ def _secret_since(session: Session, to: str) -> datetime | None:
 
 def must_enter_pin(session: Session, token: str, to: str, now: datetime) -> bool:
     """Say whether the PIN must be entered first: for a secret ballot, or a new sign-in code."""
-    if get_route_name(to) == "ways.code":
+    if get_route_name(to) in _MAKE_CODES:
         return pins.needs_pin(session, token, now)
     since = _secret_since(session, to)
     return since is not None and pins.needs_pin(session, token, now, since)

@@ -6,20 +6,20 @@ from typing import Any
 
 from handlers import on
 from handlers.home.account import logins_view as view
-from handlers.screen import Screen
+from handlers.screen import Screen, join_lines
 from handlers.turn import Turn
 from models.people.actions.signing_in import logins, pins
 from models.people.actions.signing_in.devices import create_sign_in_code
 from models.people.queries.logins import list_browsers, list_channels
 from models.people.queries.members import find_mandate_cluster_and_unit
 from models.people.rules.pin import WARN_AFTER
-from models.people.tables import Person, Pin
+from models.people.tables import Person, Pin, identify_channel
 
 
 @on.show("ways.show")
 def show_logins(turn: Turn) -> Screen:
     """Show the channels through which the person signs in."""
-    channels = list_channels(turn.session, turn.me.person_id)
+    channels = list_channels(turn.session, turn.me.person_id, signed_in=True)
     return view.render_logins(channels, turn.t, may_forget=pins.may_forget(turn.session, turn.me))
 
 
@@ -46,7 +46,11 @@ def sign_out_browser(turn: Turn, device_id: str) -> Screen:
     if turn.device and turn.device == device_id:
         return view.explain_own_browser(turn.t)
     logins.end_browser(turn.session, turn.me, device_id)
-    return show_logins(turn).with_notice(turn.t("✅ Your page is closed in that browser."))
+    notice = join_lines(
+        turn.t("✅ Your page is closed in that browser."),
+        turn.t("If it was yours after all, make a code here and enter it there."),
+    )
+    return show_logins(turn).with_notice(notice)
 
 
 # -- letters --------------------------------------------------------------------------------------
@@ -54,9 +58,10 @@ def sign_out_browser(turn: Turn, device_id: str) -> Screen:
 
 @on.letter("new-way")
 def write_new_login_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
-    """Warn of a new Telegram account, or of a new browser that is still signed in."""
+    """Warn of a new chat account, or of a new browser that is still signed in."""
     if "chat" in params:
-        return view.warn_of_new_chat(turn.t)
+        is_zalo = identify_channel(params.get("but", 0)) == "zalo"
+        return view.warn_of_new_zalo(turn.t) if is_zalo else view.warn_of_new_chat(turn.t)
     browsers = list_browsers(turn.session, int(params["page"]))
     return next(
         (

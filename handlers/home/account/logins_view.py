@@ -119,14 +119,21 @@ def explain_own_browser(t: Translator) -> Screen:
 
 def warn_of_new_chat(t: Translator) -> Screen:
     """Warn that a Telegram account was added to the reader's logins."""
-    layout = Layout(
-        t("A Telegram account has been added and opens the same as your page."),
-        body=t(
-            "If that was you, there is nothing to do. If not, please press “Devices” in the "
-            "menu of your page and end it there."
-        ),
+    title = t("A Telegram account has been added and opens the same as your page.")
+    return compose(Layout(title, body=_advise_on_new_chat(t)))
+
+
+def warn_of_new_zalo(t: Translator) -> Screen:
+    """Warn that a Zalo account was added. It is silent, since that account would be notified."""
+    title = t("A Zalo account has been added and can act in your name.")
+    return compose(Layout(title, body=_advise_on_new_chat(t)), silent=True)
+
+
+def _advise_on_new_chat(t: Translator) -> Markup:
+    return t(
+        "If that was you, there is nothing to do. If not, please press “Devices” in the "
+        "menu of your page and end it there."
     )
-    return compose(layout)
 
 
 def warn_of_wrong_pins(by_invitation: int, in_browsers: int, t: Translator) -> Screen:

@@ -7,6 +7,7 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from models.people.actions.channels import notification_addresses as act
 from models.people.actions.channels.push import delete_subscription
+from models.people.actions.signing_in.devices import create_sign_in_code
 from models.people.queries.delivery_settings import list_notification_addresses
 from models.people.queries.push import PUSH, PushDevice, list_signed_in_browsers
 from models.people.refusals import NoSuchAddress
@@ -87,9 +88,20 @@ def confirm_mail_code(turn: Turn) -> Screen:
     )
 
 
+@on.act("bells.zalo", needs="token")
+def add_zalo_login(turn: Turn, kind: AddressKind) -> Screen:
+    """Show a sign-in code to send in Zalo, where its sender is asked to agree to work there."""
+    _require_channel(turn, kind)
+    place = turn.notifier_contacts[kind]
+    if not place:
+        return show_notification_settings(turn).with_notice(view.say_zalo_unavailable(turn.t))
+    code = create_sign_in_code(turn.session, turn.me.chat, turn.now, turn.rng)
+    return view.render_zalo_code(kind, place, code, _get_topic(turn), turn.t, signs_in=True)
+
+
 @on.act("bells.bind", needs="token")
 def connect_zalo(turn: Turn, kind: AddressKind) -> Screen:
-    """Show a code that connects the Zalo account from which it is sent."""
+    """Show a code that connects the Zalo account from which it is sent, for reminders only."""
     _require_channel(turn, kind)
     if not turn.notifier_contacts[kind]:
         return show_notification_settings(turn).with_notice(view.say_zalo_unavailable(turn.t))

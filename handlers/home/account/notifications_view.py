@@ -138,7 +138,7 @@ def explain_push(kind: str, t: Translator) -> Screen:
 
 
 def _get_setup_route(kind: AddressKind) -> tuple[str, ...]:
-    return ("bells.mail",) if kind is AddressKind.MAIL else ("bells.bind", kind.value)
+    return ("bells.mail",) if kind is AddressKind.MAIL else ("bells.zalo", kind.value)
 
 
 def _label_setup_button(kind: AddressKind, t: Translator) -> Markup:
@@ -237,10 +237,15 @@ def ask_email_address(t: Translator) -> Screen:
     return compose(layout, (_make_back_row(t),), route="bells.mail", asks="bells.mail")
 
 
-def render_zalo_code(kind: AddressKind, place: str, code: str, topic: str, t: Translator) -> Screen:
-    """Explain how to connect Zalo. The code goes in a message that is never stored."""
+def render_zalo_code(
+    kind: AddressKind, place: str, code: str, topic: str, t: Translator, *, signs_in: bool = False
+) -> Screen:
+    """Explain how to connect Zalo, for work (`signs_in`) or reminders. The code is never stored."""
     layout = Layout(
         name_channel(kind, t),
+        body=t("Be reminded, score and vote right in Zalo.")
+        if signs_in
+        else t("Only be reminded there"),
         question=t("Open Zalo, press “Follow” (Quan tâm), and send this code there:")
         if kind is AddressKind.ZALO_OA
         else t("Open Zalo, and send this code to the bot:"),
@@ -249,9 +254,12 @@ def render_zalo_code(kind: AddressKind, place: str, code: str, topic: str, t: Tr
         ),
         details=Details(t("Zalo is on another device"), t("Open %(place)s there.", place=place)),
     )
+    route = "bells.zalo" if signs_in else "bells.bind"
+    another = button(t("Another code"), route, kind.value, role="link")
+    reminders_only = button(t("Only be reminded there"), "bells.bind", kind.value, role="link")
     rows = (
         (Button(to_plain_text(t("Open Zalo")), url=place, style="primary"),),
-        (button(t("Another code"), "bells.bind", kind.value, role="link"),),
+        (another, reminders_only) if signs_in else (another,),
         _make_back_row(t),
     )
     return compose(layout, rows, route="bells.show", topic=topic, secrets=(bold(code),))

@@ -25,6 +25,7 @@ from models.people.tables import (
     Mandate,
     Person,
     Role,
+    has_account,
     identify_channel,
 )
 from models.shared.messaging_tables import Card
@@ -40,6 +41,8 @@ class InvitationState:
     role: Role
     unit_name: str
     cluster_name: str
+    is_held: bool = False
+    """The seat's person has joined already."""
 
 
 def invitation_state(
@@ -70,6 +73,7 @@ def _load_invitation(
             Mandate.role,
             Mandate.unit_id,
             Cluster.name,
+            has_account(Mandate.person_id),
         )
         .join(Mandate, col(Mandate.id) == Invitation.mandate_id)
         .join(Person, col(Person.id) == Mandate.person_id)
@@ -78,11 +82,11 @@ def _load_invitation(
     ).first()
     if row is None:
         return None
-    invitation_id, used, revoked, expires, name, role, unit_id, cluster = row
+    invitation_id, used, revoked, expires, name, role, unit_id, cluster, is_held = row
     names = unit_names(session, [unit_id], today) if unit_id else {}
     unit = names.get(unit_id, ("", ""))[0]
     good = used is None and revoked is None and now < expires
-    return InvitationState(invitation_id, name, role, unit, cluster), good
+    return InvitationState(invitation_id, name, role, unit, cluster, is_held), good
 
 
 def is_own_invitation(session: Session, code_hash: str, user_id: int) -> bool:
@@ -206,9 +210,14 @@ def list_telegram_accounts(session: Session, user_id: int) -> tuple[SignIn, ...]
     return tuple(SignIn(str(row.id), "Telegram", None) for row in rows)
 
 
-def list_channels(session: Session, person_id: int) -> frozenset[str]:
-    """Return the channels on which a person has an account."""
+def list_channels(session: Session, person_id: int, *, signed_in: bool = False) -> frozenset[str]:
+    """Return the channels of a person's accounts; with `signed_in`, no page without a browser."""
     query = select_columns(Account.channel).where(col(Account.person_id) == person_id)
+    if signed_in:
+        browsers = select_columns(Device.token_hash).where(
+            col(Device.user_id) == Account.user_id, col(Device.until).is_(None)
+        )
+        query = query.where((col(Account.channel) != "page") | browsers.exists())
     return frozenset(session.scalars(query).all())
 
 

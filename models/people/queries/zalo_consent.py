@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from sqlmodel import Session, col, select
 
 from models.people.tables import ZALO_NUMBERS, Account, AddressKind, NotificationAddress
+from models.shared.messaging_tables import ZaloGuest
 
 ZALO_KINDS = (AddressKind.ZALO_BOT, AddressKind.ZALO_OA)
 
@@ -49,6 +50,14 @@ def find_link(session: Session, chat: int) -> ZaloLink | None:
     """Return where a Zalo chat is reached; None unless its person agrees to work there."""
     links = list_links(session, chat)
     return next((x for x in links if number_chat(x.kind, x.address) == chat), None)
+
+
+def find_reply_address(session: Session, chat: int) -> ZaloLink | None:
+    """Return where a Zalo chat is answered; None unless somebody works or is joining there."""
+    if link := find_link(session, chat):
+        return link
+    guest = session.get(ZaloGuest, chat)
+    return ZaloLink(AddressKind(guest.kind), guest.address, may_talk=False) if guest else None
 
 
 def is_bound(session: Session, kind: AddressKind, address: str) -> bool:

@@ -23,7 +23,7 @@ def play_settings(play):
     with play.preparing():
         for role in ROLES.keys() - {"removed", "stranger"}:
             getattr(play, role).type("settings.zone", "Asia/Tokyo")
-    leader.press("settings.clocks", "bells.bind:zalo-bot")
+    leader.press("settings.clocks", "bells.zalo:zalo-bot", "bells.bind:zalo-bot")
     leader.type("bells.mail", "an@example.org")
     code = do(
         lambda s: notification_addresses.new_mail_code(

@@ -73,7 +73,7 @@ def add_link(screen: Screen, route: str, turn: Turn) -> Screen:
     """Return a chat's screen with a link to its file's grid, above the last row of buttons."""
     if turn.by_page or not turn.page or "file" not in screen.kept:
         return screen
-    needs_code = "page" not in list_channels(turn.session, turn.me.person_id)
+    needs_code = "page" not in list_channels(turn.session, turn.me.person_id, signed_in=True)
     link = offer_grid_link(turn, route, needs_code=needs_code)
     return replace(screen, rows=(*screen.rows[:-1], *link, *screen.rows[-1:]))
 

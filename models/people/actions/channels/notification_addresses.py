@@ -226,12 +226,23 @@ def link_zalo_address(
     ).first()
     if row is None:
         return False
+    set_zalo_address(session, row.person_id, kind, address, now)
+    return True
+
+
+def set_zalo_address(
+    session: Session, person_id: int, kind: AddressKind, address: str, now: datetime
+) -> None:
+    """Notify a person at this address, and sign their previous Zalo chat out.
+
+    The caller has checked a code that came from the address.
+    """
+    row = _lock_address(session, person_id, kind)
     if row.address != address:
-        end_chat(session, row.person_id, kind, now)
+        end_chat(session, person_id, kind, now)
     row.address = address
     _works(row)
-    _changed(session, row.person_id, now)
-    return True
+    _changed(session, person_id, now)
 
 
 def unlink_zalo_address(session: Session, kind: AddressKind, address: str, now: datetime) -> None:

@@ -18,6 +18,7 @@ CODE_LETTERS = "23456789ABCDEFGHJKMNPQRSTVWXYZ"
 
 
 CODE_LENGTH = 10
+_AS_ISSUED = re.compile(rf"(?<!\w)[{CODE_LETTERS}]{{5}}-[{CODE_LETTERS}]{{5}}(?!\w)")
 _PRINTED = re.compile(rf"(?<!\w)[{CODE_LETTERS}]{{5}}\s?[-–—]?\s?[{CODE_LETTERS}]{{5}}(?!\w)")
 
 
@@ -49,7 +50,8 @@ def extract_invitation_code(text: str) -> str:
     """Return the invitation code in a text, ignoring words around it; empty if there is none."""
     if looks_like_code(text):
         return text
-    match = _PRINTED.search(text.upper())
+    # In a forwarded invitation a name such as “Thanh Trang” comes before the code.
+    match = _AS_ISSUED.search(text) or _PRINTED.search(text.upper())
     # Two five-letter words must not count as a wrong code.
     return match[0] if match and not match[0].replace(" ", "").isalpha() else ""
 

@@ -10,6 +10,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor
+from models.people.actions.channels.notification_addresses import set_zalo_address
 from models.people.actions.signing_in.devices import (
     draw_account_number,
     hash_of_token,
@@ -23,10 +24,11 @@ from models.people.actions.signing_in.invitation_codes import (
 )
 from models.people.outbox import enqueue_letters, invalidate_screens
 from models.people.queries.logins import SHOWN, LinkOffer, find_link_offer
+from models.people.queries.zalo_consent import find_reply_address
 from models.people.refusals import SomebodyElse, WrongInvitation
 from models.people.tables import Account, Device, identify_channel
 from models.shared.audit import write_audit_entry
-from models.shared.messaging_tables import Card
+from models.shared.messaging_tables import Card, ZaloGuest
 from models.shared.topic_names import ended_login_topic, person_topic
 
 _CODE = re.compile(rf"(?<!\w)([{CODE_LETTERS}]{{4}})(\s?[-–—]?\s?)([{CODE_LETTERS}]{{4}})(?!\w)")
@@ -85,6 +87,7 @@ def link_account(
     """
     offer = _offer(session, user_id, code_hash, now, today)
     session.execute(delete(Device).where(col(Device.token_hash) == code_hash))
+    direct_letters_to_zalo(session, user_id, offer.person_id, now)
     account = access.find_account(session, user_id)
     if account is None:
         account = Account(person_id=0, channel=identify_channel(user_id), user_id=user_id)
@@ -101,6 +104,20 @@ def link_account(
     enqueue_letters(
         session, now, "new-way", f"{account.id}:{now:%y%m%d%H%M%S}", [offer.person_id], **told
     )
+
+
+def direct_letters_to_zalo(session: Session, chat: int, person_id: int, now: datetime) -> None:
+    """Have a person notified in the chat that is about to become theirs, if it is in Zalo.
+
+    Zalo is told of the letters on a person's page, so they get a page too, without a browser.
+    """
+    link = find_reply_address(session, chat) if identify_channel(chat) == "zalo" else None
+    if link is None:
+        return
+    set_zalo_address(session, person_id, link.kind, link.address, now)
+    session.execute(delete(ZaloGuest).where(col(ZaloGuest.chat_id) == chat))
+    rng = Random(f"{chat}/{person_id}/{now}")  # noqa: S311 - a page's number opens nothing
+    ensure_page_account(session, person_id, now, rng)
 
 
 def _added(session: Session, person_id: int, user_id: int, now: datetime) -> None:

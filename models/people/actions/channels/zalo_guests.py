@@ -1,0 +1,47 @@
+"""Guests: Zalo chats that have presented a valid code, and have no account yet."""
+
+from datetime import datetime, timedelta
+
+from sqlalchemy import delete, update
+from sqlmodel import Session, col
+
+from models.people.actions.joining import load_invitation_for_code
+from models.people.actions.signing_in.invitation_codes import extract_invitation_code
+from models.people.actions.signing_in.logins import extract_sign_in_code, load_link_offer
+from models.people.queries.zalo_consent import number_chat
+from models.people.rules.consent import WAITS_FOR
+from models.people.tables import AddressKind
+from models.shared.dates import local_date
+from models.shared.messaging_tables import ZaloGuest
+from models.shared.tables import insert_new
+
+GUEST_LASTS = WAITS_FOR + timedelta(days=1)
+"""Counted from a guest's last message, so that the address outlasts a request for consent."""
+
+
+def admit_guest(session: Session, kind: AddressKind, address: str, text: str, now: datetime) -> str:
+    """Keep the address from which a valid code has come, and return the code; empty for none.
+
+    Anybody may try an invitation or a sign-in code; the caller counts wrong ones with
+    `count_wrong_code`. Raises WrongInvitation, InvitationOver, TooManyTries.
+    """
+    chat = number_chat(kind, address)
+    if code := extract_invitation_code(text):
+        load_invitation_for_code(session, chat, code, now, local_date(now))
+    elif code := extract_sign_in_code(text):
+        load_link_offer(session, chat, code, now, local_date(now))
+    else:
+        return ""
+    insert_new(session, ZaloGuest, chat_id=chat, kind=kind.value, address=address, heard_at=now)
+    return code
+
+
+def renew_guest(session: Session, chat: int, now: datetime) -> bool:
+    """Note that a chat has written if it is a guest, and say whether it is one."""
+    heard = update(ZaloGuest).where(col(ZaloGuest.chat_id) == chat).values(heard_at=now)
+    return session.execute(heard.returning(col(ZaloGuest.chat_id))).first() is not None
+
+
+def delete_old_guests(session: Session, now: datetime) -> None:
+    """Delete the addresses of guests who have not joined and no longer write."""
+    session.execute(delete(ZaloGuest).where(col(ZaloGuest.heard_at) < now - GUEST_LASTS))
