@@ -182,6 +182,13 @@ class NobodyVotes(Refusal):
     )
 
 
+class SecretRankingImpossible(Refusal):
+    words = (
+        "Some units have only Zalo, which takes no secret ballot, and a ranking cannot be counted "
+        "on paper. Please make it an open vote."
+    )
+
+
 class KeyStoreFailed(Refusal):
     words = (
         "The key of the secret ballot cannot be kept just now, so nothing has been opened. Please "

@@ -79,7 +79,7 @@ def load_meeting_step(turn: Turn, meeting_id: int, kind: str = "") -> StepContex
     meeting = meeting_for(turn.session, turn.me, meeting_id, Right.SEE_BOARD)
     if meeting.cancelled_at is not None:
         raise MeetingCancelled
-    conference = load_conference(turn.session, meeting, turn.now)
+    conference = load_conference(turn.session, meeting, turn.now, has_page=bool(turn.page))
     return StepContext(turn, conference, conference.find_step(kind) or conference.current)
 
 

@@ -4,7 +4,15 @@ from handlers.screen import Button
 from handlers.voting.conference.panel import StepContext
 from handlers.voting.words import make_choice_button
 from models.people.access import Right
-from models.voting.rules.voting_method import Manner, find_manner, list_manners
+from models.voting.queries.conferences.conference import Conference
+from models.voting.rules.motion import MotionKind, VotingForm
+from models.voting.rules.voting_method import (
+    Manner,
+    choose_form,
+    find_manner,
+    fit_form,
+    list_manners,
+)
 
 
 def offer_voting_methods(context: StepContext) -> tuple[Button, ...]:
@@ -20,9 +28,13 @@ def offer_voting_methods(context: StepContext) -> tuple[Button, ...]:
     allowed = [
         manner
         for manner in Manner
-        if all(manner in list_manners(motion.kind, conference.ballot) for motion in planned)
+        if all(_is_possible(manner, motion.kind, conference) for motion in planned)
     ]
-    chosen = {find_manner(motion.form, conference.manner) for motion in planned}
+    forms = {
+        fit_form(motion.form, motion.kind, is_paper_only=conference.is_paper_only)
+        for motion in planned
+    }
+    chosen = {find_manner(form, conference.manner) for form in forms}
     args = (conference.meeting_id, context.step.kind, conference.fingerprint)
     choices = tuple(
         make_choice_button(
@@ -31,3 +43,10 @@ def offer_voting_methods(context: StepContext) -> tuple[Button, ...]:
         for manner in allowed
     )
     return choices if len(choices) > 1 else ()
+
+
+def _is_possible(manner: Manner, kind: MotionKind, conference: Conference) -> bool:
+    if manner not in list_manners(kind, conference.ballot):
+        return False
+    is_secret = choose_form(manner, kind, conference.ballot) is VotingForm.SECRET
+    return not (is_secret and conference.is_paper_only)

@@ -61,7 +61,7 @@ MEETING_MINUTES = 30
 
 
 def _load_opening(turn: Turn, session_id: int) -> Opening:
-    return load_opening(turn.session, turn.me, session_id, turn.now)
+    return load_opening(turn.session, turn.me, session_id, turn.now, has_page=bool(turn.page))
 
 
 def _load_plan(turn: Turn, state: Opening) -> OpeningPlan:
@@ -211,6 +211,8 @@ def open_or_warn(
         draft.motion_id: draft.version for draft in state.drafts if draft.motion_id in motion_ids
     }
     plan = OpeningPlan(session_id, versions, minutes)
+    if any(draft.is_moved_to_paper for draft in plan.list_chosen(state)):
+        return _render_preview(turn, state, plan)
     return open_selected_motions(turn, state, plan, by_hands=by_hands) if versions else None
 
 
@@ -227,7 +229,16 @@ def open_selected_motions(
     if not is_warned and (needs_roll_call(state, chosen) or any(map(state.is_short, chosen))):
         return _render_preview(turn, state, plan)
     args = state.session_id, dict(plan.versions), plan.closes_at(turn.now)
-    act.open_motions(turn.session, turn.keys, turn.me, *args, turn.now, turn.rng, by_hands=by_hands)
+    act.open_motions(
+        turn.session,
+        turn.keys,
+        turn.me,
+        *args,
+        turn.now,
+        turn.rng,
+        by_hands=by_hands,
+        has_page=bool(turn.page),
+    )
     return None
 
 
@@ -251,6 +262,8 @@ def open_votes(
         "✅ Voting on %(count)s motions is open; the units are being told.",
         len(plan.versions),
     )
+    if any(draft.is_moved_to_paper for draft in plan.list_chosen(state)):
+        notice = turn.t("Changed to paper. Print the ballots and hand them out.")
     return follow_session(turn, session_id).with_notice(notice)
 
 

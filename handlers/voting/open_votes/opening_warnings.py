@@ -46,6 +46,7 @@ def list_warnings(
     """List what the head should know before opening; no warning is a refusal by itself."""
     return [
         *_warn_of_incomplete(state, t),
+        *_warn_of_paper(chosen, t),
         *_warn_of_roll_call(state, chosen, t),
         *_warn_of_missing_voters(state, chosen, t),
         *_ask_for_proxies(state, t),
@@ -85,6 +86,14 @@ def _warn_of_incomplete(state: Opening, t: Translator) -> list[Markup]:
         for draft in state.drafts
         if draft.missing is not None
     ]
+
+
+def _warn_of_paper(chosen: Sequence[MotionToOpen], t: Translator) -> list[Markup]:
+    warning = t(
+        "⚠️ Some units have only Zalo, so the secret vote is held on paper. Tellers enter their "
+        "counts afterwards, in Zalo too."
+    )
+    return [warning] if any(draft.is_moved_to_paper for draft in chosen) else []
 
 
 def _warn_of_roll_call(

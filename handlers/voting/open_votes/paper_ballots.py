@@ -35,7 +35,7 @@ def move_to_paper(turn: Turn, session_id: int, opens: bool = False) -> Screen:
     if plan is None:  # a second press
         return follow_session(turn, session_id)
     move_drafts_to_paper(turn.session, turn.me, session_id, plan.versions, turn.now)
-    state = load_opening(turn.session, turn.me, session_id, turn.now)
+    state = load_opening(turn.session, turn.me, session_id, turn.now, has_page=bool(turn.page))
     plan = replace(
         plan, versions={draft.motion_id: draft.version for draft in plan.list_chosen(state)}
     )
@@ -44,9 +44,9 @@ def move_to_paper(turn: Turn, session_id: int, opens: bool = False) -> Screen:
         if opens
         else opening.preview_motions_to_open(turn, session_id)
     )
-    screen = (preview or follow_session(turn, session_id)).with_files(
-        _make_ballots(turn, session_id)
-    )
+    screen = preview or follow_session(turn, session_id)
+    if not turn.by_zalo:  # it carries no files
+        screen = screen.with_files(_make_ballots(turn, session_id))
     return screen.with_notice(turn.t("Changed to paper. Print the ballots and hand them out."))
 
 

@@ -35,6 +35,15 @@ def choose_form(manner: Manner, kind: MotionKind, ballot: BallotRules) -> Voting
     return VotingForm.OPEN if manner is Manner.HANDS else VotingForm.PAPER
 
 
+def fit_form(form: VotingForm, kind: MotionKind, *, is_paper_only: bool) -> VotingForm:
+    """Return the form in which a vote is held. `is_paper_only`: a voter can cast no secret ballot.
+
+    What tellers cannot count keeps its form, and cannot be opened.
+    """
+    moves = is_paper_only and form is VotingForm.SECRET and kind not in _NOT_COUNTABLE
+    return VotingForm.PAPER if moves else form
+
+
 def find_manner(form: VotingForm, preferred: Manner) -> Manner:
     """Return the manner that a form stands for. A named vote is held by hands or on phones."""
     if form is VotingForm.OPEN:

@@ -35,6 +35,7 @@ from models.voting.queries.conferences.programme import (
 from models.voting.queries.motion import find_repetition, map_meeting_voters
 from models.voting.queries.opening import load_voting_rules
 from models.voting.queries.score_table_votes import find_approval
+from models.voting.queries.secret_ballot_access import excludes_any_voter
 from models.voting.refusals import NotClosed
 from models.voting.rules.conference import StepKind, StepProgress, order_steps
 from models.voting.rules.motion import USUAL_BALLOT, MotionKind, VotingForm
@@ -92,6 +93,8 @@ class Conference:
     """The head's changes to the suggested honours, as unit id and code."""
     voters: Mapping[int, int] = field(default_factory=dict)
     """The voter of each of those units."""
+    is_paper_only: bool = False
+    """Secret votes are held on paper, since some voter could not cast them otherwise."""
 
     @property
     def meeting_id(self) -> int:
@@ -155,7 +158,9 @@ class Conference:
         return next((step for step in self.steps if step.kind == kind), None)
 
 
-def load_conference(session: Session, meeting: Meeting, now: datetime) -> Conference:
+def load_conference(
+    session: Session, meeting: Meeting, now: datetime, *, has_page: bool = True
+) -> Conference:
     """Read a meeting's steps and how far each has come."""
     today = local_date(now)
     year = meeting.year + (meeting.kind is MeetingKind.YEAR_END)
@@ -172,6 +177,7 @@ def load_conference(session: Session, meeting: Meeting, now: datetime) -> Confer
         ballot=load_voting_rules(session, meeting.cluster_id, meeting.year),
         with_voters=frozenset(voters),
         voters=voters,
+        is_paper_only=excludes_any_voter(session, voters.values(), has_page=has_page),
         honour_choices=tuple(
             sorted(read_choices(session, meeting.cluster_id, meeting.year).items())
         ),

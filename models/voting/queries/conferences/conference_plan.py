@@ -22,7 +22,7 @@ from models.voting.rules.motion import (
 )
 from models.voting.rules.tally import read_count
 from models.voting.rules.usual_motions import MotionDraft
-from models.voting.rules.voting_method import Manner, choose_form, list_manners
+from models.voting.rules.voting_method import Manner, choose_form, fit_form, list_manners
 from models.voting.tables import Motion, MotionState
 
 
@@ -158,6 +158,7 @@ def fit_to_hall(draft: MotionDraft, conference: Conference) -> MotionDraft:
     if manner is Manner.HANDS and manner not in list_manners(draft.kind, conference.ballot):
         manner = Manner.PHONES if conference.has_phones else Manner.PAPER
     form, terms = choose_form(manner, draft.kind, conference.ballot), draft.terms
+    form = fit_form(form, draft.kind, is_paper_only=conference.is_paper_only)
     if form is not VotingForm.OPEN and terms.own_unit is OwnUnitRule.SHOWN:
         terms = replace(terms, own_unit=OwnUnitRule.ALLOWED)
     absent = Absent.WRITTEN if form is VotingForm.OPEN else Absent.NONE
