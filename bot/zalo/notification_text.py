@@ -22,11 +22,11 @@ from bot.zalo.meeting_questions import name_question, point_to_secret_ballots, r
 from bot.zalo.numbering_escape import reword_lines_resembling_options
 from bot.zalo.text_menu import WAY_ON, Prompt, compose_prompt, is_code, write_unkeyed_text
 from handlers.home import zalo_view as view
-from handlers.reminders.notification_text import is_told_in_full
+from handlers.reminders.notification_text import Alert, is_told_in_full
 from handlers.reminders.public_duties_view import format_link
 from handlers.route import get_route_name, pack, unpack
 from handlers.routing_tables import LETTERS, ROUTES
-from handlers.screen import Screen, join_lines, join_paragraphs
+from handlers.screen import Screen, join_lines, join_paragraphs, to_plain_text
 from handlers.turn import Turn
 from models.shared.messaging_tables import Card, Letter
 from models.shared.refusals import Refusal
@@ -70,10 +70,17 @@ def collect_news(turn: Turn, letters: Sequence[Letter]) -> list[News]:
     """Word the letters as things stand now, the newest last. Outdated ones are left out."""
     others = [letter for letter in letters if not is_told_in_full(letter.kind)]
     alert = render_alert(turn, others) if others else None
-    summary = [read_summary(alert.to_text(turn.t)[1], turn.page)] if alert else []
+    summary = [_read_alert(turn, alert)] if alert else []
     screens = (_render_letter(turn, letter) for letter in letters if letter not in others)
     told = {str(screen.text): _read_letter(screen) for screen in screens if screen}
-    return [*summary, *told.values()]
+    # The last one gets the reply, so what asks for nothing must not hide a reminder's task.
+    if any(_find_main_route(item.letter) for item in told.values() if item.letter):
+        return [*summary, *told.values()]
+    return [*told.values(), *summary]
+
+
+def _read_alert(turn: Turn, alert: Alert) -> News:
+    return News(escape(alert.to_text(turn.t)[1]), alert.route, name_question(alert.route))
 
 
 def _render_letter(turn: Turn, letter: Letter) -> Screen | None:
@@ -83,9 +90,14 @@ def _render_letter(turn: Turn, letter: Letter) -> Screen | None:
         return None
 
 
+def _find_main_route(letter: Screen) -> str:
+    buttons = (button for row in letter.rows for button in row if button.to)
+    return next((button.to for button in buttons if button.style == "primary"), "")
+
+
 def _read_letter(letter: Screen) -> News:
     buttons = [button for row in letter.rows for button in row if button.to]
-    main = next((button.to for button in buttons if button.style == "primary"), "")
+    main = _find_main_route(letter)
     question = name_question(main)
     shown = (route for route in (main, *(b.to for b in buttons)) if get_route_name(route) in ROUTES)
     route = question or next(shown, "")
@@ -112,7 +124,7 @@ def prepare_message(turn: Turn, card: Card, news: Sequence[News], *, can_reply: 
         return _ask(turn, card, before, first.with_notice(notice) if notice else first)
     text = join_paragraphs(_join_news(turn, news), secret)
     if secret:
-        route = allowed_routes.list_linked_routes(secret, turn.page)[0]
+        route = next(iter(allowed_routes.list_linked_routes(secret, turn.page)), called[0])
         return _offer(turn, card, before, text, route, is_offered=False)
     if _is_at_work(card, before, news[-1], turn.now):
         card.screen = before.interrupt().store_in(card.screen)
@@ -181,9 +193,20 @@ def _join_news(turn: Turn, news: Sequence[News]) -> Markup:
             text = join_lines(text, format_link(turn.page, item.route, turn.t))
             text = Markup(drop_middle_lines(text, room))  # noqa: S704 - lines of formatted text
         texts.insert(0, text)
-    if len(texts) < len(news):
-        texts.insert(0, view.point_to_earlier_news(turn.page, turn.t))
+    if earlier := news[: len(news) - len(texts)]:
+        texts.insert(0, _mention_earlier_news(turn, earlier))
     return join_paragraphs(*texts)
+
+
+def _mention_earlier_news(turn: Turn, news: Sequence[News]) -> Markup:
+    """Link to the news that do not fit; without a page, give their titles."""
+    if turn.page:
+        return view.point_to_earlier_news(turn.page, turn.t)
+    titles = (
+        item.letter.layout.title if item.letter and item.letter.layout else item.text
+        for item in news
+    )
+    return escape(to_plain_text(Markup("; ").join(dict.fromkeys(titles)), SHORTEST_NEWS))
 
 
 def _offer_letter(turn: Turn, news: Sequence[News]) -> Screen | None:

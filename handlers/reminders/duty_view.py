@@ -17,7 +17,7 @@ from handlers.reminders.forewarning_view import (
     lay_out_expected,
     say_expected_day,
 )
-from handlers.route import pack, url_of
+from handlers.route import pack
 from handlers.screen import LABEL_LIMIT, Button, button, join_lines, to_plain_text
 from handlers.year.calendar_step_view import TASK_ROUTES
 from handlers.year.calendar_words import name_calendar_step
@@ -263,9 +263,9 @@ def make_duty_button(duty: Duty, names: Names, t: Translator, *, first: bool) ->
     return button(label, name, *args, style=style)
 
 
-def link_to_duty(duty: Duty, page: str) -> str:
-    """Return the address that opens a duty on the page; empty where there is no page."""
-    return page and page.rstrip("/") + url_of(pack(*_find_route(duty)))
+def find_duty_route(duty: Duty) -> str:
+    """Return the route of the screen on which a duty is done."""
+    return pack(*_find_route(duty))
 
 
 def _label_action(duty: Duty, names: Names, t: Translator) -> Markup:

@@ -13,17 +13,20 @@ from markupsafe import Markup
 
 from handlers.i18n import N_, Translator
 from handlers.record.record_view import describe_checkpoint
-from handlers.reminders.duty_view import format_duty_deadline, link_to_duty, name_shared_duty
+from handlers.reminders.duty_view import find_duty_route, format_duty_deadline, name_shared_duty
 from handlers.reminders.headlines import CALLS, HEADLINES, TABLE_STEPS
 from handlers.route import pack, url_of
 from handlers.screen import to_plain_text
 from handlers.turn import Turn
 from handlers.voting.outcome.headline import sum_up_results
+from handlers.year.calendar_words import name_calendar_step
 from models.people.access import Actor
 from models.reminders.queries import load_snapshots, own_duties
+from models.scoring.tables import PeriodCode
 from models.shared.dates import local_date
 from models.shared.duties import Duty, DutyKind
 from models.voting.queries.record import find_head_for_letter
+from models.year.queries.review_deadlines import load_current_schedule
 from models.year.rules.steps import YearStep
 
 MAX_ALERT_LENGTH = 300
@@ -223,8 +226,11 @@ _LONGEST_MATTER = 185
 
 
 def is_told_in_full(kind: str) -> bool:
-    """Say whether Zalo may carry a letter to whoever works there: it has no points or codes."""
-    return ABOUT.get(kind) in (_VOTING, _MEETING, _NEWS, _HANDOVER) or kind.startswith("inquiry")
+    """Say whether Zalo carries a letter itself to whoever works there, and not its summary.
+
+    A mere call to a duty is summed up, because the summary names the deadline and leads to it.
+    """
+    return kind not in CALLS or ABOUT[kind] in (_VOTING, _MEETING)
 
 
 @dataclass(frozen=True, slots=True)
@@ -237,6 +243,8 @@ class Alert:
     link: str
     also: str = ""
     """The sentence that names what else is due on the same day."""
+    route: str = ""
+    """The screen that it is about, to which a chat leads even without a link."""
 
     def to_text(self, t: Translator) -> tuple[str, str]:
         """Return subject and text. Only the cluster's name is cut, and `also` comes on top."""
@@ -260,7 +268,7 @@ def make_alert(
     """Sum up letters by the one thing that matters most; `told` are the keys of their duties."""
     # A letter that only edited a message gives its checkpoint, but must not hide a new one.
     news = [letter for letter in letters if "alerted_at" not in letter[1]] or letters
-    what, duty, link = _choose_subject(turn, [kind for kind, _ in news], told)
+    what, duty, route = _choose_subject(turn, [kind for kind, _ in news], told)
     if duty is None:
         what = _add_particulars(turn, what, news)
     cluster = (
@@ -269,7 +277,8 @@ def make_alert(
     heads = (find_head_for_letter(turn.session, *letter) for letter in reversed(letters))
     checkpoint = describe_checkpoint(next(filter(None, heads), None), turn.t)
     also = _name_others_due(turn, duty) if duty else ""
-    return Alert(cluster, to_plain_text(what, _LONGEST_MATTER), checkpoint, link, also)
+    link = turn.page.rstrip("/") + url_of(route) if turn.page and route else turn.page
+    return Alert(cluster, to_plain_text(what, _LONGEST_MATTER), checkpoint, link, also, route)
 
 
 def _add_particulars(
@@ -285,11 +294,35 @@ def _add_particulars(
             return Markup("{}. {}").format(what, outcome)
         if kind == "stage" and params.get("step") in TABLE_STEPS:
             what = t(TABLE_STEPS[params["step"]])
-        if kind in ("roll-open", "stage") and "until" in params:
+        if kind in ("roll-open", "stage", "timer-set") and "until" in params:
             when = t.moment(datetime.fromisoformat(params["until"]))
             return Markup("{}, {}").format(what, t("until %(when)s", when=when))
+        if date := _name_date(turn, kind, params):
+            return Markup("{}: {}").format(what, date)
         break
     return what
+
+
+def _name_date(turn: Turn, kind: str, params: Mapping[str, Any]) -> str:
+    """Name the first date that a letter about the calendar sets; empty for other letters."""
+    t = turn.t
+    if kind == "conference-offered" and "at" in params:
+        return t.moment(datetime.fromisoformat(params["at"]))
+    if kind == "plan-moved" and "steps" in params:
+        dates = [
+            (datetime.fromisoformat(at), name_calendar_step(code, t))
+            for code, at in params["steps"]
+        ]
+    elif kind == "schedule" and "code" in params:
+        code = PeriodCode(params["code"])
+        schedule = load_current_schedule(turn.session, params["cluster"], params["year"], code)
+        dates = [(at, milestone.said(t)) for milestone, at in schedule.deadlines.items()]
+    else:
+        dates = []
+    if not dates:
+        return ""
+    at, name = min(dates, key=lambda date: date[0])
+    return Markup("{}, {}").format(name, t.moment(at))
 
 
 def _name_others_due(turn: Turn, named: Duty) -> str:
@@ -311,25 +344,25 @@ def _name_others_due(turn: Turn, named: Duty) -> str:
 def _choose_subject(
     turn: Turn, kinds: Sequence[str], duty_keys: Collection[str]
 ) -> tuple[Markup, Duty | None, str]:
-    """Return the words, the duty that they name, and the link."""
+    """Return the words, the duty that they name, and the route of its screen."""
     t = turn.t
     if urgent := next((text for kind, text in URGENT.items() if kind in kinds), None):
-        return t(urgent), None, turn.page
+        return t(urgent), None, ""
     if duty := _find_own_duty(turn, kinds, duty_keys):
         what = Markup("{}, {}").format(
             _ask_for(duty, t, is_new="opened" in kinds), _format_due_date(duty, turn.now, t)
         )
         if news := [HEADLINES[kind] for kind in kinds if kind in HEADLINES.keys() - CALLS]:
             what = Markup("{}. {}").format(t(news[-1]), what)
-        return what, duty, link_to_duty(duty, turn.page)
+        return what, duty, find_duty_route(duty)
     if behind := _list_behind(turn, duty_keys):
         return _sum_up_behind(turn, behind)
     sentences = (text for kind, text in (EVENTS | HEADLINES).items() if kind in kinds)
     if sentence := next(sentences, None):
-        return t(sentence), None, turn.page
+        return t(sentence), None, ""
     if not kinds:
-        return t("A new message"), None, turn.page
-    return t("%(what)s: something new", what=t(ABOUT[kinds[0]])), None, turn.page
+        return t("A new message"), None, ""
+    return t("%(what)s: something new", what=t(ABOUT[kinds[0]])), None, ""
 
 
 def _sum_up_behind(turn: Turn, behind: Sequence[Duty]) -> tuple[Markup, Duty, str]:
@@ -338,7 +371,7 @@ def _sum_up_behind(turn: Turn, behind: Sequence[Duty]) -> tuple[Markup, Duty, st
         what = Markup("{}. {}").format(
             name_shared_duty(duty, t), format_duty_deadline(duty, turn.now, t)
         )
-        return what, duty, link_to_duty(duty, turn.page)
+        return what, duty, find_duty_route(duty)
     what = t.n(
         "%(what)s: %(count)s unit has not finished, %(when)s",
         "%(what)s: %(count)s units have not finished, %(when)s",
@@ -346,8 +379,7 @@ def _sum_up_behind(turn: Turn, behind: Sequence[Duty]) -> tuple[Markup, Duty, st
         what=_name_without_titles(duty, t),
         when=_format_due_date(duty, turn.now, t),
     )
-    path = url_of(pack("reminders.plan", duty.cluster_id))
-    return what, duty, turn.page and turn.page.rstrip("/") + path
+    return what, duty, pack("reminders.plan", duty.cluster_id)
 
 
 def _find_own_duty(turn: Turn, kinds: Sequence[str], duty_keys: Collection[str]) -> Duty | None:

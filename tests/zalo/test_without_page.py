@@ -1,0 +1,86 @@
+"""Notifications, invitations and secret votes where nobody else can open the page."""
+
+from models.shared.messaging_tables import Card
+from models.voting.queries.secret_ballot_access import must_use_paper
+from models.voting.rules.motion import MotionKind, Option, VotingForm
+from models.voting.tables import Motion, MotionState
+from tests.notifications.mail_helpers import opens_a_period
+from tests.voting.room import SparseSitting
+from tests.zalo.zalo_chat_helpers import start
+
+
+async def join_in_zalo(stage):
+    zalo = await start(stage)
+    chat = await zalo.join("Kho bạc")
+    stage.address = ""
+    await zalo.restart()
+    return chat
+
+
+async def wait_for_notification(stage):
+    await stage.settle()
+    await stage.later(seconds=6)
+    await stage.later(minutes=11)
+
+
+async def test_a_reminder_has_no_link_and_still_leads_to_its_task(stage):
+    chat = await join_in_zalo(stage)
+    await opens_a_period(stage)
+
+    assert "http" not in chat.last
+    assert "Mở:" not in chat.last
+
+    await chat.send("A")
+
+    assert "sheet." in "".join(card.route for card in stage.rows(Card))
+
+
+async def test_only_a_voter_without_telegram_and_the_page_calls_for_paper(either_stage):
+    stage = either_stage
+
+    def needs_paper(*, has_page):
+        return stage.do(
+            lambda session: must_use_paper(session, 1, stage.clock(), has_page=has_page)
+        )
+
+    await stage.head()
+    assert not needs_paper(has_page=False)
+
+    await join_in_zalo(stage)
+    assert needs_paper(has_page=False)
+    assert not needs_paper(has_page=True)
+
+
+async def test_a_secret_vote_goes_to_paper_and_is_counted_in_zalo(stage):
+    teller, head = await join_in_zalo(stage), await stage.head()
+    sitting = SparseSitting(stage)
+    sitting.add(form=VotingForm.SECRET)
+    await head.tap_data(f"voting.open:{sitting.id}")
+
+    assert "chỉ dùng Zalo nên sẽ bỏ phiếu kín bằng phiếu giấy" in head.card
+
+    await head.tap("Mở")
+    await wait_for_notification(stage)
+
+    assert "Mời đồng chí kiểm phiếu giấy" in teller.last
+    (motion,) = stage.rows(Motion)
+    assert (motion.form, motion.state) == (VotingForm.PAPER, MotionState.OPEN)
+    assert not motion.public_key
+
+
+async def test_a_secret_ranking_is_not_offered_but_an_open_one_is(stage):
+    await join_in_zalo(stage)
+    head, sitting = await stage.head(), SparseSitting(stage)
+    options = (Option("a", "Huế"), Option("b", "Vinh"))
+    for form in (VotingForm.SECRET, VotingForm.OPEN):
+        sitting.add(kind=MotionKind.RANKING, form=form, options=options)
+    await head.tap_data(f"voting.open:{sitting.id}")
+
+    assert "phiếu xếp hạng thì không kiểm được trên giấy" in head.card
+
+    await head.tap("Vẫn mở")
+
+    assert {motion.form: motion.state for motion in stage.rows(Motion)} == {
+        VotingForm.SECRET: MotionState.DRAFT,
+        VotingForm.OPEN: MotionState.OPEN,
+    }
