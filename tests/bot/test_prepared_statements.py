@@ -11,8 +11,8 @@ from models.people.tables import Role
 from models.shared import prepared_statements, tables
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import Motion, MotionState
+from tests.bot.frequent_requests_helpers import answer_item, cast_vote
 from tests.databases import AtOnce
-from tests.journeys import answer_item, cast_vote
 
 
 def describe(rows):

@@ -5,7 +5,7 @@ from functools import partial
 import pytest
 
 from models.voting.rules.motion import VotingForm
-from tests.journeys import answer_item, cast_vote
+from tests.bot.frequent_requests_helpers import answer_item, cast_vote
 
 SCORING = {"sheet.show": 14, "sheet.item": 12, "sheet.set": 17}
 OPEN_VOTE = {"ballot.list": 9, "ballot.show": 8, "ballot.pick": 10, "ballot.cast": 13}
