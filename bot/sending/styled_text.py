@@ -28,6 +28,26 @@ def split_bold(markup: str) -> tuple[str, BoldRuns]:
     return "".join(parts), tuple(run for run in runs if run[1])
 
 
+def split_message(text: str, bold: BoldRuns, room: int) -> list[tuple[str, BoldRuns]]:
+    """Split a text into messages that fit, at the ends of lines where it can."""
+    if count_utf16_units(text) <= room:
+        return [(text, bold)]
+    first = shorten_text(text, room)
+    rest = text[len(first) :].lstrip()
+    end, start = count_utf16_units(first), count_utf16_units(text) - count_utf16_units(rest)
+    later = tuple((at - start, size) for at, size in bold if at >= start)
+    following = split_message(rest, later, room) if rest else []
+    return [(first, tuple(run for run in bold if sum(run) <= end)), *following]
+
+
+def shorten_text(text: str, room: int) -> str:
+    """Cut a text to fit, at the end of a line if there is one."""
+    if count_utf16_units(text) <= room:
+        return text
+    cut = text.encode("utf-16-le", "replace")[: 2 * max(room, 0)].decode("utf-16-le", "ignore")
+    return cut.rpartition("\n")[0].rstrip() or cut
+
+
 def measure_markup(markup: str) -> int:
     """Return the length of a formatted text as it is sent."""
     return count_utf16_units(split_bold(markup)[0])

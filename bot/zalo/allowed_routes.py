@@ -1,8 +1,8 @@
-"""What may be done in a Zalo chat. Whatever is not listed here gets a link to the page.
+"""What may be done in a Zalo chat: all but secret ballots and the routes that declare a need.
 
-To offer another screen, add its route here. If one of its sentences mentions a button, add a
-replacement to `handlers/home/zalo_wording.py`. Only choices may begin with a letter, and `A` must
-never cancel or go back. `python -m tests.page.crawl --zalo` prints each screen.
+If a sentence mentions a button, add a replacement to `handlers/home/zalo_wording.py`. Only choices
+may begin with a letter, and `A` must never cancel or go back. `python -m tests.page.crawl --zalo`
+prints each screen.
 """
 
 import re
@@ -14,66 +14,24 @@ from sqlmodel import Session
 from handlers.home import zalo_view as view
 from handlers.home.home import show_home
 from handlers.route import get_route_name
-from handlers.screen import Screen
+from handlers.routing_tables import ACTS, IDEMPOTENT_ACTS, NEEDS, ROUTES
+from handlers.screen import Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
 from models.shared.refusals import Refusal
 from models.voting.queries.ballot import ballot_state
 from models.voting.queries.secrecy import has_open_secret, is_open_secret, is_secret
 
 HOME = "home.show"
-_OFFERED = {
-    "home": "show seat",
-    "help": "show",
-    "join": "accept way decline next",
-    "consent": "show give decline",
-    "settings": "name",
-    "ask": "answer offer keep head send inquiry reply list command edit fill run take rule"
-    " confirm append drop",
-    "menu": "all cluster meetings news papers scoring",
-    "section": "meeting sheet",
-    "reminders": "mine",
-    "repairs": "list",
-    "ways": "show code",
-    "sheet": "show part parts item target faults which again doubt propose note history check"
-    " recall goal set step sure meant unnote undo submit withdraw"
-    " next rest unrest singly none short midyear reuse",
-    "approval": "hand submit",
-    "evidence": "show describe piece drop remove where move",
-    "filing": "where put signed report",
-    "sheetfiles": "show remove",
-    "workbook": "preview apply",
-    "report": "show part goals clear drop given",
-    "invited": "show programme comes instead replacing substitute colleague naming excuse vote"
-    " sure send",
-    "rollcall": "show here leaving leave",
-    "ballot": "list show vote page sure pick toggle rank cast",
-    "hands": "check confirm object deny mine counted disputing dispute",
-    "results": "show",
-    "board": "show remind",
-    "quick": "new quorum open",
-    "voting": "open opened show run remind",
-}
-OFFERED = frozenset(
-    f"{feature}.{verb}" for feature, verbs in _OFFERED.items() for verb in verbs.split()
+OFFERED = frozenset({*ROUTES, *ACTS, *IDEMPOTENT_ACTS} - NEEDS.keys())
+_LIGHT = re.compile(
+    r"(ask|evidence|filing|home|invited|join|reminders|settings|sheetfiles)\.\w+"
+    r"|(sheet|report|ballot)\.(?!submit|withdraw|given|cast|tap)\w+"
+    r"|\w+\.(remind|pick|undo)"
+    r"|rollcall\.(here|leave)|hands\.object|announce\.seen|ways\.code"
 )
-BINDING = frozenset(
-    {
-        "sheet.submit",
-        "sheet.withdraw",
-        "workbook.apply",
-        "report.given",
-        "approval.hand",
-        "approval.submit",
-        "ballot.cast",
-        "consent.give",
-        "hands.confirm",
-        "hands.deny",
-        "hands.dispute",
-        "quick.open",
-        "voting.opened",
-    }
-)
-"""These bind the unit. Unless one is its screen's main action, only a code of its own takes it."""
+"""Actions that only remind, or change the writer's own draft or reply, which she can put right."""
+BINDING = frozenset(name for name in OFFERED - ROUTES.keys() if not _LIGHT.fullmatch(name))
+"""Every other action binds, so a new one is guarded against slips and repeated letters."""
 
 _BALLOT = re.compile(r"ballot\.(\w+):([0-9]{1,9})(?::|$)")
 
@@ -123,8 +81,30 @@ def refer_to_page(turn: Turn, title: str, route: str, origin: str) -> Screen:
     if match := is_secret_ballot(turn.session, route) and _BALLOT.match(route):
         return refer_to_secret_ballot(turn, f"ballot.show:{match[2]}")
     back = origin if is_offered(turn.session, origin) else HOME
-    screen = view.refer_to_page(title, view.build_screen_url(turn.page, route), back, turn.t)
+    url = view.build_screen_url(turn.page, route)
+    screen = view.refer_to_page(title, url, back, turn.t, turn.me.seat)
     return replace(screen, kept=turn.kept)
+
+
+def drop_page_buttons(turn: Turn, screen: Screen) -> Screen:
+    """Replace the documents, and the buttons that need the page, by a line on where to go."""
+    buttons = (button for row in screen.rows for button in row if button.to)
+    dropped = [button for button in buttons if not is_offered(turn.session, button.to)]
+    rows = (tuple(button for button in row if button not in dropped) for row in screen.rows)
+    named = [button for button in dropped if button.role != "back"]
+    secret = [button.to for button in named if is_secret_ballot(turn.session, button.to)]
+    labels = [button.label for button in named if button.to not in secret]
+    has_documents = any(file.kind == "document" for file in screen.files)
+    is_due = has_documents or any(b.style == "primary" and b.to not in secret for b in named)
+    is_question = screen.layout is not None and screen.layout.kind == "question"
+    url = view.build_screen_url(turn.page, screen.route)
+    pointers = join_lines(
+        secret and view.refer_secret_ballot(turn.page, secret[0], turn.t).text,
+        (is_due or (labels and not is_question))
+        and view.point_to_page(labels, url, turn.me.seat, turn.t, is_due=is_due),
+    )
+    text = join_paragraphs(screen.text, pointers)
+    return replace(screen, text=text, rows=tuple(filter(None, rows)), files=())
 
 
 def restrict_to_zalo(turn: Turn, screen: Screen, origin: str) -> Screen:
@@ -134,8 +114,8 @@ def restrict_to_zalo(turn: Turn, screen: Screen, origin: str) -> Screen:
     is_public = not screen.secret_version and not is_secret_ballot(turn.session, screen.route)
     if get_route_name(screen.route) == "help.show":
         shown = view.render_zalo_help(turn.page, turn.t, turn.person.seat)
-    elif is_public and not screen.files and get_route_name(screen.route) in OFFERED:
-        return screen
+    elif is_public and get_route_name(screen.route) not in NEEDS:
+        return drop_page_buttons(turn, screen)
     else:
         title = screen.layout.title if screen.layout and is_public else ""
         shown = refer_to_page(turn, title, screen.route, origin)

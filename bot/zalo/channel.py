@@ -28,9 +28,10 @@ from bot.database import TRANSIENT, Database
 from bot.logs import LOG, log_error
 from bot.notifications.queue import load_letters
 from bot.sending.cards import lock_or_create_card
+from bot.sending.styled_text import split_message
 from bot.zalo import notification_text
 from bot.zalo.quota import Quota, find_pause, record_accepted
-from bot.zalo.text_menu import Prompt, strip_tags
+from bot.zalo.text_menu import LONGEST, Prompt, strip_tags
 from handlers.home.zalo_wording import load_zalo_translator
 from handlers.turn import Turn
 from models.people import access
@@ -110,6 +111,10 @@ class ZaloChats(TextOnlyChannel):
             raise ChannelUnavailable from None
 
     async def _write(self, kind: AddressKind, address: str, text: str, bold: BoldRuns = ()) -> int:
+        parts = split_message(text, bold, LONGEST)
+        return max([await self._write_part(kind, address, *part) for part in parts])
+
+    async def _write_part(self, kind: AddressKind, address: str, text: str, bold: BoldRuns) -> int:
         write = partial(self._messengers[kind].write, address, text)
         run = self._database.run
         if pause := await run(partial(find_pause, kind=kind, now=self._clock())):

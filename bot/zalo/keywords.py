@@ -54,6 +54,20 @@ _BY_ROUTE = {
     "ask.edit": Word.CHANGE,
     "ballot.vote": Word.CHANGE,
 }
+BINDING_READ_BACK = (
+    "sheet.submit",
+    "workbook.apply",
+    "report.given",
+    "approval.hand",
+    "approval.submit",
+    "ballot.cast",
+    "hands.confirm",
+    "hands.deny",
+    "hands.dispute",
+    "quick.open",
+    "voting.opened",
+)
+"""The binding actions that a plain yes confirms too. Elsewhere it may be a vote, or mere thanks."""
 _READ_BACK = ("ask.run", "ask.append", "sheet.meant", "sheet.sure", "join.accept", "join.way")
 """Besides the binding actions, these confirm what their screen has read back."""
 _SECOND_QUESTIONS = ("sheet.doubt", "sheet.faults")

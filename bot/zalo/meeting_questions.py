@@ -9,6 +9,7 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
+from bot.zalo.allowed_routes import drop_page_buttons
 from bot.zalo.text_menu import write_unkeyed_text
 from handlers.home import zalo_view as view
 from handlers.meetings.rollcall_view import render_roll_letter
@@ -89,7 +90,8 @@ def _ask_for_vote(turn: Turn, question: str) -> Screen | None:
     notice = join_lines(
         view.render_ballot_heading(len(named), turn.t), list_voter_lines(notes, turn.t)
     )
-    return show_ballot(turn, state.motion_id, line.unit_id).with_notice(notice)
+    ballot = show_ballot(turn, state.motion_id, line.unit_id)
+    return drop_page_buttons(turn, ballot).with_notice(notice)
 
 
 def _list_uncast(turn: Turn, question: str) -> list[Vote]:

@@ -15,9 +15,10 @@ from typing import Any, Self
 from markupsafe import Markup, escape
 
 from bot.channel import BoldRuns
-from bot.sending.styled_text import count_utf16_units, measure_markup, split_bold
-from bot.zalo.allowed_routes import BINDING, HOME, OFFERED, list_linked_routes
+from bot.sending.styled_text import count_utf16_units, measure_markup, shorten_text, split_bold
+from bot.zalo.allowed_routes import BINDING, HOME, list_linked_routes
 from bot.zalo.keywords import (
+    BINDING_READ_BACK,
     PlainAnswer,
     find_confirmation,
     find_word,
@@ -39,7 +40,7 @@ from handlers.home.zalo_view import Word
 from handlers.i18n import Translator
 from handlers.layout import Entry
 from handlers.route import get_route_name
-from handlers.routing_tables import ROUTES
+from handlers.routing_tables import NEEDS, ROUTES
 from handlers.screen import Button, Screen, join_lines, to_plain_text
 from models.shared.stored_screen import StoredScreen
 from models.shared.text import fold_text
@@ -52,8 +53,6 @@ LETTERS = "ABCDEGHLMNPQRSTUVY"
 """The options' letters, without those that Telex changes or that mean something (K: “không”, X)."""
 WAY_ON = LETTERS[0]
 LABEL, OPTION_LABEL = 70, 110
-FEW = 4
-"""Among more buttons than these, those that work on the page only share one link."""
 SHORT_LINES, SHORT_LABEL = 6, 16
 """More lines than that, all of labels no longer than this, are run together."""
 LONGEST_NOTICE = 600
@@ -104,6 +103,8 @@ class Prompt:
     """The routes of the meeting's questions that are asked after this one."""
     ballots_linked: Sequence[str] = ()
     """The routes of the ballots to which the text links."""
+    chosen: str = ""
+    """The key that the person sent last."""
 
     @classmethod
     def from_stored(cls, stored: StoredScreen) -> Self:
@@ -221,9 +222,9 @@ def compose_prompt(
     An item's question is kept short, unless it is wanted `in_full`.
     """
     is_brief = not in_full and screen.layout is not None and screen.layout.kind == "question"
-    every = [view.name_arrow(button, t) for button in _list_buttons(screen)]
+    offered = (b for b in _list_buttons(screen) if get_route_name(b.to) not in NEEDS)
+    buttons = [view.name_arrow(button, t) for button in offered]
     url = view.build_screen_url(page, screen.route)
-    buttons = [button for button in every if len(every) <= FEW or _deserves_key(button)]
     prompt, keyed = _assign_keys(buttons, before, screen, t)
     listed = _list_entry_routes(screen)
     menu = [
@@ -233,7 +234,10 @@ def compose_prompt(
     ]
     ending = join_lines(
         *_write_menu(menu, screen.route, t, is_brief=is_brief),
-        len(keyed) < len(every) and not is_brief and view.mention_page_only_buttons(url, t),
+        url
+        and len(keyed) < len(buttons)
+        and not is_brief
+        and view.mention_page_only_buttons(url, t),
         _write_hint(prompt, menu, t, is_brief=is_brief),
     )
     keys = {button.to: key for key, button in keyed}
@@ -241,10 +245,10 @@ def compose_prompt(
 
     fresh = [line for line in strip_tags(screen.notice).splitlines() if line.startswith("⚠️")]
     earlier = [line for line in unsent.splitlines() if line not in fresh]
-    rest = strip_tags(view.write_truncation_notice(url, t))
+    rest = url and strip_tags(view.write_truncation_notice(url, t))
     body = reword_lines_resembling_options(join_lines(*earlier, text), screen.route, t)
     message, bold = _fit(body, "\n" if is_brief else "\n\n", ending, rest)
-    warnings = _shorten("\n".join([*earlier, *fresh]), LONGEST_NOTICE)
+    warnings = shorten_text("\n".join([*earlier, *fresh]), LONGEST_NOTICE)
     ballots = [route for route in list_linked_routes(message, page) if route.startswith("ballot.")]
     return replace(prompt, text=message, bold=bold, warnings=warnings, ballots_linked=ballots)
 
@@ -298,21 +302,15 @@ def _write_text(
 
 
 def _fit(body: Markup, gap: str, ending: Markup, rest: str) -> tuple[str, BoldRuns]:
-    """Join a message's text and its options, cutting the text if they are too long together."""
+    """Join a message's text and its options, cutting a long text if `rest` says where it is."""
     (text, bold), (options, bold_options) = split_bold(body.strip()), split_bold(ending)
     room = LONGEST - count_utf16_units(options) - len(gap)
-    if count_utf16_units(text) > room:
-        text = _shorten(text, room - count_utf16_units(rest) - 1)
+    if rest and count_utf16_units(text) > room:
+        text = shorten_text(text, room - count_utf16_units(rest) - 1)
         bold = tuple(run for run in bold if sum(run) <= count_utf16_units(text))
         text = f"{text}\n{rest}"
     offset = count_utf16_units(text + gap)
     return text + gap + options, (*bold, *((offset + at, size) for at, size in bold_options))
-
-
-def _deserves_key(button: Button) -> bool:
-    return (
-        get_route_name(button.to) in OFFERED or button.style == "primary" or button.role == "notice"
-    )
 
 
 def _write_option(key: str, label: str, route: str, t: Translator) -> Markup:
@@ -352,6 +350,7 @@ def _write_hint(prompt: Prompt, menu: Keyed, t: Translator, *, is_brief: bool) -
     letters = [key for key in routes if len(key) == 1]
     confirm_by = next((key for key in letters if routes[key] == confirming), "")
     codes = [key for key in routes if is_code(key)]
+    main = next((key for key, button in menu if button.style == "primary"), "")
     marks = [key for key, button in menu if _is_mark(button)]
     is_ranking = any(route.startswith("ballot.rank") for route in routes.values())
     return join_lines(
@@ -362,7 +361,7 @@ def _write_hint(prompt: Prompt, menu: Keyed, t: Translator, *, is_brief: bool) -
             has_code=bool(codes),
             words=[word for word in Word if word in offered],
             can_agree=bool(confirming),
-            key=confirm_by or ("" if confirming or codes[1:] else "".join(codes)),
+            key=confirm_by or (main if main in codes else ""),
         ),
     )
 
@@ -430,7 +429,8 @@ def _assign_keys(
 def _needs_code(button: Button, *, is_doubted: bool) -> bool:
     if is_doubted and _is_action(button.to) and button.role != "option":
         return True
-    return get_route_name(button.to) in BINDING and button.style != "primary"
+    is_answer = button.role in _FIELD_ANSWERS and button.style != "danger"
+    return get_route_name(button.to) in BINDING and button.style != "primary" and not is_answer
 
 
 def _find_way_on(
@@ -445,7 +445,7 @@ def _find_way_on(
         if button.role not in _MINOR
         and button.style != "danger"
         and button.to not in words
-        and get_route_name(button.to) not in BINDING
+        and not _needs_code(button, is_doubted=False)
         and not is_refusal(button)
         and not button.label.endswith(t("Not assigned"))
     )
@@ -457,7 +457,9 @@ def _map_options(
 ) -> dict[str, list[str]]:
     """Map the keys that are printed, and the words that work beside them, to route and label."""
     buttons = [button for key, button in keyed.items() if not is_code(key)]
-    binding = [button for button in keyed.values() if get_route_name(button.to) in BINDING]
+    binding = [
+        button for button in keyed.values() if get_route_name(button.to) in BINDING_READ_BACK
+    ]
     confirming = find_confirmation([*filter(is_proposal, buttons)] or buttons, binding)
     aliases = map_answers(buttons, confirming if confirming in buttons else None, screen, t)
     if WAY_ON in keyed and (word := words.get(keyed[WAY_ON].to)):
@@ -487,11 +489,3 @@ def _format_label(button: Button) -> str:
     return to_plain_text(
         " ".join(label.split()), OPTION_LABEL if button.role == "option" else LABEL
     )
-
-
-def _shorten(text: str, room: int) -> str:
-    """Cut a text to fit, at the end of a line if there is one."""
-    if count_utf16_units(text) <= room:
-        return text
-    cut = text.encode("utf-16-le", "replace")[: 2 * max(room, 0)].decode("utf-16-le", "ignore")
-    return cut.rpartition("\n")[0].rstrip() or cut

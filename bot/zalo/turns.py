@@ -38,6 +38,8 @@ from models.shared.topic_names import read_topic_id, sheet_topic
 
 ALBUM_PAUSE = timedelta(seconds=3)
 """An album comes photo by photo; the reply waits this long for the next one."""
+REPEAT_READINGS = 4
+"""A key that comes again within so many reading times was sent before its reply was read."""
 WORDS = {
     "menu": allowed_routes.HOME,
     "trang chinh": allowed_routes.HOME,
@@ -63,15 +65,15 @@ _CAPTION = re.compile(
 )
 
 
-def handle_message(turn: Turn, event: Event, card: Card) -> Screen:
+def handle_message(
+    turn: Turn, event: Event, card: Card, reading: timedelta = timedelta()
+) -> Screen:
     """Return the screen that a message leads to. Raises what `handle_event` raises."""
     prompt = Prompt.from_stored(card.screen)
     if event.from_group:
         card.route, card.asks, card.takes, card.kept = allowed_routes.HOME, "", "", {}
-    if event.withheld:
-        if allowed_routes.invites_secret_choice(turn.session, card.route):
-            return allowed_routes.refer_to_secret_ballot(turn, card.route)
-        return render_card_route(turn, card)
+    if screen := _decline_message(turn, event, card, reading):
+        return screen
     if event.kind == "file":
         event = _route_photo(turn, event, card, prompt)
     elif route := event.kind == "text" and WORDS.get(fold_text(event.text)):
@@ -87,6 +89,21 @@ def handle_message(turn: Turn, event: Event, card: Card) -> Screen:
     return handle_event(turn, event, card).screen
 
 
+def _decline_message(turn: Turn, event: Event, card: Card, reading: timedelta) -> Screen | None:
+    """Answer a message that is withheld, unreadable or a repetition; None for any other."""
+    if event.withheld:
+        if allowed_routes.invites_secret_choice(turn.session, card.route):
+            return allowed_routes.refer_to_secret_ballot(turn, card.route)
+        return render_card_route(turn, card)
+    if event.kind == "file" and event.file is None and not turn.page:
+        return render_card_route(turn, card).with_notice(view.say_message_unreadable(turn.t))
+    prompt = Prompt.from_stored(card.screen)
+    if event.kind == "text" and _repeats_key(event, card, prompt, reading):
+        card.screen = replace(prompt, is_doubted=True).store_in(card.screen)
+        return render_card_route(turn, card).with_notice(view.warn_of_repeated_letter(turn.t))
+    return None
+
+
 def split_answers(text: str) -> str:
     """Put each answer of `3=95; 4=90` on its own line: in Zalo on a PC, Enter sends."""
     return _BEFORE_ITEM.sub("\n", text) if _STARTS_WITH_ITEM.match(text) else text
@@ -96,6 +113,16 @@ def _is_late(event: Event, card: Card) -> bool:
     """Say whether a message was written before the card's present question had arrived."""
     is_unsent = card.made < card.wanted or Prompt.from_stored(card.screen).is_unsent
     return is_unsent or event.sent_at < (card.message_id or 0)
+
+
+def _repeats_key(event: Event, card: Card, prompt: Prompt, reading: timedelta) -> bool:
+    """Say whether a key would take a binding action on the screen that it has just led to."""
+    key = parse_option_key(event.text)
+    if key != prompt.chosen or key not in prompt.options or _is_late(event, card):
+        return False
+    waited = timedelta(milliseconds=event.sent_at - (card.message_id or 0))
+    is_binding = get_route_name(prompt.options[key][0]) in allowed_routes.BINDING
+    return is_binding and waited < reading * REPEAT_READINGS
 
 
 def _serve_choice(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen | None:
@@ -203,7 +230,8 @@ def _agrees_in_vain(text: str, card: Card, prompt: Prompt) -> bool:
     is_yes = read_answer(text) in (PlainAnswer.YES, PlainAnswer.ASSENT)
     if prompt.is_doubted:
         return is_yes or bool(parse_option_key(text))
-    if card.route.startswith("ballot.sure") or any(map(is_code, prompt.options)):
+    wants_code = any(map(is_code, prompt.options)) and not prompt.field_keys
+    if card.route.startswith("ballot.sure") or wants_code:
         return is_yes
     return prompt.was_interrupted and parse_control_word(text) is Word.AGREE
 
@@ -262,7 +290,7 @@ def store_reply(
     """End a turn: put the screen on the card as the chat's next message."""
     if turn.person is None and find_reply_address(turn.session, card.chat_id) is None:
         return Effects(kind=event.kind)  # the consent has ended since the message came
-    if screen.secrets:  # a sign-in code: it is the whole reply, and is stored nowhere
+    if screen.secrets and screen.route == "ways.show":  # a sign-in code leaves the question open
         return Effects(kind=event.kind, chat_id=card.chat_id, secrets=screen.secrets)
     screen, before = (
         allowed_routes.restrict_to_zalo(turn, screen, card.route),
@@ -283,6 +311,7 @@ def store_reply(
         is_unsent=False,
         heard=max(before.heard, event.sent_at),
         after_photo=event.upload is not None,
+        chosen=parse_option_key(event.text),
     )
     card.dead, card.used_at = False, turn.now
     if event.file:
@@ -293,6 +322,7 @@ def store_reply(
         kind=event.kind,
         delivery=delivery and replace(delivery, stored=card.screen),
         chat_id=card.chat_id,
+        secrets=screen.secrets,
     )
 
 

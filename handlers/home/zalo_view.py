@@ -8,16 +8,18 @@ from enum import StrEnum
 from markupsafe import Markup
 
 from handlers.formatting import bold
-from handlers.home.help_view import link_guides
+from handlers.home.help_view import explain_main_jobs, link_guides
 from handlers.i18n import Translator
 from handlers.route import pack, url_of
 from handlers.screen import Button, Screen, join_lines, join_paragraphs, to_plain_text
 from handlers.voting.words import format_title
-from models.people.access import Seat
+from models.people.access import Right, Seat, has_right
 from models.voting.queries.ballot import BallotState
 
 TRIAL_WORDS = "kiểm tra kết nối"
 """What an operator sends to see that messages travel both ways. It needs no account."""
+FEW = 4
+"""So many of the buttons that need the page are named."""
 _TITLES_SHOWN, _TITLE = 3, 120
 
 
@@ -51,19 +53,53 @@ def name_word(word: Word, t: Translator) -> Markup:
 
 
 def build_screen_url(page: str, route: str) -> str:
-    """Return the address of a screen on the page."""
-    return page.rstrip("/") + url_of(route)
+    """Return the address of a screen on the page; empty if others cannot reach the page."""
+    return page and page.rstrip("/") + url_of(route)
 
 
-def refer_to_page(title: str, url: str, back: str, t: Translator) -> Screen:
-    """Give the link to what cannot be done in Zalo; `back` is where the conversation goes on."""
-    text = join_lines(title, t("Please do this on the page:"), url)
-    return Screen(text, ((Button(to_plain_text(t("Go back")), back),),), route=back)
+def refer_to_page(
+    title: str, url: str, back: str, t: Translator, seat: Seat | None = None
+) -> Screen:
+    """Say where to do what Zalo cannot; `back` is where the conversation goes on."""
+    way = join_lines(t("Please do this on the page:"), url) if url else _explain_detour(seat, t)
+    rows = ((Button(to_plain_text(t("Go back")), back, role="back"),),)
+    return Screen(join_lines(title, way), rows, route=back)
+
+
+def point_to_page(
+    labels: Sequence[str], url: str, seat: Seat | None, t: Translator, *, is_due: bool
+) -> Markup:
+    """Name what a screen offers on the page only. `is_due`: it is the reader's next step."""
+    names = [re.sub(r"^\W+", "", label) for label in dict.fromkeys(labels)]
+    listed = ", ".join(names[:FEW]) + "…" * bool(names[FEW:])
+    what = listed or t("Papers to print")
+    if url:
+        return t("📄 On the page (%(what)s): %(page)s", what=what, page=url)
+    return join_lines(f"📄 {what}", _explain_detour(seat, t)) if is_due else Markup()
+
+
+def _explain_detour(seat: Seat | None, t: Translator) -> Markup:
+    """Say how to get at a page that opens only on the computer that runs the program."""
+    if seat and has_right(seat, Right.PREPARE):
+        return t(
+            "Please open the page on the computer that runs the program. If it asks for a code, "
+            "send <b>sign in</b> here."
+        )
+    return t("This cannot be done in Zalo. If you need a document, please ask the head for it.")
 
 
 def refer_secret_ballot(page: str, route: str, t: Translator) -> Screen:
-    """Give the link to a secret ballot."""
-    return Screen(join_lines(warn_of_secrecy(t), build_screen_url(page, route)), route=route)
+    """Say where a secret ballot is cast."""
+    return Screen(_point_to_secret_ballot(page, route, t), route=route)
+
+
+def _point_to_secret_ballot(page: str, route: str, t: Translator) -> Markup:
+    if page:
+        return join_lines(warn_of_secrecy(t), build_screen_url(page, route))
+    return t(
+        "🔒 Please do not type a secret choice in Zalo. Vote in Telegram if you use it, or ask the "
+        "head for a vote on paper."
+    )
 
 
 def render_secret_ballot_notice(states: Sequence[BallotState], page: str, t: Translator) -> Markup:
@@ -77,8 +113,7 @@ def render_secret_ballot_notice(states: Sequence[BallotState], page: str, t: Tra
         *(bold(t("🗳 Secret ballot: %(title)s", title=title)) for title in titles),
         more and t.n("… and %(count)s more motion", "… and %(count)s more motions", more),
         closes_at and t("Votes are taken until %(when)s.", when=t.moment(closes_at)),
-        warn_of_secrecy(t),
-        build_screen_url(page, pack("ballot.show", states[0].motion_id)),
+        _point_to_secret_ballot(page, pack("ballot.show", states[0].motion_id), t),
     )
 
 
@@ -105,6 +140,11 @@ def warn_of_ambiguous_answer(t: Translator) -> Markup:
     return t(
         "⚠️ Nothing is recorded yet: an earlier message also awaited an answer. Is this the one?"
     )
+
+
+def warn_of_repeated_letter(t: Translator) -> Markup:
+    """Say why the second of two equal letters has done nothing."""
+    return t("⚠️ The same letter came twice in a row, so the step below has not been taken yet.")
 
 
 def ask_for_letter(t: Translator) -> Markup:
@@ -149,7 +189,17 @@ def is_checkpoint(line: str) -> bool:
 
 def point_to_earlier_news(page: str, t: Translator) -> Markup:
     """Stand in for the letters that do not fit into a notification."""
+    if not page:
+        return t("There is more news. Send <b>MENU</b> to see what is to be done.")
     return t("Earlier messages are on the page: %(page)s", page=page)
+
+
+def say_message_unreadable(t: Translator) -> Markup:
+    """Answer a file, a sticker or a quoted reply where there is no page to link to."""
+    return t(
+        "⚠️ This message cannot be read. If you used “Reply”, please send it again without. Send a "
+        "paper as photos; Word and Excel files go in at the computer that runs the program."
+    )
 
 
 def say_message_discarded(t: Translator) -> Markup:
@@ -160,17 +210,18 @@ def say_message_discarded(t: Translator) -> Markup:
 def render_zalo_help(page: str, t: Translator, seat: Seat | None = None) -> Screen:
     """Say what can be done in Zalo, and how."""
     text = join_paragraphs(
+        explain_main_jobs(seat, t),
         join_lines(
-            t("• Ask in your own words, for example “when is the deadline”."),
             t("• Choose by sending the letter before a line. Numbers are answers to items."),
             t("• A always leads on. A question also takes “yes” or “no”."),
             t("• Answer several items at once, a line each: 3=95"),
             t("• Send a photo as evidence, captioned with its item: item 3"),
             t("• Send the signed sheet as photos, captioned: signed sheet"),
             t("• At any item: “change” the last answer, “skip”, “details”, “submit”."),
-            t("• Send “sign in” for a code that opens the page."),
+            page and t("• Send “sign in” for a code that opens the page."),
         ),
-        join_lines(t("Secret ballots and everything else are on the page:"), page),
+        page and join_lines(t("Secret ballots and documents are on the page:"), page),
+        not page and t("Documents are printed at the computer that runs the program."),
         link_guides(seat, page, t),
     )
     return Screen(text, route="help.show")
@@ -187,6 +238,8 @@ def format_reply_hint(
 ) -> Markup:
     """Return the end of a message, which says how to reply; `key` is the one that confirms."""
     listed = Markup(" · ").join([*(name_word(word, t) for word in words), Markup("<b>MENU</b>")])
+    if has_letters and has_code and not (can_agree or key):
+        return t("Send the letter or code before a line, or: %(words)s", words=listed)
     return join_lines(
         t("To confirm, send %(word)s.", word=bold(key) if key else name_word(Word.AGREE, t))
         if can_agree or key
@@ -226,6 +279,8 @@ def warn_of_secrecy(t: Translator) -> str:
 
 def explain_zalo_chat_consent(page: str, t: Translator) -> str:
     """Tell somebody who is only reminded in Zalo where to agree to more."""
+    if not page:
+        return t("To work right here in Zalo, ask the head for a new invitation.").unescape()
     words = t("To work right here in Zalo, agree to it at %(page)s", page=f"{page.rstrip('/')}/may")
     return words.unescape()
 
@@ -237,6 +292,11 @@ def say_connection_works(t: Translator) -> str:
 
 def say_quota_spent(page: str, t: Translator) -> str:
     """Say that the month's messages for conversations are used up."""
+    if not page:
+        return t(
+            "This month's Zalo messages are nearly used up, so the rest is kept for reminders. "
+            "Your message was not processed. Please contact the head directly."
+        ).unescape()
     return t(
         "This month's Zalo messages are nearly used up, so the rest is kept for reminders. Your "
         "message was not processed. Please go on at %(page)s",

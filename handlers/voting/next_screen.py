@@ -22,8 +22,6 @@ from models.voting.tables import ReviewSession
 
 def find_chair_screen(turn: Turn, session_id: int) -> Screen | None:
     """Return the chair's screen if the reader is chairing this session's meeting now."""
-    if turn.by_zalo:  # which does not carry that screen
-        return None
     review = session_for(turn.session, turn.me, session_id)
     if review.meeting_id is None or not may(turn.me, review.cluster_id, Right.RUN):
         return None

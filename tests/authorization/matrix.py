@@ -59,9 +59,11 @@ def list_tables(row):
 
 def list_guarded_routes():
     writing = {route for table in WRITING for route in getattr(routing_tables, table)}
-    return writing | {
-        route for route, handler in routing_tables.ROUTES.items() if _makes_file(handler)
-    }
+    return writing | list_downloads()
+
+
+def list_downloads():
+    return {route for route, handler in routing_tables.ROUTES.items() if _makes_file(handler)}
 
 
 def _makes_file(handler):

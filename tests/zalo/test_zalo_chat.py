@@ -353,7 +353,8 @@ async def test_a_secret_ballot_is_neither_shown_taken_kept_nor_echoed(stage):
 
     await voter.send("menu")
 
-    assert f"{PAGE}/s/ballot.show:{motion.id}" in await voter.send("A")
+    assert f"{PAGE}/s/ballot.show:{motion.id}" in voter.last
+    assert f"{PAGE}/s/ballot.show:{motion.id}" in await voter.send("bỏ phiếu")
     assert "không tính là phiếu" in await voter.send("Bỉm Sơn", picture())
 
     (account,) = (x for x in stage.rows(Account, channel="zalo") if x.person_id != 1)
@@ -365,17 +366,14 @@ async def test_a_secret_ballot_is_neither_shown_taken_kept_nor_echoed(stage):
     assert not voter.platform.pictures.requests
 
 
-async def test_the_head_reminds_the_late_and_gets_links_for_the_rest(stage):
+async def test_the_head_reminds_the_late(stage):
     zalo = await start(stage)
     head, late = await zalo.join("Cục Thuế"), await zalo.join("Kho bạc")
     await opens_a_period(stage)
     await head.send("menu")
     board = await head.choose("theo dõi")
 
-    assert "Chốt" not in board
-    assert f"{PAGE}/s/board.show" in board
-    assert f"{PAGE}/s/settings.show" in await head.send("/settings")
-    assert "Cục Thống kê" in await head.choose("Quay lại")
+    assert "Cục Thống kê" in board
 
     before = len(late.received)
     await head.choose("Nhắc")

@@ -12,7 +12,6 @@ from markupsafe import escape
 from bot.channel import ChannelUnavailable
 from bot.playground.zalo.bot_platform import BotPlatform
 from bot.zalo import photo_download
-from bot.zalo.allowed_routes import BINDING, OFFERED
 from bot.zalo.incoming import Doorway
 from bot.zalo.incoming_messages import read_time
 from bot.zalo.official_account import read_event
@@ -27,7 +26,6 @@ from bot.zalo.text_menu import (
 from bot.zalo.turns import split_answers
 from bot.zalo.zalo_bot import ZaloBot, read_update
 from handlers.i18n import translator
-from handlers.routing_tables import ACTS, IDEMPOTENT_ACTS, ROUTES
 from handlers.screen import Button, Screen
 from models.people.tables import AddressKind
 from models.shared.refusals import FileTooLarge
@@ -123,10 +121,6 @@ def test_a_letter_that_is_an_answer_itself_is_no_key_and_a_code_is_not_soon_used
 )
 def test_answers_on_one_line_are_split_but_not_at_a_decimal_comma(text, answers):
     assert split_answers(text).splitlines() == answers
-
-
-def test_every_route_offered_in_zalo_exists():
-    assert BINDING <= OFFERED <= {*ROUTES, *ACTS, *IDEMPOTENT_ACTS}
 
 
 def test_only_plain_https_at_zalos_picture_hosts_is_a_photos_address():

@@ -44,7 +44,7 @@ def list_buttons(stored):
 def render_screen(turn, screen):
     """Return the message for a screen of the page, which is drawn anew if Zalo offers it."""
     turn, notice = move_to_zalo(turn), screen.notice
-    if not screen.files and allowed_routes.is_offered(turn.session, screen.route):
+    if allowed_routes.is_offered(turn.session, screen.route):
         card = Card(chat_id=CHAT, route=screen.route, kept=dict(screen.kept))
         screen = render_card_route(turn, card)
         screen = screen.with_notice(notice) if notice else screen
