@@ -17,7 +17,7 @@ from markupsafe import Markup
 from sqlalchemy.exc import DBAPIError
 
 from bot.ballot_key_store import KeyStore
-from bot.channel import Channel, ChannelError, MessageRejected, Notifier, Pusher, RateLimited
+from bot.channel import Channel, ChannelError, Notifier, Pusher, RateLimited
 from bot.clock import Clock, system_clock
 from bot.database import TRANSIENT, Database
 from bot.disk_space import is_full
@@ -129,7 +129,8 @@ class App:
         self.holder = holder or uuid.uuid4().hex
         rng = rng or SystemRandom()
         self.traffic = TrafficLog(database, clock, notifiers or {})
-        ways = self.ways = ChannelRouter(keys, telegram, page, zalo, self._note_telegram_send)
+        note_sent = partial(self.traffic.note, "telegram", "sent_at")
+        ways = self.ways = ChannelRouter(keys, telegram, page, zalo, note_sent)
         self.shown: BatchWriter[cards.CardResult] = BatchWriter(self._record_card_results, gather)
         self.posted: BatchWriter[outbox.LetterResult] = BatchWriter(
             self._record_letter_results, gather
@@ -289,13 +290,6 @@ class App:
             self.upkeep.note_telegram_unavailable()
         else:
             self.upkeep.force_daily_redraw()  # cards may have been drawn without the bot's name
-
-    def _note_telegram_send(self, error: ChannelError | None) -> None:
-        if error is None:
-            self.traffic.note("telegram", "sent_at")
-        elif type(error) in (ChannelError, MessageRejected):
-            names = (type(cause).__name__ for cause in (error, error.__cause__) if cause)
-            self.traffic.report("telegram", f"sendMessage: {' from '.join(names)}")
 
     def on_alive(self) -> None:
         """Note that Telegram has answered a poll, or the check of its webhook."""

@@ -2,6 +2,7 @@
 
 # ruff: noqa: N818 - the errors are named after the condition, like the Refusal classes
 
+import ssl
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -36,6 +37,22 @@ class RateLimited(ChannelError):
 
 class ChannelUnavailable(ChannelError):
     """The channel did not answer, so the message may or may not have arrived."""
+
+    code = "no answer"
+
+
+class CertificateUntrusted(ChannelUnavailable):
+    """The server's certificate is not trusted, as when an office inspects HTTPS."""
+
+    code = "certificate not trusted"
+
+
+def convert_network_error(error: BaseException) -> ChannelUnavailable:
+    """Convert an HTTP client's error, without its text, which may hold a token."""
+    cause: BaseException | None = error
+    while cause is not None and not isinstance(cause, ssl.SSLCertVerificationError):
+        cause = cause.__cause__ or cause.__context__
+    return ChannelUnavailable() if cause is None else CertificateUntrusted()
 
 
 class ChatUnreachable(ChannelError):

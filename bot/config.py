@@ -187,6 +187,11 @@ class Config(BaseSettings):
         description="The refresh token that came when the account's admin allowed the app.",
     )
 
+    ssl_cert_file: str = Field(
+        default="",
+        description="A file with your office's root certificate, trusted beside the usual ones.",
+    )
+
     _environment: "Config | None" = PrivateAttr(default=None)
 
     @property
@@ -283,13 +288,13 @@ class Config(BaseSettings):
 
     def choose_push_contact(self) -> str:
         """Return the contact that is configured for push services, or one that Apple accepts."""
-        is_local = _is_local(urlsplit(self.public_url).hostname or "")
+        is_local = is_local_host(urlsplit(self.public_url).hostname or "")
         return self.push_contact or (split_sender(self.smtp_sender)[1] if is_local else "")
 
     def lacks_push_contact(self) -> bool:
         """Say whether push would be signed with an address at a local name, which Apple refuses."""
         host = self.choose_push_contact().rpartition("@")[2] or urlsplit(self.public_url).hostname
-        return self.offers_push and _is_local(host or "")
+        return self.offers_push and is_local_host(host or "")
 
     def list_channels(self) -> list[str]:
         """Return the channels that are set up, by the names of their proofs."""
@@ -387,7 +392,7 @@ _LOCAL_ENDINGS = frozenset(
 )
 
 
-def _is_local(host: str) -> bool:
+def is_local_host(host: str) -> bool:
     """Say whether a host is an IP address, or a name that only its own network knows."""
     ending = re.search(r"\.([a-z]{2,})\.?$", host.lower())
     return ending is None or ending[1] in _LOCAL_ENDINGS

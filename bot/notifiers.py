@@ -3,6 +3,8 @@
 Each is imported only if it is configured: its libraries cost memory and start-up time.
 """
 
+from functools import partial
+
 from bot.channel import Notifier
 from bot.clock import Clock
 from bot.config import Config
@@ -18,9 +20,13 @@ def create_notifiers(
     if config.smtp_host:
         notifiers[AddressKind.MAIL] = _make_mail(config)
     if config.zalo_bot_token:
+        from bot.zalo.webhook_key import load_webhook_key
         from bot.zalo.zalo_bot import ZaloBot
 
-        notifiers[AddressKind.ZALO_BOT] = ZaloBot(config.zalo_bot_token.get_secret_value())
+        notifiers[AddressKind.ZALO_BOT] = ZaloBot(
+            config.zalo_bot_token.get_secret_value(),
+            load_key=partial(load_webhook_key, config.keys_dir, config.public_url),
+        )
     if config.zalo_oa_app_id:
         notifiers[AddressKind.ZALO_OA] = _make_official_account(config, database, clock)
     return notifiers

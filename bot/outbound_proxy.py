@@ -2,6 +2,7 @@
 
 import os
 import ssl
+from contextlib import suppress
 from datetime import timedelta
 from email.utils import parsedate_to_datetime
 from urllib.parse import urlsplit
@@ -10,6 +11,8 @@ from urllib.request import getproxies, proxy_bypass
 import httpx
 
 from bot.clock import system_clock
+from bot.config import ConfigError, read_config
+from bot.installation_folder import find_installation_folder
 from bot.logs import LOG
 
 HERE = {"127.0.0.1", "localhost", "::1"}
@@ -32,18 +35,32 @@ def find_proxy(url: str) -> str | None:
 
 
 def make_ssl_context() -> ssl.SSLContext:
-    """Return a context that trusts the public authorities and those that the operator names.
+    """Return a context that trusts the public authorities, the system's and the operator's.
 
-    Left to itself, httpx would trust `SSL_CERT_FILE` instead of the public ones.
+    Left to themselves, httpx and OpenSSL would trust `SSL_CERT_FILE` instead of the others.
     """
     context = httpx.create_ssl_context(trust_env=False)
-    file, folder = os.environ.get("SSL_CERT_FILE"), os.environ.get("SSL_CERT_DIR")
+    context.load_default_certs()
+    if "SSL_CERT_FILE" in os.environ:
+        with suppress(OSError):  # not every system has this file
+            context.load_verify_locations(ssl.get_default_verify_paths().openssl_cafile)
+    file = os.environ.get("SSL_CERT_FILE") or _read_authority_from_env_file()
+    folder = os.environ.get("SSL_CERT_DIR")
     if file or folder:
         try:
             context.load_verify_locations(file or None, folder or None)
         except OSError:
             LOG.error("SSL_CERT_FILE cannot be read: only public authorities are trusted.")
     return context
+
+
+def _read_authority_from_env_file() -> str:
+    folder = find_installation_folder()
+    try:
+        file = read_config(folder, needed={"ssl_cert_file"}).ssl_cert_file
+    except (ConfigError, OSError):  # reported by whoever loads the settings
+        return ""
+    return file and str(folder / file)
 
 
 class _Network(httpx.AsyncBaseTransport):

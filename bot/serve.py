@@ -24,6 +24,7 @@ from bot.jobs.silent_channels import SilenceAlarm
 from bot.jobs.webhook_watch import store_receiving
 from bot.logs import LOG, log_error
 from bot.monitor import monitor_app
+from bot.notifications.channel_traffic import CallLog
 from bot.notifications.push import WebPusher
 from bot.notifiers import create_notifiers
 from bot.page.channel import PageChannel
@@ -33,6 +34,7 @@ from bot.system.garbage_collector import pause_collector
 from bot.system.os_limits import raise_open_file_limit
 from bot.system.signals import listen_for_stop, sleep_unless_stopped
 from bot.telegram.interface import Callbacks, WebhookEndpoint
+from bot.telegram.trial import TelegramTrial
 from bot.web_server import bind_socket, serve_on_socket
 from bot.zalo.channel import ZaloChats
 from bot.zalo.incoming import Doorway
@@ -59,8 +61,9 @@ PRELOAD_AFTER = timedelta(seconds=1)
 def make_callbacks(app: App) -> Callbacks:
     """Return the app's methods that the Telegram channel calls."""
     report = partial(store_receiving, app.database, app.clock, "telegram")
+    accept = TelegramTrial(app).accept
     return Callbacks(
-        app.accept, app.on_alive, app.is_ready, app.on_telegram, app.on_token, report, app.clock
+        accept, app.on_alive, app.is_ready, app.on_telegram, app.on_token, report, app.clock
     )
 
 
@@ -86,7 +89,7 @@ def schedule_preloading(app: App) -> None:
     app.jobs.add_job("preload", preload, soon)
 
 
-def _make_telegram(config: Config) -> "Connection | None":
+def _make_telegram(config: Config, calls: CallLog) -> "Connection | None":
     """Create the connection to Telegram. Without a token, its libraries are not even loaded."""
     if not config.telegram_token:
         return None
@@ -94,7 +97,8 @@ def _make_telegram(config: Config) -> "Connection | None":
         from bot.telegram.channel import make_bot
         from bot.telegram.service import Connection
 
-    return Connection(make_bot(config.telegram_token.get_secret_value(), config.telegram_api_url))
+    token = config.telegram_token.get_secret_value()
+    return Connection(make_bot(token, config.telegram_api_url, calls))
 
 
 async def _started(app: App, stop: asyncio.Event) -> bool:
@@ -165,7 +169,7 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
         else None,
     )
     door = Doorway(database, system_clock, address, app.accept, quota)
-    telegram, zalo_webhook = _make_telegram(config), ""
+    telegram, zalo_webhook = _make_telegram(config, app.traffic.calls["telegram"]), ""
     # An administrator who chooses the mail server could read the sign-in codes.
     app.dispatcher.mail_signs_in = config.is_fixed("mail")
     visits = AdminVisits(database, system_clock)

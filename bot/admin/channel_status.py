@@ -5,7 +5,6 @@ from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
 
-from bot import __version__
 from bot.admin.admin_request import Services
 from bot.channel import Notification
 from bot.config import Config
@@ -41,14 +40,14 @@ class ProofText:
 
     traffic: str
     advice: str
-    report: str
-    """For the program's makers, so it is in English."""
     state: str
     tone: str
     """The style of `state` on the page."""
     receiving: str
     """Whether a bot uses its webhook or polls; empty for other channels."""
     has_fallen_back: bool
+    warning: str
+    """What polling may cost; empty where it loses nothing."""
 
 
 def describe_proof(channel: str, proof: TrafficProof, t: Translator) -> ProofText:
@@ -63,16 +62,32 @@ def describe_proof(channel: str, proof: TrafficProof, t: Translator) -> ProofTex
         heard=name_time(proof.heard_at),
     )
     step, remedy = t(_STEPS[channel], words=TRIAL_WORDS), t(_REMEDIES[channel])
+    if proof.receiving == Receiving.POLLING:
+        remedy = t("If it does not, check the network, and that no other program uses the token.")
     advice = "" if proof.is_connected else f"{step.unescape()} {remedy.unescape()}"
     state, tone = (t("Not proven yet"), "waiting") if advice else (t("Connected both ways"), "good")
     if proof.is_silent:
         state, tone = t("Nothing comes back"), "bad"
         advice = f"{describe_silence(channel, proof, t)} {advice}"
-    report = ""
-    if proof.reported_at:
-        report = f"thidua {__version__} {channel} {proof.reported_at:%F %R} UTC {proof.report}"
-    receiving = _describe_receiving(proof, t), bool(proof.webhook_fault)
-    return ProofText(traffic.unescape(), advice, report, state.unescape(), tone, *receiving)
+    if proof.failures:
+        state, tone = t("Failing"), "bad"
+        failure = t("The last attempt failed (%(why)s).", why="; ".join(proof.failures))
+        advice = " ".join(part.unescape() for part in (failure, step, remedy))
+    warning = ""
+    if channel == AddressKind.ZALO_BOT and proof.receiving == Receiving.POLLING:
+        warning = t(
+            "If several people write at once, a message may be lost: whoever gets no answer sends "
+            "it again. A public HTTPS address in the server's PUBLIC_URL avoids this."
+        ).unescape()
+    return ProofText(
+        traffic.unescape(),
+        advice,
+        state.unescape(),
+        tone,
+        _describe_receiving(proof, t),
+        bool(proof.webhook_fault),
+        warning,
+    )
 
 
 def _describe_receiving(proof: TrafficProof, t: Translator) -> str:

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from bot.admin.admin_request import Services
 from bot.admin.channel_status import send_trial_mail
-from bot.channel import ChannelError, ChatUnreachable, NotConfigured
+from bot.channel import CertificateUntrusted, ChannelError, ChatUnreachable, NotConfigured
 from bot.config import Config, is_loopback_url
 from bot.notifiers import create_notifiers
 from bot.telegram.interface import TokenUnknownError
@@ -27,6 +27,8 @@ async def try_group(services: Services, config: Config, group: str, t: Translato
     """Try a group that is set up in `config`. Nothing is sent to anybody."""
     import httpx
 
+    from bot.page.public_address import describe_untrusted_certificate
+
     try:
         if group == "address":
             return await _try_address(config, t)
@@ -40,6 +42,9 @@ async def try_group(services: Services, config: Config, group: str, t: Translato
         return SettingsTrial(good=False, said=t("Telegram does not know this token"))
     except NotConfigured as error:
         message = t("The service refuses these settings (%(why)s).", why=error.words)
+    except CertificateUntrusted:
+        what, fix = describe_untrusted_certificate(t)
+        message = t("The service cannot be reached: %(what)s; %(fix)s.", what=what, fix=fix)
     except (ChannelError, TimeoutError, httpx.HTTPError, httpx.InvalidURL, UnicodeError):
         message = t("There is no answer. Please check what was entered, and the server's network.")
     else:

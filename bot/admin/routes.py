@@ -6,6 +6,7 @@ from bot.admin import (
     broadcasts,
     cluster_overview,
     clusters,
+    connection_trial,
     criteria,
     dossiers,
     invitations,
@@ -47,6 +48,15 @@ PAGES = (
         fallback=cluster_overview.show_desk,
     ),
     AdminPage("/cai-dat", settings.show_groups, needs=AdminRole.ADMIN),
+    AdminPage(
+        connection_trial.PATH,
+        connection_trial.show_trials,
+        connection_trial.begin_trial,
+        needs=AdminRole.ADMIN,
+    ),
+    AdminPage(
+        f"{connection_trial.PATH}/bao-cao", connection_trial.download_report, needs=AdminRole.ADMIN
+    ),
     AdminPage(
         "/cai-dat/{group}", settings.show_group, settings.change_settings, needs=AdminRole.ADMIN
     ),

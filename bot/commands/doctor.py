@@ -11,10 +11,11 @@ from urllib.parse import urlsplit
 
 import httpx
 from sqlalchemy.exc import SQLAlchemyError
+from sqlmodel import Session
 
-from bot.admin.channel_status import ProofText, describe_proof
+from bot.admin.channel_status import describe_proof
 from bot.backups.schedule import OVERDUE_AFTER, find_newest_backup
-from bot.channel import ChannelError, NotConfigured, Notifier
+from bot.channel import CertificateUntrusted, ChannelError, NotConfigured, Notifier
 from bot.clock import system_clock
 from bot.commands.multi_process_checks import check_folders, check_pooling
 from bot.commands.startup_checks import require_free_port
@@ -26,7 +27,7 @@ from bot.disk_space import LOW_BELOW, measure_database_and_disk
 from bot.installation_folder import find_installation_folder, is_relocating, list_endangered_folders
 from bot.notifiers import create_notifiers
 from bot.outbound_proxy import make_client, measure_clock_skew
-from bot.page.public_address import find_proxy_fault
+from bot.page.public_address import describe_untrusted_certificate, find_proxy_fault
 from bot.page.signing_in.visitor_cookies import LOOPBACK
 from bot.refusals import NewerDatabase, PortTaken, RelocationUnfinished
 from bot.telegram.channel import make_bot, translate_errors
@@ -35,10 +36,11 @@ from bot.telegram.service import fetch_webhook_state, initialise_bot
 from bot.zalo.zalo_bot import WEBHOOK_OK, ZaloBot
 from handlers.i18n import N_
 from models.people.tables import AddressKind
-from models.shared.channel_status import load_proof
+from models.shared.channel_status import list_errors, load_proof
 from models.shared.refusals import Refusal
 
 SKEW_AT_MOST = timedelta(seconds=30)
+ERRORS_SHOWN = 5
 
 
 def t(message: str, **values: object) -> str:
@@ -280,6 +282,8 @@ async def _telegram(config: Config) -> list[Finding]:
                 mend=t("copy it again from @BotFather; it looks like 123456:ABC…"),
             )
         ]
+    except CertificateUntrusted:
+        return [_describe_certificate("Telegram")]
     except (ChannelError, TimeoutError) as error:
         return [
             Finding(
@@ -293,6 +297,11 @@ async def _telegram(config: Config) -> list[Finding]:
         await bot.shutdown()
     token = Finding(t("token"), good=True, said=f"@{bot.username}")
     return [token, *_describe_telegram_webhook(webhook), await _clock(config)]
+
+
+def _describe_certificate(what: str) -> Finding:
+    said, mend = describe_untrusted_certificate(get_translator())
+    return Finding(what, good=False, said=said, mend=mend)
 
 
 def _describe_telegram_webhook(state: WebhookState) -> list[Finding]:
@@ -353,6 +362,9 @@ async def check_notifiers(notifiers: Mapping[AddressKind, Notifier]) -> list[Fin
             good, message = True, await notifier.check_connection()
         except NotConfigured as error:
             good, message = False, error.words
+        except CertificateUntrusted:
+            findings.append(_describe_certificate(what))
+            continue
         except ChannelError:
             good, message = False, t("no answer")
             mend = t("check that it can be reached from here")
@@ -388,26 +400,28 @@ def _proofs(config: Config) -> list[Finding]:
     database, findings = Database(config.database_url), []
     try:
         for channel in config.list_channels():
-            proof = describe_proof(
-                channel, database.do(partial(load_proof, channel=channel)), get_translator()
-            )
-            findings += _describe_proof(names[channel], proof)
+            findings += database.do(partial(_examine_channel, channel, names[channel]))
     finally:
         database.close()
     return findings
 
 
-def _describe_proof(name: str, proof: ProofText) -> list[Finding]:
-    what, is_open = t("%(channel)s, out and back", channel=name), bool(proof.advice)
-    findings = [Finding(what, good=True, said=proof.traffic, mend=proof.advice, is_open=is_open)]
-    if proof.receiving:
-        what = t("%(channel)s, incoming", channel=name)
+def _examine_channel(channel: str, name: str, session: Session) -> list[Finding]:
+    proof = load_proof(session, channel)
+    text = describe_proof(channel, proof, get_translator())
+    what, good = t("%(channel)s, out and back", channel=name), not proof.failures
+    findings = [Finding(what, good, text.traffic, text.advice, good and bool(text.advice))]
+    what = t("%(channel)s, incoming", channel=name)
+    if text.has_fallen_back:
         mend = t("check the certificate and the proxy; the webhook then comes back by itself")
-        findings.append(Finding(what, not proof.has_fallen_back, proof.receiving, mend))
-    if proof.report:
-        mend = t("It holds no secret, name or message. You can send it to the program's makers.")
-        what = t("The last unexpected reply")
-        findings.append(Finding(what, good=True, said=proof.report, mend=mend, is_open=True))
+        findings.append(Finding(what, good=False, said=text.receiving, mend=mend))
+    elif text.receiving and not proof.receive_failure:
+        said, warning = text.receiving, text.warning
+        findings.append(Finding(what, good=True, said=said, mend=warning, is_open=bool(warning)))
+    if errors := list_errors(session, channel)[:ERRORS_SHOWN]:
+        counts = "; ".join(f"{error} ({times}x)" for error, times, _ in errors)
+        what = t("%(channel)s, earlier errors", channel=name)
+        findings.append(Finding(what, good=True, said=counts))
     return findings
 
 

@@ -1,6 +1,8 @@
-"""Notes in memory what the channels carry, and stores it every few seconds."""
+"""Notes in memory what the channels carry and how their calls fail, and stores it in batches."""
 
+from collections import Counter
 from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from functools import partial
 
@@ -10,9 +12,42 @@ from bot.channel import Notifier
 from bot.clock import Clock
 from bot.database import Database
 from models.people.tables import AddressKind
-from models.shared.channel_status import Direction, record_report, record_traffic
+from models.shared.channel_status import (
+    CallError,
+    Direction,
+    count_error,
+    record_failure,
+    record_traffic,
+)
 
 STORED_EVERY = timedelta(seconds=5)
+
+
+@dataclass(slots=True)
+class CallLog:
+    """How the calls of a channel's client have ended since they were last stored."""
+
+    errors: Counter[CallError] = field(default_factory=Counter)
+    failures: dict[Direction, CallError | None] = field(default_factory=dict)
+    """The outcome of the last attempt to send, and to receive; None is a success."""
+    times: dict[Direction, datetime] = field(default_factory=dict)
+
+    def note_error(self, error: CallError, stops: Direction | None = None) -> None:
+        """Count an error. If it `stops` a direction, that fails until its next success."""
+        self.errors[error] += 1
+        if stops:
+            self.failures[stops] = error
+
+    def note_success(self, direction: Direction | None) -> None:
+        """Note that a call has worked; without a direction, it neither sends nor receives."""
+        if direction:
+            self.failures[direction] = None
+
+    def drain(self) -> "CallLog":
+        """Return all that was noted, and forget it."""
+        noted = replace(self)
+        self.errors, self.failures, self.times = Counter(), {}, {}
+        return noted
 
 
 class TrafficLog:
@@ -21,36 +56,28 @@ class TrafficLog:
     def __init__(
         self, database: Database, clock: Clock, notifiers: Mapping[AddressKind, Notifier]
     ) -> None:
-        self._database, self._clock, self._notifiers = database, clock, notifiers
-        self._times = dict[tuple[str, Direction], datetime]()
-        self._reports = dict[str, str]()
+        self._database, self._clock = database, clock
+        self.calls = {"telegram": CallLog()}
+        for kind, notifier in notifiers.items():
+            if isinstance(calls := getattr(notifier, "calls", None), CallLog):
+                self.calls[kind.value] = calls
 
     def note(self, channel: str, direction: Direction) -> None:
         """Note that a message has just gone out or come in."""
-        self._times[channel, direction] = self._clock()
-
-    def report(self, channel: str, report: str) -> None:
-        """Note an unexpected reply, described without secrets, names or texts."""
-        self._reports[channel] = report
+        self.calls[channel].times[direction] = self._clock()
+        self.calls[channel].note_success(direction)
 
     async def store(self) -> None:
-        """Store what was noted since the last time, and the notifiers' own reports."""
-        for kind, notifier in self._notifiers.items():
-            if pending := getattr(notifier, "reports", None):
-                self._reports[kind.value] = pending.pop()
-        times, reports = self._times, self._reports
-        if times or reports:
-            self._times, self._reports = {}, {}
-            await self._database.run(partial(_write, times, reports, self._clock()))
+        """Store what was noted since the last time."""
+        for channel, calls in self.calls.items():
+            if calls.errors or calls.failures:
+                await self._database.run(partial(_write, channel, calls.drain(), self._clock()))
 
 
-def _write(
-    times: Mapping[tuple[str, Direction], datetime],
-    reports: Mapping[str, str],
-    now: datetime,
-    session: Session,
-) -> None:
-    for (channel, direction), moment in sorted(times.items()):
+def _write(channel: str, calls: CallLog, now: datetime, session: Session) -> None:
+    for error, times in calls.errors.items():
+        count_error(session, channel, error, now, times)
+    for direction, moment in sorted(calls.times.items()):
         record_traffic(session, channel, direction, moment)
-    for channel, report in sorted(reports.items()):
-        record_report(session, channel, report, now)
+    for direction, failure in calls.failures.items():
+        record_failure(session, channel, direction, failure)

@@ -133,7 +133,9 @@ class Mail:
             raise ChannelUnavailable from None
 
     def _connected(self) -> smtplib.SMTP:
-        server, safely = self._server, ssl.create_default_context()
+        from bot.outbound_proxy import make_ssl_context
+
+        server = self._server
         # Without a dotted name smtplib greets as [127.0.0.1], at which Google's relay hangs up.
         own_name = socket.getfqdn()
         if "." not in own_name or own_name.startswith("localhost") or not own_name.isascii():
@@ -141,13 +143,13 @@ class Mail:
         wire: smtplib.SMTP
         if server.security == "tls":
             wire = smtplib.SMTP_SSL(
-                server.host, server.port, own_name, timeout=TIMEOUT, context=safely
+                server.host, server.port, own_name, timeout=TIMEOUT, context=make_ssl_context()
             )
         else:
             wire = smtplib.SMTP(server.host, server.port, own_name, timeout=TIMEOUT)
         try:
             if server.security == "starttls":
-                wire.starttls(context=safely)
+                wire.starttls(context=make_ssl_context())
             if server.user:
                 wire.login(server.user, server.password)
         except BaseException:

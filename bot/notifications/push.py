@@ -11,12 +11,12 @@ from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from bot.channel import (
-    ChannelUnavailable,
     ChatUnreachable,
     NotConfigured,
     PushMessage,
     RateLimited,
     VapidKey,
+    convert_network_error,
 )
 from bot.clock import system_clock
 from models.people.rules.push_endpoints import is_known_endpoint
@@ -69,8 +69,8 @@ class WebPusher:
         body, headers = self._seal(message, key)
         try:
             answer = await self._client.post(message.endpoint, content=body, headers=headers)
-        except httpx.HTTPError:
-            raise ChannelUnavailable from None
+        except httpx.HTTPError as error:
+            raise convert_network_error(error) from None
         status = answer.status_code
         if status in (HTTPStatus.NOT_FOUND, HTTPStatus.GONE):
             raise ChatUnreachable

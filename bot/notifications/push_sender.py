@@ -22,7 +22,7 @@ from bot.notifications import push_queue
 from bot.notifications.sender import ASKED_TO_WAIT, LONGEST_WAIT, NO_ANSWER
 from handlers.i18n import translator
 from handlers.turn import Turn
-from models.shared.channel_status import record_report
+from models.shared.channel_status import record_send_error
 
 
 class PushSender:
@@ -78,12 +78,15 @@ class PushSender:
         except NotConfigured as error:
             LOG.error("push: %s", error.words)
             record = partial(push_queue.record_failure, fault=error.words)
-            report = partial(record_report, channel="push", report=error.words, now=self._clock())
-            await self._database.run(report)
-        except ChannelUnavailable:
-            pass
+            await self._record_error(error.words)
+        except ChannelUnavailable as error:
+            await self._record_error(error.code)
         except Exception as error:  # noqa: BLE001 - one message must not hold up the others
             log_error("push", error)
         else:
             record = partial(push_queue.record_sent)
         await self._database.run(partial(record, claimed=claimed, now=self._clock()))
+
+    async def _record_error(self, code: str) -> None:
+        work = partial(record_send_error, channel="push", code=code, now=self._clock())
+        await self._database.run(work)

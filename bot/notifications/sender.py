@@ -36,7 +36,7 @@ from bot.notifications.queue import (
 from bot.sending.outbox import take_lease
 from models.people.actions.channels.notification_addresses import refresh_address_suspensions
 from models.people.tables import AddressKind, AddressProblem
-from models.shared.channel_status import record_report
+from models.shared.channel_status import record_send_error
 
 LEASE_NAME = "bells"
 """Stored, so it must match that of an older process during an upgrade."""
@@ -187,6 +187,6 @@ def _record_failure(
     else:
         reschedule_notification(session, outgoing, until)
     record_fault(session, outgoing, fault, now)
-    if outgoing.kind is AddressKind.MAIL and fault not in (NO_ANSWER, ASKED_TO_WAIT):
+    if outgoing.kind is AddressKind.MAIL and fault != ASKED_TO_WAIT:
         session.flush()  # the channel's shared row is locked last
-        record_report(session, outgoing.kind.value, fault, now)
+        record_send_error(session, outgoing.kind.value, fault, now)

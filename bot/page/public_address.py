@@ -1,13 +1,13 @@
 """Requests PUBLIC_URL as a browser would, and diagnoses the reverse proxy in front of the page."""
 
-import ssl
 from contextlib import suppress
 from http import HTTPStatus
 
 import httpx
 from markupsafe import Markup
 
-from bot.channel import LARGEST_FILE
+from bot.channel import LARGEST_FILE, CertificateUntrusted, convert_network_error
+from bot.outbound_proxy import make_ssl_context
 from bot.page.security_headers import SEEN_SCHEME
 from handlers.i18n import Translator
 
@@ -18,7 +18,7 @@ async def find_proxy_fault(url: str, t: Translator) -> tuple[Markup, Markup] | N
     """Return what is wrong at a running page's address and how to fix it, or None."""
     # Not through HTTPS_PROXY: that is this server's way out, not people's way in.
     async with httpx.AsyncClient(
-        verify=ssl.create_default_context(), trust_env=False, timeout=TIMEOUT_SECONDS
+        verify=make_ssl_context(), trust_env=False, timeout=TIMEOUT_SECONDS
     ) as client:
         try:
             answer = await client.get(f"{url}/live")
@@ -39,21 +39,28 @@ async def find_proxy_fault(url: str, t: Translator) -> tuple[Markup, Markup] | N
             )
         # The page itself turns this away unread, so a broken connection means nothing.
         with suppress(httpx.TransportError):
-            answer = await client.post(f"{url}/live", content=bytes(LARGEST_FILE + 2**16))
+            answer = await client.post(
+                f"{url}/live", content=bytes(LARGEST_FILE + 2**16), headers={"Origin": url}
+            )
     if answer.status_code == HTTPStatus.REQUEST_ENTITY_TOO_LARGE:
         return t("the proxy refuses large files"), t("in nginx, set client_max_body_size 61m")
     return None
 
 
+def describe_untrusted_certificate(t: Translator) -> tuple[Markup, Markup]:
+    """Say that a server's certificate is not trusted, and how to fix that."""
+    return (
+        t("its certificate is not trusted here"),
+        t(
+            "check its dates and this machine's clock; if your office issued it or inspects HTTPS, "
+            "name the office's root certificate in SSL_CERT_FILE"
+        ),
+    )
+
+
 def _describe_failure(error: Exception, t: Translator) -> tuple[Markup, Markup]:
-    cause: BaseException | None = error
-    while cause is not None and not isinstance(cause, ssl.SSLCertVerificationError):
-        cause = cause.__cause__ or cause.__context__
-    if cause is not None:
-        return (
-            t("its certificate is not trusted here"),
-            t("renew the certificate; if your office issued it, name its root in SSL_CERT_FILE"),
-        )
+    if isinstance(convert_network_error(error), CertificateUntrusted):
+        return describe_untrusted_certificate(t)
     return (
         t("no answer (%(kind)s)", kind=type(error).__name__),
         t("check the name in PUBLIC_URL, the firewall, and that the proxy runs"),

@@ -5,7 +5,7 @@ from typing import Literal
 
 from markupsafe import Markup
 
-from bot.channel import Channel, ChannelError, ChannelUnavailable, Photo
+from bot.channel import Channel, ChannelUnavailable, Photo
 from bot.sending.screen_json import decrypt_screen
 from models.people.tables import identify_channel
 from models.shared.stored_screen import StoredScreen
@@ -21,7 +21,7 @@ class ChannelRouter:
         telegram: Channel | None,
         page: Channel | None,
         zalo: Channel | None = None,
-        on_telegram_send: Callable[[ChannelError | None], None] = lambda _error: None,
+        on_telegram_send: Callable[[], None] = lambda: None,
     ) -> None:
         self.telegram, self.page, self.zalo, self._keys = telegram, page, zalo, keys
         self._on_telegram_send = on_telegram_send
@@ -48,14 +48,9 @@ class ChannelRouter:
         """Decrypt and send a screen, and return the message's id."""
         shown = decrypt_screen(shown, self._keys)
         channel = self._find_channel(chat)
-        try:
-            message = await channel.send(chat, shown, silent=silent, letter=letter)
-        except ChannelError as error:
-            if channel is self.telegram:
-                self._on_telegram_send(error)
-            raise
+        message = await channel.send(chat, shown, silent=silent, letter=letter)
         if channel is self.telegram:
-            self._on_telegram_send(None)
+            self._on_telegram_send()
         return message
 
     async def edit(self, chat: int, message: int, shown: StoredScreen) -> None:

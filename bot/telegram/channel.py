@@ -28,7 +28,6 @@ from telegram.error import (
 from bot.channel import (
     LARGEST_FILE,
     ChannelError,
-    ChannelUnavailable,
     ChatMoved,
     ChatUnreachable,
     MessageNotFound,
@@ -37,8 +36,10 @@ from bot.channel import (
     PermissionDenied,
     Photo,
     RateLimited,
+    convert_network_error,
 )
 from bot.logs import LOG
+from bot.notifications.channel_traffic import CallLog
 from bot.telegram.request import AiohttpRequest, AnswerTooLargeError
 from models.shared.refusals import FileTooLarge
 from models.shared.stored_screen import StoredScreen
@@ -53,14 +54,14 @@ SEND_SECONDS = 60.0
 _NO_PREVIEW = LinkPreviewOptions(is_disabled=True)
 
 
-def make_bot(token: str, api_url: str) -> Bot:
+def make_bot(token: str, api_url: str, calls: CallLog | None = None) -> Bot:
     """Create a bot with one connection pool for sending, and one connection for `getUpdates`."""
     return Bot(
         token,
         base_url=f"{api_url}/bot",
         base_file_url=f"{api_url}/file/bot",
-        request=AiohttpRequest(api_url, CONNECTIONS),
-        get_updates_request=AiohttpRequest(api_url, 1),
+        request=AiohttpRequest(api_url, CONNECTIONS, calls=calls),
+        get_updates_request=AiohttpRequest(api_url, 1, calls=calls),
     )
 
 
@@ -99,7 +100,7 @@ def translate_errors() -> Iterator[None]:
             return
         raise _classify_bad_request(message) from error
     except NetworkError as error:
-        raise ChannelUnavailable from error
+        raise convert_network_error(error) from error
     except TelegramError as error:
         raise ChannelError(type(error).__name__) from error
 

@@ -8,9 +8,12 @@ import aiohttp
 from telegram.error import NetworkError, TimedOut
 from telegram.request import BaseRequest, RequestData
 
-from bot.channel import LARGEST_FILE
-from bot.outbound_proxy import find_proxy
+from bot.channel import LARGEST_FILE, convert_network_error
+from bot.notifications.channel_traffic import CallLog
+from bot.outbound_proxy import find_proxy, make_ssl_context
+from bot.telegram.error_reports import DIRECTIONS, name_call, note_answer
 from bot.telegram.payloads import reduce_result
+from models.shared.channel_status import CallError
 
 LARGEST_ANSWER = LARGEST_FILE + 2**20
 """The most bytes of a response that are read."""
@@ -25,8 +28,16 @@ class AnswerTooLargeError(Exception):
 class AiohttpRequest(BaseRequest):
     """A pool of persistent connections to one Bot API server."""
 
-    def __init__(self, api_url: str, connections: int, read_timeout: float = 15.0) -> None:
+    def __init__(
+        self,
+        api_url: str,
+        connections: int,
+        read_timeout: float = 15.0,
+        calls: CallLog | None = None,
+    ) -> None:
         self._proxy, self._connections, self._read = find_proxy(api_url), connections, read_timeout
+        self._is_https = api_url.startswith("https://")
+        self._calls = calls or CallLog()
         self._session: aiohttp.ClientSession | None = None
 
     @property
@@ -37,7 +48,9 @@ class AiohttpRequest(BaseRequest):
     async def initialize(self) -> None:
         """Open the pool."""
         if self._session is None:
-            connector = aiohttp.TCPConnector(limit=self._connections)
+            connector = aiohttp.TCPConnector(
+                limit=self._connections, ssl=make_ssl_context() if self._is_https else True
+            )
             self._session = aiohttp.ClientSession(connector=connector, proxy=self._proxy)
 
     async def shutdown(self) -> None:
@@ -70,14 +83,19 @@ class AiohttpRequest(BaseRequest):
             raise RuntimeError("not initialized")
         wait = read_timeout if isinstance(read_timeout, int | float) else self._read
         options = _build_options(request_data, wait)
+        call = name_call(url, method)
         try:
             async with self._session.request(method, url, **options) as answer:
-                return answer.status, await _read(answer)
-        except TimeoutError as error:
-            raise TimedOut from error
-        except (aiohttp.ClientError, AnswerTooLargeError) as error:
+                body = await _read(answer)
+        except (TimeoutError, aiohttp.ClientError, AnswerTooLargeError) as error:
+            failure = CallError(call, convert_network_error(error).code)
+            self._calls.note_error(failure, DIRECTIONS.get(call))
+            if isinstance(error, TimeoutError):
+                raise TimedOut from error
             # Only the error's type: its text may hold the URL, which contains the token.
             raise NetworkError(type(error).__name__) from error
+        note_answer(self._calls, call, answer.status, body)
+        return answer.status, body
 
 
 async def _read(answer: aiohttp.ClientResponse) -> bytes:

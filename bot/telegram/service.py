@@ -136,11 +136,10 @@ async def _heard(bot: Bot, callbacks: Callbacks, stop: asyncio.Event) -> bool:
 
 
 async def _told(bot: Bot, stop: asyncio.Event, how: Callable[[], Awaitable[object]]) -> bool:
-    """Register the delivery method and the command menu, with retries; False if stopped first."""
+    """Register the delivery method with retries, then the menu; False if stopped first."""
     while not stop.is_set():
         try:
             await how()
-            await set_commands(bot)
         except BadRequest as error:  # its text says what the operator has to fix
             LOG.error("Telegram refuses: %s", error.message)
             await sleep_unless_stopped(stop, RETRY_SECONDS)
@@ -148,8 +147,17 @@ async def _told(bot: Bot, stop: asyncio.Event, how: Callable[[], Awaitable[objec
             log_error("telegram", error)
             await sleep_unless_stopped(stop, _choose_pause(error))
         else:
+            await _try_setting_commands(bot)
             return True
     return False
+
+
+async def _try_setting_commands(bot: Bot) -> None:
+    """Register the command menu if Telegram lets us; the commands also work without it."""
+    try:
+        await set_commands(bot)
+    except TelegramError as error:
+        log_error("command menu", error)
 
 
 async def poll_updates(bot: Bot, callbacks: Callbacks, stop: asyncio.Event) -> None:

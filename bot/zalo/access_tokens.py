@@ -13,7 +13,7 @@ import httpx
 from sqlalchemy import delete
 from sqlmodel import Session, col
 
-from bot.channel import ChannelError, ChannelUnavailable, NotConfigured
+from bot.channel import ChannelError, ChannelUnavailable, NotConfigured, convert_network_error
 from bot.clock import Clock
 from bot.database import Database
 from bot.sending.outbox import LEASE, take_lease
@@ -118,8 +118,8 @@ class Tokens:
             async with asyncio.timeout(ANSWERED_WITHIN):
                 answer = await self._wire.post(self._url, data=form, headers=headers)
             reply = answer.json()
-        except (httpx.HTTPError, TimeoutError, ValueError):
-            raise ChannelUnavailable from None
+        except (httpx.HTTPError, TimeoutError, ValueError) as error:
+            raise convert_network_error(error) from None
         if not (get_json_path(reply, "access_token") and get_json_path(reply, "refresh_token")):
             raise _explain_failure(answer.status_code, get_json_path(reply, "error"))
         until = self._clock() + timedelta(seconds=int(reply.get("expires_in", "90000")))

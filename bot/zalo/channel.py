@@ -194,7 +194,7 @@ class _Reminders:
 
     def __init__(self, chats: ZaloChats, kind: AddressKind, messenger: Messenger) -> None:
         self._chats, self._kind, self._messenger = chats, kind, messenger
-        self.pause, self.reports = messenger.pause, getattr(messenger, "reports", None)
+        self.pause, self.calls = messenger.pause, getattr(messenger, "calls", None)
 
     @property
     def contact(self) -> str:

@@ -4,7 +4,6 @@ import asyncio
 import hashlib
 import hmac
 import json
-from collections import deque
 from collections.abc import Callable, Mapping
 from datetime import timedelta
 from functools import partial
@@ -22,10 +21,12 @@ from bot.channel import (
     Notification,
     QuotaExhausted,
     RateLimited,
+    convert_network_error,
 )
 from bot.clock import Clock
 from bot.database import TRANSIENT, Database
 from bot.logs import LOG, log_error
+from bot.notifications.channel_traffic import CallLog
 from bot.outbound_proxy import make_client, measure_clock_skew
 from bot.zalo.access_tokens import OaApp, Tokens
 from bot.zalo.error_reports import describe_reply
@@ -39,8 +40,10 @@ from bot.zalo.incoming_messages import (
     read_time,
 )
 from bot.zalo.photo_download import fetch_photo
+from bot.zalo.trial import ZaloTrial
 from bot.zalo.webhook import Webhook
 from models.people.tables import AddressKind
+from models.shared.channel_status import CallError, Direction
 
 API = "https://openapi.zalo.me"
 OAUTH = "https://oauth.zaloapp.com"
@@ -55,13 +58,20 @@ TRIES = 5
 GOVERNMENT = 4
 OLD, NEW = "/v2.0/oa/message", "/v3.0/oa/message/cs"
 """The endpoints for sending: of government accounts, and of all others."""
+DIRECTIONS: dict[str, Direction] = {OLD: "sent_at", NEW: "sent_at"}
 OTHER_KIND = (-235, -240)
 DEAD_TOKEN = (-216, -220, -124)
+CLOSED = (-213, -217, -227, -230, -232, -244)
+"""The account may not write to this one person."""
 MINUTE, HOUR = 60.0, 3600.0
 ERRORS: dict[int, Callable[[], ChannelError]] = {
     **dict.fromkeys((-32, -200), partial(RateLimited, MINUTE)),
     **dict.fromkeys((-234, -133), partial(RateLimited, HOUR)),
-    **dict.fromkeys((-213, -217, -227, -230, -232, -244), ConversationClosed),
+    **dict.fromkeys(CLOSED, ConversationClosed),
+    -212: partial(
+        NotConfigured, "register the app for the Official Account API at developers.zalo.me (-212)"
+    ),
+    -224: partial(NotConfigured, "the account's plan does not include the API: upgrade it (-224)"),
     **dict.fromkeys((-211, -218, -320, -321), QuotaExhausted),
 }
 
@@ -85,11 +95,10 @@ class OfficialAccount:
         self._wire = make_client(ANSWERED_WITHIN, transport)
         self._app, self._api = app, api
         self._tokens = Tokens(database, clock, app, self._wire, f"{oauth}/v4/oa/access_token")
-        self._way = NEW
+        self._send_path = NEW
         self._under_way = set[asyncio.Task[None]]()
         self.contact = ""
-        self.reports = deque[str](maxlen=1)
-        """The description of the last unexpected reply, until it is stored."""
+        self.calls = CallLog()
 
     async def notify(self, notification: Notification) -> None:
         """Send a notification."""
@@ -97,7 +106,7 @@ class OfficialAccount:
 
     async def fetch(self, url: str) -> bytes:
         """Download a photo or a document that somebody has sent."""
-        return await fetch_photo(self._wire, url)
+        return await fetch_photo(self._wire, url, self.calls)
 
     async def check_connection(self) -> str:
         """Fetch the account's name, and its type, which decides the endpoint for sending."""
@@ -105,7 +114,7 @@ class OfficialAccount:
         if reply.get("error"):
             raise _convert_error(reply)
         about = reply.get("data") or {}
-        self._way = OLD if about.get("oa_type") == GOVERNMENT else NEW
+        self._send_path = OLD if about.get("oa_type") == GOVERNMENT else NEW
         self.contact = f"https://zalo.me/{about.get('oa_id', '')}"
         return str(about.get("name") or "")
 
@@ -121,35 +130,44 @@ class OfficialAccount:
         if not self.contact:
             await self.check_connection()
         body = {"recipient": {"user_id": address}, "message": {"text": text}}
-        reply = await self._call("POST", self._way, body)
+        reply = await self._call("POST", self._send_path, body)
         if (
             reply.get("error") in OTHER_KIND
         ):  # nothing has gone out: the other call is the right one
-            self._way = OLD if self._way == NEW else NEW
-            reply = await self._call("POST", self._way, body)
+            self._send_path = OLD if self._send_path == NEW else NEW
+            reply = await self._call("POST", self._send_path, body)
         if reply.get("error"):
             raise _convert_error(reply)
         return read_time(get_json_path(reply, "data", "sent_time"))
 
     async def _call(self, method: str, path: str, body: Any = None) -> dict[str, Any]:
         """Call the API and return its JSON; if the token is rejected, retry with a new one."""
-        token = await self._tokens.access()
-        reply = await self._asked(method, path, body, token)
-        if reply.get("error") in DEAD_TOKEN:
-            token = await self._tokens.access(dead=token)
-            reply = await self._asked(method, path, body, token)
+        try:
+            token = await self._tokens.access()
+            reply = await self._request(method, path, body, token)
+            if reply.get("error") in DEAD_TOKEN:
+                token = await self._tokens.access(dead=token)
+                reply = await self._request(method, path, body, token)
+        except ChannelUnavailable as error:
+            self.calls.note_error(CallError(path, error.code), DIRECTIONS.get(path))
+            raise
+        except NotConfigured:
+            self.calls.note_error(CallError("access_token", "refused"), "sent_at")
+            raise
         return reply
 
-    async def _asked(self, method: str, path: str, body: Any, token: str) -> dict[str, Any]:
+    async def _request(self, method: str, path: str, body: Any, token: str) -> dict[str, Any]:
         headers = {"access_token": token}
         try:
             answer = await self._wire.request(method, self._api + path, json=body, headers=headers)
-        except httpx.HTTPError:
-            raise ChannelUnavailable from None
+        except httpx.HTTPError as error:
+            raise convert_network_error(error) from None
         reply, self.clock_skew = read_json(answer.content), measure_clock_skew(answer)
-        is_expected = get_json_path(reply, "error") in (0, *ERRORS, *OTHER_KIND, *DEAD_TOKEN)
-        if not (is_expected or answer.is_server_error):
-            self.reports.append(describe_reply(path, reply, answer.status_code))
+        if isinstance(reply, dict) and not reply.get("error"):
+            self.calls.note_success(DIRECTIONS.get(path))
+        else:
+            stops = None if get_json_path(reply, "error") in CLOSED else DIRECTIONS.get(path)
+            self.calls.note_error(describe_reply(path, reply, answer.status_code), stops)
         if not isinstance(reply, dict):
             raise ChannelUnavailable
         return reply
@@ -220,9 +238,11 @@ class OfficialAccount:
         elif name == "user_withdraw":
             who = event.get("user_id") or get_json_path(event, "sender", "id")
             await door.left(AddressKind.ZALO_OA, read_id(who))
-        elif (message := read_event(event)) and (reply := await door.receive(message)):
-            await self.write(message.address, reply)
-            await door.record_reply(message.kind)
+        elif message := read_event(event):
+            trial = ZaloTrial(message.kind, self, door)
+            if reply := await trial.pass_on(message):
+                await self.write(message.address, reply)
+                await door.record_reply(message.kind)
 
 
 def read_event(event: object) -> ZaloMessage | None:

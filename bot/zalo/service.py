@@ -7,14 +7,13 @@ import asyncio
 from collections.abc import AsyncIterator, Mapping
 from contextlib import asynccontextmanager
 from functools import partial
-from ipaddress import ip_address
 from typing import TYPE_CHECKING, cast
 from urllib.parse import urlsplit
 
 from starlette.types import ASGIApp
 
 from bot.channel import Notifier
-from bot.config import Config
+from bot.config import Config, is_local_host
 from bot.jobs.webhook_watch import Report, WebhookWatch, store_receiving
 from bot.zalo.incoming import Doorway
 from bot.zalo.webhook import Webhook
@@ -25,24 +24,27 @@ if TYPE_CHECKING:
     from bot.zalo.official_account import OfficialAccount
     from bot.zalo.zalo_bot import ZaloBot
 
-LOOKUP_SECONDS = 10
 WATCH_SECONDS = 60.0
 
 
-def _allows_zalo_webhook(config: Config) -> bool:
-    """Tell whether there is a Zalo bot that need not be polled.
-
-    The webhook's secret derives from the token, so an administrator who entered that on the page
-    could forge messages. Only a token from the environment gets a webhook.
-    """
-    return config.is_fixed("zalo-bot") and not config.zalo_bot_polling
+def explain_polling(config: Config) -> str:
+    """Return why the Zalo bot gets no webhook; empty if it gets one."""
+    if config.zalo_bot_polling:
+        return "ZALO_BOT_POLLING is set"
+    url = urlsplit(config.public_url)
+    if url.scheme != "https" or is_local_host(url.hostname or ""):
+        return "there is no public HTTPS name"
+    if config.public_url_has_path:  # whether the proxy takes the path off again is not known
+        return "PUBLIC_URL has a path"
+    # Zalo sends the secret there, so an administrator who chose the address could forge messages.
+    return "" if config.is_fixed("address") else "PUBLIC_URL is not set on the server"
 
 
 def select_webhook_channels(
     config: Config, notifiers: Mapping[AddressKind, Notifier]
 ) -> dict[AddressKind, Notifier]:
     """Return the channels whose webhook calls may be accepted."""
-    allowed = _allows_zalo_webhook(config)
+    allowed = not explain_polling(config)
     return {
         kind: notifier
         for kind, notifier in notifiers.items()
@@ -52,24 +54,11 @@ def select_webhook_channels(
 
 async def choose_zalo_webhook(config: Config) -> str:
     """Return the URL that the Zalo bot registers for a running page; empty if it must poll."""
-    url = config.public_url
-    if config.public_url_has_path:  # whether the proxy takes the path off again is not known
+    if not config.zalo_bot_token or explain_polling(config):
         return ""
-    if _allows_zalo_webhook(config) and url.startswith("https://") and await _is_on_internet(url):
-        from bot.zalo.zalo_bot import HOOK
+    from bot.zalo.zalo_bot import HOOK
 
-        return url.rstrip("/") + HOOK
-    return ""
-
-
-async def _is_on_internet(url: str) -> bool:
-    """Tell whether a URL's host has a public address, so that a webhook could reach it."""
-    try:
-        async with asyncio.timeout(LOOKUP_SECONDS):
-            addresses = await asyncio.get_running_loop().getaddrinfo(urlsplit(url).hostname, None)
-    except (OSError, UnicodeError):
-        return False
-    return any(ip_address(address[4][0]).is_global for address in addresses)
+    return config.public_url + HOOK
 
 
 def add_webhooks(

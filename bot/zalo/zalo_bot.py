@@ -8,11 +8,11 @@ import asyncio
 import hmac
 import json
 import re
-from collections import deque
-from collections.abc import Callable, Mapping
-from contextlib import suppress
+import time
+from collections.abc import AsyncGenerator, Callable, Mapping
+from contextlib import aclosing, suppress
 from datetime import timedelta
-from functools import partial
+from functools import cached_property, partial
 from typing import Any
 from urllib.parse import quote
 
@@ -28,9 +28,11 @@ from bot.channel import (
     NotConfigured,
     Notification,
     QuotaExhausted,
+    convert_network_error,
 )
 from bot.database import TRANSIENT
 from bot.logs import LOG, log_error
+from bot.notifications.channel_traffic import CallLog
 from bot.outbound_proxy import make_client, measure_clock_skew
 from bot.system.signals import sleep_unless_stopped
 from bot.zalo.error_reports import describe_reply
@@ -43,24 +45,45 @@ from bot.zalo.incoming_messages import (
     read_text,
     read_time,
 )
+from bot.zalo.ordered_worker import Submit, work_in_order
 from bot.zalo.photo_download import fetch_photo
+from bot.zalo.trial import ZaloTrial
 from models.people.tables import AddressKind
+from models.shared.channel_status import CallError, Direction
+from models.shared.connection_trial import PAUSE_SECONDS
 
 API = "https://bot-api.zaloplatforms.com"
 HOOK = "/zalo/bot"
 INVITE = "https://bot.zaloplatforms.com/groups/invite/"
 STICKER = "message.sticker.received"
-MESSAGES = {f"message.{kind}.received" for kind in ("text", "image", "voice", "unsupported")}
-"""The events that are answered. Stickers, and whatever Zalo adds later, are ignored."""
+IGNORED = (STICKER, "message.reaction.received")
+DOCUMENTED = [f"message.{kind}.received" for kind in ("text", "image", "voice", "unsupported")]
+"""Any other message is answered too, and reported."""
+_MESSAGE = re.compile(r"message\.\w+\.received")
 ANSWERED_WITHIN = 15.0
 POLL_SECONDS = 30
-FIRST_PAUSE, LONGEST_PAUSE = 1.0, 300.0
-"""Seconds from an error to the next poll; the pause doubles each time."""
+FIRST_PAUSE, LONGEST_PAUSE = 0.25, 10.0
+"""Seconds from a failed call to the next one; the pause doubles each time."""
+FRUITLESS_POLLS = 3
+"""After so many in a row, polls are spaced: Zalo has been seen to answer all at once, alike."""
+CLOCK_TICK = time.get_clock_info("time").resolution
 NOTHING_NEW, NO_MORE_TESTS = 408, 426
 WEBHOOK_OK = "webhook.ok"
 REFUSED, NO_ANSWER = "Zalo refuses the address", "Zalo does not answer"
 TRIES = 4
-EXPECTED_ERRORS = (401, 403, 408, 410, 422, 429)
+STORE_AGAIN_AFTER = 1.0
+NOTHING_TO_RETURN = (
+    ("getUpdates", NOTHING_NEW),
+    ("deleteWebhook", 400),
+    ("testWebhook", 400),
+    ("testWebhook", NO_MORE_TESTS),
+)
+"""Codes that are no failures: there is no news, no webhook, or no test left today."""
+DIRECTIONS: dict[str, Direction] = {
+    "sendMessage": "sent_at",
+    **dict.fromkeys(("getMe", "getUpdates", "setWebhook", "deleteWebhook"), "heard_at"),
+}
+"""The calls without which the bot cannot send, or cannot receive."""
 _OUTCOME = re.compile(r"webhook(\.\w{1,20}){1,3}")
 ERRORS: dict[object, Callable[[], ChannelError]] = {
     400: MessageRejected,
@@ -81,16 +104,24 @@ class ZaloBot:
     """How far this machine's clock was from Zalo's at the last answer."""
 
     def __init__(
-        self, token: str, api: str = API, transport: httpx.AsyncBaseTransport | None = None
+        self,
+        token: str,
+        api: str = API,
+        transport: httpx.AsyncBaseTransport | None = None,
+        load_key: Callable[[], bytes] = bytes,
     ) -> None:
         self._wire = make_client(ANSWERED_WITHIN, transport, f"{api}/bot{token}/")
-        self.contact, self._name, self._pause = "", "", FIRST_PAUSE
-        self.reports = deque[str](maxlen=1)
-        """The description of the last unexpected reply, until it is stored."""
+        self.contact = self.name = ""
+        self.calls = CallLog()
+        self._pause = FIRST_PAUSE
         self.group_invitation = ""
         """The link by which a group's leader adds the bot; empty if it may not join groups."""
-        # Derived from the token, so that every process knows it without a setting of its own.
-        self._secret = hmac.digest(token.encode(), b"webhook", "sha256").hex()
+        self._token, self._load_key = token, load_key
+
+    @cached_property
+    def _secret(self) -> str:
+        """The webhook's secret. The server's key hides it from those who know only the token."""
+        return hmac.digest(self._token.encode(), b"webhook" + self._load_key(), "sha256").hex()
 
     async def notify(self, notification: Notification) -> None:
         """Send a notification."""
@@ -107,16 +138,16 @@ class ZaloBot:
 
     async def fetch(self, url: str) -> bytes:
         """Download a photo that somebody has sent."""
-        return await fetch_photo(self._wire, url)
+        return await fetch_photo(self._wire, url, self.calls)
 
     async def check_connection(self) -> str:
         """Fetch the bot's identity, and return its name."""
         me = await self._call("getMe")
         if not read_id(get_json_path(me, "id")):
-            self.reports.append(describe_reply("getMe", me))
+            self.calls.note_error(describe_reply("getMe", me), "heard_at")
             raise ChannelUnavailable
         self.contact = f"https://zalo.me/{me['id']}"
-        self._name, account = read_text(me.get("display_name")), read_text(me.get("account_name"))
+        self.name, account = read_text(me.get("display_name")), read_text(me.get("account_name"))
         can_join = me.get("can_join_groups") and account
         self.group_invitation = INVITE + quote(account) if can_join else ""
         return str(me.get("account_name") or me["id"])
@@ -126,10 +157,7 @@ class ZaloBot:
 
         It is empty if there is no webhook, or if the day's tests are used up.
         """
-        try:
-            result = await self._call("testWebhook")
-        except MessageRejected:
-            return ""
+        result = await self._call("testWebhook")
         return _read_outcome(result) if result else ""
 
     async def stop(self) -> None:
@@ -137,25 +165,23 @@ class ZaloBot:
         await self._wire.aclose()
 
     async def _call(self, method: str, seconds: float = ANSWERED_WITHIN, **body: object) -> Any:
+        direction = DIRECTIONS.get(method)
         try:
             answer = await self._wire.post(method, json=body, timeout=seconds)
-        except httpx.HTTPError:
-            raise ChannelUnavailable from None
+        except httpx.HTTPError as cause:
+            failure = convert_network_error(cause)
+            self.calls.note_error(CallError(method, failure.code), direction)
+            raise failure from None
         reply, self.clock_skew = read_json(answer.content), measure_clock_skew(answer)
-        if not isinstance(reply, dict):
-            if not answer.is_server_error:
-                self.reports.append(describe_reply(method, reply, answer.status_code))
-            raise ChannelUnavailable
-        if not reply.get("ok"):
-            code = read_id(reply.get("error_code", reply.get("errorCode")))
-            number = int(code) if code.isascii() and code.isdecimal() else 0
-            if (method, number) in (("getUpdates", NOTHING_NEW), ("testWebhook", NO_MORE_TESTS)):
-                return None
-            if number not in EXPECTED_ERRORS and method not in ("deleteWebhook", "testWebhook"):
-                self.reports.append(describe_reply(method, reply, answer.status_code))
-            error = ERRORS.get(number, ChannelUnavailable)()
-            raise error
-        return reply.get("result")
+        code = _read_error_code(reply) or answer.status_code
+        if get_json_path(reply, "ok") or (method, code) in NOTHING_TO_RETURN:
+            self.calls.note_success(direction)
+            return get_json_path(reply, "result")
+        # Without JSON the status is a proxy's, and says nothing about the token or the chat.
+        error = ERRORS.get(code if isinstance(reply, dict) else None, ChannelUnavailable)()
+        stops = None if isinstance(error, ChatUnreachable | ConversationClosed) else direction
+        self.calls.note_error(describe_reply(method, reply, answer.status_code), stops)
+        raise error
 
     # -- incoming messages --------------------------------------------------------------------
 
@@ -176,6 +202,8 @@ class ZaloBot:
                 result = await self._call("setWebhook", url=url, secret_token=self._secret)
             except MessageRejected:
                 return REFUSED
+            except OSError:
+                return "its key cannot be kept in KEYS_DIR"
             except ChannelError as error:
                 await self._rest(error, asyncio.Event())
             else:
@@ -184,54 +212,76 @@ class ZaloBot:
         return NO_ANSWER
 
     async def poll(self, door: Doorway, stop: asyncio.Event) -> None:
-        """Delete the webhook, and poll until told to stop. A poll under way is finished first."""
-        may_have_webhook, last = True, None
+        """Delete the webhook, and poll until told to stop. A poll under way is finished first.
+
+        Zalo may keep no message between two polls, so storing and replying never delay the next.
+        """
+        trial = ZaloTrial(AddressKind.ZALO_BOT, self, door)
+        async with (
+            work_in_order() as reply_later,
+            work_in_order() as store_later,
+            aclosing(self._poll_updates(stop)) as updates,
+        ):
+            async for update in updates:
+                messages = self._read_messages(update)
+                must_pause = any(map(trial.claim_pause, messages))
+                for message in messages:
+                    await store_later(partial(self._take_polled, message, door, trial, reply_later))
+                if must_pause:
+                    await sleep_unless_stopped(stop, PAUSE_SECONDS)
+
+    async def _poll_updates(self, stop: asyncio.Event) -> AsyncGenerator[object, None]:
+        """Yield each new update. The time that a poll has taken counts towards any pause."""
+        may_have_webhook, last, fruitless = True, None, 0
+        now = asyncio.get_running_loop().time
         while not stop.is_set():
+            began = now()
             try:
                 if may_have_webhook:
-                    with suppress(MessageRejected):  # Zalo's answer if there is none
-                        await self._call("deleteWebhook")
+                    await self._call("deleteWebhook")
                     await self._greet()
                     may_have_webhook = False
                 update = await self._call(
                     "getUpdates", POLL_SECONDS + 10, timeout=f"{POLL_SECONDS}"
                 )
             except ChannelError as error:
-                await self._rest(error, stop)
+                await self._rest(error, stop, waited=now() - began)
                 continue
             self._pause = FIRST_PAUSE
-            if update == last:  # Zalo has been seen to answer every poll at once, with the same
-                await sleep_unless_stopped(stop, self.pause)
-                continue
-            last = update
-            for event in _list_events(update):
-                await self._take_polled(event, door)
+            fruitless = 0 if update and update != last else fruitless + 1
+            if not fruitless:
+                last = update
+                yield update
+            elif fruitless >= FRUITLESS_POLLS:
+                await sleep_unless_stopped(stop, began + self.pause - now())
 
     async def _greet(self) -> None:
         if not self.contact:
             LOG.info("Zalo bot %s", await self.check_connection())
 
-    async def _rest(self, error: ChannelError, stop: asyncio.Event) -> None:
+    async def _rest(self, error: ChannelError, stop: asyncio.Event, waited: float = 0) -> None:
         """Log an error and wait, twice as long each time."""
         if isinstance(error, NotConfigured):
             LOG.error("bells kind=zalo-bot: %s", error.words)
         else:
             log_error("zalo-bot", error)
-        await sleep_unless_stopped(stop, self._pause)
+        await sleep_unless_stopped(stop, self._pause - waited)
         self._pause = min(self._pause * 2, LONGEST_PAUSE)
 
-    async def _take_polled(self, event: object, door: Doorway) -> None:
-        """Handle an event, retrying while the database is down: Zalo may deliver it only once."""
+    async def _take_polled(
+        self, message: ZaloMessage, door: Doorway, trial: ZaloTrial, reply_later: Submit
+    ) -> None:
+        """Store a message, retrying while the database is down: Zalo delivers it only once."""
         while True:
             try:
-                await self._take(event, door)
+                reply = await trial.pass_on(message)
+                break
             except TRANSIENT as error:
                 log_error("zalo-bot", error)
-                await asyncio.sleep(FIRST_PAUSE)
-                continue
-            except Exception as error:  # noqa: BLE001 - one odd event must not end the polling
-                log_error("zalo-bot", error)
-            return
+                await asyncio.sleep(STORE_AGAIN_AFTER)
+        if reply:
+            await reply_later(partial(self._send_reply, message, reply, door))
+        await asyncio.sleep(CLOCK_TICK)  # the inbox orders by time, which is coarse on Windows
 
     async def receive(self, body: bytes, headers: Mapping[str, str], door: Doorway) -> int:
         """Handle a webhook call, and return its status: 200 once the message is stored."""
@@ -242,26 +292,40 @@ class ZaloBot:
             update = json.loads(body.strip() or b"{}")  # a trial call may be empty
         except (ValueError, RecursionError):
             return 400
+        trial = ZaloTrial(AddressKind.ZALO_BOT, self, door)
         try:
-            for event in _list_events(update):
-                await self._take(event, door)
+            for message in self._read_messages(update):
+                if reply := await trial.pass_on(message):
+                    await self._send_reply(message, reply, door)
         except TRANSIENT as error:
             log_error("zalo-bot", error)
             return 503
         return 200
 
-    async def _take(self, event: object, door: Doorway) -> None:
-        message = read_update(event, self._name)
-        if message is None:
-            if get_json_path(event, "event_name") != STICKER:
-                self.reports.append(describe_reply("update", event))
-        elif reply := await door.receive(message):
-            try:
-                await self.write(message.group or message.address, reply)
-            except ChannelError as error:  # the message was taken, and only our reply has failed
-                log_error("zalo-bot", error)
-            else:
-                await door.record_reply(message.kind)
+    def _read_messages(self, update: object) -> list[ZaloMessage]:
+        """Return the messages in an update, and report the events that we did not expect."""
+        messages = []
+        for event in _list_events(update):
+            name = get_json_path(event, "event_name")
+            if message := read_update(event, self.name):
+                messages.append(message)
+            if name not in IGNORED and not (message and name in DOCUMENTED):
+                self.calls.note_error(describe_reply("update", event))
+        return messages
+
+    async def _send_reply(self, message: ZaloMessage, reply: str, door: Doorway) -> None:
+        try:
+            await self.write(message.group or message.address, reply)
+        except ChannelError as error:  # the message was taken, and only our reply has failed
+            log_error("zalo-bot", error)
+        else:
+            await door.record_reply(message.kind)
+
+
+def _read_error_code(reply: object) -> int:
+    """Return the error code in a reply; 0 if it has none."""
+    code = read_id(get_json_path(reply, "error_code") or get_json_path(reply, "errorCode"))
+    return int(code) if code.isascii() and code.isdecimal() else 0
 
 
 def _list_events(update: object) -> list[object]:
@@ -282,7 +346,8 @@ def read_update(update: object, bot_name: str = "") -> ZaloMessage | None:
     message, name = get_json_path(event, "message"), read_text(get_json_path(event, "event_name"))
     address = read_id(get_json_path(message, "chat", "id"))
     place = get_json_path(message, "chat", "chat_type")
-    if (name and name not in MESSAGES) or place not in ("PRIVATE", "GROUP") or not address:
+    is_message = not name or (_MESSAGE.fullmatch(name) and name not in IGNORED)
+    if not is_message or place not in ("PRIVATE", "GROUP") or not address:
         return None
     photo = read_text(get_json_path(message, "photo_url") or get_json_path(message, "photo"))
     text = read_text(get_json_path(message, "caption" if photo else "text"))

@@ -2,7 +2,7 @@
 
 A channel is a `AddressKind`, "telegram" or "push". Write its row last in a transaction, since all
 senders of a channel share it. The proof expires when the channel falls silent: messages keep going
-out, and none comes back.
+out, and none comes back. A channel fails while its last attempt to send or to receive has failed.
 """
 
 from collections.abc import Collection
@@ -15,7 +15,7 @@ from sqlalchemy import delete
 from sqlmodel import Session, col, select
 
 from models.shared.dates import local_date
-from models.shared.messaging_tables import ChannelProof
+from models.shared.messaging_tables import ChannelErrorCount, ChannelProof, ChannelTrial
 from models.shared.tables import insert_new, same_fields
 
 Direction = Literal["sent_at", "heard_at"]
@@ -23,6 +23,8 @@ PRECISION = timedelta(minutes=1)
 """A time is rewritten at most this often, so that a busy channel does not queue for its row."""
 LONGEST_REPORT = 1000
 LONGEST_FAULT = 200
+MOST_ERRORS = 50
+"""So many kinds of error are counted for a channel; the oldest gives way."""
 SILENT_DAYS, SILENT_SPAN = 4, timedelta(days=7)
 """A channel is silent after unanswered messages on so many days, which span at least this time."""
 REPLY_WITHIN = timedelta(hours=1)
@@ -36,6 +38,20 @@ class Receiving(StrEnum):
 
     WEBHOOK = "webhook"
     POLLING = "polling"
+
+
+@dataclass(frozen=True, slots=True)
+class CallError:
+    """A failed call to a channel, or an unexpected reply, without any secret, name or text."""
+
+    call: str
+    code: str
+    outline: str = ""
+    """The structure of the reply."""
+
+    def __str__(self) -> str:
+        """Name the call and its error."""
+        return f"{self.call}: {self.code}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,6 +69,13 @@ class TrafficProof:
     receiving: str = ""
     receiving_since: datetime | None = None
     webhook_fault: str = ""
+    send_failure: str = ""
+    receive_failure: str = ""
+
+    @property
+    def failures(self) -> list[str]:
+        """The errors of the last attempts to send and to receive."""
+        return [failure for failure in (self.send_failure, self.receive_failure) if failure]
 
     @property
     def is_silent(self) -> bool:
@@ -97,6 +120,7 @@ def _get_or_create(session: Session, channel: str) -> ChannelProof:
 def record_traffic(session: Session, channel: str, direction: Direction, now: datetime) -> None:
     """Record that a message has gone out or come in."""
     row = _get_or_create(session, channel)
+    record_failure(session, channel, direction, None)
     before = getattr(row, direction)
     if before is not None and before <= now < before + PRECISION:
         return
@@ -133,9 +157,58 @@ def record_receiving(
 
 
 def record_report(session: Session, channel: str, report: str, now: datetime) -> None:
-    """Keep the description of an unexpected reply, in place of the one before."""
+    """Keep the description of the last error, in place of the one before."""
     row = _get_or_create(session, channel)
     row.report, row.reported_at = report[:LONGEST_REPORT], now
+
+
+def record_failure(
+    session: Session, channel: str, direction: Direction, error: CallError | None
+) -> None:
+    """Record the error that keeps a channel from sending or receiving; None once it works."""
+    row, failure = _get_or_create(session, channel), str(error or "")[:LONGEST_FAULT]
+    if direction == "sent_at":
+        row.send_failure = failure
+    else:
+        row.receive_failure = failure
+
+
+def record_send_error(session: Session, channel: str, code: str, now: datetime) -> None:
+    """Count an error in sending, and record that the channel fails."""
+    error = CallError("send", code)
+    count_error(session, channel, error, now)
+    record_failure(session, channel, "sent_at", error)
+
+
+def count_error(
+    session: Session, channel: str, error: CallError, now: datetime, times: int = 1
+) -> None:
+    """Add an error to the count of its call and code."""
+    _get_or_create(session, channel)
+    session.get(ChannelProof, channel, with_for_update=True)  # it guards the channel's counts
+    record_report(session, channel, f"{error} {error.outline}".strip(), now)
+    key = {"channel": channel, "call": error.call, "code": error.code[:LONGEST_FAULT]}
+    row = session.get(ChannelErrorCount, tuple(key.values()))
+    if row is None:
+        for oldest in _list_error_rows(session, channel)[MOST_ERRORS - 1 :]:
+            session.delete(oldest)
+        row = ChannelErrorCount(**key, times=0, last_at=now, outline="")
+        session.add(row)
+    row.times += times
+    row.last_at, row.outline = now, error.outline[:LONGEST_REPORT]
+
+
+def list_errors(session: Session, channel: str) -> list[tuple[CallError, int, datetime]]:
+    """List a channel's errors with their counts and last times, the latest first."""
+    return [
+        (CallError(row.call, row.code, row.outline), row.times, row.last_at)
+        for row in _list_error_rows(session, channel)
+    ]
+
+
+def _list_error_rows(session: Session, channel: str) -> list[ChannelErrorCount]:
+    rows = session.exec(select(ChannelErrorCount).where(ChannelErrorCount.channel == channel))
+    return sorted(rows, key=lambda row: (row.last_at, row.call, row.code), reverse=True)
 
 
 def record_trial(session: Session, channel: str, code_hash: str, now: datetime) -> None:
@@ -154,5 +227,6 @@ def confirm_trial(session: Session, channel: str, code_hash: str, now: datetime)
 
 
 def forget_proof(session: Session, channel: str) -> None:
-    """Forget a channel's traffic, which says nothing about its new settings."""
-    session.execute(delete(ChannelProof).where(col(ChannelProof.channel) == channel))
+    """Forget a channel's trial, traffic and errors, which say nothing about its new settings."""
+    for table in (ChannelTrial, ChannelProof, ChannelErrorCount):
+        session.execute(delete(table).filter_by(channel=channel))

@@ -288,7 +288,7 @@ class ZaloUsage(Table, table=True):
 
 
 class ChannelProof(Table, table=True):
-    """When a channel last carried a message in each direction, and its last unexpected reply."""
+    """When a channel last carried a message in each direction, and its last error."""
 
     channel: str = Field(max_length=20, primary_key=True)
     sent_at: datetime | None = Field(default=None)
@@ -310,6 +310,41 @@ class ChannelProof(Table, table=True):
     receiving_since: datetime | None = Field(default=None)
     webhook_fault: str = Field(default="", max_length=200, sa_column_kwargs={"server_default": ""})
     """Why it polls although it has a webhook."""
+    send_failure: str = Field(default="", max_length=200, sa_column_kwargs={"server_default": ""})
+    """Why the last attempt to send failed; empty if it worked."""
+    receive_failure: str = Field(
+        default="", max_length=200, sa_column_kwargs={"server_default": ""}
+    )
+
+
+class ChannelErrorCount(Table, table=True):
+    """How often a call to a channel has ended with one error code."""
+
+    channel: str = Field(max_length=20, primary_key=True)
+    call: str = Field(max_length=40, primary_key=True)
+    code: str = Field(max_length=200, primary_key=True)
+    times: int
+    last_at: datetime
+    outline: str = Field(max_length=1000)
+    """The structure of the last such reply, without any secret, name or text."""
+
+
+class ChannelTrial(Table, table=True):
+    """The operator's last connection trial of a channel."""
+
+    channel: str = Field(max_length=20, primary_key=True)
+    code: str = Field(max_length=6)
+    step: str = Field(max_length=20)
+    """A `TrialStep`."""
+    ends_at: datetime
+    writer: str = Field(default="", max_length=16)
+    """A hash of the id of the chat that has sent the code."""
+    seen: list[str] = Field(default_factory=list, sa_column=Column(JSON, nullable=False))
+    """Hashes of the ids of its messages, any of which may come again."""
+    digits: str = Field(default="", max_length=10)
+    paused_at: int = Field(default=0, sa_type=BigInteger)
+    """Milliseconds by the channel's clock."""
+    results: dict[str, str] = Field(default_factory=dict, sa_column=Column(JSON, nullable=False))
 
 
 class GroupProblem(StrEnum):

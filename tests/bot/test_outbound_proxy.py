@@ -49,6 +49,15 @@ def test_a_private_authority_is_trusted_beside_the_public_ones(monkeypatch, tmp_
     assert count_roots() == public + 1
 
 
+def test_the_authority_may_be_named_in_the_env_file(monkeypatch, tmp_path):
+    monkeypatch.setenv("THIDUA_HOME", str(tmp_path))
+    public = count_roots()
+    (tmp_path / "root.pem").write_bytes(make_authority())
+    (tmp_path / ".env").write_text("SSL_CERT_FILE=root.pem\n")
+
+    assert count_roots() == public + 1
+
+
 async def test_a_socks_proxy_is_passed_by_and_stops_no_client(monkeypatch, caplog):
     monkeypatch.setenv("ALL_PROXY", "socks5://127.0.0.1:1080")
     pusher = WebPusher("https://thidua.example.vn")

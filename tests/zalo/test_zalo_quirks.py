@@ -64,7 +64,7 @@ async def test_a_polled_list_is_read_whole_and_once_even_if_a_reply_fails(stage,
         await sees(lambda: platform.polls >= 3)
 
     assert [arrival.address for arrival in platform.arrivals if not arrival.mine] == ["b", "c"]
-    assert not ours.reports
+    assert [str(error) for error in ours.calls.errors] == ["sendMessage: 408"]
 
 
 async def test_a_list_at_the_webhook_is_read_whole(stage):

@@ -173,13 +173,14 @@ async def test_a_refused_webhook_means_polling_which_pauses_on_a_repeated_update
     ours.pause = 3600.0
     door = Doorway(stage.database, stage.clock, PAGE)
     polling = asyncio.create_task(ours.listen(door, f"{PAGE}/zalo/bot"))
-    await sees(lambda: platform.polls >= 2)
+    await sees(lambda: platform.polls >= 4 and len(platform.arrivals) == 2)
     for _ in range(20):
         await stage.database.run(lambda _: None)
         await asyncio.sleep(0)
     polling.cancel()
+    await asyncio.wait([polling])
 
-    assert platform.polls == 2
+    assert platform.polls == 4
     assert [arrival.mine for arrival in platform.arrivals] == [True, False]
 
 
@@ -250,7 +251,7 @@ async def test_zalo_is_asked_whether_it_reaches_the_webhook(bot):
     assert await ours.test_webhook() == ""
 
 
-async def test_an_empty_call_and_an_unknown_event_are_acknowledged_and_ignored(stage):
+async def test_an_empty_call_and_a_reaction_are_acknowledged_and_ignored(stage):
     zalo = Zalo(stage, AddressKind.ZALO_BOT)
     await zalo.restart()
     chat, proof = Chat(zalo, "a"), {"X-Bot-Api-Secret-Token": zalo.platform._secret}

@@ -1,0 +1,67 @@
+"""The connection trial in Telegram. Importing it loads no library."""
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from typing import Any
+
+from markupsafe import Markup, escape
+from sqlmodel import Session
+
+from bot.app import App
+from bot.channel import ChannelError
+from bot.turns.connection_trial import TrialRunner
+from bot.turns.events import parse_event
+from models.shared.connection_trial import BUTTON, TrialMessage, TrialStep
+
+STEPS = (TrialStep.LONG_TEXT, TrialStep.BURST, TrialStep.PHOTO, TrialStep.BUTTON, TrialStep.GROUP)
+
+
+class TelegramTrial(TrialRunner):
+    """Stands between Telegram's receiver and the app."""
+
+    def __init__(self, app: App) -> None:
+        super().__init__("telegram", app.database, app.clock)
+        self._app = app
+
+    async def accept(self, raws: list[Mapping[str, Any]]) -> None:
+        """Answer the trial's updates, and store all others in the inbox."""
+        await self._app.accept([raw for raw in raws if not await self._take_update(raw)])
+
+    async def _take_update(self, raw: Mapping[str, Any]) -> bool:
+        try:
+            event = parse_event(raw)
+        except Exception:  # noqa: BLE001 - its turn reports that; here it would block all updates
+            return False
+        if event is None or event.kind not in ("tap", "command", "text", "file"):
+            return False
+        message = TrialMessage(
+            str(event.user_id),
+            str(raw["update_id"]),
+            f"/{event.command} {event.text}" if event.command else event.text,
+            photo=event.file.id if event.file else "",
+            group="" if event.private else str(event.chat_id),
+        )
+        is_taken = await self.take(message)
+        if is_taken and event.callback_id:
+            with suppress(ChannelError):  # the next question says everything
+                await self._app.ways.answer_callback(
+                    event.chat_id, event.callback_id, "", loud=False
+                )
+        return is_taken
+
+    def _list_steps(self, session: Session) -> Sequence[TrialStep]:
+        del session
+        return STEPS
+
+    async def _send(self, chat: str, text: str, bold_end: str = "", button: str = "") -> None:
+        html = Markup("{}<b>{}</b>").format(text, bold_end) if bold_end else escape(text)
+        await self._app.ways.send(
+            int(chat),
+            {"text": str(html), "rows": [[{"label": button, "to": BUTTON}]] if button else []},
+        )
+
+    async def _download(self, message: TrialMessage) -> bytes:
+        return await self._app.ways.download_file(int(message.writer), message.photo)
+
+    def _get_mention(self) -> str:
+        return f"/thu@{self._app.ways.username}"

@@ -1,0 +1,110 @@
+"""Runs the operator's connection trial on a channel, ahead of the inbox."""
+
+from abc import ABC, abstractmethod
+from collections.abc import Sequence
+from datetime import datetime, timedelta
+from functools import partial
+
+from sqlmodel import Session
+
+from bot.channel import ChannelError
+from bot.clock import Clock
+from bot.database import Database
+from bot.logs import log_error
+from handlers.home.connection_trial_view import ask_trial_step, write_long_text
+from handlers.home.zalo_view import say_connection_works
+from handlers.i18n import translator
+from models.shared.channel_status import record_traffic
+from models.shared.connection_trial import (
+    PASSED,
+    TrialMessage,
+    TrialMove,
+    TrialStep,
+    advance_trial,
+    load_trial,
+    read_trial_code,
+    record_trial_result,
+)
+from models.shared.refusals import FileTooLarge
+
+LOOK_EVERY = timedelta(seconds=5)
+"""While there is no trial, messages cost a query only this often."""
+
+
+class TrialRunner(ABC):
+    """The part of the trial that all channels share. Its state is in the database."""
+
+    def __init__(self, channel: str, database: Database, clock: Clock) -> None:
+        self._database = database
+        self._channel, self._clock = channel, clock
+        self._idle_at: datetime | None = None
+
+    @abstractmethod
+    def _list_steps(self, session: Session) -> Sequence[TrialStep]:
+        """Return the steps that the channel can try now."""
+
+    @abstractmethod
+    async def _send(self, chat: str, text: str, bold_end: str = "", button: str = "") -> None:
+        """Send a plain text, which may have a bold end or a button with this label."""
+
+    @abstractmethod
+    async def _download(self, message: TrialMessage) -> bytes:
+        """Download a message's photo."""
+
+    @abstractmethod
+    def _get_mention(self) -> str:
+        """Return how one addresses the bot in a group."""
+
+    async def take(self, message: TrialMessage) -> bool:
+        """Answer a message if it belongs to the trial, and say whether it does."""
+        now = self._clock()
+        is_idle = self._idle_at is not None and abs(now - self._idle_at) < LOOK_EVERY
+        if is_idle and not read_trial_code(message.text):
+            return False
+        trial = await self._database.run(partial(load_trial, channel=self._channel))
+        self._idle_at = None if trial and trial.is_current(now) else now
+        if self._idle_at is not None:
+            return False
+        move = await self._database.run(partial(self._advance, message, now))
+        if move is not None and (move.is_misfit or move.trial.step is not move.before):
+            await self._answer(message, move)
+        return move is not None
+
+    def _advance(self, message: TrialMessage, now: datetime, session: Session) -> TrialMove | None:
+        move = advance_trial(session, self._channel, message, self._list_steps(session), now)
+        if move is not None:
+            record_traffic(session, self._channel, "heard_at", now)
+        return move
+
+    async def _answer(self, message: TrialMessage, move: TrialMove) -> None:
+        t = translator("vi")
+        if move.before is TrialStep.CODE:
+            await self._try_sending(message.writer, *write_long_text(t))
+        elif move.before is TrialStep.PHOTO and message.photo:
+            await self._record(TrialStep.PHOTO, await self._try_download(message))
+        elif message.group and not await self._try_sending(message.group, say_connection_works(t)):
+            await self._record(TrialStep.GROUP, "heard, but the reply failed")
+        button = t("Try this button").unescape() if move.trial.step is TrialStep.BUTTON else ""
+        question = ask_trial_step(move, self._get_mention(), t)
+        await self._try_sending(message.writer, question, button=button)
+
+    async def _try_sending(
+        self, chat: str, text: str, bold_end: str = "", button: str = ""
+    ) -> bool:
+        try:
+            await self._send(chat, text, bold_end, button)
+        except ChannelError as error:  # the channel's client has counted it for the report
+            log_error("trial", error)
+            return False
+        return True
+
+    async def _try_download(self, message: TrialMessage) -> str:
+        try:
+            return PASSED if await self._download(message) else "empty"
+        except (ChannelError, FileTooLarge) as error:
+            return f"not downloaded ({type(error).__name__})"
+
+    async def _record(self, step: TrialStep, result: str) -> None:
+        await self._database.run(
+            partial(record_trial_result, channel=self._channel, step=step, result=result)
+        )

@@ -1,0 +1,83 @@
+"""The connection trial in Zalo, which also finds out whether Zalo keeps messages between polls."""
+
+from collections.abc import Sequence
+from datetime import datetime
+from functools import partial
+
+from sqlmodel import Session, select
+
+from bot.turns.connection_trial import TrialRunner
+from bot.zalo.channel import Messenger
+from bot.zalo.incoming import Doorway
+from bot.zalo.incoming_messages import ZaloMessage
+from bot.zalo.quota import record_accepted
+from bot.zalo.text_menu import count_utf16_units
+from models.people.tables import AddressKind
+from models.shared.channel_status import Receiving, load_proof
+from models.shared.connection_trial import DIGITS, TrialMessage, TrialMove, TrialStep
+from models.voting.tables import Motion, MotionState
+
+
+class ZaloTrial(TrialRunner):
+    """The trial of a bot or an Official Account."""
+
+    def __init__(self, kind: AddressKind, messenger: Messenger, door: Doorway) -> None:
+        super().__init__(kind.value, door.database, door.clock)
+        self._kind, self._messenger, self._door = kind, messenger, door
+        self._may_pause_until = dict[str, datetime]()
+        self._paused_by: ZaloMessage | None = None
+
+    def claim_pause(self, message: ZaloMessage) -> bool:
+        """Say whether polling must pause after this message, without waiting for the database.
+
+        Cancelling an open poll instead would prove nothing: Zalo might still answer it.
+        """
+        if message.group or message.text != DIGITS[0]:
+            return False
+        until = self._may_pause_until.pop(message.address, None)
+        if until is None or until <= self._clock():
+            return False
+        self._paused_by = message
+        return True
+
+    async def pass_on(self, message: ZaloMessage) -> str:
+        """Give a message to the doorway unless it is the trial's; return the direct reply."""
+        is_taken = await self.take(
+            TrialMessage(
+                message.address,
+                message.number,
+                message.text,
+                message.photo,
+                message.group,
+                message.sent_at,
+                has_paused_polling=message is self._paused_by,
+            )
+        )
+        return "" if is_taken else await self._door.receive(message)
+
+    async def _answer(self, message: TrialMessage, move: TrialMove) -> None:
+        is_due = move.trial.step is TrialStep.BEFORE_PAUSE
+        self._may_pause_until = {message.writer: move.trial.ends_at} if is_due else {}
+        await super()._answer(message, move)
+
+    def _list_steps(self, session: Session) -> Sequence[TrialStep]:
+        steps = [TrialStep.LONG_TEXT, TrialStep.BURST, TrialStep.PHOTO]
+        if getattr(self._messenger, "group_invitation", ""):
+            steps.append(TrialStep.GROUP)
+        is_polled = load_proof(session, self._channel).receiving == Receiving.POLLING
+        open_vote = select(Motion.id).where(Motion.state == MotionState.OPEN).limit(1)
+        if is_polled and session.exec(open_vote).first() is None:  # a pause could lose a ballot
+            steps.append(TrialStep.BEFORE_PAUSE)
+        return steps
+
+    async def _send(self, chat: str, text: str, bold_end: str = "", button: str = "") -> None:
+        del button  # Zalo has none
+        bold = ((count_utf16_units(text), count_utf16_units(bold_end)),) if bold_end else ()
+        await self._messenger.write(chat, text + bold_end, bold)
+        await self._database.run(partial(record_accepted, kind=self._kind, now=self._clock()))
+
+    async def _download(self, message: TrialMessage) -> bytes:
+        return await self._messenger.fetch(message.photo)
+
+    def _get_mention(self) -> str:
+        return f"@{getattr(self._messenger, 'name', '') or 'bot'}"

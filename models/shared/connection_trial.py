@@ -1,0 +1,185 @@
+"""The connection trial: a conversation in which the operator tries what a real channel carries.
+
+An administrator's code begins it, since it may pause polling. While it runs, nothing from that chat
+reaches the handlers, so that none of its digits is taken for a score or a vote.
+"""
+
+import hashlib
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from enum import StrEnum
+
+from sqlmodel import Session
+
+from models.shared.messaging_tables import ChannelTrial
+from models.shared.tables import put_row
+from models.shared.text import fold_text
+
+LIFETIME = timedelta(minutes=30)
+PAUSE_SECONDS = 10
+DIGITS = ("1", "2", "3", "4", "5")
+NEXT, STOP, BUTTON = "xong", "dừng", "connection-trial"
+PASSED, SKIPPED, TOO_LATE = "ok", "skipped", "not written during the pause"
+REMEMBERED_MESSAGES = 100
+_START = re.compile(r"kiem tra ket noi (\d{6})\.?")
+_LONG_TEXT_RESULTS = {"a": PASSED, "b": "whole, but not bold", "c": "cut or missing"}
+
+
+class TrialStep(StrEnum):
+    """What a trial waits for, in the order in which it asks."""
+
+    CODE = "code"
+    LONG_TEXT = "long text"
+    BURST = "burst"
+    PHOTO = "photo"
+    BUTTON = "button"
+    GROUP = "group"
+    BEFORE_PAUSE = "before pause"
+    PAUSE = "pause"
+    ENDED = "ended"
+
+
+@dataclass(frozen=True, slots=True, repr=False)
+class TrialMessage:
+    """An incoming message or press. Ids are the channel's."""
+
+    writer: str
+    number: str
+    text: str
+    photo: str = ""
+    group: str = ""
+    sent_at: int = 0
+    """Milliseconds by the channel's clock; 0 if it does not say."""
+    has_paused_polling: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class TrialState:
+    """A channel's last trial. Its results, by step, hold no name or text."""
+
+    code: str
+    step: TrialStep
+    ends_at: datetime
+    results: Mapping[str, str]
+
+    def is_current(self, now: datetime) -> bool:
+        """Say whether its time is still running; not if the clock has stepped far back."""
+        return timedelta() < self.ends_at - now < 2 * LIFETIME
+
+
+@dataclass(frozen=True, slots=True)
+class TrialMove:
+    """What a message has done to a trial."""
+
+    before: TrialStep
+    trial: TrialState
+    is_misfit: bool = False
+    """It does not answer the step, which is to be asked again."""
+
+
+def start_trial(session: Session, channel: str, code: str, now: datetime) -> None:
+    """Replace a channel's trial by one that waits for its code, unless it is still running."""
+    last = load_trial(session, channel)
+    if last is None or last.step is TrialStep.ENDED or not last.is_current(now):
+        row = ChannelTrial(channel=channel, code=code, step=TrialStep.CODE, ends_at=now + LIFETIME)
+        put_row(session, ChannelTrial, **row.model_dump())
+
+
+def load_trial(session: Session, channel: str) -> TrialState | None:
+    """Load a channel's last trial, if it has had one."""
+    row = session.get(ChannelTrial, channel)
+    return None if row is None else _to_state(row)
+
+
+def read_trial_code(text: str) -> str:
+    """Return the code in the words that begin a trial; empty for any other text."""
+    match = _START.fullmatch(fold_text(text[:100]))
+    return match[1] if match else ""
+
+
+def advance_trial(
+    session: Session, channel: str, message: TrialMessage, steps: Sequence[TrialStep], now: datetime
+) -> TrialMove | None:
+    """Give a message to the trial, which has these `steps`; None if it is not the trial's."""
+    row = session.get(ChannelTrial, channel, with_for_update=True)
+    if row is None or not _to_state(row).is_current(now):
+        return None
+    step, key = TrialStep(row.step), _hash_id(f"{message.writer}/{message.number}")
+    if message.number and key in row.seen:
+        return TrialMove(step, _to_state(row))
+    if not _belongs_to_trial(row, message):
+        return None
+    row.seen = [*row.seen, key][-REMEMBERED_MESSAGES:]
+    if step is TrialStep.CODE:
+        row.writer, row.ends_at, row.step = _hash_id(message.writer), now + LIFETIME, steps[0]
+    elif fold_text(message.text) == fold_text(STOP):
+        row.step = TrialStep.ENDED
+    elif step is TrialStep.BURST and message.text in DIGITS:
+        row.digits = (row.digits + message.text)[: 2 * len(DIGITS)]
+    elif step is TrialStep.BEFORE_PAUSE and message.has_paused_polling:
+        row.step, row.paused_at = TrialStep.PAUSE, message.sent_at
+    elif result := _judge_answer(row, message):
+        _finish_step(row, result, steps)
+    else:
+        return TrialMove(step, _to_state(row), is_misfit=True)
+    if row.step == TrialStep.ENDED:
+        row.writer = ""
+    return TrialMove(step, _to_state(row))
+
+
+def record_trial_result(session: Session, channel: str, step: TrialStep, result: str) -> None:
+    """Record the result of a step that needed a further call to the channel."""
+    if row := session.get(ChannelTrial, channel, with_for_update=True):
+        row.results = {**row.results, step.value: result}
+
+
+def _belongs_to_trial(row: ChannelTrial, message: TrialMessage) -> bool:
+    if message.group:
+        return row.step == TrialStep.GROUP and row.code in message.text
+    if row.step == TrialStep.CODE:
+        return read_trial_code(message.text) == row.code
+    return row.writer == _hash_id(message.writer)
+
+
+def _judge_answer(row: ChannelTrial, message: TrialMessage) -> str:
+    """Return the result that a message gives the present step; empty if it is no answer."""
+    word = fold_text(message.text).rstrip(".")
+    match row.step:
+        case TrialStep.LONG_TEXT if word in _LONG_TEXT_RESULTS:
+            result = _LONG_TEXT_RESULTS[word]
+        case TrialStep.BURST if word == NEXT and row.digits:
+            result = PASSED if tuple(row.digits) == DIGITS else f"received {' '.join(row.digits)}"
+        case TrialStep.PHOTO if message.photo:
+            result = "not downloaded"
+        case TrialStep.PHOTO if not word:
+            result = "came without a file"
+        case TrialStep.BUTTON if word == BUTTON:
+            result = PASSED
+        case TrialStep.GROUP if message.group:
+            result = PASSED if row.writer == _hash_id(message.writer) else "writer has another id"
+        case TrialStep.PAUSE if word == DIGITS[1]:
+            is_in_time = 0 < message.sent_at - row.paused_at < PAUSE_SECONDS * 1000
+            result = PASSED if is_in_time else TOO_LATE
+        case TrialStep.PAUSE if word == NEXT:
+            result = "lost"
+        case _:
+            result = SKIPPED if word == NEXT else ""
+    return result
+
+
+def _finish_step(row: ChannelTrial, result: str, steps: Sequence[TrialStep]) -> None:
+    step = TrialStep.PAUSE if row.step == TrialStep.BEFORE_PAUSE else TrialStep(row.step)
+    row.results = {**row.results, step.value: result}
+    order = list(TrialStep)
+    later = (other for other in steps if order.index(other) > order.index(step))
+    row.step = next(later, TrialStep.ENDED)
+
+
+def _hash_id(value: str) -> str:
+    return hashlib.sha256(value.encode()).hexdigest()[:16]
+
+
+def _to_state(row: ChannelTrial) -> TrialState:
+    return TrialState(row.code, TrialStep(row.step), row.ends_at, row.results)

@@ -1,0 +1,79 @@
+"""A polling bot, a network with latency and a slow database, on a loop that never really waits."""
+
+import asyncio
+import selectors
+from contextlib import asynccontextmanager
+
+import httpx
+
+from bot.clock import system_clock
+from bot.playground.zalo.bot_platform import BotPlatform
+from bot.zalo.zalo_bot import ZaloBot
+
+ROUND_TRIP = 0.08
+
+
+class SkippingSelector(selectors.DefaultSelector):
+    now = 0.0
+
+    def select(self, timeout=None):
+        assert timeout is not None, "everything waits for ever"
+        self.now += timeout
+        return []
+
+
+def run_in_simulated_time(coroutine):
+    selector = SkippingSelector()
+    loop = asyncio.SelectorEventLoop(selector)
+    loop.time = lambda: selector.now
+    with asyncio.Runner(loop_factory=lambda: loop) as runner:
+        return runner.run(coroutine)
+
+
+class Network(httpx.ASGITransport):
+    is_down = False
+    empty_poll = None
+    """The arguments of a response that replaces the imitation's own “nothing new”."""
+
+    async def handle_async_request(self, request):
+        await asyncio.sleep(ROUND_TRIP / 2)
+        if self.is_down:
+            raise httpx.ConnectError("down")
+        response = await super().handle_async_request(request)
+        await asyncio.sleep(ROUND_TRIP / 2)
+        if self.empty_poll and b"Request timeout" in await response.aread():
+            return httpx.Response(408, **self.empty_poll)
+        return response
+
+
+class SlowDoorway:
+    """Takes `seconds` to store a message, after raising each of `errors`. It has no trial."""
+
+    def __init__(self, seconds):
+        self.seconds, self.stored, self.errors = seconds, [], []
+        self.database, self.clock = self, system_clock
+
+    async def run(self, _work):
+        return None
+
+    async def receive(self, message):
+        await asyncio.sleep(self.seconds)
+        if self.errors:
+            raise self.errors.pop()
+        self.stored.append(message.text)
+        return ""
+
+
+@asynccontextmanager
+async def poll_without_queue(door):
+    """Yield a Zalo that keeps no message between polls, and the network to it; then cancel."""
+    platform = BotPlatform(system_clock, "1")
+    platform.keeps_messages = False
+    network = Network(platform.app)
+    bot = ZaloBot("1", "http://zalo", network)
+    polling = asyncio.create_task(bot.listen(door))
+    await asyncio.sleep(1)
+    yield platform, network
+    polling.cancel()
+    await asyncio.wait([polling])
+    await bot.stop()

@@ -1,0 +1,62 @@
+"""A polling bot is deaf only for a round trip, and keeps all that it has received, in order."""
+
+import asyncio
+
+import pytest
+from sqlalchemy.exc import OperationalError
+
+from tests.zalo.simulated_time_helpers import (
+    ROUND_TRIP,
+    SlowDoorway,
+    poll_without_queue,
+    run_in_simulated_time,
+)
+
+
+@pytest.mark.parametrize(
+    ("errors", "stored"),
+    [([], "12345"), ([OperationalError("", {}, OSError())], "12345"), ([KeyError()], "2345")],
+    ids=["slow database", "database away", "one odd message"],
+)
+def test_a_burst_is_stored_in_order_even_if_the_bot_is_stopped_at_once(errors, stored):
+    door = SlowDoorway(0.5)
+    door.errors = list(errors)
+
+    async def write_quickly():
+        async with poll_without_queue(door) as (platform, _):
+            for digit in "12345":
+                platform.write("lan", digit)
+                await asyncio.sleep(ROUND_TRIP + 0.001)
+
+    run_in_simulated_time(write_quickly())
+
+    assert door.stored == list(stored)
+
+
+@pytest.mark.parametrize("empty_poll", [None, {"json": {"ok": False}}, {"text": "timeout"}])
+def test_an_empty_poll_is_followed_by_the_next_at_once(empty_poll, caplog):
+    async def count_polls():
+        async with poll_without_queue(SlowDoorway(0)) as (platform, network):
+            network.empty_poll = empty_poll
+            await asyncio.sleep(20 * (30 + ROUND_TRIP))
+            return platform.polls
+
+    assert run_in_simulated_time(count_polls()) == 21
+    assert "trouble" not in caplog.text
+
+
+def test_the_bot_listens_again_ten_seconds_after_a_long_outage():
+    door = SlowDoorway(0)
+
+    async def write_after_outage():
+        async with poll_without_queue(door) as (platform, network):
+            network.is_down = True
+            await asyncio.sleep(300)
+            network.is_down = False
+            await asyncio.sleep(10)
+            platform.write("lan", "A")
+            await asyncio.sleep(1)
+
+    run_in_simulated_time(write_after_outage())
+
+    assert door.stored == ["A"]
