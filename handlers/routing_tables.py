@@ -20,7 +20,7 @@ from handlers.home import (
     trial_reset,
 )
 from handlers.home.account import data_export, logins, notifications, settings
-from handlers.home.groups import telegram_group, zalo_group
+from handlers.home.groups import posts, telegram_group, vote_posts, zalo_group
 from handlers.honours import honour_plan, honours
 from handlers.intents import conversation, question_to_head
 from handlers.intents.answering import answers, guides
@@ -131,4 +131,4 @@ from handlers.voting.preparing import agenda, comment_motions, motion, quick_vot
 from handlers.year import calendar, legal_basis, review_deadlines
 
 GROUP_ROUTES = frozenset({"group.status", "group.link"})
-"""The buttons that work in a group."""
+"""The buttons of a group's status card."""

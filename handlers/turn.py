@@ -69,6 +69,8 @@ class Turn:
     """Whether codes that open a page may be sent through this installation's mail server."""
     read_sample_table: Callable[[], dict[str, Any]] | None = field(default=None, repr=False)
     """Returns the criteria table that comes with the program."""
+    overtaken_at: frozenset[datetime] = frozenset()
+    """For a press in a group: when the person's later updates arrived, if they came first."""
 
     def parse(self, function: Callable[[*Args], Result], *args: *Args) -> Result:
         """Return `function(*args)`, computed in a worker process while no transaction is open.

@@ -18,6 +18,7 @@ from bot.page.worksheets.grid_transactions import GRIDS
 from handlers import routing_tables
 from handlers.i18n import LOCALES, translator
 from handlers.route import LIMIT, decode_moment, encode_moment, pack, unpack
+from models.people.outbox import GROUP_NEWS
 from models.people.rules.consent import ConsentKind, SeatChange
 from models.schema import METADATA
 from models.scoring.rules.stages import Stage
@@ -233,7 +234,7 @@ def test_every_notice_that_a_group_is_owed_can_be_worded():
         if isinstance(node, ast.Call) and getattr(node.func, "id", "") == "enqueue_group_letter"
     }
 
-    assert owed == set(routing_tables.GROUP_LETTERS)
+    assert {*owed, GROUP_NEWS} == set(routing_tables.GROUP_LETTERS)
     assert not owed & set(routing_tables.LETTERS)
 
 

@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Callable, Coroutine
+from dataclasses import replace
 from datetime import date, datetime, timedelta
 from functools import partial
 
@@ -17,6 +18,7 @@ from bot.sending import cards, outbox
 from bot.sending.card_sender import CardSender
 from bot.sending.cards import CardDelivery
 from bot.sending.file_sender import Notice
+from bot.sending.group_letters import requeue_vote_cards
 from bot.sending.outbox import REDRAWING, take_lease
 from bot.turns import browser_replies, inbox
 from bot.turns.dispatch import Dispatcher
@@ -286,10 +288,11 @@ def _find_stale_with_lease(session: Session, holder: str, now: datetime) -> card
 
 
 def _finish_invalidations(session: Session, stale: cards.StaleCards, now: datetime) -> int:
-    """Bring forward the alarms that invalidations ask for, and delete those in the same commit."""
+    """Pass invalidations on to alarms and groups' vote cards, and delete them in that commit."""
     for cluster_id in list_clusters_to_recheck(stale.marks):
         recheck_reminders(session, cluster_id, now)
-    return cards.delete_invalidations(session, stale)
+    postponed = stale.postponed | requeue_vote_cards(session, stale.marks, now)
+    return cards.delete_invalidations(session, replace(stale, postponed=postponed))
 
 
 def _write_heartbeat(session: Session, holder: str, now: datetime) -> datetime | None:

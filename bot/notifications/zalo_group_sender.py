@@ -22,7 +22,7 @@ from bot.clock import Clock
 from bot.database import TRANSIENT, Database
 from bot.logs import log_error
 from bot.sending.styled_text import drop_middle_lines, measure_markup, split_bold
-from handlers.home.groups.zalo_posts import Params, merge_posts, write_post
+from handlers.home.groups.posts import Params, merge_posts, write_post
 from handlers.i18n import translator
 from handlers.turn import Turn
 from models.people.actions.channels.zalo_group import record_posting
@@ -32,6 +32,7 @@ from models.people.rules.zalo_posts import (
     Batch,
     PostTopic,
     find_daytime,
+    is_post_wanted,
     read_topics,
 )
 from models.people.tables import AddressKind, Cluster
@@ -44,8 +45,6 @@ HOLD = timedelta(minutes=2)
 RETRY_AFTER = tuple(timedelta(minutes=minutes) for minutes in (1, 5, 15, 60))
 """The pauses after unanswered attempts. From the last one on, the group counts as not reached."""
 QUOTA_RETRY_AFTER = timedelta(hours=6)
-REPLY_LASTS, NEWS_LASTS = timedelta(hours=1), timedelta(days=3)
-"""A post that could not be sent for this long is dropped."""
 MEETING_CHECKED_EVERY = timedelta(minutes=15)
 """A checkpoint waits for the end of the meeting."""
 
@@ -105,7 +104,7 @@ class GroupSender:
         """Write and hold as many of a group's posts as fit one message; finish the outdated."""
         cluster = session.get_one(Cluster, group.cluster_id)
         topics = [topic for topic in PostTopic if topic not in read_topics(group.muted)]
-        posts = {post.id: post for post in _select_posts(session, group, cluster, topics, now)}
+        posts = {post.id: post for post in _select_posts(session, group, cluster, now)}
         t = translator(cluster.locale)
         turn = Turn(session, now, t, self._rng, "", 0, private=False, page=self._page)
         waiting = [(post.id, post.kind, post.params) for post in posts.values()]
@@ -147,11 +146,7 @@ class GroupSender:
 
 
 def _select_posts(
-    session: Session,
-    group: ZaloGroup,
-    cluster: Cluster,
-    topics: Sequence[PostTopic],
-    now: datetime,
+    session: Session, group: ZaloGroup, cluster: Cluster, now: datetime
 ) -> list[GroupPost]:
     """Return the posts that may go out now, if one of them is due; drop or defer the others."""
     waiting = session.exec(
@@ -161,11 +156,11 @@ def _select_posts(
         .order_by(col(GroupPost.id))
     ).all()
     is_open, morning = group.address is not None and cluster.archived_at is None, find_daytime(now)
+    muted = read_topics(group.muted)
     ready = []
     for post in waiting:
         topic = POST_RULES[post.kind].topic
-        is_stale = now > post.made_at + (NEWS_LASTS if topic else REPLY_LASTS)
-        if not is_open or is_stale or (topic and topic not in topics and post.kind != "due"):
+        if not is_open or not is_post_wanted(post.kind, now - post.made_at, muted):
             post.due_at = None
         elif topic and morning > now:
             post.due_at = post.not_before = morning

@@ -13,6 +13,7 @@ from sqlmodel.sql.expression import SelectOfScalar
 from bot.database import TRANSIENT
 from bot.logs import log_error
 from bot.sending.cards import SKEW, mark_cards_buried
+from bot.sending.group_letters import hold_back_news
 from bot.sending.letter_threads import Thread, get_replaced_message, lock_thread, take_over_message
 from bot.sending.screen_json import serialize_screen
 from handlers.i18n import translator
@@ -26,7 +27,7 @@ from handlers.routing_tables import (
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.people import access
-from models.people.outbox import invalidate_screens
+from models.people.outbox import GROUP_NEWS, invalidate_screens
 from models.people.rules.quiet_hours import skip_quiet_hours
 from models.people.tables import PAGE_NUMBERS, Account, Cluster, Person, identify_channel
 from models.reminders.actions.due_reminders import find_finished_duties, mark_reminders_stale
@@ -160,6 +161,8 @@ def _prepare_letter(blank: Turn, letter: Letter) -> OutgoingLetter | None:
         return None
     if turn is None:
         letter.state, letter.error = LetterState.DEAD, "unreachable"
+        return None
+    if letter.kind == GROUP_NEWS and hold_back_news(turn.session, letter, turn.now):
         return None
     if letter.kind in DAYTIME_LETTERS and (later := _find_quiet_hours_end(turn, letter)) > turn.now:
         letter.not_before = later

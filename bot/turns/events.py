@@ -86,7 +86,7 @@ class Event:
     is_queued: bool = False
     """The page held this tap back, so it was made before the present screen was drawn."""
     from_group: bool = False
-    """It was written in a Zalo group, so it answers no question of the private chat."""
+    """It was written in a group, so it answers no question of the private chat."""
 
 
 # -- updates --------------------------------------------------------------------------------------

@@ -26,6 +26,10 @@ from models.shared.tables import execute_write, fetch_prepared, select_columns
 
 KEEP_DONE = timedelta(days=9)
 """How long duplicates are recognised. Telegram's ids restart after a week of silence."""
+_RESENT_FOR = timedelta(days=1)
+"""How long Telegram tries to deliver an update."""
+_OVERTAKEN_BY_AT_MOST = 1_000_000
+"""Keeps a search by id away from the hashes that other channels have for ids."""
 
 _NEW = (col(Inbox.update_id), col(Inbox.lane))
 _INSERT = {
@@ -108,6 +112,21 @@ def lock_pending_update(session: Session, update_id: int) -> PendingUpdate | Non
 def mark_done(session: Session, update_id: int, now: datetime, error: str | None = None) -> None:
     """Mark an update as handled, and erase its body, which is a personal message."""
     execute_write(session, _DONE, of=update_id, now=now, reference=error)
+
+
+def list_overtaking_times(
+    session: Session, lane: int, update_id: int, now: datetime
+) -> frozenset[datetime]:
+    """List when those of a Telegram lane's later updates arrived that are already handled.
+
+    A webhook has several connections, so an update can arrive after its successor.
+    """
+    later = select(Inbox.received_at).where(
+        col(Inbox.update_id).between(update_id + 1, update_id + _OVERTAKEN_BY_AT_MOST),
+        Inbox.lane == lane,
+        col(Inbox.done_at) > now - _RESENT_FOR,
+    )
+    return frozenset(session.exec(later))
 
 
 def list_pending_lanes(session: Session) -> list[int]:

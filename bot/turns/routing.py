@@ -148,7 +148,8 @@ def _handle_typed_request(turn: Turn, event: Event, card: Card) -> HandlerResult
     """Serve a text that asks for something; None for a code or the answer to the open question."""
     if turn.person is None or not turn.person.everywhere:
         return None
-    if not card.asks and is_encrypted(card.screen):  # it may be the secret choice: never read it
+    may_be_secret_choice = not card.asks and is_encrypted(card.screen) and not event.from_group
+    if may_be_secret_choice:  # never read it
         sentence = Markup("⚠️ ") + turn.t("On a secret ballot, use the buttons.")
         return HandlerResult(
             render_card_route(turn, card).with_notice(sentence), below=False, taken=True

@@ -9,11 +9,12 @@ from typing import NamedTuple
 from sqlmodel import Session
 
 from bot.zalo.incoming_messages import ZaloMessage
-from handlers.home.groups.zalo_posts_view import explain_linking
+from handlers.home.groups.posts_view import explain_linking
 from handlers.i18n import translator
 from handlers.people.exposed_codes import say_code_spent
 from models.people import access
 from models.people.actions.channels.zalo_group import link_group
+from models.people.actions.preferences import switch_to_head_seat
 from models.people.actions.signing_in.exposed_codes import spend_exposed_codes
 from models.people.outbox import enqueue_group_post
 from models.people.queries.zalo_consent import find_link, number_chat
@@ -56,10 +57,21 @@ def handle_group_message(
     cluster_id = find_group_cluster(session, message.group)
     if cluster_id is None:
         return Heard(explain_linking(t).striptags())
+    return _answer_question(session, message, question, cluster_id, now)
+
+
+def _answer_question(
+    session: Session, message: ZaloMessage, question: GroupQuestion, cluster_id: int, now: datetime
+) -> Heard:
+    """Queue the group's answer. The head's request for a vote gets only its private preview."""
+    writer = _find_writer(session, message, cluster_id, now)
+    asks_for_vote = question is GroupQuestion.NEW_VOTE
+    if asks_for_vote and writer and switch_to_head_seat(session, writer, cluster_id):
+        return Heard(is_private=True)
     is_private = (
         question in (GroupQuestion.PERSONAL, GroupQuestion.UNKNOWN)
         and bool(message.text)
-        and _works_in_zalo(session, message, cluster_id, now)
+        and writer is not None
     )
     key = f"{'forwarded' if is_private else question}:{int(now.timestamp()) // ANSWERED_FOR}"
     enqueue_group_post(
@@ -68,8 +80,11 @@ def handle_group_message(
     return Heard(is_private=is_private)
 
 
-def _works_in_zalo(session: Session, message: ZaloMessage, cluster_id: int, now: datetime) -> bool:
-    """Say whether the writer has a seat in this cluster, and has agreed to work in Zalo."""
+def _find_writer(
+    session: Session, message: ZaloMessage, cluster_id: int, now: datetime
+) -> access.Actor | None:
+    """Return the writer, if she has a seat in this cluster and has agreed to work in Zalo."""
     chat = number_chat(message.kind, message.address)
-    person = find_link(session, chat) and access.find_actor(session, chat, local_date(now))
-    return bool(person and any(seat.cluster_id == cluster_id for seat in person.everywhere))
+    person = access.find_actor(session, chat, local_date(now)) if find_link(session, chat) else None
+    is_member = person and any(seat.cluster_id == cluster_id for seat in person.everywhere)
+    return person if is_member else None

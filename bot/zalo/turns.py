@@ -70,8 +70,6 @@ def handle_message(
 ) -> Screen:
     """Return the screen that a message leads to. Raises what `handle_event` raises."""
     prompt = Prompt.from_stored(card.screen)
-    if event.from_group:
-        card.route, card.asks, card.takes, card.kept = allowed_routes.HOME, "", "", {}
     if screen := _decline_message(turn, event, card, reading):
         return screen
     if event.kind == "file":

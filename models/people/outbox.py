@@ -15,6 +15,7 @@ from sqlmodel.sql.sqltypes import UTCDateTime
 
 from models.people.queries.delivery_settings import find_quiet_hours_ends
 from models.people.rules.zalo_posts import POST_RULES
+from models.people.tables import Cluster
 from models.shared.messaging_tables import Alarm, GroupPost, Letter, LetterState, Mark, ZaloGroup
 from models.shared.tables import (
     CLUSTERS,
@@ -26,6 +27,9 @@ from models.shared.tables import (
     select_columns,
 )
 from models.shared.topic_versions import note_changed
+
+GROUP_NEWS = "group-news"
+"""The kind of letter that carries a post to a Telegram group; its `kind` names the post."""
 
 _NOW = bindparam("now", type_=UTCDateTime())
 _LIES_AHEAD = col(Alarm.at) > _NOW
@@ -98,16 +102,33 @@ def enqueue_group_letter(
     """
     if kind in POST_RULES:
         enqueue_group_post(session, now, kind, key, cluster_id, **params)
+    return _insert_group_letter(session, now, now, kind, key, cluster_id, params)
+
+
+def make_group_key(kind: str, key: str, cluster_id: int) -> str:
+    """Return the unique key of a letter to a cluster's Telegram group."""
+    return f"{kind}:{key}:group:{cluster_id}"
+
+
+def _insert_group_letter(
+    session: Session,
+    now: datetime,
+    not_before: datetime,
+    kind: str,
+    key: str,
+    cluster_id: int,
+    params: Mapping[str, Any],
+) -> bool:
     return insert_new(
         session,
         Letter,
-        key=f"{kind}:{key}:group:{cluster_id}",
+        key=make_group_key(kind, key, cluster_id),
         kind=kind,
         person_id=None,
         cluster_id=cluster_id,
         params=params,
         made_at=now,
-        not_before=now,
+        not_before=not_before,
         attempts=0,
         state=LetterState.WAITING,
     )
@@ -121,6 +142,36 @@ _LINKED = select_columns(ZaloGroup.cluster_id).where(
 def list_linked_clusters(session: Session, cluster_ids: Sequence[int]) -> list[int]:
     """Return those of the clusters that have linked a Zalo group."""
     return sorted(row.cluster_id for row in fetch_prepared(session, _LINKED, clusters=cluster_ids))
+
+
+_IN_TELEGRAM = select_columns(Cluster.id).where(
+    col(Cluster.id).in_(CLUSTERS), col(Cluster.group_chat_id).is_not(None)
+)
+_WITH_GROUP = _IN_TELEGRAM.union(_LINKED)
+
+
+def list_clusters_with_group(session: Session, cluster_ids: Sequence[int]) -> list[int]:
+    """Return those of the clusters that have linked a group in Telegram or Zalo."""
+    return sorted(row.id for row in fetch_prepared(session, _WITH_GROUP, clusters=cluster_ids))
+
+
+def enqueue_group_news(
+    session: Session, at: datetime, kind: str, key: str, cluster_id: int, /, **params: Any
+) -> None:
+    """Queue a post once for each group that the cluster has, to be sent by day from `at` on."""
+    if list_clusters_with_group(session, [cluster_id]):
+        enqueue_group_post(session, at, kind, key, cluster_id, **params)
+        enqueue_telegram_news(session, at, kind, key, cluster_id, **params)
+
+
+def enqueue_telegram_news(
+    session: Session, at: datetime, kind: str, key: str, cluster_id: int, /, **params: Any
+) -> None:
+    """Queue a post once for the cluster's Telegram group, if it has one."""
+    if fetch_prepared(session, _IN_TELEGRAM, clusters=[cluster_id]):
+        due_at = at + POST_RULES[kind].wait
+        news = {**params, "kind": kind, "cluster": cluster_id}
+        _insert_group_letter(session, at, due_at, GROUP_NEWS, f"{kind}:{key}", cluster_id, news)
 
 
 def enqueue_group_post(

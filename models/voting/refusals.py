@@ -207,6 +207,22 @@ class NotAnElector(Refusal):
     )
 
 
+class NotJoined(Refusal):
+    words = "The bot does not know your unit yet. Send it your invitation code in a private chat."
+
+
+class OtherGroup(Refusal):
+    words = "This group is not linked to the cluster that holds this vote."
+
+
+class SeveralUnits(Refusal):
+    words = "You vote for several units. Please cast each vote in the private chat with the bot."
+
+
+class PressOvertaken(Refusal):
+    words = "It arrived late, and your later choice stands."
+
+
 class NewHere(Refusal):
     words = (
         "This Telegram was added after voting was opened, so it cannot cast this secret ballot. "

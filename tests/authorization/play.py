@@ -193,14 +193,14 @@ class Play:
         }
         return Outcome(screen, changes=changes)
 
-    def _make_turn(self, session, account, **request):
+    def _make_turn(self, session, account, chat_id=0, **request):
         return Turn(
             session,
             self.now,
             translator("vi"),
             Random(self.now.timestamp()),  # noqa: S311 - the same chance for every role
             "thidua_bot",
-            chat_id=account,
+            chat_id=chat_id or account,
             user_id=account,
             person=access.find_actor(session, account, local_date(self.now)),
             keys=self.keys,

@@ -47,10 +47,20 @@ class Group:
                 and "text" in post.data]  # fmt: skip
 
     @property
+    def last(self):
+        """The text of the bot's last post."""
+        return self.posts[-1].data["text"]
+
+    @property
     def card(self):
         """The pinned card; before anything is pinned, what was written last."""
         pinned = [post for post in self.posts if post.id in self.chat.pins[-1:]]
         return (pinned or self.posts[-1:])[0].data["text"]
+
+
+def list_buttons(post):
+    rows = post.data.get("reply_markup", {}).get("inline_keyboard", [])
+    return [button for row in rows for button in row]
 
 
 async def linked(stage, *phones, bot_admin=True):

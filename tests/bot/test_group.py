@@ -2,12 +2,14 @@
 
 from bot.playground.telegram.user_actions import migrate_to_supergroup, press_button, set_member
 from models.people.tables import Cluster
-from models.shared.messaging_tables import Card
+from models.shared.messaging_tables import Card, ZaloGroup
 from tests.bot.group_helpers import LINK, Group, linked
 from tests.databases import OTHER_CLUSTER
+from tests.meetings.meetings import TITLE, Gathering
 from tests.scoring.periods.board_helpers import POINTS, everybody_submits
 from tests.scoring.sheets.sheet_helpers import at_item
 from tests.scoring.sheets.submission_helpers import SUBMIT, submits, to_check
+from tests.voting.sessions import SessionDriver
 
 SECRETS = ("Hải quan", "Cụm thi đua số 10", "Thanh Hóa", "Tổng kết")
 
@@ -237,3 +239,51 @@ async def test_another_group_takes_over_and_the_former_one_says_nothing_more(sta
     assert chat_of_cluster(stage) == group.chat.id
     assert "0/8 đơn vị đã nộp" in group.card
     assert not any(word in former.card for word in SECRETS)
+
+
+async def test_the_group_is_told_of_a_deadline_by_day_and_reminded_of_it(either_stage):
+    stage = either_stage
+    _, group = await linked(stage)
+    await stage.later(hours=14)
+    stage.open_period(days=5)
+    await stage.settle()
+    await stage.later(minutes=1)
+
+    assert len(group.posts) == 1
+
+    await stage.later(hours=9)
+
+    assert len(group.posts) == 2
+    assert group.last.startswith("🔔 Bảng tự chấm điểm Tổng kết năm 2026")
+
+    await stage.later(days=4, hours=8)
+    await stage.later(minutes=1)
+
+    assert sum("🔔 Bảng tự chấm điểm" in post.data["text"] for post in group.posts) == 2
+
+
+async def test_news_that_the_cluster_has_switched_off_stays_off_in_telegram(stage):
+    _, group = await linked(stage)
+    stage.do(lambda session: session.add(ZaloGroup(cluster_id=1, muted="reminders")))
+    stage.open_period()
+    Gathering(stage)
+    await stage.settle()
+    await stage.later(minutes=1)
+
+    assert f"Mời họp: {TITLE}" in group.posts[1].data["text"]
+    assert not any("🔔 Bảng tự chấm" in post.data["text"] for post in group.posts)
+
+
+async def test_the_reminder_of_a_vote_names_its_question_and_who_is_missing(stage):
+    _, group = await linked(stage)
+    sitting = SessionDriver(stage)
+    motion = sitting.add(title="Thông qua kế hoạch")
+    sitting.open(minutes=80 * 60)
+    sitting.cast_all(motion, *["yes"] * 6)
+    await stage.settle()
+    await stage.later(hours=79, minutes=50)
+    await stage.later(minutes=1)
+
+    assert len(group.posts) == 3
+    assert group.last.startswith("🗳 Thông qua kế hoạch")
+    assert "Chưa bỏ phiếu (2)" in group.last

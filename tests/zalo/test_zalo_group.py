@@ -166,25 +166,23 @@ async def test_a_year_in_which_only_the_head_has_joined(stage):
     assert sum(TITLE in post for post in group.posts) == 3
     assert any(re.search(r"🏆 .*\n1\. Cục Thuế.*\n2\. .*: 983", post) for post in group.posts)
     assert any("Chuẩn bị" in post and "2027" in post for post in group.posts)
-    assert sum("Thông qua" in post for post in group.posts) == 1
-    assert len(group.posts) <= 16
+    assert sum("Thông qua: 8/8" in post for post in group.posts) == 2
+    assert len(group.posts) <= 17
     assert all(7 <= (arrival.at.hour + 7) % 24 < 21 for arrival in group.arrivals)
     assert len(stage.rows(Account)) == 1
     assert not [text for text in head.texts if BY_HAND in text]
 
 
-async def test_a_vote_is_posted_with_its_link_then_its_outcome_then_one_checkpoint(stage):
+async def test_a_vote_is_posted_with_its_link_then_its_outcome_each_with_a_checkpoint(stage):
     _, _, group = await link_group(stage)
     sitting = SessionDriver(stage)
     motion = sitting.add(title="Thông qua kế hoạch")
     sitting.open()
     opened = await group.wait(seconds=1)
 
-    assert opened.splitlines()[1:] == [
-        "Thông qua kế hoạch",
-        "Nhận phiếu đến 09:30 ngày 09/11/2026.",
-        f"Mở: {PAGE}/s/ballot.show:{motion}",
-    ]
+    assert opened.startswith("🗳 Thông qua kế hoạch\n")
+    assert "Nhận phiếu đến 09:30 ngày 09/11/2026." in opened
+    assert f"Mở: {PAGE}/s/ballot.show:{motion}\n\nMốc nhật ký năm 2026: 1:" in opened
 
     sitting.cast(motion, "Kho bạc", "no")
     status = await group.ask("ai chưa bỏ phiếu")
@@ -198,14 +196,36 @@ async def test_a_vote_is_posted_with_its_link_then_its_outcome_then_one_checkpoi
             sitting.cast(motion, unit, "yes")
     await stage.later(minutes=61)
     before = len(group.posts)
-    result = await group.wait(minutes=16)
+    result = await group.wait(seconds=1)
 
-    assert result.splitlines()[1:] == ["Thông qua kế hoạch → đạt, 7/8 phiếu"]
-    assert "Mốc nhật ký năm 2026: 2:" in await group.wait(hours=5)
-    assert len(group.posts) == before + 2
+    assert result.startswith("📊 Thông qua kế hoạch\nThông qua: 7/8 đồng ý, 1 không đồng ý.")
+    assert "Mốc nhật ký năm 2026: 2:" in result
+    assert await group.wait(hours=5) == ""
+    assert len(group.posts) == before + 1
 
 
-async def test_a_meetings_posts_are_short_and_its_checkpoint_comes_once_after_it(either_stage):
+async def test_the_head_asks_for_a_vote_in_the_group_and_others_learn_who_can(stage):
+    zalo, head, group = await link_group(stage)
+    await head.tap_data("zalo.switch:1:checkpoints:0")
+    chat = await zalo.join("Cục Thuế")
+    SessionDriver(stage)
+    stage.address = ""
+    await zalo.restart()
+
+    assert "Cụm trưởng là Cục Thuế" in await group.ask("/bieuquyet Họp ngày 9/12?")
+
+    for day, request in enumerate(("/bieuquyet", "/poll", "biểu quyết:", "mở biểu quyết:"), 10):
+        assert await group.ask(f"{request} Họp ngày {day}/12?", chat.address) == ""
+        assert f"Họp ngày {day}/12?" in chat.last
+    await chat.send("A")
+    call = await group.wait(seconds=1)
+
+    assert call.startswith("🗳 Họp ngày 13/12?")
+    assert "trả lời tin nhắn riêng của bot." in call
+    assert not re.search("http|Mốc nhật ký", call)
+
+
+async def test_a_meetings_posts_are_short_and_need_no_checkpoint_after_them(either_stage):
     stage, (_, _, group) = either_stage, await link_group(either_stage)
     room = Room(stage)
     await group.wait(minutes=1)
@@ -226,11 +246,11 @@ async def test_a_meetings_posts_are_short_and_its_checkpoint_comes_once_after_it
     print(group.transcript())
 
     assert [post[0] for post in posts] == ["🗳", "📊"] * 3
-    assert max(map(measure_markup, posts)) <= 300
+    assert max(map(measure_markup, posts)) <= 600
 
     room.by(rollcall.end_meeting, stage.rows(Meeting)[0].id)
 
-    assert (await group.wait(minutes=15)).count("Mốc nhật ký") == 1
+    assert [post.count("Mốc nhật ký") for post in posts] == [1] * 6
     assert await group.wait(hours=5) == ""
 
 
@@ -251,7 +271,7 @@ async def test_a_show_of_hands_that_is_over_is_not_announced_as_open(stage):
     posts = await group.wait(minutes=16)
 
     assert "ballot.list" not in posts
-    assert "Kết quả" in posts
+    assert "📊" in posts
 
 
 async def test_changes_and_cancellations_are_told_and_end_their_reminders(stage):

@@ -41,19 +41,15 @@ def link_group_chat(turn: Turn) -> Screen:
 
 def _show_status(turn: Turn, cluster: Cluster) -> Screen:
     t = translator(cluster.locale)
-    screen = _render_progress(turn, cluster, t)
+    votes = list_open_vote_progress(turn.session, cluster.id, turn.now)
+    screen = view.add_open_votes(_render_progress(turn, cluster, t), votes, turn.now, t)
     if find_group_restriction(turn.session, turn.chat_id):
         return view.add_pin_request(screen, turn.bot_name, t)
     return screen
 
 
 def _render_progress(turn: Turn, cluster: Cluster, t: Translator) -> Screen:
-    """Render the open votes, else the latest period, else that nothing is open."""
-    votes = list_open_vote_progress(turn.session, cluster.id, turn.now)
-    if votes:
-        return view.render_voting_status(
-            cluster.id, cluster.name, votes, turn.bot_name, turn.now, t
-        )
+    """Render the latest period, or else that none is open."""
     period = latest_period(turn.session, cluster.id)
     if period is None:
         return view.render_idle_status(cluster.id, cluster.name, t)

@@ -7,6 +7,7 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.formatting import bold, bot_button, small
+from handlers.home.groups.vote_posts_view import name_missing_units
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
 from handlers.scoring.periods.progress_board_view import format_progress
@@ -29,7 +30,7 @@ from handlers.voting.words import (
 from models.people.queries.delivery_settings import Bar
 from models.scoring.queries.progress_board import Board, BoardStatus
 from models.shared.topic_names import group_topic
-from models.voting.queries.open_votes import OnRoll, VoteProgress
+from models.voting.queries.open_votes import VoteProgress
 from models.voting.rules.motion import VotingForm
 
 MAX_DETAILED_VOTES = 8
@@ -37,8 +38,7 @@ MAX_DETAILED_VOTES = 8
 VOTES_SHOWN = 60
 """The votes that fit in a message. The card's button opens the bot, which has all."""
 TITLE = 90
-UNITS_ROOM = 1000
-"""The characters for the names of units that have not voted."""
+_VOTES_PINNED = 3
 
 
 def render_scoring_status(state: Board, bot_name: str, now: datetime, t: Translator) -> Screen:
@@ -83,11 +83,29 @@ def render_voting_status(
             else [_list_votes_briefly(votes, t)]
         ),
         more > 0 and t.n("… and %(count)s more motion", "… and %(count)s more motions", more),
-        _name_missing_units(votes, t),
+        name_missing_units(votes, t),
     )
     return Screen(
         text, ((bot_button(bot_name, t),),), route="group.status", topic=group_topic(cluster_id)
     )
+
+
+def add_open_votes(
+    status: Screen, votes: Sequence[VoteProgress], now: datetime, t: Translator
+) -> Screen:
+    """Name the open votes above the status. Their own cards follow the turnout."""
+    lines = [
+        Markup("🗳 {} · {}").format(
+            bold(format_title(vote.title, vote.round, t, TITLE)),
+            name_form_in_sentence(vote.form, t)
+            if vote.form is VotingForm.PAPER
+            else format_deadline(vote.closes_at, now, t),
+        )
+        for vote in votes[:_VOTES_PINNED]
+    ]
+    if more := len(votes[_VOTES_PINNED:]):
+        lines.append(t.n("… and %(count)s more motion", "… and %(count)s more motions", more))
+    return replace(status, text=join_paragraphs(join_lines(*lines), status.text))
 
 
 def _list_votes_briefly(votes: Sequence[VoteProgress], t: Translator) -> Markup:
@@ -117,19 +135,6 @@ def _describe_vote(vote: VoteProgress, now: datetime, t: Translator) -> Markup:
         else t("time over, being counted")
     )
     return join_lines(title, small(Markup("{}, {}").format(form, until)), format_turnout(vote, t))
-
-
-def _name_missing_units(votes: Sequence[VoteProgress], t: Translator) -> Markup | str:
-    """Name the units that have not yet cast every open vote."""
-    waiting: dict[int, OnRoll] = {}
-    for vote in votes:
-        if vote.form is not VotingForm.PAPER:
-            waiting |= {unit.unit_id: unit for unit in vote.waiting}
-    units = [waiting[unit_id] for unit_id in sorted(waiting)]
-    if not units:
-        return ""
-    names = t.joined(shorten_names([unit.short_name for unit in units], UNITS_ROOM))
-    return t("Not voted yet (%(count)s): %(units)s", count=len(units), units=names)
 
 
 def render_idle_status(cluster_id: int, cluster_name: str, t: Translator) -> Screen:

@@ -5,7 +5,7 @@ from datetime import datetime
 
 from handlers import on
 from handlers.home.groups import zalo_group_view as view
-from handlers.home.groups.zalo_posts import describe_topic
+from handlers.home.groups.posts import describe_topic
 from handlers.home.reader_facts import Situation
 from handlers.i18n import translator
 from handlers.layout import Entry

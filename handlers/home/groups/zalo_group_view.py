@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.home.groups.zalo_posts_view import say_nothing_about
+from handlers.home.groups.posts_view import say_nothing_about
 from handlers.i18n import N_, Translator
 from handlers.layout import Details, Entry, Layout, Status, warn
 from handlers.route import pack

@@ -21,12 +21,10 @@ from handlers.voting.open_votes import (
 from handlers.voting.open_votes import opening_view as view
 from handlers.voting.open_votes.opening_plan import OpeningPlan, get_vote_opening_plan
 from handlers.voting.open_votes.opening_warnings import needs_roll_call
-from handlers.voting.voters_view import add_voter_lines
 from handlers.voting.words import join_unit_names
 from models.people import access
 from models.people.access import Right
 from models.people.queries.members import list_representatives
-from models.people.tables import Cluster
 from models.shared.dates import end_of_day, parse_moment
 from models.shared.refusals import DateInPast, UnknownButton
 from models.voting.actions import counting
@@ -45,7 +43,6 @@ from models.voting.queries.open_votes import (
     opened_together,
 )
 from models.voting.queries.opening import Opening, load_opening
-from models.voting.queries.voters import find_opening_notes
 from models.voting.refusals import MotionChanged, NoSooner, NothingToOpen, VotesMissing
 from models.voting.rules.motion import VotingForm
 from models.voting.rules.voting_method import Manner
@@ -322,19 +319,6 @@ def write_reminder_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
 def _is_pending(turn: Turn, progress: VoteProgress) -> bool:
     units = list_reachable_pending_voters(turn.session, progress, turn.now)
     return any(unit.person_id == turn.me.person_id for unit in units)
-
-
-@on.group_letter("ballot-opened")
-def write_group_notice(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
-    """Tell the group chat which votes were opened, with the hash of each one's fixed terms."""
-    votes = opened_together(turn.session, params["agenda"], params["opening"], turn.now)
-    review = turn.session.get_one(ReviewSession, params["agenda"])
-    cluster = turn.session.get_one(Cluster, review.cluster_id)
-    notice = reminder_letters_view.render_group_notice(
-        cluster.name, review.title, votes, turn.bot_name, turn.t
-    )
-    notes = find_opening_notes(turn.session, params["agenda"], params["opening"])
-    return add_voter_lines(notice, notes, turn.t) if notice else None
 
 
 # -- a running vote --------------------------------------------------------------------------------

@@ -1,4 +1,4 @@
-"""Announce the results of votes in letters, to members and to the group."""
+"""Announce the results of votes in letters to members."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -15,7 +15,6 @@ from models.voting.queries.results import (
     ENDED,
     Result,
     SessionResults,
-    load_group_results,
     session_results,
 )
 
@@ -44,18 +43,6 @@ def write_results_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
 def update_results_letter(turn: Turn, params: Mapping[str, Any], _told: object) -> Screen | None:
     """Rewrite sent results that are no longer provisional."""
     return write_results_letter(turn, params)
-
-
-@on.group_letter("ballot-counted")
-def write_results_group_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
-    """Announce the results of votes that were opened together in the cluster's group."""
-    results = load_group_results(turn.session, params["agenda"])
-    together = select_announced(results, params)
-    return (
-        results_letters_view.render_results_group_letter(results, together, turn.bot_name, turn.t)
-        if together
-        else None
-    )
 
 
 def select_announced(session: SessionResults, params: Mapping[str, Any]) -> list[Result]:

@@ -56,13 +56,6 @@ def render_results_letter(
     return compose(_announce_results(session_results, results, t), rows)
 
 
-def render_results_group_letter(
-    session_results: SessionResults, results: Sequence[Result], bot: str, t: Translator
-) -> Screen:
-    """Render the results of votes that were opened together for the cluster's group."""
-    return compose(_announce_results(session_results, results, t), ((bot_button(bot, t),),))
-
-
 def _announce_results(
     session_results: SessionResults, results: Sequence[Result], t: Translator
 ) -> Layout:

@@ -43,7 +43,7 @@ from models.meetings.tables import Invitee, Meeting, MeetingKind, MeetingPaper
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import (
-    enqueue_group_post,
+    enqueue_group_news,
     enqueue_letter_at,
     enqueue_letters,
     invalidate_screens,
@@ -135,7 +135,7 @@ def _invite(session: Session, meeting: Meeting, units: Sequence[int], now: datet
 
 def _tell_group(session: Session, meeting: Meeting, news: str, now: datetime) -> None:
     key, about = f"{meeting.id}:{meeting.version}", {"meeting": meeting.id, "news": news}
-    enqueue_group_post(session, now, "meeting", key, meeting.cluster_id, **about)
+    enqueue_group_news(session, now, "meeting", key, meeting.cluster_id, **about)
 
 
 def _tell_observers(

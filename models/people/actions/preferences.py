@@ -4,7 +4,7 @@ from datetime import datetime
 
 from sqlmodel import Session
 
-from models.people.access import Actor
+from models.people.access import Actor, Right, has_right
 from models.people.outbox import invalidate_screens, recheck_reminders
 from models.people.refusals import (
     NotYourCluster,
@@ -27,6 +27,16 @@ def switch_active_seat(session: Session, me: Actor, mandate_id: int) -> None:
         raise NotYourCluster
     session.get_one(Person, me.person_id).seat_id = mandate_id
     _shown_elsewhere(session, me)
+
+
+def switch_to_head_seat(session: Session, me: Actor, cluster_id: int) -> bool:
+    """Select the seat in which the actor heads this cluster; return False if there is none."""
+    for seat in me.seats:
+        if seat.cluster_id == cluster_id and has_right(seat, Right.RUN):
+            if seat != me.seat or me.body:
+                switch_active_seat(session, me, seat.mandate_id)
+            return True
+    return False
 
 
 def choose_language(session: Session, me: Actor, locale: str) -> None:

@@ -1,6 +1,7 @@
-"""What the bot posts in a cluster's Zalo group and when, and what it is asked there."""
+"""What the bot posts in a cluster's group and when, and what it is asked there."""
 
 import re
+from collections.abc import Collection
 from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import NamedTuple
@@ -33,7 +34,9 @@ class Batch(StrEnum):
 
 
 VOTE_POST_LENGTH = 300
-"""The characters of a message about votes or their results."""
+"""Posts about votes or their results share a message up to this many characters."""
+REPLY_LASTS, NEWS_LASTS = timedelta(hours=1), timedelta(days=3)
+"""A post that could not be sent for this long is dropped."""
 
 
 class PostRule(NamedTuple):
@@ -55,7 +58,7 @@ POST_RULES = {
     "meeting-eve": PostRule(PostTopic.MEETINGS, _BRIEFLY),
     "ballot-opened": PostRule(PostTopic.VOTES, _BRIEFLY, Batch.VOTES),
     "lot-announced": PostRule(PostTopic.VOTES, _BRIEFLY, Batch.LOTS),
-    "ballot-counted": PostRule(PostTopic.RESULTS, _A_WHILE, Batch.RESULTS),
+    "ballot-counted": PostRule(PostTopic.RESULTS, _BRIEFLY, Batch.RESULTS),
     "lot-result": PostRule(PostTopic.RESULTS, _A_WHILE, Batch.RESULTS),
     "table": PostRule(PostTopic.RESULTS, _A_WHILE),
     "checkpoint": PostRule(PostTopic.CHECKPOINTS, timedelta(hours=4)),
@@ -65,6 +68,12 @@ POST_RULES = {
 def read_topics(stored: str) -> frozenset[PostTopic]:
     """Return the topics in a stored list of words."""
     return frozenset(topic for topic in PostTopic if topic in stored.split())
+
+
+def is_post_wanted(kind: str, age: timedelta, muted: Collection[PostTopic]) -> bool:
+    """Say whether a waiting post is still to be sent. A reminder's topic is that of each duty."""
+    topic = POST_RULES[kind].topic
+    return age <= (NEWS_LASTS if topic else REPLY_LASTS) and (topic not in muted or kind == "due")
 
 
 def find_daytime(moment: datetime) -> datetime:
@@ -82,6 +91,10 @@ class GroupQuestion(StrEnum):
     PERSONAL = "personal"
     """It concerns the asker or their unit alone, so it is not answered in the group."""
     UNKNOWN = "unknown"
+    HELP = "help"
+    NEW_VOTE = "new-vote"
+    CHOICE = "choice"
+    """The writer seems to vote by a message in the group, which counts nothing."""
 
 
 _ME = "(?:toi|minh|em|chi|anh|chau|ta)"
@@ -100,10 +113,29 @@ _PATTERNS = {
     ),
 }
 _ASKS = re.compile(r"\?|\b(?:nao|bao gio|o dau|may gio|ai|gi|hoi (?!nghi))\b")
+_VOTE = "(?:bieu quyet|binh chon|bo phieu)"
+_REQUESTS = {
+    GroupQuestion.NEW_VOTE: (
+        r"/(?:bieuquyet|poll|vote)\b"
+        rf"|(?:(?:{_ME}|xin|hay|muon|de nghi) ){{0,3}}(?:mo|tao|lay) (?:mot )?(?:cuoc )?{_VOTE}\b"
+        rf"|(?:{_VOTE}|lay y kien)(?: nhanh)? ?:.*\?|(?:open|start|create) a (?:vote|poll)\b"
+    ),
+    GroupQuestion.RESULTS: r"/(?:ketqua|results?)\b",
+    GroupQuestion.HELP: r"/help\b",
+    GroupQuestion.CHOICE: rf"(?:{_ME} )?(?:khong )?(?:dong y|nhat tri|tan thanh)(?: a)?\W*$",
+}
+
+
+def read_request(text: str) -> GroupQuestion | None:
+    """Classify a command or a sentence that concerns the bot even without a mention."""
+    folded = fold_text(text)
+    return next((kind for kind, pattern in _REQUESTS.items() if re.match(pattern, folded)), None)
 
 
 def read_question(text: str, *, is_mention: bool) -> GroupQuestion | None:
     """Classify a message to the bot. None is for a mere remark in reply to a post, such as “ok”."""
+    if request := read_request(text):
+        return request
     folded = fold_text(text)
     if not is_mention and not _ASKS.search(folded):
         return None

@@ -15,7 +15,7 @@ from sqlmodel import Session, col
 from sqlmodel import select as select_rows
 
 from models.announcements.queries import find_missing_confirmations
-from models.people.outbox import enqueue_group_post, list_linked_clusters
+from models.people.outbox import enqueue_group_news, list_clusters_with_group
 from models.people.rules.quiet_hours import skip_quiet_hours
 from models.people.tables import Cluster, Mandate
 from models.reminders.actions.notifications import list_office_recipients
@@ -73,7 +73,7 @@ def queue_due_reminders(
     """Queue the due reminders of clusters whose alarm is due, and return how many clusters.
 
     Each person gets one letter, keyed by step and person, for the latest step since the cluster was
-    last checked. The head gets the weekly digest, and whom to tell by hand; a linked Zalo group
+    last checked. The head gets the weekly digest, and whom to tell by hand; a linked group
     gets its posts. Sent letters about finished duties are marked stale, and the next alarm is set.
     Several processes may run this at once, as each locks its own clusters. `but` excludes clusters,
     and `only` selects one.
@@ -88,7 +88,7 @@ def queue_due_reminders(
     cluster_books = load_snapshots(session, [alarm.cluster_id for alarm in alarms], now)
     due: dict[Recipient, datetime] = {}
     others: list[dict[str, Any]] = []
-    linked = list_linked_clusters(session, [*cluster_books])
+    linked = list_clusters_with_group(session, [*cluster_books])
     for alarm in alarms:
         book = cluster_books[alarm.cluster_id]
         since = min(alarm.ran_until, now)  # if the clock stepped back, keys prevent duplicates
@@ -99,7 +99,7 @@ def queue_due_reminders(
             due[person] = max(slot, due.get(person, slot))
         others += [*_digests(book, since, now), *_to_pass_on(book, since, now)]
         for post in plan_posts(book, since, now) if alarm.cluster_id in linked else ():
-            enqueue_group_post(
+            enqueue_group_news(
                 session, post.at, post.kind, post.key, book.cluster_id, **post.params
             )
         alarm.ran_until, alarm.at = now, find_next_check_time(book, now)

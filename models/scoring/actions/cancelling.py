@@ -8,7 +8,7 @@ from datetime import datetime
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor, Right, row_for
-from models.people.outbox import enqueue_group_post, enqueue_letters
+from models.people.outbox import enqueue_group_news, enqueue_letters
 from models.people.queries.members import list_other_people
 from models.scoring import access
 from models.scoring.actions.membership import align_sheets
@@ -46,7 +46,7 @@ def cancel_period(session: Session, me: Actor, period_id: int, now: datetime) ->
         session, now, "period-cancelled", f"{period_id}:{now.isoformat()}", people, period=period_id
     )
     key = f"{period_id}:{now}"
-    enqueue_group_post(session, now, "period-cancelled", key, period.cluster_id, period=period_id)
+    enqueue_group_news(session, now, "period-cancelled", key, period.cluster_id, period=period_id)
     refresh_period(session, me, period, now)
 
 
@@ -68,7 +68,7 @@ def restore_period(session: Session, me: Actor, period_id: int, now: datetime) -
         session, now, "period-restored", f"{period_id}:{now.isoformat()}", people, period=period_id
     )
     thing = f"sheet:{period_id}"
-    enqueue_group_post(session, now, "due", f"{thing}:{now}", period.cluster_id, thing=thing)
+    enqueue_group_news(session, now, "due", f"{thing}:{now}", period.cluster_id, thing=thing)
     align_sheets(session, period.cluster_id, now)
     refresh_period(session, me, period, now)
 

@@ -10,7 +10,7 @@ from sqlmodel import Session, col, select
 from models.people import access as people_access
 from models.people.access import Actor, Right
 from models.people.outbox import (
-    enqueue_group_post,
+    enqueue_group_news,
     enqueue_letters,
     invalidate_screens,
     recheck_reminders,
@@ -430,7 +430,7 @@ def _moved(
     thread = {"thread": f"period:{period.id}", **(delivery or {})}
     enqueue_letters(session, now, "stage", key, people, **params, **until, **thread)
     if period.stage in (Stage.REVIEW, Stage.PUBLISHED):
-        enqueue_group_post(session, now, "table", key, period.cluster_id, period=period.id)
+        enqueue_group_news(session, now, "table", key, period.cluster_id, period=period.id)
     _refresh(session, me, period, now)
 
 

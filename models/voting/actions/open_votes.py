@@ -29,6 +29,7 @@ from models.shared.topic_names import (
     turnout_topic,
 )
 from models.voting.actions.vote_messages import (
+    make_checkpoint_params,
     make_result_params,
     outdate_opening_letters,
     outdate_witness_requests,
@@ -187,6 +188,7 @@ def queue_results(
     thread = {} if alone else make_result_params(session, motion)
     enqueue_letters(session, now, "hands-counted", key, by_hand, **params, **thread)
     enqueue_letters(session, now, "ballot-results", key, others, **params, **thread)
+    params |= make_checkpoint_params(session, motion)
     enqueue_group_letter(session, now, "ballot-counted", key, motion.cluster_id, **params)
 
 

@@ -8,8 +8,10 @@ from sqlalchemy import update
 from sqlmodel import Session, col, select
 
 from models.people.tables import Mandate
+from models.record.rules import SHORT
 from models.shared.messaging_tables import Letter
 from models.voting.queries.motion import list_session_motions
+from models.voting.queries.record import find_record_head
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import Motion, MotionState, ReviewSession
 
@@ -50,6 +52,17 @@ def make_opening_params(
         return {}
     delay = {"notify_within": _HANDS_NOTIFIED_WITHIN} if is_quiet else {}
     return _name_thread(session, opened[0], **delay)
+
+
+def make_checkpoint_params(session: Session, motion: Motion) -> dict[str, Any]:
+    """Return the parameters with which a group's post about a vote carries the last checkpoint.
+
+    That of a call is longer, so that nobody can prepare two sets of terms which share it.
+    """
+    year = session.get_one(ReviewSession, motion.session_id).year
+    seq, head = find_record_head(session, motion.cluster_id, year)
+    digits = 2 * SHORT if motion.state is MotionState.OPEN else SHORT
+    return {"year": year, "seq": seq, "checkpoint": f"{seq}:{head[:digits]}"}
 
 
 def has_voter_news(session: Session, motion: Motion) -> bool:

@@ -35,6 +35,7 @@ from models.voting.rules.motion import (
     Absent,
     Method,
     MotionTerms,
+    Option,
     QuorumOn,
     VotingForm,
     choose_method,
@@ -83,6 +84,7 @@ class VoteProgress:
     place: int
     roll: tuple[OnRoll, ...]
     programme_no: str = ""
+    options: tuple[Option, ...] = ()
 
     @property
     def is_open(self) -> bool:
@@ -258,6 +260,7 @@ def _progress(
         motion_id=motion.id,
         method=choose_method(motion.kind, read_options(motion.options)),
         terms=read_terms(motion.terms),
+        options=read_options(motion.options),
         opened_at=opened_at,
         closes_at=closes_at,
         roll=tuple(

@@ -10,7 +10,7 @@ from models.dossier.tables import Dossier
 from models.honours.rules.honour_plan import make_honour
 from models.people.access import find_actor, load_person_as_actor
 from models.people.actions.outside_bodies import insert_unit
-from models.people.tables import Mandate, Membership, Office, OfficeTerm
+from models.people.tables import Cluster, Mandate, Membership, Office, OfficeTerm
 from models.voting.actions import casting
 from models.voting.refusals import NotAnElector
 from models.voting.tables import Motion
@@ -131,6 +131,16 @@ def play_vote(play):
     with play.preparing():
         play.officer.type("ballot.said:5:2")
     play.officer.press("ballot.cast:*", case="by-proxy")
+    press_in_group(play)
+
+
+def press_in_group(play):
+    add_motion(play, "choice", lines="Sầm Sơn\nBỉm Sơn", form="open")
+    open_votes(play)
+    play.edit(Cluster, 1, group_chat_id=-1)
+    motion = list_motions(play)[-1]
+    payload = f"group.vote:{motion.id}:{motion.manifest_hash[:8]}:0"
+    play.step(play.officer, "IDEMPOTENT_ACTS", payload, {"chat_id": -1}, keep=False)
 
 
 def play_slip(play):

@@ -1,4 +1,4 @@
-"""The cluster's group while votes are open: who has voted, and the hashes of what is fixed."""
+"""The cluster's group while votes are open: who has voted, and the checkpoints."""
 
 import re
 
@@ -9,21 +9,12 @@ from models.shared.messaging_tables import Letter, LetterState
 from models.voting.actions.open_votes import void_vote
 from models.voting.rules.motion import MotionKind, VotingForm
 from models.voting.tables import MotionState
-from tests.bot.group_helpers import linked
+from tests.bot.group_helpers import linked, list_buttons
+from tests.record.record_helpers import checked
 from tests.voting.sessions import SessionDriver
 
 
-def card(group):
-    """The pinned status card, whatever notices stand below it."""
-    return group.chat.posts[group.chat.pins[-1]].data["text"]
-
-
-def notices(group):
-    """What was written below the card."""
-    return [post.data["text"] for post in group.posts if post.id != group.chat.pins[-1]]
-
-
-async def test_the_status_card_follows_the_vote_and_the_notice_keeps_the_hash(either_stage):
+async def test_the_call_follows_the_vote_and_both_posts_end_with_a_checkpoint(either_stage):
     stage = either_stage
     _, group = await linked(stage)
     sitting = SessionDriver(stage)
@@ -31,67 +22,59 @@ async def test_the_status_card_follows_the_vote_and_the_notice_keeps_the_hash(ei
     sitting.open(minutes=30)
     await stage.later(seconds=5)
 
-    assert "Đề nghị tặng Cờ thi đua <A & B>" in card(group)
-    assert "Đã bỏ phiếu 0/8 đơn vị" in card(group)
-    assert "bỏ phiếu kín, đến 09:00 hôm nay" in card(group)
-    assert "Chưa bỏ phiếu (8)" in card(group)
-
-    opened = next(text for text in notices(group) if "mở bỏ phiếu" in text)
-    manifest = sitting.motion(motion).manifest_hash
-    assert manifest in opened
-    assert "ít nhất 70% số đơn vị có quyền biểu quyết (cần 6/8 phiếu)" in opened
-    assert "Kết thúc lúc 09:00 ngày 09/11/2026" in opened
-    assert manifest in stage.rows(RecordEntry)[0].body
+    assert "Đề nghị tặng Cờ thi đua <A & B> · đến 09:00 hôm nay" in group.card
+    assert group.last.startswith("🗳 Đề nghị tặng Cờ thi đua <A & B>\nBỏ phiếu kín")
+    assert "ít nhất 70% số đơn vị có quyền biểu quyết (cần 6/8 phiếu)" in group.last
+    assert "Nhận phiếu đến 09:00 ngày 09/11/2026" in group.last
 
     sitting.cast_all(motion, "yes", "no", "no")
     await stage.later(seconds=5)
 
-    assert "Đã bỏ phiếu 3/8 đơn vị" in card(group)
-    assert "Chưa bỏ phiếu (5)" in card(group)
-    assert not re.search(
-        r"đồng ý|không đồng ý|tán thành", "\n".join([card(group), *notices(group)])
-    )
+    assert "Đã bỏ phiếu 3/8 đơn vị\nChưa bỏ phiếu (5)" in group.last
+    assert not re.search("đồng ý|tán thành", group.card + group.last)
 
     sitting.cast_all(motion, *["yes"] * 8)
     sitting.close_early(motion)
     await stage.later(seconds=5)
+    opened, closed = stage.rows(RecordEntry)
+    checkpoints = [post.data["text"].split()[-1] for post in group.posts[1:]]
 
-    assert "Bỏ phiếu" not in card(group)
-    assert "Hiện chưa mở đợt tự chấm điểm" in card(group)
-    assert sum("mở bỏ phiếu" in text for text in notices(group)) == 1
+    assert "Cờ thi đua" not in group.card
+    assert sitting.motion(motion).manifest_hash in opened.body
+    assert checkpoints == [f"1:{opened.hash[:32]}", f"2:{closed.hash[:16]}"]
+    assert "2 mục" in checked(stage, *checkpoints)
 
 
 async def test_several_motions_are_one_notice_and_a_void_one_leaves_the_card(stage):
     _, group = await linked(stage)
     sitting = SessionDriver(stage)
     table = sitting.add(MotionKind.SCORE_TABLE, VotingForm.OPEN, title="Thông qua bảng điểm")
-    paper = sitting.add(form=VotingForm.PAPER, title="Phiếu giấy")
+    sitting.add(form=VotingForm.PAPER, title="Phiếu giấy")
     secret = sitting.add(title="Tờ trình")
     sitting.open()
     await stage.later(seconds=5)
 
-    opened = [text for text in notices(group) if "mở bỏ phiếu" in text]
-    assert len(opened) == 1
-    assert all(
-        sitting.motion(motion_id).manifest_hash in opened[0] for motion_id in (table, paper, secret)
-    )
-    assert "biểu quyết công khai, có ghi tên" in opened[0]
-    assert "bỏ phiếu giấy tại hội nghị" in card(group)
+    _, call = group.posts
+
+    assert group.last.endswith(f"3:{stage.rows(RecordEntry)[-1].hash[:32]}")
+    assert "Biểu quyết có ghi tên" in group.last
+    assert "Bỏ phiếu giấy tại hội nghị" in group.last
+    assert list_buttons(call)[0]["url"].endswith(f"?start=vote_{table}")
 
     sitting.cast(table, "Kho bạc", "yes")
     await stage.later(seconds=5)
 
-    assert "Chưa bỏ phiếu (8)" in card(group), "not on everything yet"
+    assert "Chưa bỏ phiếu (8)" in group.posts[1].data["text"], "not on everything yet"
 
     sitting.cast(secret, "Kho bạc", "yes")
     await stage.later(seconds=5)
 
-    assert "Chưa bỏ phiếu (7)" in card(group)
+    assert "Chưa bỏ phiếu (7)" in group.posts[1].data["text"]
 
     sitting.by(void_vote, secret, "Nhầm danh sách đề cử")
     await stage.later(seconds=5)
 
-    assert "Tờ trình" not in card(group)
+    assert "Tờ trình" not in group.posts[1].data["text"]
 
 
 async def test_thirty_motions_fit_into_one_notice_with_all_that_is_listed(stage):
@@ -102,13 +85,10 @@ async def test_thirty_motions_fit_into_one_notice_with_all_that_is_listed(stage)
     sitting.open()
     await stage.later(seconds=5)
 
-    opened = next(text for text in notices(group) if "mở bỏ phiếu" in text)
-    assert len(opened) <= 4096
-    assert len(re.findall(r"\b[0-9a-f]{64}\b", opened)) == 24
-    assert "… và 6 nội dung khác" in opened
-    assert "không bị sửa" in opened, "the end is not cut off"
-    assert card(group).count("• ") == 30, "the card names them all"
-    assert len(card(group)) <= 4096
+    assert group.last.count("🗳") == 24
+    assert "… và 6 nội dung khác" in group.last
+    assert group.last.endswith(f"30:{stage.rows(RecordEntry)[-1].hash[:32]}")
+    assert "… và 27 nội dung khác" in group.card
 
 
 async def test_without_a_group_the_notice_goes_nowhere(stage):

@@ -493,12 +493,11 @@ async def test_the_group_gets_the_results_in_short_and_nothing_else(stage):
     sitting.cast_all(motion, *["yes"] * 7, "no")
     await stage.later(minutes=61)
 
-    told = [post for post in group.posts if "Kết quả biểu quyết, bỏ phiếu" in post.data["text"]]
-    assert len(told) == 1
-    text = told[0].data["text"]
-    assert "số 10 đề nghị tặng Cờ thi đua của Chính phủ cho Kho bạc" in text
-    assert not re.search("[0-9a-f]{10}", text)
-    buttons = told[0].data["reply_markup"]["inline_keyboard"]
+    _, _, told = group.posts
+    text = told.data["text"]
+    assert "Thông qua: 7/8 đồng ý, 1 không đồng ý." in text
+    assert len(re.findall("[0-9a-f]{16}", text)) == 1
+    buttons = told.data["reply_markup"]["inline_keyboard"]
     assert [list(button) for row in buttons for button in row] == [["text", "url"]]
     assert "Mã đối chiếu" not in text
 

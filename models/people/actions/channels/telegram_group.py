@@ -7,7 +7,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor, Right
-from models.people.outbox import enqueue_letters, invalidate_screens
+from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.people.queries.delivery_settings import Bar, find_group_restriction
 from models.people.queries.members import office_people
 from models.people.refusals import GroupTaken
@@ -43,6 +43,7 @@ def link_group(session: Session, me: Actor, cluster_id: int, chat_id: int, now: 
     )
     cluster.group_chat_id = chat_id
     invalidate_screens(session, group_topic(cluster_id))  # redraws the card in a former group
+    recheck_reminders(session, cluster_id, now)
 
 
 def _cluster_of(session: Session, chat_id: int) -> Cluster | None:

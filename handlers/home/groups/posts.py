@@ -1,4 +1,4 @@
-"""Write the posts in a cluster's Zalo group. Each says only what every member may know."""
+"""Write the posts in a cluster's groups, Telegram's and Zalo's: only what every member may know."""
 
 from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
@@ -6,30 +6,46 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers.home.groups import zalo_posts_view as view
-from handlers.home.groups import zalo_vote_posts_view
+from handlers import on
+from handlers.formatting import bot_button
+from handlers.home.groups import posts_view as view
 from handlers.home.groups.telegram_group_view import render_voting_status
+from handlers.home.groups.vote_posts import describe_last_result, is_in_telegram, write_call
 from handlers.on import GROUP_LETTERS
-from handlers.record.record_view import describe_checkpoint
+from handlers.record.record_view import describe_checkpoint, render_checkpoint
 from handlers.reminders.public_duties_view import describe_public_duties, format_link
 from handlers.reminders.reminders import load_public_duties
-from handlers.screen import join_lines, join_paragraphs
+from handlers.screen import Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
-from handlers.voting.outcome.results_letters import select_announced
 from models.meetings.queries.notices import list_coming_meetings, load_meeting_notice
+from models.people.outbox import GROUP_NEWS
+from models.people.queries.members import member_units
+from models.people.queries.zalo_group import load_group
 from models.people.rules.zalo_posts import GroupQuestion, PostTopic
-from models.people.tables import Cluster
+from models.people.tables import Cluster, Office
 from models.record.queries import find_chain_head
 from models.reminders.queries import list_public_duties
 from models.reminders.rules.group_reminders import find_topic
 from models.scoring.queries.score_table.published import load_public_table, load_published_table
 from models.shared.refusals import Refusal
-from models.voting.queries.open_votes import list_open_vote_progress, opened_together
-from models.voting.queries.record import load_record_entry
-from models.voting.queries.results import load_group_result, load_group_results
+from models.voting.queries.open_votes import list_open_vote_progress
+from models.voting.queries.record import is_covered_in_zalo, load_record_entry
 from models.voting.rules.motion import VotingForm
 
 Params = Mapping[str, Any]
+
+
+@on.group_letter(GROUP_NEWS)
+def write_news_letter(turn: Turn, params: Params) -> Screen | None:
+    """Write a queued post for a Telegram group, with a button to the private chat."""
+    cluster_id = params["cluster"]
+    muted = load_group(turn.session, cluster_id).muted
+    topics = [topic for topic in PostTopic if topic not in muted]
+    ((_, kind, news),) = merge_posts([(0, params["kind"], params)], topics)
+    if kind == "ballot-opened":
+        return write_call(turn, news)
+    text = write_post(turn, cluster_id, kind, news)
+    return Screen(text, ((bot_button(turn.bot_name, turn.t),),)) if text else None
 
 
 def write_post(turn: Turn, cluster_id: int, kind: str, params: Params) -> Markup:
@@ -43,36 +59,17 @@ def write_post(turn: Turn, cluster_id: int, kind: str, params: Params) -> Markup
 
 
 def _write_shared_letter(turn: Turn, kind: str, params: Params) -> Markup:
-    """Write what a Telegram group is told too."""
+    """Write a post that has a letter of its own in Telegram, without its buttons."""
     screen = GROUP_LETTERS[kind](turn, params)
     return screen.text if screen else Markup()
 
 
-def _write_opening(turn: Turn, _cluster_id: int, params: Params) -> Markup:
-    votes = opened_together(turn.session, params["agenda"], params["opening"], turn.now)
-    running = [
-        vote for vote in votes if vote.takes_votes(turn.now) and vote.form is not VotingForm.PAPER
-    ]
-    return zalo_vote_posts_view.render_opened_votes_post(running, turn.page, turn.t)
-
-
-def _write_results(turn: Turn, _cluster_id: int, params: Params) -> Markup:
-    results = select_announced(load_group_results(turn.session, params["agenda"]), params)
-    return zalo_vote_posts_view.announce_results(results, turn.page, turn.t)
-
-
-def _write_lot_result(turn: Turn, _cluster_id: int, params: Params) -> Markup:
-    result = load_group_result(turn.session, params["motion"])
-    return zalo_vote_posts_view.announce_results([result], turn.page, turn.t)
-
-
 def _write_checkpoint(turn: Turn, cluster_id: int, params: Params) -> Markup:
-    entry = load_record_entry(turn.session, cluster_id, params["year"], params["seq"])
-    return (
-        zalo_vote_posts_view.render_checkpoint_post(entry, params["year"], turn.t)
-        if entry
-        else Markup()
-    )
+    entry_key = cluster_id, params["year"], params["seq"]
+    entry = load_record_entry(turn.session, *entry_key)
+    if entry is None or is_covered_in_zalo(turn.session, *entry_key):
+        return Markup()
+    return render_checkpoint(entry, params["year"], turn.bot_name, turn.t).text
 
 
 def _write_greeting(turn: Turn, cluster_id: int, _params: Params) -> Markup:
@@ -87,7 +84,10 @@ def _write_reminder(turn: Turn, cluster_id: int, params: Params) -> Markup:
         for duty in list_public_duties(turn.session, cluster_id, turn.now, things)
         if find_topic(duty) in params["topics"]
     ]
-    return describe_public_duties(load_public_duties(turn, cluster_id, duties), turn.now, turn.t)
+    text = describe_public_duties(load_public_duties(turn, cluster_id, duties), turn.now, turn.t)
+    if not text or turn.page or is_in_telegram(turn):
+        return text
+    return join_paragraphs(text, turn.t("To do it, send MENU to the bot in a private chat."))
 
 
 def _write_meeting(turn: Turn, _cluster_id: int, params: Params) -> Markup:
@@ -120,10 +120,24 @@ def _write_answer(turn: Turn, cluster_id: int, params: Params) -> Markup:
         return view.say_answered_privately(t)
     if question is GroupQuestion.PERSONAL:
         return view.refer_personal_matter(turn.page, t)
-    if question is GroupQuestion.UNKNOWN:
+    if question in (GroupQuestion.UNKNOWN, GroupQuestion.HELP):
         return view.explain_questions(turn.page, t)
+    if question is GroupQuestion.NEW_VOTE:
+        units = member_units(turn.session, cluster_id, turn.today)
+        return view.say_who_opens_votes(
+            [unit.name for unit in units if Office.HEAD in unit.offices], t
+        )
+    if question is GroupQuestion.CHOICE:
+        return _warn_of_typed_choice(turn, cluster_id)
     topic = PostTopic.REMINDERS if question is GroupQuestion.DUE else PostTopic(question.value)
     return describe_topic(turn, cluster_id, topic) or view.say_nothing_about(topic, t)
+
+
+def _warn_of_typed_choice(turn: Turn, cluster_id: int) -> Markup:
+    votes = list_open_vote_progress(turn.session, cluster_id, turn.now)
+    if all(vote.form is VotingForm.PAPER for vote in votes):
+        return Markup()
+    return view.say_message_is_no_vote(turn.t, has_card=is_in_telegram(turn))
 
 
 def describe_topic(turn: Turn, cluster_id: int, topic: PostTopic) -> Markup:
@@ -138,7 +152,11 @@ def describe_topic(turn: Turn, cluster_id: int, topic: PostTopic) -> Markup:
         return _describe_open_votes(turn, cluster_id)
     if topic is PostTopic.RESULTS:
         table = load_published_table(session, cluster_id, turn.today)
-        return view.describe_table(table, turn.page, t) if table else Markup()
+        return join_paragraphs(
+            _describe_open_votes(turn, cluster_id),
+            describe_last_result(turn, cluster_id),
+            table and view.describe_table(table, turn.page, t),
+        )
     return join_lines(describe_checkpoint(find_chain_head(session, cluster_id), t))
 
 
@@ -162,7 +180,7 @@ def merge_posts(
     merged: dict[object, tuple[list[int], str, Params]] = {}
     for post_id, queued_kind, queued_params in posts:
         kind, params = _treat_as_opening(queued_kind, queued_params, topics)
-        same = _SAME_NEWS.get(kind)
+        same = "" if kind == "due" else SUBJECT_PARAMS.get(kind)
         key = (kind, params.get(same) if same is not None else post_id)
         if kind == "ballot-opened":
             key = (kind, (params["agenda"], params["opening"]))
@@ -173,7 +191,9 @@ def merge_posts(
             news: Params = {"things": None if everything else [*things, params["thing"]]}
             news = {**news, "topics": topics}
         else:  # whoever has not read the invitation yet needs no word of its change
-            news = before if before.get("news") == "called" else params
+            news = before if before.get("news") == "called" else {**before, **params}
+        if PostTopic.CHECKPOINTS not in topics:
+            news = {name: value for name, value in news.items() if name != "checkpoint"}
         merged[key] = [*ids, post_id], kind, news
     return sorted(merged.values(), key=lambda post: post[1] == "checkpoint")
 
@@ -186,7 +206,7 @@ def _treat_as_opening(kind: str, params: Params, topics: Sequence[PostTopic]) ->
     return "ballot-opened", {"agenda": int(numbers[0]), "opening": int(numbers[1])}
 
 
-_SAME_NEWS = {"due": "", "meeting": "meeting", "table": "period", "checkpoint": "year"}
+SUBJECT_PARAMS = {"due": "thing", "meeting": "meeting", "table": "period", "checkpoint": "year"}
 """For each kind, the parameter that is equal in posts of which one is enough."""
 _WRITERS: Mapping[str, Callable[[Turn, int, Params], Markup]] = {
     "linked": _write_greeting,
@@ -196,8 +216,5 @@ _WRITERS: Mapping[str, Callable[[Turn, int, Params], Markup]] = {
     "meeting": _write_meeting,
     "meeting-eve": _write_meeting_eve,
     "table": _write_table,
-    "ballot-opened": _write_opening,
-    "ballot-counted": _write_results,
-    "lot-result": _write_lot_result,
     "checkpoint": _write_checkpoint,
 }

@@ -1,5 +1,6 @@
-"""The wording of the posts and answers in a cluster's Zalo group."""
+"""The wording of the posts and answers in a cluster's groups."""
 
+from collections.abc import Sequence
 from datetime import datetime
 
 from markupsafe import Markup
@@ -95,7 +96,9 @@ def say_answered_privately(t: Translator) -> Markup:
 
 
 def refer_personal_matter(page: str, t: Translator) -> Markup:
-    """Say why somebody who does not work in Zalo gets no answer here."""
+    """Say why a personal question gets no answer in the group."""
+    if not page:
+        return t("Please do this in the private chat with the bot.")
     return join_lines(
         t("A unit's points, codes and ballots are not told in the group. They are on your page."),
         format_link(page, "", t),
@@ -105,8 +108,28 @@ def refer_personal_matter(page: str, t: Translator) -> Markup:
 def explain_questions(page: str, t: Translator) -> Markup:
     """Say what can be asked in the group."""
     return join_lines(
+        t("To open a vote, the head writes /bieuquyet and the question. /ketqua shows results."),
+        t("To ask about deadlines or meetings, type @ and choose the bot."),
         t("Here you can ask: “what is due”, “when is the meeting”, “votes” or “results”."),
         format_link(page, "", t),
+    )
+
+
+def say_who_opens_votes(head_units: Sequence[str], t: Translator) -> Markup:
+    """Answer somebody whose request for a vote cannot be served."""
+    return join_lines(
+        t("Only the head opens a vote, from an account that also chats with the bot privately."),
+        *(t("The head is %(unit)s.", unit=unit) for unit in head_units),
+    )
+
+
+def say_message_is_no_vote(t: Translator, *, has_card: bool) -> Markup:
+    """Warn whoever has written a choice in the group."""
+    return join_lines(
+        t("A message in the group does not count as a vote."),
+        t("To vote, press a button below the question.")
+        if has_card
+        else t("To vote, answer the bot's private message."),
     )
 
 

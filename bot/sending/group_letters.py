@@ -1,0 +1,78 @@
+"""When letters go to a Telegram group: news by day and once, a vote's card as units vote."""
+
+from collections.abc import Iterable
+from datetime import datetime, timedelta
+
+from sqlmodel import Session, col, select
+
+from handlers.home.groups.posts import SUBJECT_PARAMS
+from models.people.outbox import GROUP_NEWS, make_group_key
+from models.people.queries.zalo_group import load_group
+from models.people.rules.zalo_posts import POST_RULES, find_daytime, is_post_wanted
+from models.people.tables import Cluster
+from models.shared.messaging_tables import IS_WAITING, Letter, LetterState
+from models.shared.topic_names import list_topic_ids, turnout_topic
+from models.voting.tables import Motion
+
+EDIT_PAUSE = timedelta(seconds=5)
+"""Between two edits of a vote's card, which so takes twelve of a group's twenty calls a minute."""
+
+
+def hold_back_news(session: Session, letter: Letter, now: datetime) -> bool:
+    """Drop unwanted news, or defer it until the morning; return False if it may be sent now."""
+    kind, cluster = letter.params["kind"], session.get_one(Cluster, letter.cluster_id)
+    is_wanted = is_post_wanted(kind, now - letter.made_at, load_group(session, cluster.id).muted)
+    if not is_wanted or cluster.archived_at or _is_superseded(session, letter, now):
+        letter.state = LetterState.DROPPED
+        return True
+    if POST_RULES[kind].topic:
+        letter.not_before = find_daytime(now)
+    return letter.not_before > now
+
+
+def _is_superseded(session: Session, letter: Letter, now: datetime) -> bool:
+    """Say whether later news about the same thing is waiting."""
+    subject = SUBJECT_PARAMS.get(letter.params["kind"])
+    if subject is None:
+        return False
+    later = select(Letter).where(
+        IS_WAITING,
+        Letter.cluster_id == letter.cluster_id,
+        Letter.kind == GROUP_NEWS,
+        Letter.id > letter.id,
+        Letter.made_at <= now,
+    )
+    return any(
+        all(other.params.get(name) == letter.params.get(name) for name in ("kind", subject))
+        for other in session.exec(later).all()
+    )
+
+
+def requeue_vote_cards(session: Session, topics: Iterable[str], now: datetime) -> set[str]:
+    """Queue the cards of invalidated votes again; a letter that has a message is sent as an edit.
+
+    Returns the topics that must stay invalid, because an older version of their card is under way.
+    """
+    motion_ids = list_topic_ids(topics, turnout_topic)
+    if not motion_ids:
+        return set()
+    motions = session.exec(
+        select(Motion.id, Motion.cluster_id, Motion.session_id, Motion.opening)
+        .join(Cluster, col(Cluster.id) == Motion.cluster_id)
+        .where(col(Motion.id).in_(motion_ids), col(Cluster.group_chat_id).is_not(None))
+    )
+    topic_by_key = {
+        make_group_key("ballot-opened", f"{agenda}:{opening}", cluster): turnout_topic(motion)
+        for motion, cluster, agenda, opening in motions
+    }
+    calls = select(Letter).where(col(Letter.key).in_(topic_by_key)).order_by(col(Letter.id))
+    postponed = set()
+    for call in session.exec(calls.with_for_update()).all():
+        if "checkpoint" not in call.params:  # an edit would erase the hashes that 0.5.0 posted
+            continue
+        if call.state is LetterState.WAITING and call.held_until:
+            postponed.add(topic_by_key[call.key])
+        elif call.state is LetterState.SENT:
+            call.state, call.attempts = LetterState.WAITING, 0
+            call.not_before = min(call.sent_at or now, now) + EDIT_PAUSE
+    return postponed

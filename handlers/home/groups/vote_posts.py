@@ -1,0 +1,138 @@
+"""A vote in a cluster's group: its call, a press on that call, and its result."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from markupsafe import Markup
+
+from handlers import on
+from handlers.formatting import bot_button, small
+from handlers.home.groups import vote_posts_view as view
+from handlers.record.record_view import describe_checkpoint
+from handlers.reminders.public_duties_view import format_link
+from handlers.route import pack
+from handlers.screen import Screen, join_paragraphs, to_plain_text
+from handlers.turn import Turn
+from handlers.voting.outcome.results_letters import select_announced
+from handlers.voting.voters_view import list_voter_lines
+from models.record.queries import ChainHead
+from models.shared.refusals import PrivateOnly, UnknownButton
+from models.voting.actions.casting import cast_vote
+from models.voting.queries.group_votes import (
+    find_last_counted_motion,
+    find_pressing_unit,
+    find_vote_time,
+    load_group_vote,
+)
+from models.voting.queries.open_votes import VoteProgress, opened_together
+from models.voting.queries.results import load_group_result, load_group_results
+from models.voting.queries.voters import find_opening_notes
+from models.voting.refusals import PressOvertaken
+from models.voting.rules.motion import VotingForm
+
+Params = Mapping[str, Any]
+_NAME_LENGTH = 60
+
+
+def is_in_telegram(turn: Turn) -> bool:
+    """Say whether a post is written for Telegram. Zalo's have no buttons and are never edited."""
+    return turn.chat_id < 0
+
+
+def _choose_size(turn: Turn) -> view.PostSize:
+    return view.IN_TELEGRAM if is_in_telegram(turn) else view.IN_ZALO
+
+
+@on.group_letter("ballot-opened")
+def write_call(turn: Turn, params: Params) -> Screen | None:
+    """Call to the votes that were opened together, or remind of them.
+
+    In Telegram the call is rewritten as units vote, and in the end shows the result.
+    """
+    session, t = turn.session, turn.t
+    opened = opened_together(session, params["agenda"], params["opening"], turn.now)
+    votes = [vote for vote in opened if vote.is_open]
+    is_card = is_in_telegram(turn) and "checkpoint" in params
+    notes = list_voter_lines(find_opening_notes(session, params["agenda"], params["opening"]), t)
+    ending = join_paragraphs(notes, _format_checkpoint(turn, params))
+    if not votes:
+        return Screen(join_paragraphs(_describe_results(turn, params), ending)) if is_card else None
+    shows_turnout = is_card or any(vote.voted for vote in votes)
+    text = join_paragraphs(
+        view.describe_call(votes, _choose_size(turn), t),
+        shows_turnout and view.describe_turnout(votes, t),
+        not is_in_telegram(turn) and _say_where_to_vote(turn, votes),
+        ending,
+    )
+    choices = view.list_choice_buttons(votes[0], t) if is_card and len(opened) == 1 else ()
+    return Screen(text, choices or view.link_to_ballot(votes, turn.bot_name, t))
+
+
+def _say_where_to_vote(turn: Turn, votes: Sequence[VoteProgress]) -> Markup:
+    forms, first = {vote.form for vote in votes}, votes[0]
+    if forms == {VotingForm.PAPER}:
+        return Markup()
+    if turn.page:
+        several = pack("ballot.list", first.session_id)
+        route = several if votes[1:] else pack("ballot.show", first.motion_id)
+        return format_link(turn.page, route, turn.t)
+    if VotingForm.SECRET in forms:
+        return turn.t("Zalo takes no secret ballot. Use Telegram, or ask the head where to vote.")
+    return turn.t("To vote, answer the bot's private message.")
+
+
+def _format_checkpoint(turn: Turn, params: Params) -> Markup:
+    """Format the checkpoint that was queued with a post, so that no edit reads the record anew."""
+    if "checkpoint" not in params:
+        return Markup()
+    return small(describe_checkpoint(ChainHead(params["year"], params["checkpoint"]), turn.t))
+
+
+@on.act("group.vote", idempotent=True)
+def cast_group_vote(turn: Turn, motion_id: int, stamp: str, index: int) -> Screen:
+    """Cast the presser's unit's vote. Only she sees the screen's toast, and nobody its text."""
+    session, t = turn.session, turn.t
+    vote = load_group_vote(session, turn.chat_id, motion_id, turn.now)
+    choices = view.list_card_choices(vote, t)
+    if not choices:
+        raise PrivateOnly
+    if stamp != vote.manifest_hash[: view.STAMP_LENGTH] or index not in range(len(choices)):
+        raise UnknownButton
+    unit = find_pressing_unit(turn.person, vote)
+    if turn.overtaken_at and find_vote_time(session, motion_id, unit.unit_id) in turn.overtaken_at:
+        raise PressOvertaken
+    voter = replace(turn.me, chat=turn.chat_id)  # so that her private card is redrawn
+    cast_vote(session, voter, motion_id, unit.unit_id, choices[index].marks, turn.now, turn.rng)
+    receipt = t(
+        "Recorded for %(unit)s: %(choice)s. To change it, press another choice.",
+        unit=to_plain_text(unit.short_name, _NAME_LENGTH),
+        choice=to_plain_text(choices[index].label, _NAME_LENGTH),
+    )
+    return Screen(receipt, toast=receipt.unescape())
+
+
+@on.group_letter("ballot-counted")
+def write_results(turn: Turn, params: Params) -> Screen | None:
+    """Announce the results of votes that were opened together."""
+    results = _describe_results(turn, params)
+    if not results:
+        return None
+    text = join_paragraphs(results, _format_checkpoint(turn, params))
+    return Screen(text, ((bot_button(turn.bot_name, turn.t),),))
+
+
+def _describe_results(turn: Turn, params: Params) -> Markup:
+    results = select_announced(load_group_results(turn.session, params["agenda"]), params)
+    size = _choose_size(turn)
+    link = format_link(turn.page, pack("results.list", params["agenda"]), turn.t)
+    return join_paragraphs(
+        view.describe_results(results, size, turn.t), len(results) > size.votes and link
+    )
+
+
+def describe_last_result(turn: Turn, cluster_id: int) -> Markup:
+    """Give the result of the cluster's vote that was counted last; empty if there is none."""
+    motion_id = find_last_counted_motion(turn.session, cluster_id)
+    results = [load_group_result(turn.session, motion_id)] if motion_id else []
+    return view.describe_results(results, _choose_size(turn), turn.t)

@@ -1,0 +1,189 @@
+"""The two posts of a vote in a cluster's group: the call and the result."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from markupsafe import Markup
+
+from handlers.formatting import bold
+from handlers.i18n import Translator
+from handlers.screen import (
+    Button,
+    Rows,
+    button,
+    join_lines,
+    join_paragraphs,
+    shorten_names,
+    to_plain_text,
+)
+from handlers.voting.casting.vote_list_and_receipt_view import shorten_label
+from handlers.voting.majority_words import describe_required_majority
+from handlers.voting.outcome import hands_words, results_words
+from handlers.voting.outcome.result_sentence import state_result
+from handlers.voting.words import format_title, format_turnout
+from models.voting.queries.open_votes import OnRoll, VoteProgress
+from models.voting.queries.results import Result
+from models.voting.rules.motion import ABSTAIN, NO, YES, Method, VotingForm, is_cast_by_one_tap
+
+BALLOT_LINK = "vote_"
+"""Begins the argument of `/start` that opens a ballot."""
+STAMP_LENGTH = 8
+"""A button holds this much of its vote's hash, since a restored backup gives ids out again."""
+_MOST_BUTTONS = 12
+_MOST_NOTES = 3
+_OUTCOMES_ROOM = 1500
+UNITS_ROOM = 1000
+"""The characters for a list of units or options."""
+
+
+class PostSize(NamedTuple):
+    """How many votes a post names, and the characters that their titles share."""
+
+    votes: int
+    titles: int
+
+
+IN_TELEGRAM, IN_ZALO = PostSize(24, 1400), PostSize(3, 210)
+
+
+class Choice(NamedTuple):
+    """What one button of a call casts."""
+
+    label: str
+    marks: tuple[str, ...]
+
+
+def list_card_choices(vote: VoteProgress, t: Translator) -> list[Choice]:
+    """List what a press in the group can cast; nothing if the vote needs its private ballot."""
+    is_one_tap = is_cast_by_one_tap(vote.form, vote.method, vote.terms.seats)
+    if not is_one_tap or len(vote.options) > _MOST_BUTTONS:
+        return []
+    if vote.method is Method.APPROVE:
+        answers = {YES: t("Agree"), NO: t("Disagree"), ABSTAIN: t("No opinion")}
+        return [Choice(label.unescape(), (key,)) for key, label in answers.items()]
+    options = [
+        Choice(f"{number}. {option.label}", (option.key,))
+        for number, option in enumerate(vote.options, start=1)
+    ]
+    return [*options, Choice(t("No opinion").unescape(), ())]
+
+
+def describe_call(votes: Sequence[VoteProgress], size: PostSize, t: Translator) -> Markup:
+    """Give the questions of votes that were opened together, their terms and their deadline."""
+    forms = {
+        VotingForm.OPEN: t("A named vote, one for each unit."),
+        VotingForm.SECRET: t("A secret ballot, one for each unit."),
+        VotingForm.PAPER: t("Paper ballots at the meeting."),
+    }
+    majorities = [
+        describe_required_majority(vote.method, vote.terms, len(vote.roll), t)
+        for vote in votes
+        if vote.method in (Method.APPROVE, Method.CHOOSE)
+    ]
+    ends = [vote.closes_at for vote in votes if vote.form is not VotingForm.PAPER]
+    return join_lines(
+        *_fit_titles("🗳", [format_title(vote.title, vote.round, t) for vote in votes], size),
+        _count_others(votes, size, t),
+        _list_options(votes[0], t) if len(votes) == 1 else "",
+        *dict.fromkeys(forms[vote.form] for vote in votes),
+        _join_notes([t("Passes with %(majority)s", majority=majority) for majority in majorities]),
+        t("Votes are taken until %(when)s.", when=t.moment(min(ends))) if ends else "",
+    )
+
+
+def _list_options(vote: VoteProgress, t: Translator) -> Markup:
+    names = shorten_names([option.label for option in vote.options], UNITS_ROOM)
+    if vote.method is Method.APPROVE:
+        return join_lines(*(t("Candidate: <b>%(name)s</b>", name=name) for name in names))
+    return join_lines(*(f"{number}. {name}" for number, name in enumerate(names, start=1)))
+
+
+def describe_turnout(votes: Sequence[VoteProgress], t: Translator) -> Markup:
+    """Say how many units have voted and which have not, but never how."""
+    has_one_count = len(votes) == 1 and votes[0].form is not VotingForm.PAPER
+    return join_lines(has_one_count and format_turnout(votes[0], t), name_missing_units(votes, t))
+
+
+def name_missing_units(votes: Sequence[VoteProgress], t: Translator) -> Markup:
+    """Name the units that have not yet cast every open vote."""
+    waiting: dict[int, OnRoll] = {}
+    for vote in votes:
+        if vote.form is not VotingForm.PAPER:
+            waiting |= {unit.unit_id: unit for unit in vote.waiting}
+    units = [waiting[unit_id] for unit_id in sorted(waiting)]
+    if not units:
+        return Markup()
+    names = t.joined(shorten_names([unit.short_name for unit in units], UNITS_ROOM))
+    return t("Not voted yet (%(count)s): %(units)s", count=len(units), units=names)
+
+
+def list_choice_buttons(vote: VoteProgress, t: Translator) -> Rows:
+    """Return the buttons that cast a vote in the group; none if it needs its private ballot."""
+    stamp = vote.manifest_hash[:STAMP_LENGTH]
+    buttons = tuple(
+        button(shorten_label("", choice.label), "group.vote", vote.motion_id, stamp, index)
+        for index, choice in enumerate(list_card_choices(vote, t))
+    )
+    if buttons and vote.method is Method.APPROVE:
+        return (buttons,)
+    return tuple((choice,) for choice in buttons)
+
+
+def link_to_ballot(votes: Sequence[VoteProgress], bot_name: str, t: Translator) -> Rows:
+    """Return the button that opens the first ballot in the private chat; none for paper."""
+    first = next((vote for vote in votes if vote.form is not VotingForm.PAPER), None)
+    if first is None:
+        return ()
+    url = f"https://t.me/{bot_name}?start={BALLOT_LINK}{first.motion_id}"
+    return ((Button(t("🗳 Cast the vote").unescape(), url=url),),)
+
+
+def describe_results(results: Sequence[Result], size: PostSize, t: Translator) -> Markup:
+    """Give each question with its outcome, and say who vouches for what the office entered."""
+    # A result takes two lines.
+    size = size._replace(votes=min(size.votes, IN_TELEGRAM.votes // 2))
+    questions = [results_words.format_result_title(result, t) for result in results]
+    titles = _fit_titles("📊", questions, size)
+    outcomes = [
+        join_lines(title, _describe_outcome(result, _OUTCOMES_ROOM // len(titles), t))
+        for title, result in zip(titles, results, strict=False)
+    ]
+    witnesses = [
+        hands_words.describe_who_witnessed(result, t)
+        if result.witness
+        else hands_words.describe_who_counted_ballots(result, t)
+        for result in results
+    ]
+    return join_paragraphs(*outcomes, _count_others(results, size, t), _join_notes(witnesses))
+
+
+def _describe_outcome(result: Result, room: int, t: Translator) -> Markup:
+    sentence = state_result(result, t)
+    if len(sentence) > room:
+        sentence = Markup.escape(to_plain_text(sentence, room))
+    if result.is_provisional:  # the sentence says so
+        return sentence
+    return sentence + hands_words.describe_entered_vote_count(result, t)
+
+
+def _join_notes(notes: Sequence[Markup]) -> Markup:
+    return join_lines(*list(dict.fromkeys(filter(None, notes)))[:_MOST_NOTES])
+
+
+def _count_others(votes: Sequence[object], size: PostSize, t: Translator) -> Markup:
+    more = len(votes) - size.votes
+    if more <= 0:
+        return Markup()
+    return t.n("… and %(count)s more motion", "… and %(count)s more motions", more)
+
+
+def _fit_titles(sign: str, titles: Sequence[Markup], size: PostSize) -> list[Markup]:
+    shown = titles[: size.votes]
+    cut = (_cut_middle(title.unescape(), size.titles // len(shown)) for title in shown)
+    return [bold(f"{sign} {title}") for title in cut]
+
+
+def _cut_middle(title: str, room: int) -> str:
+    """Keep a title's end too, which names the unit or the year."""
+    half = (room - 1) // 2
+    return title if len(title) <= room else f"{title[:half].rstrip()}…{title[-half:].lstrip()}"

@@ -1,0 +1,220 @@
+"""A vote in a Telegram group: asking there, and pressing its card."""
+
+from random import Random
+
+import pytest
+
+from bot.playground.telegram.user_actions import press_button
+from bot.sending.group_letters import requeue_vote_cards
+from models.people.rules.zalo_posts import GroupQuestion, read_request
+from models.people.tables import Role
+from models.shared.messaging_tables import Letter, LetterState
+from models.shared.topic_names import turnout_topic
+from models.voting.rules.motion import VotingForm
+from models.voting.tables import Elector, Envelope, Motion, OpenVote
+from tests.bot.group_helpers import Group, linked, list_buttons
+from tests.databases import OTHER_CLUSTER
+from tests.secrecy import town
+from tests.voting.sessions import SessionDriver
+
+QUESTION = "Họp tổng kết ngày 18/12?"
+MARKS = {"Đồng ý": ["yes"], "Không đồng ý": ["no"], "Không có ý kiến": ["abstain"]}
+OPEN = "Mở biểu quyết"
+NOT_COUNTED = "Lần bấm này không được tính."
+
+
+async def gather_cluster(stage, size):
+    """Return a new cluster's linked group and its leaders' phones, the head's first."""
+    phones = [stage.stranger(f"Giám đốc {number}") for number in range(size)]
+    stage.do(lambda session: town.settle(session, "k3", size, stage.clock(), phones[0].user_id))
+    for phone in phones:
+        await phone.send("/start")
+    group = Group(stage, *phones)
+    await stage.settle()
+    await group.press(phones[0])
+    return group, phones
+
+
+async def open_named_vote(stage):
+    sitting = SessionDriver(stage)
+    motion = sitting.add(form=VotingForm.OPEN, title=QUESTION)
+    sitting.open()
+    await stage.settle()
+    return sitting, motion
+
+
+async def test_thirty_units_count_once_with_their_last_choice_whatever_arrives(either_stage):
+    stage, rng = either_stage, Random(65)  # noqa: S311 - the same order each time
+    group, phones = await gather_cluster(stage, 30)
+    await group.says(phones[0], f"/poll {QUESTION}")
+    await phones[0].tap(OPEN)
+    call, first_call = group.posts[-1], stage.world.calls.count
+    presses = [rng.sample(list(MARKS), 2) for _ in phones]
+    for phone, labels in zip(phones, presses, strict=True):
+        for label in labels:
+            press_button(stage.world, phone.person, group.chat, call.id, label)
+    updates = await stage.pull() * 2
+    rng.shuffle(updates)
+    for second in range(12):
+        arriving = updates[second::12]
+        if second == 3:  # the process dies with these acknowledged, and not yet handled
+            await stage.app.lanes.stop()
+            await stage.app.accept(arriving)
+            await stage.restart()
+        else:
+            await stage.app.accept(arriving)
+        await stage.later(seconds=1)
+    await stage.later(seconds=5)
+    calls = stage.world.calls.after(first_call)
+    to_group = [row for row in calls if int(row["params"].get("chat_id", 0)) == group.chat.id]
+
+    assert [vote.marks for vote in stage.rows(OpenVote)] == [MARKS[last] for _, last in presses]
+    assert [len(phone.person.toasts) for phone in phones[1:]] == [2] * 29
+    assert any("đến chậm" in phone.toast for phone in phones)
+    assert "30/30" in group.last
+    assert {row["method"] for row in to_group} == {"editMessageText"}
+    assert len(to_group) <= 17 * 20 // 60, "twenty a minute"
+
+
+async def test_presses_without_the_right_count_nothing_and_say_why(stage):
+    voter, colleague = await stage.joins("Hải quan"), await stage.joins("Hải quan", Role.OFFICER)
+    stranger, other_head = stage.stranger(), await stage.joins("Liên minh", cluster=OTHER_CLUSTER)
+    _, group = await linked(stage, voter, colleague, stranger, other_head)
+    elsewhere = Group(stage, other_head, voter)
+    await stage.settle()
+    await elsewhere.press(other_head)
+    _, motion = await open_named_vote(stage)
+    agree = list_buttons(group.posts[-1])[0]["callback_data"]
+    for place, phone, payload, why in (
+        (group, stranger, agree, "mã tham gia"),
+        (group, colleague, agree, "Người bỏ phiếu của đơn vị là"),
+        (group, other_head, agree, "danh sách"),
+        (elsewhere, voter, agree, "Nhóm này không gắn"),
+        (group, voter, f"group.vote:{motion}:00000000:0", "không còn hiệu lực"),
+        (group, voter, f"{agree[:-1]}3", "không còn hiệu lực"),
+    ):
+        await place.forges(phone, payload)
+
+        assert phone.toast.startswith(NOT_COUNTED)
+        assert why in phone.toast
+        assert phone.person.toasts[-1].show_alert
+    assert stage.rows(OpenVote) == []
+    assert (len(group.posts), len(elsewhere.posts)) == (2, 1)
+
+    await voter.tap_data(f"ballot.show:{motion}")
+    await group.press(voter, "Không đồng ý")
+
+    assert "Không đồng ý" in voter.card, "her private ballot has become the receipt"
+
+    stage.clock.advance(stage.rows(Motion)[0].closes_at - stage.clock())
+    await group.forges(voter, agree)
+
+    assert voter.toast.startswith(NOT_COUNTED)
+    assert [vote.marks for vote in stage.rows(OpenVote)] == [["no"]]
+
+
+async def test_whoever_votes_for_two_units_is_sent_to_the_private_chat(stage):
+    head, group = await linked(stage)
+    sitting, motion = await open_named_vote(stage)
+    person = stage.do(lambda session: sitting.actor(session, "Cục Thuế").person_id)
+    key = motion, sitting.unit("Kho bạc")
+    stage.do(lambda session: session.get_one(Elector, key).sqlmodel_update({"person_id": person}))
+    await group.press(head, "Đồng ý")
+
+    assert "nhiều đơn vị" in head.toast
+    assert stage.rows(OpenVote) == []
+
+
+async def test_a_secret_votes_card_leads_to_the_private_ballot_and_takes_no_press(stage):
+    stranger = stage.stranger()
+    head, group = await linked(stage, stranger)
+    sitting = SessionDriver(stage)
+    motion = sitting.add(title=QUESTION)
+    sitting.open()
+    await stage.settle()
+    (link,) = list_buttons(group.posts[-1])
+    for phone in (head, stranger):
+        await phone.send(f"/start {link['url'].partition('start=')[2]}")
+    await group.forges(head, f"group.vote:{motion}:{sitting.motion(motion).manifest_hash[:8]}:0")
+
+    assert QUESTION in head.card
+    assert "Không đồng ý" in head.buttons
+    assert QUESTION not in stranger.card
+    assert "tin nhắn riêng" in head.toast
+    assert stage.rows(Envelope) == []
+
+
+async def test_a_sentence_with_options_is_previewed_whatever_the_private_chat_asked(stage):
+    member = await stage.joins("Hải quan")
+    head, group = await linked(stage, member)
+    SessionDriver(stage)
+    await group.says(member, f"/vote {QUESTION}")
+
+    assert "Cụm trưởng là Cục Thuế" in group.last
+
+    await head.tap_data("settings.name")
+    await group.says(head, "@thidua_playground_bot mở biểu quyết: Họp ở đâu?\nSầm Sơn\nPù Luông")
+    await head.tap(OPEN)
+    await group.press(member, "2. Pù Luông")
+
+    assert "2. Pù Luông" in member.toast
+    assert stage.rows(OpenVote)[0].marks == [stage.rows(Motion)[0].options[1]["key"]]
+
+
+async def test_the_bot_answers_commands_and_typed_choices_and_keeps_out_of_other_talk(stage):
+    head, group = await linked(stage)
+    for text in ("Đồng ý", "Khi nào họp?", "/poll@other_bot Ăn trưa?"):
+        await group.says(head, text)
+
+    assert len(group.posts) == 1
+
+    await stage.later(minutes=1)
+    sitting, motion = await open_named_vote(stage)
+    await group.says(head, "Đồng ý")
+
+    assert "không tính là phiếu" in group.last
+
+    sitting.cast_all(motion, *["yes"] * 8)
+    sitting.close_early(motion)
+    await stage.settle()
+    await group.says(head, "/help")
+
+    assert "/bieuquyet" in group.last
+
+    await group.says(head, "/ketqua")
+
+    assert group.last == f"📊 {QUESTION}\nThông qua: 8/8 đồng ý."
+
+
+async def test_a_card_under_way_is_edited_later_and_a_released_notice_never(stage):
+    await linked(stage)
+    sitting, motion = await open_named_vote(stage)
+    topic, (call,) = turnout_topic(motion), stage.rows(Letter, kind="ballot-opened")
+
+    def requeue(**values):
+        stage.do(lambda session: session.get_one(Letter, call.id).sqlmodel_update(values))
+        return stage.do(lambda session: requeue_vote_cards(session, [topic], stage.clock()))
+
+    assert requeue(state=LetterState.WAITING, held_until=stage.clock()) == {topic}
+    assert requeue(state=LetterState.SENT, params={"agenda": sitting.id, "opening": 1}) == set()
+    assert stage.rows(Letter, id=call.id)[0].state is LetterState.SENT
+
+
+@pytest.mark.parametrize(
+    ("opening", "meaning"),
+    [
+        ("/BieuQuyet", GroupQuestion.NEW_VOTE),
+        ("Tôi muốn tạo một cuộc bình chọn", GroupQuestion.NEW_VOTE),
+        ("bieu quyet: hop ngay mai?", GroupQuestion.NEW_VOTE),
+        ("/ketqua", GroupQuestion.RESULTS),
+        ("Chưa mở biểu quyết", None),
+        ("Đồng ý nhưng", None),
+        ("/voters", None),
+    ],
+)
+def test_only_the_beginning_of_a_message_makes_it_a_request(opening, meaning):
+    rng = Random(opening)  # noqa: S311 - the same words each time
+    words = ["mở biểu quyết", "/help", "đồng ý", "\n", "?", "<b>", "18/12"]
+    texts = (" ".join([opening, *rng.choices(words, k=4)]) for _ in range(50))
+
+    assert {read_request(text) for text in texts} == {meaning}
