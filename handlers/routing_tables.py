@@ -110,6 +110,7 @@ from handlers.voting.conference import chair, hall_codes, nominating, reopen
 from handlers.voting.corrections import revote, score_table_votes
 from handlers.voting.open_votes import (
     absent_voters,
+    full_turnout,
     late_voters,
     opening,
     paper_ballots,

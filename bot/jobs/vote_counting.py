@@ -1,4 +1,4 @@
-"""The job that counts votes whose deadline has passed, and destroys their keys."""
+"""The job that reports complete votes, counts those that are due, and destroys their keys."""
 
 from datetime import datetime, timedelta
 from functools import partial
@@ -10,9 +10,10 @@ from bot.clock import Clock
 from bot.database import TRANSIENT, Database
 from bot.logs import log_error
 from models.voting.actions.counting import close_due
-from models.voting.actions.open_votes import LONGEST
+from models.voting.actions.open_votes import LONGEST, announce_full_turnout
 from models.voting.actions.witnessing import invalidate_overdue_witness_screens
 from models.voting.ballot_sealing import StoreAway
+from models.voting.queries.full_turnout import FullTurnout, find_full_turnouts
 from models.voting.queries.open_votes import due_motions
 from models.voting.tables import Motion, MotionState
 
@@ -31,12 +32,13 @@ class VoteCounter:
         self._database, self._keys, self._clock = database, keys, clock
         self._retry_at: dict[int, datetime] = {}
         self._since = clock()
+        self._announced: set[FullTurnout] = set()
 
     async def count_due_votes(self) -> int:
         """Count each due vote in its own transaction, destroy unused keys; return how many."""
         now = self._clock()
         self._since = min(self._since, now)  # the clock may step back
-        motion_ids = await self._database.run(partial(self._find_due_votes, now=now))
+        motion_ids, self._announced = await self._database.run(partial(self._check_votes, now=now))
         counted = 0
         for motion_id in motion_ids:
             if not now < self._retry_at.get(motion_id, now) <= now + RETRY_AFTER:
@@ -44,9 +46,13 @@ class VoteCounter:
         await self._database.in_thread(self._destroy_unused_keys)
         return counted
 
-    def _find_due_votes(self, session: Session, now: datetime) -> list[int]:
+    def _check_votes(self, session: Session, now: datetime) -> tuple[list[int], set[FullTurnout]]:
+        """Announce newly complete votes; return the due ones, and all that are complete."""
         invalidate_overdue_witness_screens(session, now)
-        return due_motions(session, now, self._since)
+        complete = find_full_turnouts(session, now)
+        for turnout in sorted(complete - self._announced):
+            announce_full_turnout(session, turnout, now)
+        return due_motions(session, now, self._since), complete
 
     async def _count_vote(self, motion_id: int, now: datetime) -> bool:
         """Count one vote; after a failure it is retried later, and delays no other."""

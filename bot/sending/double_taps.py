@@ -22,6 +22,8 @@ from models.voting.ballot_sealing import Keys
 UNASKED, OPENED = 1.0, 0.5
 """Shares of the minimum reading time: all of it for a screen that came by itself, and half for one
 that the person opened, where only a double tap is that quick."""
+_GUARDED = frozenset({*ACTS, "ballot.tap", "voting.count"})
+"""The last two also work from letters, but must no more be pressed by accident than the others."""
 
 
 def get_double_tap_time(reading: timedelta) -> timedelta:
@@ -42,10 +44,10 @@ def find_new_actions(card: Card, screen: Screen) -> dict[str, float]:
         if button.style == "primary" or not screen.secret_version
     }
     if screen.unasked:
-        return dict.fromkeys(sorted(acts & ACTS.keys()), UNASKED)
+        return dict.fromkeys(sorted(acts & _GUARDED), UNASKED)
     there = card.screen.get("rows", ())
     before = {get_route_name(button.get("to", "")) for row in there for button in row}
-    return dict.fromkeys(sorted((acts & ACTS.keys()) - before), OPENED)
+    return dict.fromkeys(sorted((acts & _GUARDED) - before), OPENED)
 
 
 def is_double_tap(pressed: str, card: Card, now: datetime, reading: timedelta, keys: Keys) -> bool:

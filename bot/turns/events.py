@@ -87,6 +87,8 @@ class Event:
     """The page held this tap back, so it was made before the present screen was drawn."""
     from_group: bool = False
     """It was written in a group, so it answers no question of the private chat."""
+    is_timed: bool = False
+    """Zalo has given `sent_at`; otherwise that is only the time of arrival."""
 
 
 # -- updates --------------------------------------------------------------------------------------

@@ -1,15 +1,44 @@
-"""Fills in a named ballot from one message of several letters, such as `A C D`."""
+"""Replies to a named ballot: a choice in its own words, or several letters such as `A C D`."""
 
 from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.turns.events import Event
 from bot.turns.routing import handle_event
+from bot.zalo.text_menu import Prompt, parse_option_key
 from handlers.route import get_route_name, pack, unpack
 from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.voting.casting.choice import map_choice_labels
 from models.people.refusals import NoSuchChoice
 from models.shared.messaging_tables import Card
+from models.voting.queries.asked_votes import list_asked_votes
+from models.voting.queries.ballot import ballot_state
+from models.voting.rules.typed_choice import find_named_choice
+
+
+def read_back_unless_certain(turn: Turn, event: Event, card: Card, route: str) -> str:
+    """Return the route to press for a reply: one that would cast a vote may only read it back.
+
+    Messages can be late and name no question. So only the choice's own words cast it, if they were
+    written after the call, and no other question is open or has just ended.
+    """
+    name, args = unpack(route)
+    if name != "ballot.tap":
+        return route
+    prompt = Prompt.from_stored(card.screen)
+    state = ballot_state(turn.session, turn.me, int(args[0]), turn.now)
+    choice = find_named_choice(event.text, map_choice_labels(state, turn.t))
+    is_own_words = choice is not None and not parse_option_key(event.text)
+    is_after_call = event.is_timed and 0 < (card.message_id or 0) < event.sent_at
+    is_only_question = (
+        not (prompt.is_doubted or prompt.waiting)
+        and len(state.mine) == 1
+        and list_asked_votes(turn.session, turn.me, turn.now) == [state.motion_id]
+    )
+    return (
+        route if is_own_words and is_after_call and is_only_question else pack("ballot.pick", *args)
+    )
 
 
 def mark_options(turn: Turn, event: Event, card: Card, routes: Sequence[str]) -> Screen:

@@ -258,7 +258,12 @@ def _to_update(
         "from": {"id": chat, "first_name": ""},
     }
     sent_at = message.sent_at or int(now.timestamp() * 1000)
-    zalo = {"sent_at": sent_at, "withheld": withheld, "from_group": bool(message.group)}
+    zalo = {
+        "sent_at": sent_at,
+        "withheld": withheld,
+        "from_group": bool(message.group),
+        "is_timed": bool(message.sent_at),
+    }
     return {"update_id": update_id, "message": content | place, "zalo": zalo}
 
 

@@ -36,7 +36,7 @@ _REFUSING = re.compile(r"(khong|khong co|khong phai|chua dung|no|none|not right)
 _OPINION = re.compile(r"\b(khong|co|dong y|nhat tri|tan thanh|no|yes|agree|disagree)\b")
 _LETTER_SEPARATOR = re.compile(r"(?:[\s,;.>+-]|\bVÀ\b|\bAND\b)+")
 _TYPED = {
-    Word.CHANGE: "sua|sua lai|change",
+    Word.CHANGE: "sua|sua lai|doi|doi lai|change",
     Word.SKIP: "bo qua|skip",
     Word.NEXT: "tiep|next",
     Word.SUBMIT: "nop|submit",
@@ -149,6 +149,8 @@ def map_answers(
                 (b for b in buttons if "ballot.vote" in b.to), None
             )
             keys = [PlainAnswer.YES] if _could_be_other_choice(screen) else keys
+        elif get_route_name(confirming.to) == "voting.count":  # “đồng ý” is the head's vote again
+            keys = [PlainAnswer.YES]
         elif screen.asks and confirming.to.startswith("sheet."):  # the item reads its own yes
             keys = [Word.AGREE]
         answers |= {key.value: confirming for key in keys}

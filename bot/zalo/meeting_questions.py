@@ -31,7 +31,7 @@ from models.voting.queries.ballot import (
 from models.voting.queries.conferences.vote_auto_open import list_followed_sessions
 from models.voting.queries.voters import find_opening_notes
 
-ANSWERS = ("rollcall.here", "ballot.cast", "hands.confirm")
+ANSWERS = ("rollcall.here", "ballot.cast", "ballot.tap", "hands.confirm")
 """The actions that settle a question."""
 _ASKED_BY = {
     "rollcall.here": "rollcall.show",

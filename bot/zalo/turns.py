@@ -15,7 +15,7 @@ from bot.turns.events import Event
 from bot.turns.outcome import Effects
 from bot.turns.routing import handle_event, render_card_route
 from bot.zalo import allowed_routes
-from bot.zalo.ballot_replies import mark_options
+from bot.zalo.ballot_replies import mark_options, read_back_unless_certain
 from bot.zalo.keywords import PlainAnswer, parse_control_word, read_answer
 from bot.zalo.meeting_questions import ANSWERS, ask_next_question, render_question
 from bot.zalo.text_menu import WAY_ON, Prompt, compose_prompt, is_code, parse_option_key
@@ -154,6 +154,7 @@ def _follow_option(
     turn: Turn, event: Event, card: Card, route: str, label: str, *, is_way_on: bool
 ) -> Screen:
     """Press an option's button, and skip the screens that would only cost a message."""
+    route = read_back_unless_certain(turn, event, card, route)
     name = get_route_name(route)
     if name == "ballot.list" and is_way_on and (ballot := render_question(turn, route)):
         return ballot

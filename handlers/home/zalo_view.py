@@ -250,6 +250,11 @@ def format_reply_hint(
     )
 
 
+def explain_voting(t: Translator) -> Markup:
+    """Say how one message casts a named vote."""
+    return t("Quickest: write out your choice in its own words.")
+
+
 def ask_to_confirm_anew(t: Translator) -> Markup:
     """Say that an “agree” has confirmed nothing, above the screen that it may have meant."""
     return t("⚠️ Nothing is confirmed yet. Please read this, and answer as its last lines say.")

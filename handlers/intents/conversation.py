@@ -62,6 +62,7 @@ from handlers.intents.typed_confirmations import (
     serve_action_label,
     serve_yes_or_no,
 )
+from handlers.intents.typed_votes import serve_typed_vote
 from handlers.route import unpack
 from handlers.screen import Button, Screen
 from handlers.turn import Turn
@@ -73,7 +74,11 @@ def interpret_text(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
 
     Raises NotUnderstood for what can only be meant for the screen, which asks for nothing.
     """
-    confirmed = serve_sheet_order(turn, place) or serve_yes_or_no(turn, place)
+    confirmed = (
+        serve_typed_vote(turn, place)
+        or serve_sheet_order(turn, place)
+        or serve_yes_or_no(turn, place)
+    )
     if confirmed := confirmed or choose_duration(turn, place) or propose_named_items(turn, place):
         return confirmed
     words = extract_meaningful_words(turn.text)

@@ -27,6 +27,7 @@ from handlers.screen import (
     to_plain_text,
 )
 from handlers.turn import Turn
+from models.people.queries.members import name_head_unit
 from models.people.tables import Office
 from models.shared.text import WORDS_AT_MOST
 
@@ -182,7 +183,12 @@ def _offer_command(turn: Turn, request: Request, command: Command) -> tuple[Mark
 def _explain_lack(turn: Turn, what: str, lack: str) -> Markup:
     t = turn.t
     if lack in RIGHTS:
-        return t("“%(what)s” is for those who run the cluster.", what=what)
+        cluster_id = Facts(turn).cluster
+        head = cluster_id and name_head_unit(turn.session, cluster_id, turn.today)
+        return join_lines(
+            t("“%(what)s” is for those who run the cluster.", what=what),
+            head and t("Please turn to %(unit)s.", unit=head),
+        )
     if lack in FEATURES:
         return t("“%(what)s” is not switched on in this cluster.", what=what)
     if lack == "ahead" and Facts(turn).coming:

@@ -176,6 +176,8 @@ def _name_movement(duty: Duty, _names: Names, t: Translator) -> Markup:
 
 
 def _name_ballot(duty: Duty, _names: Names, t: Translator) -> Markup:
+    if duty.about["all"] == 1:
+        return t("Voting: %(question)s", question=to_plain_text(duty.about["question"], 120))
     return t(
         "Voting: %(left)s/%(all)s contents to be voted on",
         left=duty.about["left"],

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.voting.casting.ballot_call import add_own_ballot
 from handlers.voting.conference.chair_view import show_chair_screen
 from handlers.voting.open_votes import progress_view
 from models.meetings.tables import Meeting
@@ -11,12 +12,14 @@ from models.people.access import Right, has_right, may
 from models.people.tables import Role
 from models.voting.actions.open_votes import is_reminded_lately
 from models.voting.queries.agenda import is_running
-from models.voting.queries.motion import motion_for, session_for
+from models.voting.queries.ballot import ballot_state, votes_to_cast
+from models.voting.queries.motion import list_units_present_now, motion_for, session_for
 from models.voting.queries.open_votes import (
     list_finished_votes,
     load_session_progress,
     load_vote_board,
 )
+from models.voting.queries.results import result_for
 from models.voting.tables import ReviewSession
 
 
@@ -40,14 +43,29 @@ def follow_session(turn: Turn, session_id: int) -> Screen:
     return find_chair_screen(turn, session_id) or show_session(turn, session_id, 0)
 
 
+def runs_remote_vote(turn: Turn, cluster_id: int, session_id: int) -> bool:
+    """Say whether the reader runs a session's votes outside a meeting, with no chair's screen."""
+    if not may(turn.me, cluster_id, Right.RUN):
+        return False
+    agenda = turn.session.get_one(ReviewSession, session_id)
+    return not list_units_present_now(turn.session, agenda, turn.now)
+
+
 def show_vote(turn: Turn, motion_id: int) -> Screen:
-    """Show who has voted and who has not; once the vote has ended, a button to its result."""
+    """Show who has voted, with the head's own ballot; once the vote has ended, its result."""
     state = load_vote_board(turn.session, turn.me, motion_id, turn.now)
     vote = state.progress
+    if not vote.is_open:
+        result = result_for(turn.session, turn.me, motion_id)
+        return progress_view.render_ended_vote(state, turn.t, result)
     is_reminded = bool(state.may_remind and state.missing) and is_reminded_lately(
         turn.session, vote.session_id, vote.opening, turn.now
     )
     screen = progress_view.render_turnout_board(state, turn.now, turn.t, is_reminded=is_reminded)
+    if runs_remote_vote(turn, vote.cluster_id, vote.session_id):
+        ballot = ballot_state(turn.session, turn.me, motion_id, turn.now)
+        if votes_to_cast([ballot], turn.now):
+            screen = add_own_ballot(turn, screen, ballot)
     return (
         replace(screen, table=progress_view.tabulate_turnout(state, turn.t))
         if turn.by_page
@@ -58,6 +76,9 @@ def show_vote(turn: Turn, motion_id: int) -> Screen:
 def show_session(turn: Turn, session_id: int, page: int) -> Screen:
     """Show a session's open votes."""
     votes = load_session_progress(turn.session, turn.me, session_id, turn.now)
+    running = [vote for vote in votes if vote.is_open]
+    if len(running) == 1 and running[0].is_quick:
+        return show_vote(turn, running[0].motion_id)
     review = turn.session.get_one(ReviewSession, session_id)
     seats = [seat for seat in turn.me.seats if seat.cluster_id == review.cluster_id]
     may_vote = any(seat.role != Role.OBSERVER for seat in seats)

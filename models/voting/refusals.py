@@ -527,6 +527,22 @@ class OwnVoteStands(Refusal):
     words = "This unit has voted itself. Its own vote stands."
 
 
+@dataclass(eq=False)
+class HeadOpensVotes(Refusal):
+    """Somebody else than the head has put a question to the vote."""
+
+    words = "Only the head unit (%(unit)s) can open a vote. Please send your question there."
+    unit: str
+
+
+@dataclass(eq=False)
+class NothingToVoteOn(Refusal):
+    """Somebody who cannot open votes has asked for a ballot, and has none."""
+
+    words = "No vote is waiting for you. Votes are opened by the head unit (%(unit)s)."
+    unit: str
+
+
 class SingleOption(Refusal):
     words = (
         "There is only one option. Type the question on one line for a yes or no vote, or add at "

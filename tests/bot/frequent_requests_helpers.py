@@ -46,14 +46,14 @@ async def answer_item(stage):
 
 
 async def cast_vote(stage, form=VotingForm.SECRET):
-    """List three open motions, open the first, choose and confirm."""
+    """List three open motions, open the first, and vote on it."""
     visitor, sitting = Visitor(stage, await stage.joins("Hải quan")), SessionDriver(stage)
     motion_id, *_ = [sitting.add(form=form) for _ in range(3)]
     sitting.open()
     await stage.later(seconds=2)
     await visitor.press(f"ballot.list:{sitting.id}")
     await visitor.press(f"ballot.show:{motion_id}")
-    await visitor.press(visitor.find_button("ballot.pick"))
-    await visitor.press(visitor.find_button("ballot.cast"))
+    for route in ("ballot.tap",) if form is VotingForm.OPEN else ("ballot.pick", "ballot.cast"):
+        await visitor.press(visitor.find_button(route))
     assert len(sitting.envelopes(motion_id) + sitting.open_votes(motion_id)) == 1
     return visitor.counts

@@ -270,6 +270,8 @@ class VoteRules(SeatRules, metaclass=_AbstractMachine):
         self.press(phone, f"ballot.show:{motion.id}")
         self.press_offered(phone, "ballot.read")
         self.press_offered(phone, "ballot.vote")
+        if confirms and self.press_offered(phone, "ballot.tap", answer):
+            return True
         is_marked = self.press_offered(phone, "ballot.pick", answer)
         return is_marked and confirms and self.press_offered(phone, "ballot.cast")
 

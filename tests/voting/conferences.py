@@ -28,7 +28,6 @@ from models.meetings.tables import MeetingKind
 from models.people.queries.members import member_units
 from models.people.tables import Cluster, OfficeTerm, UnitName
 from models.shared.dates import local_date
-from models.shared.messaging_tables import Card
 from models.voting.tables import Motion, MotionState, ReviewSession
 from tests.databases import SEEDED_AT
 from tests.scoring.way import PeriodDriver
@@ -189,7 +188,8 @@ class Hall:
     async def vote(self, name, choices):
         """A unit's leader votes on everything that is open: place -> label, "Đồng ý" if none."""
         phone = next(phone for unit, phone in self.phones.items() if name in unit)
-        await self.tap(phone, "ballot.", "🗳 Bỏ phiếu")  # on the letter that came
+        if not phone.data(phone.buttons[0]).startswith("ballot.tap"):
+            await self.tap(phone, "ballot.", "🗳 Bỏ phiếu")  # on the letter that came
         if self.leads(phone, "ballot.show"):  # several were opened together
             await self.tap(phone, "ballot.show")
         await self._cast(phone, choices)
@@ -198,12 +198,13 @@ class Hall:
             await self._cast(phone, choices)
 
     async def _cast(self, phone, choices):
-        """The paper that is on the card: choose, confirm."""
-        (card,) = self.stage.rows(Card, chat_id=phone.user_id)
-        place = self.stage.rows(Motion, id=int(card.route.split(":")[1]))[0].place
-        await self.tap(phone, "ballot.pick", choices.get(place, "Đồng ý"))
-        await self.tap(phone, "ballot.cast")
-        assert "Đã ghi nhận" in phone.card, phone.card
+        """Choose on the ballot that is on screen, and confirm if that is asked."""
+        route, motion_id, *_ = phone.data(phone.buttons[0]).split(":")
+        place = self.stage.rows(Motion, id=int(motion_id))[0].place
+        await self.tap(phone, route, choices.get(place, "Đồng ý"))
+        if route == "ballot.pick":
+            await self.tap(phone, "ballot.cast")
+        assert "Đã ghi" in phone.card, phone.card
 
     def leads(self, phone, route):
         """Whether the one obvious next step of the card leads there."""

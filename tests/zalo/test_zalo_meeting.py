@@ -19,17 +19,10 @@ from tests.meetings.meetings import TITLE, Gathering
 from tests.notifications.mail_helpers import PAGE
 from tests.voting.room import Room, SparseSitting
 from tests.voting.sessions import USUAL, SessionDriver
-from tests.zalo.zalo_chat_helpers import at_first_item, start
+from tests.zalo.zalo_chat_helpers import at_first_item, notified, start
 
 CROSSED, LATE, NOT_YET = "Chưa ghi nhận", "câu hỏi trước", "Chưa xác nhận"
 PLAN, REPORT = "Thông qua kế hoạch năm 2027", "Thông qua báo cáo tổng kết"
-
-
-async def notified(stage):
-    """Let the waiting letters reach the page, and their notification reach Zalo."""
-    await stage.settle()
-    await stage.later(seconds=6)
-    await stage.later(seconds=25)
 
 
 async def seat_voter(stage, kind=AddressKind.ZALO_BOT, **options):
@@ -92,7 +85,7 @@ async def test_roll_call_takes_one_message(stage, answer):
         ("không", "xác nhận", ["no"]),
     ],
 )
-async def test_a_named_vote_takes_two_messages(stage, first, second, marks):
+async def test_a_letter_or_another_word_is_read_back(stage, first, second, marks):
     voter, sitting = await seat_voter(stage)
     motion = await call_vote(sitting)
 
@@ -104,6 +97,49 @@ async def test_a_named_vote_takes_two_messages(stage, first, second, marks):
     print(voter.transcript())
 
     assert list_votes(stage) == {motion: marks}
+
+
+async def test_the_choices_own_words_cast_it_and_can_change_it(stage):
+    voter, sitting = await seat_voter(stage)
+    motion = await call_vote(sitting)
+
+    assert re.search(f"{PLAN}.*Đã ghi.*Đồng ý", await voter.send("Dạ, đồng ý ạ"), re.DOTALL)
+    assert list_votes(stage) == {motion: ["yes"]}
+
+    await voter.send("đổi")
+    await voter.send("khong dong y")
+
+    assert list_votes(stage) == {motion: ["no"]}
+
+
+async def test_own_words_that_are_not_timed_after_the_call_cast_nothing(stage):
+    voter, sitting = await seat_voter(stage)
+    early = voter.write("đồng ý")
+    await call_vote(sitting)
+
+    assert LATE in await voter.deliver(early)
+
+    await stage.later(seconds=5)
+    untimed = voter.write("đồng ý")
+    del untimed["message"]["date"]
+
+    assert "Xác nhận: Đồng ý" in await voter.deliver(untimed)
+    assert list_votes(stage) == {}
+
+
+@pytest.mark.parametrize(
+    ("minutes", "marks"), [(0, None), (61, None), (75, ["no"])], ids=["open", "just-ended", "past"]
+)
+async def test_own_words_are_read_back_beside_another_vote(stage, minutes, marks):
+    voter, sitting = await seat_voter(stage)
+    await call_vote(sitting, REPORT)
+    await voter.send("đồng ý")
+    await stage.later(minutes=min(minutes, 61))
+    await stage.later(minutes=max(minutes - 61, 0))
+    second = await call_vote(sitting)
+
+    assert PLAN in await voter.send("không đồng ý")
+    assert list_votes(stage).get(second) == marks
 
 
 async def test_agreeing_neither_confirms_nor_changes_a_vote_against(stage):
@@ -174,7 +210,7 @@ async def test_a_result_names_its_outcome_and_leaves_the_open_question_standing(
     sitting.close_early(first)
     await notified(stage)
 
-    assert re.search(f"Kết quả.*{REPORT}.*thống nhất.*{PLAN}", voter.last, re.DOTALL)
+    assert re.search(f"{REPORT}.*Thông qua: 8/8 đồng ý.*{PLAN}", voter.last, re.DOTALL)
 
     await voter.deliver(early)
     await voter.send("A")
@@ -287,7 +323,7 @@ async def test_without_consent_a_call_and_a_result_have_no_title(stage):
     await stage.later(minutes=61)
     await notified(stage)
 
-    assert "Nội dung 1: Không có kết quả" in voter.last
+    assert "Cuộc biểu quyết không có hiệu lực" in voter.last
     assert PLAN not in "".join(voter.received)
 
 

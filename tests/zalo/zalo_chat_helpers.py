@@ -26,3 +26,10 @@ async def at_first_item(stage, kind=AddressKind.ZALO_BOT):
 
 def answered(stage):
     return {entry.code: entry.answer for entry in stage.rows(Entry) if entry.answer}
+
+
+async def notified(stage):
+    """Let the waiting letters reach the page, and their notification reach Zalo."""
+    await stage.settle()
+    await stage.later(seconds=6)
+    await stage.later(seconds=25)

@@ -46,6 +46,8 @@ export function moveConfirmOffFinger() {
   log.scrollTop += distance;
 }
 
-/** Whether a main button came up by itself just as the finger came down on something else. */
+/** Whether a main button, or one that casts a vote, came up by itself just as the finger came down on something else. */
 export const isUnseen = (event, button) =>
-  button.matches(".primary") && !arrival.offered.includes(button.value) && isUnread(arrival.at, event);
+  button.matches('.primary, [value^="ballot.tap:"]') &&
+  !arrival.offered.includes(button.value) &&
+  isUnread(arrival.at, event);

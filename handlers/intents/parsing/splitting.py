@@ -13,6 +13,7 @@ from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.request import LONGEST, read_as_request
 from handlers.turn import Turn
+from models.voting.rules.quick_vote import split_vote_lines
 
 LONGEST_DICTATED = 3000
 """The most characters in a message that dictates an announcement."""
@@ -33,6 +34,8 @@ _SAME_MATTER = (
 def read_message(turn: Turn, text: str, last: LastQuestion, intent: str = "") -> list[Request]:
     """Return the one or two requests of a message; `intent` is what its writer chose."""
     facts = Facts(turn)
+    if vote := _read_vote_with_options(facts, text, last):
+        return [vote]
     if len(text) > LONGEST:
         return [_read_dictation(facts, text, last)]
     sentence = mark_slots(facts, text)
@@ -41,6 +44,20 @@ def read_message(turn: Turn, text: str, last: LastQuestion, intent: str = "") ->
         return pair or _read_questions(facts, sentence, last)
     chosen = next((mark_slots(facts, x.text) for x in pair if intent in x.intents), sentence)
     return [read_as_intent(facts, chosen, last, intent)]
+
+
+def _read_vote_with_options(facts: Facts, text: str, last: LastQuestion) -> Request | None:
+    """Read an order to open a vote by its first line; the options below it stay as typed."""
+    order, *options = split_vote_lines(text) or [""]
+    if order.rstrip().endswith(":") and options:  # the question has a line of its own
+        order = f"{order} {options.pop(0)}"
+    if not options or len(order) > LONGEST or len(text) > LONGEST_DICTATED:
+        return None
+    request = read_as_request(facts.renew(), mark_slots(facts, order), last)
+    if request.command is None or request.command.verb is not Verb.QUICK_VOTE:
+        return None
+    question = request.command.text.partition("\n")[0]
+    return replace(request, command=replace(request.command, text="\n".join([question, *options])))
 
 
 def _read_dictation(facts: Facts, text: str, last: LastQuestion) -> Request:

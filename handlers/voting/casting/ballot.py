@@ -13,6 +13,7 @@ from handlers.screen import File, Screen
 from handlers.turn import Turn
 from handlers.voting.casting import choice_view
 from handlers.voting.casting import vote_list_and_receipt_view as view
+from handlers.voting.casting.ballot_call import render_call, render_ended_call
 from handlers.voting.casting.choice import (
     NOTHING,
     BallotPaper,
@@ -24,7 +25,9 @@ from handlers.voting.casting.choice import (
     list_rank_choices,
     list_toggle_choices,
 )
+from handlers.voting.next_screen import runs_remote_vote, show_vote
 from handlers.voting.open_votes.latecomers_view import advise_latecomer
+from handlers.voting.outcome.result_sentence import state_result
 from handlers.voting.voters_view import add_voter_lines
 from models.reminders.duties.ballots import make_duty_subject
 from models.shared.duties import make_duty_key
@@ -41,9 +44,11 @@ from models.voting.queries.ballot import (
 )
 from models.voting.queries.latecomers import list_latecomers
 from models.voting.queries.motion import check_casting
+from models.voting.queries.results import result_for
 from models.voting.queries.voters import find_opening_notes
 from models.voting.refusals import NotAnElector, PaperOnly
 from models.voting.rules.motion import Method, VotingForm
+from models.voting.tables import MotionState
 
 # -- what is open ---------------------------------------------------------------------------------
 
@@ -53,6 +58,9 @@ def list_ballots(turn: Turn, session_id: int, page: PageNumber = 0) -> Screen:
     """List a session's opened motions, and mark those on which the reader has yet to vote."""
     review, states = session_ballots(turn.session, turn.me, session_id, turn.now)
     votes = votes_to_cast(states, turn.now)
+    running = [state for state in states if state.takes(turn.now)]
+    if len(running) == 1 and running[0].is_quick:
+        return show_ballot(turn, running[0].motion_id)
     return view.render_ballots(review.id, review.title, states, votes, page, turn.now, turn.t)
 
 
@@ -64,7 +72,7 @@ def show_ballot(turn: Turn, motion_id: int, unit_id: int | None = None) -> Scree
     """
     state = _load_ballot(turn, motion_id)
     if not state.takes(turn.now):
-        return view.render_ended(state, turn.t)
+        return _show_ended(turn, state)
     if unit_id is not None:
         return _show_paper_or_receipt(turn, state, _require_own_line(turn, state, unit_id))
     if len(state.mine) > 1 and state.form is not VotingForm.PAPER:
@@ -86,6 +94,17 @@ def send_document(turn: Turn, motion_id: int, unit_id: int | None = None) -> Scr
 
 def _load_ballot(turn: Turn, motion_id: int) -> BallotState:
     return ballot_state(turn.session, turn.me, motion_id, turn.now)
+
+
+def _show_ended(turn: Turn, state: BallotState) -> Screen:
+    return view.render_ended(state, turn.t, _state_outcome(turn, state))
+
+
+def _state_outcome(turn: Turn, state: BallotState) -> Markup:
+    """Give the result in a sentence; nothing before the count."""
+    if state.state is MotionState.OPEN:
+        return Markup()
+    return state_result(result_for(turn.session, turn.me, state.motion_id), turn.t)
 
 
 def _explain_no_vote(turn: Turn, state: BallotState) -> list[Markup]:
@@ -189,7 +208,7 @@ def resume_ballot(turn: Turn, motion_id: int, unit_id: int) -> Screen:
     """Show the ballot paper with the choice so far, also to somebody who votes again."""
     state = _load_ballot(turn, motion_id)
     if not state.takes(turn.now):
-        return view.render_ended(state, turn.t)
+        return _show_ended(turn, state)
     line = _require_own_line(turn, state, unit_id)
     if _is_overtaken(turn, state, line):
         return _show_receipt(turn, state, line)
@@ -227,6 +246,38 @@ def _load_paper_of_method(turn: Turn, motion_id: int, unit_id: int, method: Meth
     if paper.state.method is not method:
         raise UnknownButton
     return paper
+
+
+@on.act("ballot.tap", idempotent=True)
+def cast_tapped_choice(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
+    """Cast a named vote's one choice from any message. The head goes on to the turnout."""
+    states = list_ballots_beside(turn.session, turn.me, motion_id, turn.now)
+    state = _get_ballot(states, motion_id)
+    if not state.is_one_tap:
+        raise UnknownButton
+    paper = BallotPaper(turn, state, state.line(unit_id))
+    choice = paper.meant("pick", list_pick_choices(state), token)
+    marks = () if choice == choice_view.NONE else (choice,)
+    states = _cast_marks(turn, states, state, unit_id, marks)
+    is_only_vote = len(votes_to_cast(states, turn.now)) == 1
+    if is_only_vote and runs_remote_vote(turn, state.cluster_id, state.session_id):
+        return show_vote(turn, motion_id)
+    return _render_receipt(turn, states, motion_id, unit_id)
+
+
+def _cast_marks(
+    turn: Turn,
+    states: Sequence[BallotState],
+    state: BallotState,
+    unit_id: int,
+    marks: Sequence[str],
+) -> tuple[BallotState, ...]:
+    """Cast a vote, and return the session's ballots as they stand after it."""
+    fingerprint = act.cast_vote(
+        turn.session, turn.me, state.motion_id, unit_id, marks, turn.now, turn.rng, informed=True
+    )
+    updated = state.once_cast(unit_id, fingerprint, marks)
+    return tuple(updated if other is state else other for other in states)
 
 
 @on.act("ballot.pick")
@@ -291,7 +342,7 @@ def confirm_choice(turn: Turn, motion_id: int, unit_id: int) -> Screen:
     """Read the choice so far back; without a complete one, show the ballot or its receipt."""
     state = _load_ballot(turn, motion_id)
     if not state.takes(turn.now):
-        return view.render_ended(state, turn.t)
+        return _show_ended(turn, state)
     line = _require_own_line(turn, state, unit_id)
     paper = BallotPaper(turn, state, line)
     so_far = None if _is_overtaken(turn, state, line) else paper.so_far()
@@ -318,14 +369,11 @@ def cast_vote(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
     if uncast is None:
         _check_casting(turn, motion_id, unit_id)
         return _render_receipt(turn, states, motion_id, unit_id)
-    args = (turn.session, turn.me, motion_id, unit_id)
     if state.method is Method.COMMENT:
-        act.store_named_answer(*args, uncast.said, turn.now)
+        act.store_named_answer(turn.session, turn.me, motion_id, unit_id, uncast.said, turn.now)
         states = list_ballots_beside(turn.session, turn.me, motion_id, turn.now)
     else:
-        mark = act.cast_vote(*args, uncast.marks, turn.now, turn.rng, informed=True)
-        updated = state.once_cast(unit_id, mark, uncast.marks)
-        states = tuple(updated if other is state else other for other in states)
+        states = _cast_marks(turn, states, state, unit_id, uncast.marks)
     return _render_receipt(turn, states, motion_id, unit_id, token)
 
 
@@ -361,9 +409,12 @@ def _render_letter(
         if not line.voted
     }
     notes = find_opening_notes(turn.session, session_id, params["opening"])
-    return add_voter_lines(
-        view.render_opening_letter(title, states, votes, tells, turn.t), notes, turn.t
+    letter = (
+        replace(render_call(turn, states[0], turn.t("Please vote")), tells=tuple(tells.items()))
+        if len(states) == 1
+        else view.render_opening_letter(title, states, votes, tells, turn.t)
     )
+    return add_voter_lines(letter, notes, turn.t)
 
 
 @on.follow_up("ballot-open")
@@ -372,6 +423,10 @@ def update_opening_letter(
 ) -> Screen:
     """Rewrite the sent announcement with the present state of the reader's votes."""
     title, states = _load_opening(turn, params)
-    if not states:
-        return view.render_ended_letter(title, params["agenda"], turn.t)
-    return _render_letter(turn, title, states, params)
+    if states:
+        return _render_letter(turn, title, states, params)
+    _, ballots = session_ballots(turn.session, turn.me, params["agenda"], turn.now)
+    ended = [state for state in ballots if state.opening == params["opening"]]
+    if len(ended) == 1:
+        return render_ended_call(ended[0], _state_outcome(turn, ended[0]), turn.t)
+    return view.render_ended_letter(title, params["agenda"], turn.t)

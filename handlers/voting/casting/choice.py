@@ -13,6 +13,7 @@ from hashlib import sha256
 from hmac import compare_digest
 from typing import Any
 
+from handlers.i18n import Translator
 from handlers.route import pack
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -24,7 +25,7 @@ from handlers.voting.casting.vote_list_and_receipt_view import (
 from models.voting.ballot_sealing import KeyLost, StoreAway
 from models.voting.queries.ballot import BallotState, RollLine
 from models.voting.refusals import BallotUnavailable, StaleBallot
-from models.voting.rules.motion import Method
+from models.voting.rules.motion import Method, is_single_choice
 
 TOKEN_LENGTH = 16
 """Characters of a button's token, as many as the key store's 96 bits have in base64."""
@@ -233,12 +234,17 @@ def _serialise_choice(uncast: Uncast) -> str:
 
 def is_single(state: BallotState) -> bool:
     """Return whether one press makes the complete choice."""
-    return state.method is Method.APPROVE or (state.method is Method.CHOOSE and state.seats == 1)
+    return is_single_choice(state.method, state.seats)
 
 
 def list_pick_choices(state: BallotState) -> list[str]:
     """List what a single press can choose: any option or, in a choice among options, nobody."""
     return [*state.keys, *([view.NONE] if state.method is Method.CHOOSE else [])]
+
+
+def map_choice_labels(state: BallotState, t: Translator) -> dict[str, str]:
+    """Map what a single press can choose to its words."""
+    return {key: view.label_choice(state, key, t) for key in list_pick_choices(state)}
 
 
 def list_toggle_choices(state: BallotState) -> list[str]:

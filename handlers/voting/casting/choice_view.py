@@ -68,11 +68,15 @@ def _compose_ballot(
 
 def list_cut_names(screen: Screen) -> Screen:
     """Add the options' whole names to a chat's message, if its buttons cut any of them."""
-    options = [option for row in screen.rows for option in row if option.role == "option"]
+    return replace(screen, text=join_paragraphs(screen.text, list_long_names(screen.rows)))
+
+
+def list_long_names(rows: Rows) -> Markup:
+    """List the options' whole names; nothing unless a button cuts one."""
+    options = [option for row in rows for option in row if option.role == "option"]
     if not any(option.full_label for option in options):
-        return screen
-    names = join_lines(*(option.full_label or option.label for option in options))
-    return replace(screen, text=join_paragraphs(screen.text, names))
+        return Markup()
+    return join_lines(*(option.full_label or option.label for option in options))
 
 
 # -- one of a few ---------------------------------------------------------------------------------
@@ -83,19 +87,21 @@ def render_single_choice(
 ) -> Screen:
     """Render a ballot on which one press picks an answer, an option or nobody."""
     keys, paging = _paginate_options(state, line, words, page, t)
-    rows = _list_picks(state, line, words, keys, t)
-    return _compose_ballot(state, line, _ask_for_one(state, t), (*rows, *paging), t)
+    rows = list_picks(state, line, words, keys, t)
+    return _compose_ballot(state, line, ask_for_one(state, t), (*rows, *paging), t)
 
 
-def _list_picks(
+def list_picks(
     state: BallotState, line: RollLine, words: Words, keys: Marks, t: Translator, chosen: Marks = ()
 ) -> Rows:
+    """List a button for each choice. Beside a `chosen` one that is read back, none casts."""
+    route = "ballot.tap" if state.is_one_tap and not chosen else "ballot.pick"
     return tuple(
         (
             _make_option(
                 state,
                 key,
-                pack("ballot.pick", state.motion_id, line.unit_id, words[key]),
+                pack(route, state.motion_id, line.unit_id, words[key]),
                 t,
                 selected=key in chosen,
             ),
@@ -105,7 +111,8 @@ def _list_picks(
     )
 
 
-def _ask_for_one(state: BallotState, t: Translator) -> Markup:
+def ask_for_one(state: BallotState, t: Translator) -> Markup:
+    """Say what the buttons choose among, or whom they approve."""
     if state.method is not Method.APPROVE:
         return t("Choose 1 of %(count)s", count=len(state.keys))
     # A single candidate is approved or not: the buttons do not say who it is.
@@ -117,7 +124,7 @@ def _ask_for_one(state: BallotState, t: Translator) -> Markup:
 def _make_option(
     state: BallotState, key: str, to: str, t: Translator, *, selected: bool = False, sign: str = ""
 ) -> Button:
-    name = _name_option(state, key, t)
+    name = label_choice(state, key, t)
     if key != NONE and state.method is not Method.APPROVE:
         name = f"{state.keys.index(key) + 1}. {name}"
     label = shorten_label(_SIGN if selected else sign, name)
@@ -125,7 +132,8 @@ def _make_option(
     return Button(label, to, role="option", selected=selected, full_label=full_label)
 
 
-def _name_option(state: BallotState, key: str, t: Translator) -> str:
+def label_choice(state: BallotState, key: str, t: Translator) -> str:
+    """Return the plain words of an answer, an option or the choice of nobody."""
     if key != NONE:
         return name_option(state, key, t).unescape()
     # A named vote uses the words in which the chair enters a raised hand.
@@ -192,7 +200,7 @@ def render_multiple_choice(
         label = t("▶️ Continue (%(count)s/%(most)s)", count=len(marks), most=state.seats)
         rows.append((button(label, "ballot.sure", state.motion_id, line.unit_id, style="primary"),))
     else:
-        rows += _list_picks(state, line, words, (), t)
+        rows += list_picks(state, line, words, (), t)
     question = t(
         "Choose at most %(most)s of %(all)s; %(count)s chosen.",
         most=state.seats,
@@ -275,10 +283,10 @@ def mark_choice(
     state: BallotState, line: RollLine, words: Words, marks: Marks, word: str, t: Translator
 ) -> Screen:
     """Return the ballot with one option marked, and below it the button that casts it."""
-    rows = _list_picks(state, line, words, state.keys, t, marks or (NONE,))
+    rows = list_picks(state, line, words, state.keys, t, marks or (NONE,))
     ballot = describe_ballot(state, line, t)
     unsent = bold(t("Not sent yet. Press “Confirm” to send it."))
-    layout = replace(ballot, question=_ask_for_one(state, t), footnote=unsent)
+    layout = replace(ballot, question=ask_for_one(state, t), footnote=unsent)
     return compose(
         layout,
         (
@@ -299,7 +307,7 @@ def confirm_choice(
         else join_lines(t("Choice:"), format_ballot_choice(state, marks, t))
     )
     question = join_lines(
-        state.method is Method.APPROVE and _ask_for_one(state, t),
+        state.method is Method.APPROVE and ask_for_one(state, t),
         chosen,
         t("Not sent yet. Press “Confirm” to send it."),
     )
@@ -316,7 +324,7 @@ def _make_confirm(
 ) -> Button:
     label = t("✅ Confirm")
     if len(marks) <= 1 and state.method is not Method.COMMENT:
-        name = _name_option(state, marks[0] if marks else NONE, t)
+        name = label_choice(state, marks[0] if marks else NONE, t)
         if len(name) <= _SHORT_NAME:
             label = t("Confirm: %(choice)s", choice=name)
     return button(label, "ballot.cast", state.motion_id, line.unit_id, word, style="primary")

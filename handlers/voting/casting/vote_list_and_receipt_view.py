@@ -101,6 +101,13 @@ def list_secondary_ballot_buttons(
     state: BallotState, t: Translator, line: RollLine | None = None
 ) -> Rows:
     """Return the secondary actions: what is voted on, what secrecy means, other motions, home."""
+    back = button(t("◀️ All motions"), "ballot.list", state.session_id, role="back")
+    exits = (replace(home_button(t), role="back"),) if state.is_quick else (back, home_button(t))
+    return (*list_subject_links(state, t, line), exits)
+
+
+def list_subject_links(state: BallotState, t: Translator, line: RollLine | None) -> Rows:
+    """Return the links to what is voted on, and to what secrecy means."""
     args = (state.motion_id, *((line.unit_id,) if line else ()))
     links = []
     if state.comment_id:
@@ -110,8 +117,7 @@ def list_secondary_ballot_buttons(
     if state.secret and line is not None:
         label = t("ℹ️ What a secret ballot means")
         links.append(button(label, "ballot.about", state.motion_id, line.unit_id))
-    back = button(t("◀️ All motions"), "ballot.list", state.session_id, role="back")
-    return (*((replace(link, role="link"),) for link in links), (back, home_button(t)))
+    return tuple((replace(link, role="link"),) for link in links)
 
 
 def render_public_ballot(state: BallotState, line: RollLine, t: Translator) -> Screen:
@@ -143,7 +149,7 @@ def render_receipt(
         describe_motion(state, t),
         kind="success",
         body=join_lines(
-            bold(_describe_recording(state, line, t)),
+            bold(describe_recording(state, line, t)),
             _describe_vote(state, line, t),
             len(votes) > 1 and _count_votes(votes, t),
         ),
@@ -161,7 +167,8 @@ def render_receipt(
     )
 
 
-def _describe_recording(state: BallotState, line: RollLine, t: Translator) -> Markup:
+def describe_recording(state: BallotState, line: RollLine, t: Translator) -> Markup:
+    """Say that a unit's vote is in, and whether the office has entered it."""
     if state.secret:
         return t("The ballot of %(unit)s has been recorded.", unit=line.name)
     if line.by_hand:
@@ -261,8 +268,8 @@ def render_no_vote(state: BallotState, why: Sequence[Markup], t: Translator) -> 
     )
 
 
-def render_ended(state: BallotState, t: Translator) -> Screen:
-    """Show a motion that takes no more votes, and whether the reader's units have voted."""
+def render_ended(state: BallotState, t: Translator, outcome: str = "") -> Screen:
+    """Show an ended vote, its outcome, and whether the reader's units have voted."""
     rows = []
     if state.state is not MotionState.OPEN:
         label = t("📊 See the result")
@@ -272,7 +279,9 @@ def render_ended(state: BallotState, t: Translator) -> Screen:
     ):
         rows.append((button(t("That is not how we voted"), "hands.counted", state.session_id),))
     body = join_paragraphs(
-        _describe_end(state, t), *(_describe_own_vote(state, line, t) for line in state.lines)
+        outcome,
+        _describe_end(state, t),
+        *(_describe_own_vote(state, line, t) for line in state.lines),
     )
     return compose(
         replace(describe_motion(state, t), status=Status(t("Voting has ended")), body=body),

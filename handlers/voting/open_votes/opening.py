@@ -11,6 +11,7 @@ from handlers.field_kinds import ForOthers, OwnDraft
 from handlers.route import decode_moment
 from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.voting.casting.ballot_call import render_call
 from handlers.voting.next_screen import follow_session, follow_vote, show_session, show_vote
 from handlers.voting.open_votes import (
     extend_or_end_view,
@@ -32,6 +33,7 @@ from models.voting.actions import open_votes as open_vote_actions
 from models.voting.actions import opening as act
 from models.voting.actions.conferences.voting_method import apply_manner, remember_manner
 from models.voting.actions.witnessing import count_or_ask
+from models.voting.queries.ballot import ballot_state
 from models.voting.queries.motion import session_for
 from models.voting.queries.open_votes import (
     VoteBoard,
@@ -303,6 +305,13 @@ def write_reminder_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
         pending = [vote for vote in pending if vote.closes_at in ends]
     if not pending:
         return None
+    if len(votes) == 1:
+        t = turn.t
+        heading = (
+            t("Voting has been extended") if "extended" in params else t("Your vote is awaited")
+        )
+        ballot = ballot_state(turn.session, turn.me, votes[0].motion_id, turn.now)
+        return render_call(turn, ballot, heading) if ballot.mine else None
     review = turn.session.get_one(ReviewSession, params["agenda"])
     cluster_name = access.seat_in(turn.me, review.cluster_id).cluster_name
     return reminder_letters_view.render_reminder(
@@ -330,7 +339,7 @@ def _load_board(turn: Turn, motion_id: int) -> VoteBoard:
 
 @on.show("voting.show")
 def show_turnout(turn: Turn, motion_id: int) -> Screen:
-    """Show who has voted and who has not; once the vote has ended, a button to its result."""
+    """Show who has voted and who has not; once the vote has ended, its result."""
     return show_vote(turn, motion_id)
 
 

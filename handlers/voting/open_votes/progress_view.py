@@ -7,6 +7,7 @@ from datetime import datetime, timedelta
 from markupsafe import Markup
 
 from handlers import layout as parts
+from handlers.formatting import home_button
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Figure, Layout, Status
 from handlers.paging import select_page
@@ -25,6 +26,8 @@ from handlers.screen import (
     to_plain_text,
 )
 from handlers.voting.majority_words import describe_current_quorum, describe_required_majority
+from handlers.voting.outcome.result_sentence import state_result
+from handlers.voting.outcome.results_view import offer_minutes
 from handlers.voting.words import (
     as_links,
     format_deadline,
@@ -39,6 +42,7 @@ from handlers.voting.words import (
 from handlers.year.layout_parts import list_warnings
 from models.shared.topic_names import agenda_topic, group_topic, turnout_topic
 from models.voting.queries.open_votes import OnRoll, VoteBoard, VoteProgress
+from models.voting.queries.results import Result
 from models.voting.queries.witnessing import HandList, find_asked_last
 from models.voting.rules.motion import Absent, Method, VotingForm
 from models.voting.rules.voting_method import allows_hands
@@ -286,6 +290,8 @@ def list_next_steps(
             steps.append(button(t("Count without a witness"), "voting.end", motion_id))
         label = t("See the entered votes") if hand_list.written else t("See the list of hands")
         steps.append(button(label, "hands.check", progress.session_id))
+    elif state.may_run and state.can_end and progress.is_quick and not state.at_meeting:
+        steps.append(button(t("Count the votes now"), "voting.count", motion_id))
     elif state.may_run and (state.can_end or is_count_overdue(progress, now)):
         # At a meeting everybody has watched the vote, so there is nothing to confirm.
         route = "voting.end" if state.at_meeting else "voting.ending"
@@ -346,11 +352,13 @@ def _takes_written(progress: VoteProgress) -> bool:
 
 
 def _list_board_exits(progress: VoteProgress, t: Translator) -> tuple[Button, ...]:
+    if progress.is_quick:
+        return (replace(home_button(t), role="back"),)
     return list_ways_back(button(t("◀️ All votes"), "voting.run", progress.session_id), t)
 
 
-def render_ended_vote(state: VoteBoard, t: Translator) -> Screen:
-    """Say when the vote was counted or declared void, and lead to its result."""
+def render_ended_vote(state: VoteBoard, t: Translator, result: Result | None = None) -> Screen:
+    """Say how and when the vote ended, and lead to its details and its minutes."""
     progress = state.progress
     when = t.moment(progress.closed_at or progress.closes_at)
     outcome = (
@@ -358,10 +366,17 @@ def render_ended_vote(state: VoteBoard, t: Translator) -> Screen:
         if progress.state is MotionState.VOID
         else t("The votes were counted at %(when)s.", when=when)
     )
-    result = button(t("📊 Result"), "results.show", progress.motion_id, style="primary")
-    rows = ((result,), _list_board_exits(progress, t))
+    outcome = join_lines(result and state_result(result, t), outcome)
+    details = button(t("📊 Result"), "results.show", progress.motion_id, style="primary")
+    minutes = offer_minutes(result, t) if result and state.may_prepare else ()
+    rows = ((details,), *minutes, _list_board_exits(progress, t))
     route = pack("voting.show", progress.motion_id)
-    return compose(replace(lay_out_turnout(state, t), body=outcome), rows, route=route)
+    return compose(
+        replace(lay_out_turnout(state, t), body=outcome),
+        rows,
+        route=route,
+        topic=turnout_topic(progress.motion_id),
+    )
 
 
 # -- all of a session -----------------------------------------------------------------------------

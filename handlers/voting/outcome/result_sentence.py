@@ -4,13 +4,14 @@ from markupsafe import Markup
 
 from handlers.formatting import bold
 from handlers.i18n import Translator
-from handlers.screen import shorten_names, to_plain_text
+from handlers.screen import join_lines, shorten_names, to_plain_text
 from handlers.voting.outcome import results_words
 from models.voting.queries.results import Result
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method
 from models.voting.rules.tally import Count
 
 _OPTIONS_SHOWN = 4
+_SEQUEL_LENGTH = 260
 _NAMES_LENGTH = 160
 """The characters that the names in either half of the sentence share."""
 
@@ -37,9 +38,15 @@ def state_result(result: Result, t: Translator) -> Markup:
     return Markup(", ").join([Markup("<b>{}: {}</b>").format(decision, first), *others]) + "."
 
 
+def state_result_and_sequel(result: Result, t: Translator) -> Markup:
+    """Give the result's sentence, and what follows if the count left something undecided."""
+    sequel = to_plain_text(results_words.describe_undecided(result, t), _SEQUEL_LENGTH)
+    return join_lines(state_result(result, t), sequel)
+
+
 def _name_decision(result: Result, count: Count, t: Translator) -> Markup:
     if result.method is Method.APPROVE:
-        verdict = t("Adopted") if result.passed else t("Not adopted")
+        verdict = t("Passed") if result.passed else t("Not passed")
         # The title of an election does not say who stood alone.
         names = [result.names[option.key].short_name for option in result.options]
         return Markup("{} ({})").format(verdict, names[0]) if names else verdict

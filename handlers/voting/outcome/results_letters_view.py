@@ -21,7 +21,13 @@ from handlers.voting.outcome.hands_words import (
     describe_who_counted_ballots,
     describe_who_witnessed,
 )
-from handlers.voting.outcome.results_view import SENTENCE, describe_result, make_share_button
+from handlers.voting.outcome.result_sentence import state_result_and_sequel
+from handlers.voting.outcome.results_view import (
+    SENTENCE,
+    describe_result,
+    make_share_button,
+    offer_minutes,
+)
 from handlers.voting.outcome.tie_break_lots_view import format_drawn_number, make_confirm_button
 from handlers.voting.words import format_vote_number
 from models.voting.queries.results import Result, SessionResults
@@ -52,7 +58,8 @@ def render_results_letter(
             t("📊 See the results"), "results.list", session_results.session_id, 0, style="primary"
         )
     )
-    rows = ((link,), (make_share_button(session_results, t),)) if shares else ((link,),)
+    minutes = offer_minutes(only, t) if only else ()
+    rows = ((link,), *minutes, (make_share_button(session_results, t),)) if shares else ((link,),)
     return compose(_announce_results(session_results, results, t), rows)
 
 
@@ -60,6 +67,13 @@ def _announce_results(
     session_results: SessionResults, results: Sequence[Result], t: Translator
 ) -> Layout:
     """Describe a few results in sentences, and many in one line each."""
+    if len(results) == 1:
+        result = results[0]
+        return Layout(
+            results_words.format_result_title(result, t),
+            context=t("Result of the vote") + f" · {session_results.cluster_name}",
+            body=join_lines(state_result_and_sequel(result, t), _describe_entered_votes(result, t)),
+        )
     layout = Layout(
         t("Results of the votes: %(title)s", title=session_results.title),
         context=session_results.cluster_name,
@@ -82,12 +96,16 @@ def _announce_results(
 
 def _describe_in_full(result: Result, t: Translator) -> Entry:
     title = results_words.format_result_title(result, t)
-    entered = describe_hands(result, t) or describe_who_counted_ballots(result, t)
-    sentences = (results_words.describe_outcome(result, t), entered)
+    outcome = to_plain_text(state_result_and_sequel(result, t), SENTENCE)
     return Entry(
         Markup("{}. {}").format(format_vote_number(result), title),
-        note=join_lines(*(to_plain_text(sentence, SENTENCE) for sentence in sentences)),
+        note=join_lines(outcome, _describe_entered_votes(result, t)),
     )
+
+
+def _describe_entered_votes(result: Result, t: Translator) -> str:
+    entered = describe_hands(result, t) or describe_who_counted_ballots(result, t)
+    return to_plain_text(entered, SENTENCE)
 
 
 def _describe_briefly(result: Result, t: Translator) -> Entry:

@@ -30,6 +30,7 @@ from handlers.voting.outcome.hands_words import (
     describe_hands,
     describe_who_counted_ballots,
 )
+from handlers.voting.outcome.result_sentence import state_result_and_sequel
 from handlers.voting.words import as_links, format_vote_number, list_ways_back
 from models.shared.topic_names import agenda_topic, ballot_topic
 from models.voting.queries.minutes import NumberedPaper
@@ -125,6 +126,13 @@ def make_share_button(results: SessionResults, t: Translator) -> Button:
     return button(t("📋 Text for the Zalo group"), "results.share", results.session_id)
 
 
+def offer_minutes(result: Result, t: Translator) -> Rows:
+    """Offer the count minutes of a decided vote. A meeting's are made when it closes."""
+    if result.has_meeting or result.count is None or result.count.further:
+        return ()
+    return as_links(button(t("📄 Count minutes"), "results.minutes", result.motion_id))
+
+
 def render_count_minutes(
     results: SessionResults,
     made: Sequence[NumberedPaper],
@@ -199,12 +207,14 @@ def summarize_result(result: Result, t: Translator) -> Layout:
         "who chose what."
     )
     entered = describe_hands(result, t) or describe_who_counted_ballots(result, t)
+    is_plain = result.kind is MotionKind.QUICK and not result.standing_correction
+    outcome = (state_result_and_sequel if is_plain else results_words.describe_outcome)(result, t)
     return Layout(
         results_words.format_result_title(result, t),
         status=name_verdict(result, t),
         due=results_words.name_voting_form(result.form, t),
         body=join_paragraphs(
-            _shorten_outcome(results_words.describe_outcome(result, t)),
+            _shorten_outcome(outcome),
             *map(_shorten_outcome, describe_corrections(result, t)[-_CORRECTIONS_SHOWN:]),
             withheld,
             entered,
@@ -307,6 +317,7 @@ def _list_buttons(result: Result, reader: ResultsReader, t: Translator) -> Rows:
     correction = result.standing_correction
     if correction and correction.new_motion_id:
         rows += as_links(button(t("See the new result"), "results.show", correction.new_motion_id))
+    rows += offer_minutes(result, t) if reader.prepares else ()
     rows += as_links(reader.revote)
     if result.count and result.form is VotingForm.OPEN:
         comment = result.method is Method.COMMENT

@@ -7,6 +7,7 @@ from handlers.documents.stored_editions import in_cluster_language
 from handlers.field_kinds import OwnDraft
 from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.voting.casting.ballot import show_ballot
 from handlers.voting.conference.chair_view import list_attendance_warnings
 from handlers.voting.next_screen import follow_vote
 from handlers.voting.open_votes.opening import open_or_warn
@@ -14,21 +15,40 @@ from handlers.voting.preparing import quick_vote_view as view
 from handlers.voting.preparing.quick_vote_view import QuickQuestion
 from models.people import access
 from models.people.access import Right
+from models.people.queries.members import name_head_unit
 from models.shared.refusals import StaleCard, UnknownButton
 from models.voting.actions.quick_vote import add_quick_vote
 from models.voting.queries.agenda import find_running_meeting
+from models.voting.queries.asked_votes import list_asked_votes
+from models.voting.queries.ballot import ballot_state, votes_to_cast
 from models.voting.queries.conferences.conference import load_conference
 from models.voting.queries.quick_vote import find_quick_vote, read_question
+from models.voting.queries.secret_ballot_access import must_use_paper
+from models.voting.refusals import HeadOpensVotes, NothingToVoteOn
 from models.voting.rules.motion import VotingForm
 from models.voting.rules.motion_edits import MotionContent, MotionPart, edit_content
 from models.year.rules.steps import review_year
 
 
-@on.slash_command("bieuquyet")
+@on.slash_command("bieuquyet", "poll", "vote")
 def begin_quick_vote(turn: Turn) -> Screen:
-    """Answer `/bieuquyet`, with or without the question behind it."""
+    """Preview the question behind `/bieuquyet`; without one, show a waiting ballot or ask."""
     cluster_id, turn = turn.seat.cluster_id, replace(turn, kept={})
+    may_open = access.may(turn.me, cluster_id, Right.RUN)
+    if not turn.text and (motion_id := _find_own_ballot(turn, also_cast=not may_open)):
+        return show_ballot(turn, motion_id)
+    if not may_open:
+        head = name_head_unit(turn.session, cluster_id, turn.today)
+        raise HeadOpensVotes(head) if turn.text else NothingToVoteOn(head)
     return preview_typed_question(turn, cluster_id) if turn.text else ask_question(turn, cluster_id)
+
+
+def _find_own_ballot(turn: Turn, *, also_cast: bool) -> int | None:
+    """Find an open vote of the reader's, an uncast one first."""
+    asked = list_asked_votes(turn.session, turn.me, turn.now)
+    states = [ballot_state(turn.session, turn.me, motion_id, turn.now) for motion_id in asked]
+    votes = sorted(votes_to_cast(states, turn.now), key=lambda vote: vote[1].voted)
+    return next((state.motion_id for state, line in votes if also_cast or not line.voted), None)
 
 
 @on.show("quick.new")
@@ -87,10 +107,18 @@ def ask_quorum(turn: Turn, cluster_id: int, minutes: int) -> Screen:
 def _render_preview(turn: Turn, question: QuickQuestion, minutes: int) -> Screen:
     content = _read_content(turn, question, VotingForm.OPEN)
     meeting = find_running_meeting(turn.session, question.cluster_id, turn.now)
-    if meeting is None:
-        return view.render_question_preview(question, content, "", minutes, turn.t)
-    warnings = list_attendance_warnings(turn, load_conference(turn.session, meeting, turn.now))
-    return view.render_question_preview(question, content, meeting.title, minutes, turn.t, warnings)
+    conference = load_conference(turn.session, meeting, turn.now) if meeting else None
+    return view.render_question_preview(
+        question,
+        content,
+        meeting.title if meeting else "",
+        minutes,
+        turn.t,
+        list_attendance_warnings(turn, conference) if conference else (),
+        needs_paper=must_use_paper(
+            turn.session, question.cluster_id, turn.now, has_page=bool(turn.page)
+        ),
+    )
 
 
 @on.act("quick.open")

@@ -56,6 +56,8 @@ def render_question_preview(
     minutes: int,
     t: Translator,
     warnings: Sequence[Entry] = (),
+    *,
+    needs_paper: bool = False,
 ) -> Screen:
     """Read the question back; one press opens it, by name or in secret."""
     spans, cluster_id, terms = AT_MEETING if meeting else REMOTE, question.cluster_id, content.terms
@@ -80,6 +82,7 @@ def render_question_preview(
         placeholder=t("Type again to correct it"),
     )
     args = (cluster_id, question.stamp, minutes)
+    in_secret = t("Hold a secret ballot on paper") if needs_paper else t("Open a secret ballot")
     rows = (
         tuple(
             make_choice_button(
@@ -92,7 +95,7 @@ def render_question_preview(
             for span in spans
         ),
         (button(t("Open a named vote"), "quick.open", *args, 0, style="primary"),),
-        (button(t("Open a secret ballot"), "quick.open", *args, 1),),
+        (button(in_secret, "quick.open", *args, 1),),
         *as_links(
             button(
                 t("Quorum: %(share)s", share=format_share(*terms.quorum)),

@@ -188,6 +188,12 @@ def list_other_people(session: Session, me: Actor, cluster_id: int, today: date)
     return [person for person in person_ids if person != me.person_id]
 
 
+def name_head_unit(session: Session, cluster_id: int, today: date) -> str:
+    """Return the name of the unit that heads a cluster; a dash while none does."""
+    units = member_units(session, cluster_id, today)
+    return next((unit.name for unit in units if Office.HEAD in unit.offices), "–")
+
+
 def office_people(
     session: Session, cluster_id: int, today: date, office: Office = Office.HEAD
 ) -> list[int]:

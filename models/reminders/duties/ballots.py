@@ -11,21 +11,10 @@ from sqlmodel.sql.sqltypes import UTCDateTime
 from models.reminders.duties.active_subjects import Survey
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, fetch_prepared, select_columns
+from models.voting.queries.full_turnout import HAS_VOTED
 from models.voting.rules.motion import Absent, VotingForm
-from models.voting.tables import Elector, Envelope, Motion, MotionState, OpenVote, ReviewSession
+from models.voting.tables import Elector, Motion, MotionState, ReviewSession
 
-_SEALED = (
-    select_columns(Envelope.unit_id)
-    .where(col(Envelope.motion_id) == Elector.motion_id, col(Envelope.unit_id) == Elector.unit_id)
-    .correlate(Elector)
-    .exists()
-)
-_SAID = (
-    select_columns(OpenVote.unit_id)
-    .where(col(OpenVote.motion_id) == Elector.motion_id, col(OpenVote.unit_id) == Elector.unit_id)
-    .correlate(Elector)
-    .exists()
-)
 _ASKED = (
     select_columns(
         Motion.id,
@@ -35,11 +24,12 @@ _ASKED = (
         Motion.opened_at,
         Motion.closes_at,
         Motion.terms,
+        col(Motion.title).label("question"),
         ReviewSession.title,
         Elector.unit_id,
         Elector.person_id,
         Elector.present,
-        (_SEALED | _SAID).label("voted"),
+        HAS_VOTED.label("voted"),
     )
     .join(Elector, col(Elector.motion_id) == Motion.id)
     .join(ReviewSession, col(ReviewSession.id) == Motion.session_id)
@@ -84,7 +74,13 @@ def _duty(rows: Sequence[Row[Any]]) -> Duty:
         unit_id=first.unit_id,
         due_at=first.closes_at,
         until=max(row.closes_at for row in left),
-        about={"title": first.title, "left": len(left), "all": len(rows), "motion": first.id},
+        about={
+            "title": first.title,
+            "left": len(left),
+            "all": len(rows),
+            "motion": first.id,
+            "question": first.question,
+        },
         since=min(row.opened_at for row in rows),
         person_id=first.person_id,
     )

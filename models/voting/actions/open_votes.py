@@ -15,7 +15,8 @@ from models.people.outbox import (
     invalidate_screens,
     recheck_reminders,
 )
-from models.people.queries.members import list_reachable_people
+from models.people.queries.members import list_reachable_people, office_people
+from models.people.tables import Account
 from models.record.actions import append_entry
 from models.shared.audit import Audit, write_audit_entry
 from models.shared.dates import local_date
@@ -34,10 +35,12 @@ from models.voting.actions.vote_messages import (
     outdate_opening_letters,
     outdate_witness_requests,
 )
+from models.voting.queries.full_turnout import FullTurnout
 from models.voting.queries.motion import (
     check_open,
     find_last_agenda_position,
     list_session_motions,
+    list_units_present_now,
     lock_open_motion,
     motion_for,
     result_readers,
@@ -136,6 +139,23 @@ def _tell_extension(
     params = {"agenda": motion.session_id, "opening": motion.opening, "extended": motion.id}
     enqueue = enqueue_letters if closes_at <= now + SOON else enqueue_daytime_letters
     enqueue(session, now, "ballot-remind", key, [x for x in people if x != me.person_id], **params)
+
+
+def announce_full_turnout(session: Session, turnout: FullTurnout, now: datetime) -> None:
+    """Tell the head's people, once, that everybody has voted.
+
+    Who: the scheduler; two last votes that are cast at once would not see each other. During a
+    meeting the chair watches her screen, so only those in Zalo are told, where none is redrawn.
+    """
+    agenda = session.get_one(ReviewSession, turnout.session_id)
+    people = office_people(session, agenda.cluster_id, local_date(now))
+    if list_units_present_now(session, agenda, now):
+        in_zalo = select(Account.person_id).filter_by(channel="zalo")
+        people = list(session.exec(in_zalo.where(col(Account.person_id).in_(people))))
+    key = f"{agenda.id}:{turnout.opening}:{turnout.units}"
+    enqueue_letters(
+        session, now, "ballot-complete", key, people, agenda=agenda.id, opening=turnout.opening
+    )
 
 
 def void_vote(session: Session, me: Actor, motion_id: int, why: str, now: datetime) -> None:

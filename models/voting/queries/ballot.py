@@ -22,10 +22,12 @@ from models.voting.rules.motion import (
     Absent,
     BallotReceipt,
     Method,
+    MotionKind,
     MotionTerms,
     Option,
     VotingForm,
     choose_method,
+    is_cast_by_one_tap,
     list_choices,
     read_options,
     read_terms,
@@ -97,6 +99,8 @@ class BallotState:
     """The comment on a draft that it is about; 0 for none."""
     lines: tuple[RollLine, ...]
     programme_no: str = ""
+    is_quick: bool = False
+    """It is a question put on the spot, so its screens lead to no list of motions."""
 
     def takes(self, now: datetime) -> bool:
         """Return whether the vote is open and its closing time has not passed."""
@@ -107,6 +111,11 @@ class BallotState:
     def secret(self) -> bool:
         """Whether the vote is by secret ballot."""
         return self.form is VotingForm.SECRET
+
+    @property
+    def is_one_tap(self) -> bool:
+        """Whether a tap on a choice casts it."""
+        return is_cast_by_one_tap(self.form, self.method, self.seats)
 
     @property
     def keys(self) -> tuple[str, ...]:
@@ -319,4 +328,5 @@ def _read_state(motion: Row[Any], terms: MotionTerms, lines: Sequence[RollLine])
         file_name=motion.file_name,
         comment_id=motion.subject.get("comment", 0),
         lines=tuple(lines),
+        is_quick=motion.kind is MotionKind.QUICK,
     )

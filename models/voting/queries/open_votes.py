@@ -34,6 +34,7 @@ from models.voting.refusals import NotOpenYet
 from models.voting.rules.motion import (
     Absent,
     Method,
+    MotionKind,
     MotionTerms,
     Option,
     QuorumOn,
@@ -85,6 +86,8 @@ class VoteProgress:
     roll: tuple[OnRoll, ...]
     programme_no: str = ""
     options: tuple[Option, ...] = ()
+    is_quick: bool = False
+    """It is a question put on the spot, so its screens lead to no list of motions."""
 
     @property
     def is_open(self) -> bool:
@@ -263,6 +266,7 @@ def _progress(
         options=read_options(motion.options),
         opened_at=opened_at,
         closes_at=closes_at,
+        is_quick=motion.kind is MotionKind.QUICK,
         roll=tuple(
             OnRoll(
                 elector.unit_id,

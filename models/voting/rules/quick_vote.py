@@ -10,6 +10,7 @@ from models.voting.rules.motion import PRESETS, Absent, MotionKind, TieStep, Vot
 from models.voting.rules.motion_edits import MotionContent, MotionPart, edit_content, with_lines
 
 _BULLET = re.compile(r"^\s*(?:[-–+*•]|[0-9]{1,2}[.)])\s+(?=\S)")
+_BETWEEN_OPTIONS = re.compile(r"[;|]| / ")
 _YES = r"(?:dong y|nhat tri|tan thanh|thong qua|co|yes|agree)"
 _USUAL_ANSWER = re.compile(
     rf"\W*(?:(?P<yes>{_YES})|(?P<no>khong(?: {_YES})?|phan doi|no|disagree)"
@@ -27,7 +28,7 @@ def parse_question(
     Options that only say yes, no and no opinion make an ordinary vote of approval. Raises
     NothingTyped, TextTooLong, HiddenCharacters, SingleOption, OptionsNeeded, OptionTwice.
     """
-    question, options = _split_question([line for line in text.splitlines() if line.strip()])
+    question, options = _split_question(split_vote_lines(text))
     if _are_usual_answers(options):
         options = []
     if len(options) == 1:
@@ -44,6 +45,14 @@ def parse_question(
         MotionContent(MotionKind.QUICK, form, "", (), terms), MotionPart.TITLE, question
     )
     return with_lines(content, "\n".join(options)) if options else content
+
+
+def split_vote_lines(text: str) -> list[str]:
+    """Split a text into lines. In a single one, options may follow the question mark: `A / B`."""
+    lines = [line for line in text.splitlines() if line.strip()]
+    question, mark, rest = text.partition("?")
+    options = [option.strip() for option in _BETWEEN_OPTIONS.split(rest) if option.strip()]
+    return [question + mark, *options] if len(lines) == 1 and len(options) > 1 else lines
 
 
 def _split_question(lines: list[str]) -> tuple[str, list[str]]:

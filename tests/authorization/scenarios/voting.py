@@ -54,7 +54,8 @@ def cast_votes(play, motion, choose=lambda _unit: 0):
     with play.preparing():
         for unit, leader in play.leaders.items():
             leader.press(f"ballot.read:{motion}", f"ballot.vote:{motion}:{unit}")
-            leader.press(leader.list_buttons()[choose(unit)], "ballot.cast:*")
+            leader.press(leader.list_buttons()[choose(unit)])
+            leader.press(*(to for to in leader.list_buttons() if to.startswith("ballot.cast")))
 
 
 def cast_directly(session, now):
@@ -124,7 +125,11 @@ def play_vote(play):
     cast_votes(play, 1)
     head.press("voting.ending_all:1")
     head.press("voting.end_all:1", keep=False)
-    head.press("voting.end:1", "results.picture:1", "results.number:1")
+    head.press("voting.count:1", keep=False)
+    head.press("voting.end:1", "results.picture:1")
+    head.press("results.minutes:1", keep=False)
+    head.press("results.number:1")
+    head.press("results.minutes:1", case="numbered")
     head.press("results.docx:1", "results.pdf:1", "results.again:4", "agenda.stand:1:2:7")
 
     open_votes(play)
@@ -132,6 +137,7 @@ def play_vote(play):
         play.officer.type("ballot.said:5:2")
     play.officer.press("ballot.cast:*", case="by-proxy")
     press_in_group(play)
+    play.officer.press("ballot.vote:6:2", "ballot.tap:*")
 
 
 def press_in_group(play):

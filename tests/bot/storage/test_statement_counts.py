@@ -8,7 +8,7 @@ from models.voting.rules.motion import VotingForm
 from tests.bot.frequent_requests_helpers import answer_item, cast_vote
 
 SCORING = {"sheet.show": 14, "sheet.item": 12, "sheet.set": 17}
-OPEN_VOTE = {"ballot.list": 9, "ballot.show": 8, "ballot.pick": 10, "ballot.cast": 13}
+OPEN_VOTE = {"ballot.list": 9, "ballot.show": 8, "ballot.tap": 13}
 SECRET_VOTE = {"ballot.list": 9, "ballot.show": 11, "ballot.pick": 11, "ballot.cast": 15}
 
 

@@ -47,7 +47,7 @@ async def test_a_secret_ballot_takes_two_taps_and_can_be_cast_again(stage):
     motion = sitting.add(title="Đề nghị tặng Cờ thi đua cho Kho bạc")
     await opened(stage, phone, sitting)
 
-    assert "Đã mở bỏ phiếu" in phone.text
+    assert "Mời biểu quyết" in phone.text
     await phone.tap("🗳 Bỏ phiếu")
     assert "các đơn vị khác không thấy lựa chọn này" in phone.card
     assert phone.buttons[:3] == ["Đồng ý", "Không đồng ý", "Không có ý kiến"]
@@ -120,15 +120,12 @@ async def test_a_named_vote_shows_the_present_choice(stage):
     motion = sitting.add(MotionKind.SCORE_TABLE, VotingForm.OPEN)
     await opened(stage, phone, sitting)
 
-    await phone.tap("🗳 Bỏ phiếu")
     assert "Biểu quyết công khai: lựa chọn được ghi cùng tên đơn vị" in phone.card
     await phone.tap("Đồng ý")
-    await phone.tap("Xác nhận")
     assert "Đã ghi nhận biểu quyết của Cục Hải quan" in phone.card
     assert "Lựa chọn hiện tại:\nĐồng ý" in phone.card
     await phone.tap("Bỏ phiếu lại")
     await phone.tap("Không đồng ý")
-    await phone.tap("Xác nhận")
 
     assert "Lựa chọn hiện tại:\nKhông đồng ý" in phone.card
     assert [vote.marks for vote in sitting.open_votes(motion)] == [["no"]]
@@ -199,10 +196,9 @@ async def test_two_quick_presses_do_everything_once(either_stage):
     assert len(sitting.envelopes(motion)) == 1
 
 
-@pytest.mark.parametrize("form", [VotingForm.SECRET, VotingForm.OPEN])
-async def test_a_second_tap_does_not_confirm_the_choice_just_made(stage, form):
+async def test_a_second_tap_does_not_confirm_the_choice_just_made(stage):
     phone, sitting = await ready(stage)
-    motion = sitting.add(form=form)
+    motion = sitting.add()
     await opened(stage, phone, sitting)
     await phone.tap("🗳 Bỏ phiếu")
     stage.mind_reading()
@@ -213,12 +209,11 @@ async def test_a_second_tap_does_not_confirm_the_choice_just_made(stage, form):
     assert "chưa được gửi" in phone.card
     assert "vừa hiện ra" in phone.toast
     assert not sitting.envelopes(motion)
-    assert not sitting.open_votes(motion)
 
     stage.clock.advance(timedelta(milliseconds=200))
     await phone.tap("Xác nhận")
 
-    assert len(sitting.envelopes(motion)) + len(sitting.open_votes(motion)) == 1
+    assert len(sitting.envelopes(motion)) == 1
 
 
 async def test_the_bot_dies_between_choosing_and_confirming(stage):
@@ -583,7 +578,7 @@ async def test_the_written_opinion_that_the_office_entered_is_shown(stage):
 
     units = sitting.units()
     stage.do(enter)
-    await phone.tap("🗳")
+    await phone.tap_data(f"ballot.show:{motion}")
 
     assert "Đã ghi nhận ý kiến bằng văn bản của Cục Hải quan" in phone.card
     assert any("Bỏ phiếu lại" in label for label in phone.buttons)

@@ -154,14 +154,14 @@ async def test_the_person_on_the_roll_is_reminded_and_nobody_else_of_the_unit(st
     sitting.open(minutes=4 * DAYS)
     await stage.later(hours=1)
     text_count = len(officer.texts)
-    assert "Đã mở bỏ phiếu" in leader.text
+    assert "Mời biểu quyết" in leader.text
     await stage.later(days=1)
 
-    assert "Bỏ phiếu: còn 1/1 nội dung" in leader.text
-    assert not any("Bỏ phiếu" in text for text in officer.texts[text_count:])
+    assert "Biểu quyết: Nội dung 1" in leader.text
+    assert not any("Nội dung 1" in text for text in officer.texts[text_count:])
     sitting.cast(motion, VOTER, "no")
     await stage.later(seconds=2)
-    assert "✅ Đã xong: Bỏ phiếu: còn 1/1 nội dung" in leader.texts
+    assert "✅ Đã xong: Biểu quyết: Nội dung 1" in leader.texts
     told = len(leader.texts)
     await stage.later(days=1)
     await stage.later(days=1)
@@ -227,7 +227,7 @@ async def test_a_letter_of_one_motion_that_is_over_says_so(stage):
     await stage.later(hours=2)
     await stage.later(seconds=2)
 
-    assert any(text.endswith("\nĐã kết thúc") for text in phone.texts)
+    assert any(text.startswith("Thông qua quy chế\nĐã kết thúc") for text in phone.texts)
 
 
 async def test_a_vote_among_those_present_asks_no_absent_unit(stage):

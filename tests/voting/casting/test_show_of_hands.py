@@ -79,7 +79,6 @@ async def test_a_unit_is_told_of_its_hand_and_its_own_vote_replaces_it(stage):
     await member.tap("Tự biểu quyết")
     assert "giơ tay: Không đồng ý" in member.card
     await member.tap("Không có ý kiến")
-    await member.tap("Xác nhận")
 
     for marks in (["yes"], None):
         with pytest.raises(OwnVoteStands):
@@ -179,7 +178,6 @@ async def test_a_unit_that_votes_itself_keeps_its_row_and_has_the_chairs_words(s
 
     await member.tap_data(f"ballot.show:{motion}")
     await member.tap("Không có ý kiến")
-    await member.tap("Xác nhận")
     await head.tap_data(f"hands.show:{motion}")
     await head.tap("đã tự chọn")
 

@@ -283,7 +283,7 @@ async def test_a_corrected_list_leaves_no_objection(stage):
 async def test_all_remaining_spares_a_ballot_that_is_being_marked(either_stage):
     hall = await Hall.open(either_stage)
     await hall.customs.tap_data(f"ballot.show:{hall.motion}")
-    await hall.customs.tap("Không đồng ý")
+    await hall.customs.tap_data(hall.customs.data("Không đồng ý").replace(".tap", ".pick"))
     await hall.head.tap("giơ tay đồng ý")
     await either_stage.later(seconds=2)
 
@@ -299,7 +299,7 @@ async def test_a_choice_survives_a_hand_and_holds_the_count_for_a_minute(stage):
     hall = await Hall.open(stage)
     unit = hall.room.unit("Hải quan")
     await hall.customs.tap_data(f"ballot.show:{hall.motion}")
-    await hall.customs.tap("Không đồng ý")
+    await hall.customs.send("không nhất trí")
     hall.room.by(enter_hand, hall.motion, unit, ["yes"])
     await stage.later(seconds=2)
     await hall.ask_for_count()
@@ -426,7 +426,6 @@ async def test_a_unit_that_was_noted_as_gone_still_replaces_its_hand(stage):
 
     await member.tap_data(f"ballot.show:{motion}")
     await member.tap("Không đồng ý")
-    await member.tap("Xác nhận")
     assert room.list_marks(motion)[unit] == ["no"]
 
 

@@ -54,7 +54,7 @@ async def test_the_unit_is_told_and_its_own_vote_replaces_the_opinion(either_sta
     await either_stage.later(seconds=31)
     assert "Đã ghi ý kiến bằng văn bản của đơn vị mình" in absent.text
 
-    for label in ("Nội dung 1", "Bỏ phiếu lại", "Không đồng ý", "Xác nhận"):
+    for label in ("Nội dung 1", "Bỏ phiếu lại", "Không đồng ý"):
         await absent.tap(label)
     complete(room, motion)
     room.close_early(motion)

@@ -174,3 +174,37 @@ async def test_one_that_was_held_back_by_a_warning_keeps_its_duration(stage):
     await head.tap_data(f"voting.open:{room.id}")
 
     assert "10 phút" in head.card
+
+
+def test_options_may_follow_the_question_on_its_line():
+    rng = Random(65)  # noqa: S311 - seeded
+    for _ in range(50):
+        options = rng.sample(["Huế", "18/12", "2,5 triệu", "Sầm Sơn"], rng.randint(2, 4))
+        line = rng.choice([" / ", "; ", "|"]).join(options)
+
+        assert parse(f"Chọn gì? {line}") == parse("\n".join(["Chọn gì?", *options])), line
+    assert parse("Họp 18/12? Hạn 10/12, gấp").options == ()
+
+
+async def test_a_sentence_keeps_its_options(stage):
+    head, previews = await stage.head(), []
+    for text in (
+        "/bieuquyet Họp ở đâu?\nHuế\nVinh",
+        "mở biểu quyết: Họp ở đâu?\nHuế\nVinh",
+        "tạo bình chọn:\nHọp ở đâu?\n- Huế\n- Vinh",
+        "mở biểu quyết Họp ở đâu? Huế / Vinh",
+    ):
+        await head.send("/start")
+        await head.send(text)
+        previews.append(head.card)
+
+    assert previews[0].startswith("Họp ở đâu?\n\n1. Huế\n2. Vinh")
+    assert previews[1:] == previews[:1] * 3
+
+
+@pytest.mark.parametrize("text", ["/poll Họp sáng?", "mở biểu quyết: Họp sáng?", "/vote"])
+async def test_a_member_is_told_who_opens_votes(stage, text):
+    member = await stage.joins("Kho bạc")
+    await member.send(text)
+
+    assert "Cục Thuế" in member.card.partition("\n\n")[0]

@@ -1,0 +1,65 @@
+"""Serve a choice that is typed in answer to a named vote.
+
+It is cast at once only if it can mean nothing else, and is otherwise read back.
+"""
+
+from handlers.intents.current_screen import TypingPlace
+from handlers.intents.typed_confirmations import TypedPress
+from handlers.route import get_route_name, pack, unpack
+from handlers.turn import Turn
+from handlers.voting.casting.choice import BallotPaper, map_choice_labels
+from models.voting.queries.asked_votes import find_unanswered_letter_kind, list_asked_votes
+from models.voting.queries.ballot import BallotState, ballot_state
+from models.voting.rules.typed_choice import find_named_choice, read_opinion
+
+_LONGEST = 120
+_CALLS = ("ballot-open", "ballot-remind")
+_VOTE_SCREENS = ("ballot.show", "ballot.vote", "ballot.sure", "voting.show")
+
+
+def serve_typed_vote(turn: Turn, place: TypingPlace) -> TypedPress | None:
+    """Return the press that a typed choice stands for; None for any other text."""
+    if len(turn.text) > _LONGEST or (place.holds_input and not place.is_ballot):
+        return None
+    opinion = read_opinion(turn.text)
+    if place.asks and not opinion:
+        return None
+    asked = list_asked_votes(turn.session, turn.me, turn.now)
+    state = _choose_ballot(turn, place, asked)
+    if state is None:
+        return None
+    named = find_named_choice(turn.text, map_choice_labels(state, turn.t))
+    choice = opinion if named is None and opinion in state.keys else named
+    line = state.mine[0]
+    # In Zalo a call becomes the screen, and its answers are timed before they get here.
+    letter = (
+        ""
+        if turn.by_zalo
+        else find_unanswered_letter_kind(turn.session, turn.me, turn.chat_id, turn.now)
+    )
+    is_called = letter in _CALLS and not line.voted
+    is_shown = _shows_vote(place, state)
+    is_busy = bool(place.asks) or any(action.style == "primary" for action in place.actions)
+    if choice is None or not (is_called or is_shown or (opinion and not is_busy)):
+        return None
+    is_last = is_called or (is_shown and not letter and not line.voted)
+    is_certain = is_last and named is not None and len(asked) == 1
+    route = "ballot.tap" if is_certain and not (is_busy or turn.by_zalo) else "ballot.pick"
+    token = BallotPaper(turn, state, line).words("pick", [choice])[choice]
+    return TypedPress(pack(route, state.motion_id, line.unit_id, token))
+
+
+def _choose_ballot(turn: Turn, place: TypingPlace, asked: list[int]) -> BallotState | None:
+    """Choose the vote on screen, or else the newest uncast one, if words can answer it."""
+    states = (ballot_state(turn.session, turn.me, motion_id, turn.now) for motion_id in asked)
+    running = [state for state in states if state.takes(turn.now) and state.mine]
+    # Beside a secret ballot the text may be a secret choice, which must not be stored.
+    if not running or any(state.secret for state in running):
+        return None
+    state = min(running, key=lambda vote: (vote.mine[0].voted, not _shows_vote(place, vote)))
+    return state if state.is_one_tap and len(state.mine) == 1 else None
+
+
+def _shows_vote(place: TypingPlace, state: BallotState) -> bool:
+    is_vote = get_route_name(place.route) in _VOTE_SCREENS
+    return is_vote and unpack(place.route)[1][0] == str(state.motion_id)

@@ -1,0 +1,95 @@
+"""A ballot inside another message: the call to a vote of one question, and the head's card."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from handlers.i18n import Translator
+from handlers.layout import Layout, Status
+from handlers.screen import Button, Rows, Screen, button, compose, join_lines
+from handlers.turn import Turn
+from handlers.voting.casting import choice_view
+from handlers.voting.casting import vote_list_and_receipt_view as view
+from handlers.voting.casting.choice import BallotPaper, list_pick_choices
+from models.voting.queries.ballot import BallotState
+
+
+def render_call(turn: Turn, state: BallotState, heading: str) -> Screen:
+    """Ask a voter one question, with its choices if a tap casts them."""
+    t, layout = turn.t, view.describe_motion(state, turn.t)
+    if all(line.voted for line in state.mine):
+        # It is not rewritten again, so it names neither the choice nor the deadline.
+        receipt = button(t("See the vote"), "ballot.show", state.motion_id)
+        recorded = join_lines(*(view.describe_recording(state, line, t) for line in state.mine))
+        return compose(replace(layout, body=recorded), ((receipt,),))
+    layout = replace(
+        view.describe_ballot(state, state.mine[0], t),
+        kind="card",
+        context=t("Ballot of %(unit)s", unit=t.joined([line.name for line in state.mine])),
+        status=Status(heading),
+        ends_at=None,
+    )
+    # Zalo follows the main button by itself, and asks the ballot behind it.
+    if turn.by_zalo or not _fits_other_message(state):
+        return compose(layout, ((_make_vote_button(turn, state),),))
+    rows = (*_list_choices(turn, state), *view.list_subject_links(state, t, state.mine[0]))
+    question = join_lines(choice_view.ask_for_one(state, t), choice_view.list_long_names(rows))
+    return compose(replace(layout, question=question), rows)
+
+
+def render_ended_call(state: BallotState, outcome: str, t: Translator) -> Screen:
+    """Render a call once its vote is over, with the outcome in place of the choices."""
+    layout = replace(
+        view.describe_motion(state, t), status=Status(t("Voting has ended")), body=outcome
+    )
+    return compose(layout, ((button(t("See the vote"), "ballot.show", state.motion_id),),))
+
+
+def add_own_ballot(turn: Turn, board: Screen, state: BallotState) -> Screen:
+    """Add the reader's ballot to a vote's turnout, or her choice once she has voted."""
+    t, layout, rows = turn.t, board.layout or Layout(""), board.rows
+    has_voted = all(line.voted for line in state.mine)
+    # In Zalo the main action is `A`, which the news that all have voted will need for the count.
+    if turn.by_zalo or not has_voted:
+        rows = tuple(map(_demote_reminder, rows))
+    if not has_voted and _fits_other_message(state):
+        choices = _list_choices(turn, state)
+        question = join_lines(
+            t("Ballot of %(unit)s", unit=state.mine[0].name),
+            choice_view.ask_for_one(state, t),
+            not (turn.by_page or turn.by_zalo) and choice_view.list_long_names(choices),
+        )
+        layout, rows = replace(layout, question=question), (*choices, *rows)
+    elif not has_voted:
+        rows = ((_make_vote_button(turn, state),), *rows)
+    elif state.is_one_tap and len(state.mine) == 1:
+        line = state.mine[0]
+        choice = view.format_ballot_choice(state, line.marks or (), t)
+        receipt = t("Recorded for %(unit)s: %(choice)s.", unit=line.name, choice=choice)
+        change = button(
+            t("↩️ Vote again"), "ballot.vote", state.motion_id, line.unit_id, role="link"
+        )
+        layout = replace(layout, body=join_lines(receipt, layout.body))
+        rows = (*rows[:-1], (change,), rows[-1])
+    return replace(board, text=layout.to_text(), layout=layout, rows=rows)
+
+
+def _fits_other_message(state: BallotState) -> bool:
+    """Say whether one list of buttons is the reader's whole ballot."""
+    return state.is_one_tap and len(state.mine) == 1 and len(state.keys) <= view.PER_PAGE
+
+
+def _list_choices(turn: Turn, state: BallotState) -> Rows:
+    line = state.mine[0]
+    tokens = BallotPaper(turn, state, line).words("pick", list_pick_choices(state))
+    return choice_view.list_picks(state, line, tokens, state.keys, turn.t)
+
+
+def _make_vote_button(turn: Turn, state: BallotState) -> Button:
+    return button(turn.t("🗳 Vote"), "ballot.show", state.motion_id, style="primary")
+
+
+def _demote_reminder(row: Sequence[Button]) -> tuple[Button, ...]:
+    return tuple(
+        replace(action, style="", role="link") if action.to.startswith("voting.remind:") else action
+        for action in row
+    )

@@ -1,0 +1,42 @@
+"""Recognise a ballot's choice in a typed message."""
+
+import re
+import unicodedata
+from collections.abc import Mapping
+
+from models.shared.text import fold_text
+from models.voting.rules.motion import ABSTAIN, NO, YES
+
+_COURTESIES = re.compile(r"^(?:(?:dạ|vâng|tôi|toi|em)\b[\s,]*)+|(?:[\s,]+(?:ạ|nhé))+$")
+_AGREE = "(?:dong y|nhat tri|tan thanh)"
+_OPINIONS = {
+    YES: f"{_AGREE}|agree",
+    NO: f"(?:khong|ko) {_AGREE}|disagree",
+    ABSTAIN: "(?:khong|ko)(?: co)? y kien|no opinion",
+}
+
+
+def find_named_choice(text: str, labels: Mapping[str, str]) -> str | None:
+    """Return the key of the only choice whose own words a whole message is, courtesies aside."""
+    typed = _normalize(text)
+    if not any(map(str.isalpha, typed)):
+        return None
+    for words in (typed, _COURTESIES.sub("", typed)):
+        keys = [
+            key
+            for key, label in labels.items()
+            if words in (_normalize(label), fold_text(_normalize(label)))
+        ]
+        if keys:
+            return keys[0] if len(keys) == 1 else None
+    return None
+
+
+def read_opinion(text: str) -> str | None:
+    """Return yes, no or abstain for a message that says only that, in any of the usual words."""
+    words = fold_text(_COURTESIES.sub("", _normalize(text)))
+    return next((key for key, usual in _OPINIONS.items() if re.fullmatch(usual, words)), None)
+
+
+def _normalize(text: str) -> str:
+    return " ".join(unicodedata.normalize("NFC", text).casefold().split()).rstrip(".! ")

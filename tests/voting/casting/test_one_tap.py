@@ -1,0 +1,154 @@
+"""A named vote with one choice is cast by a tap or by its own words, and by nothing less."""
+
+from datetime import timedelta
+from random import Random
+
+import pytest
+
+from models.shared.messaging_tables import Letter
+from models.voting.rules.motion import MotionKind, Option, VotingForm
+from models.voting.rules.typed_choice import find_named_choice, read_opinion
+from models.voting.tables import Envelope, MotionState, OpenVote
+from tests.voting.casting.ballot_helpers import opened, ready
+from tests.voting.sessions import SessionDriver
+
+LABELS = {"yes": "Đồng ý", "no": "Không đồng ý", "o1": "Hà Nam", "o2": "Hạ Nam", "o3": "12"}
+
+
+async def call_voter(stage, form=VotingForm.OPEN, **fields):
+    phone, sitting = await ready(stage)
+    motion = sitting.add(form=form, **fields)
+    await opened(stage, phone, sitting)
+    return phone, sitting, motion
+
+
+def list_marks(stage):
+    return [vote.marks for vote in stage.rows(OpenVote)]
+
+
+def test_only_a_choices_whole_words_name_it():
+    rng = Random(65)  # noqa: S311 - seeded
+    for _ in range(200):
+        key = rng.choice(["yes", "no", "o1", "o2"])
+        words = rng.choice([str, str.upper, str.lower])(LABELS[key])
+        polite = rng.choice(["", "Dạ, ", "tôi "]) + words + rng.choice(["", " ạ", ".", " nhé!"])
+        other = rng.choice(["chưa {}", "{}?", "{} à", "{} không", "nếu {}"]).format(words)
+
+        assert find_named_choice(polite, LABELS) == key, polite
+        assert (find_named_choice(other, LABELS), read_opinion(other)) == (None, None), other
+
+
+@pytest.mark.parametrize(
+    ("text", "key"), [("khong dong y", "no"), ("ha nam", None), ("đông y", None), ("12", None)]
+)
+def test_accents_may_be_left_out_where_no_doubt_remains(text, key):
+    assert find_named_choice(text, LABELS) == key
+
+
+async def test_a_held_button_that_led_to_a_confirmation_still_does(stage):
+    phone, _, motion = await call_voter(stage)
+    await phone.tap_data(f"ballot.show:{motion}")
+    await phone.tap_data(phone.data("Đồng ý").replace("ballot.tap", "ballot.pick"))
+    await phone.tap("Không đồng ý")
+
+    assert list_marks(stage) == []
+
+    await phone.tap("Xác nhận")
+
+    assert list_marks(stage) == [["no"]]
+
+
+async def test_no_tap_casts_a_secret_ballot(stage):
+    phone, _, _ = await call_voter(stage, VotingForm.SECRET)
+    await phone.send("đồng ý")
+    await phone.tap("🗳 Bỏ phiếu")
+    await phone.tap_data(phone.data("Đồng ý").replace("ballot.pick", "ballot.tap"))
+
+    assert stage.rows(Envelope) == []
+
+
+async def test_a_tap_after_the_end_counts_nothing(stage):
+    phone, _, _ = await call_voter(stage)
+    stage.clock.advance(timedelta(hours=1))
+    await phone.tap("Đồng ý")
+
+    assert list_marks(stage) == []
+    assert "09:30" in phone.toast
+
+
+@pytest.mark.by_page_too
+async def test_the_choices_own_words_answer_the_call_and_a_change_is_read_back(either_stage):
+    phone, _, _ = await call_voter(either_stage)
+    await phone.send("đồng ý")
+
+    assert "Lựa chọn hiện tại:\nĐồng ý" in phone.card
+
+    await phone.send("không đồng ý")
+
+    assert "Xác nhận: Không đồng ý" in phone.buttons
+    assert list_marks(either_stage) == [["yes"]]
+
+
+async def test_words_that_fit_two_votes_are_read_back(stage):
+    phone, sitting, _ = await call_voter(stage)
+    sitting.add(form=VotingForm.OPEN)
+    await opened(stage, phone, sitting)
+    await phone.send("đồng ý")
+
+    assert phone.card.startswith("Nội dung 2")
+    assert "Xác nhận: Đồng ý" in phone.buttons
+    assert list_marks(stage) == []
+
+
+async def test_an_options_name_is_a_vote_only_at_its_ballot(stage):
+    options = [Option("a", "Kho bạc"), Option("b", "Thống kê")]
+    phone, _, _ = await call_voter(stage, kind=MotionKind.QUICK, options=options)
+    stage.clock.advance(timedelta(seconds=1))
+    await phone.send("/start")
+    await phone.send("Kho bạc")
+
+    assert list_marks(stage) == []
+
+    await phone.send("/vote")
+    await phone.send("Kho bạc")
+
+    assert list_marks(stage) == [["a"]]
+
+
+async def test_a_double_tap_on_opening_does_not_cast_the_heads_vote(stage):
+    head, _ = await stage.head(), SessionDriver(stage)
+    await head.send("/poll Họp sáng?")
+    stage.mind_reading()
+    await head.tap("công khai")
+    await head.tap("Đồng ý")
+
+    assert list_marks(stage) == []
+
+    stage.clock.advance(timedelta(seconds=1))
+    await head.tap("Đồng ý")
+
+    assert list_marks(stage) == [["yes"]]
+
+
+async def test_the_head_is_told_once_when_the_last_unit_has_voted(either_stage):
+    stage = either_stage
+    head, sitting = await stage.head(), SessionDriver(stage)
+    motion = sitting.add()
+    sitting.open()
+    sitting.cast_all(motion, *["yes"] * 7)
+    await stage.later(seconds=2)
+
+    assert stage.rows(Letter, kind="ballot-complete") == []
+
+    sitting.cast_all(motion, *["yes"] * 8)
+    await stage.later(seconds=2)
+    await stage.restart()
+    await stage.later(seconds=2)
+
+    assert sum("Cả 8 đơn vị đã biểu quyết" in text for text in head.texts) == 1
+
+    for _ in range(2):
+        await head.tap("Kiểm phiếu")
+
+    assert sitting.motion(motion).state is MotionState.CLOSED
+    assert "Thông qua: 8/8 đồng ý." in head.card
