@@ -1,7 +1,8 @@
 # docker build -t thidua-bot .
 # docker run -d --name thidua -p 127.0.0.1:8080:8080 -v thidua:/data -v thidua-keys:/keys \
-#   -e TELEGRAM_TOKEN=… -e PUBLIC_URL=https://… thidua-bot
-# docker exec thidua thidua invite CODE
+#   -e PUBLIC_URL=https://… -e TRUSTED_PROXIES=172.17.0.1 thidua-bot
+# docker exec thidua thidua admin    # prints the set-up link
+# A proxy on the host arrives from Docker's gateway, 172.17.0.1 by default. With only a bot, leave both settings out.
 FROM python:3.13-slim
 
 RUN useradd --system --uid 10001 thidua && install -d -o thidua -m 700 /data /keys

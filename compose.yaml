@@ -2,6 +2,7 @@
 # Put two lines into .env beside this file, then: docker compose up -d
 #   DOMAIN=thidua.example.vn
 #   POSTGRES_PASSWORD=a long one, of letters and digits
+# The one-time set-up link is printed by: docker compose exec thidua thidua admin
 # Further settings go under `environment` below.
 
 services:

@@ -157,7 +157,7 @@ class Config(BaseSettings):
 
     zalo_bot_token: SecretStr | None = Field(
         default=None,
-        description="The token of a Zalo bot (Zalo Bot Manager) that tells people of news.",
+        description="The token of a Zalo bot (Zalo Bot Manager) in which members take part.",
     )
     zalo_bot_monthly: int = Field(
         default=3000,
@@ -310,7 +310,17 @@ class Config(BaseSettings):
     @property
     def has_bot(self) -> bool:
         """Whether members can come through Zalo or Telegram."""
-        return bool(self.telegram_token or self.zalo_bot_token or self.zalo_oa_app_id)
+        return bool(self.telegram_token) or self.has_zalo
+
+    @property
+    def has_zalo(self) -> bool:
+        """Whether a Zalo bot or an Official Account is set up."""
+        return bool(self.zalo_bot_token or self.zalo_oa_app_id)
+
+    @property
+    def has_way_in(self) -> bool:
+        """Whether people at other machines can take part."""
+        return self.has_bot or self.is_page_reachable
 
     @property
     def page_url(self) -> str:

@@ -34,8 +34,16 @@ async def create_invitations(visit: Visit) -> Response:
 
     made, ways = await visit.run(work), _find_ways_in(visit)
     texts = [(invitation, format_plain_invitation(invitation, ways)) for invitation in made]
-    is_local = not visit.load_config().public_url
-    return visit.page("invitations", made=made, texts=texts, is_local=is_local)
+    config = visit.load_config()
+    lacks_zalo = config.has_zalo and not ways.zalo
+    lacks_telegram = bool(config.telegram_token) and not ways.bot_name
+    return visit.page(
+        "invitations",
+        made=made,
+        texts=texts,
+        is_local=not config.has_way_in,
+        lacks_bot_link=lacks_zalo or lacks_telegram,
+    )
 
 
 async def ask_head(visit: Visit) -> Response:

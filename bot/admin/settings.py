@@ -2,8 +2,10 @@
 
 import asyncio
 import json
+import re
 from collections.abc import Mapping
 from functools import partial
+from urllib.parse import quote
 
 from pydantic import SecretStr, ValidationError
 from starlette.exceptions import HTTPException
@@ -14,6 +16,7 @@ from bot.admin.channel_status import confirm_trial_mail, describe_proof
 from bot.admin.connection_checks import SettingsTrial, try_group, try_mail_delivery
 from bot.config import Config
 from bot.files.store import write_durably
+from bot.page.templating import draw_qr_code
 from bot.stored_settings import GROUPS, locate_group
 from handlers.i18n import N_
 from models.people.rules.email_addresses import read_address
@@ -21,6 +24,7 @@ from models.shared.channel_status import forget_proof, load_proof
 from models.shared.text import has_hidden
 
 LONGEST = 2000
+_BOT_TOKEN = re.compile(r"\b\d{5,}:[\w-]{20,}", re.ASCII)
 TITLES = {
     "address": N_("Public address"),
     "mail": N_("E-mail"),
@@ -36,10 +40,10 @@ HINTS = {
     ),
     "mail": N_("Reminders can go out by your office's mail server."),
     "zalo-bot": N_(
-        "For up to 50 people. In Zalo, open Zalo Bot Manager, create a bot and copy its token."
+        "For up to 50 people. Zalo takes no secret ballots: they go by the page, or on paper."
     ),
     "zalo-oa": N_("For a whole province. Its four ZALO_OA_ settings come from developers.zalo.me."),
-    "telegram": N_("In Telegram, send /newbot to @BotFather and copy the token."),
+    "telegram": N_("Vietnam has blocked Telegram since May 2025. Check that the units can use it."),
     "contact": N_(
         "It gets a mail when a connection falls silent. Apple, Google and Mozilla also receive it "
         "with each notification, as their contact."
@@ -78,24 +82,35 @@ def _get_group(visit: Visit) -> str:
     return group
 
 
+def _get_cluster_code(visit: Visit) -> str:
+    """Return the code of the cluster whose set-up has led here, quoted for a URL."""
+    return quote(visit.request.query_params.get("cum", ""), safe="")
+
+
 async def show_groups(visit: Visit) -> Response:
     """List the groups, which are set up, and which have carried messages both ways."""
     config = visit.load_config()
     proofs = await visit.run(
         lambda session: {channel: load_proof(session, channel) for channel in (*GROUPS, "push")}
     )
-    groups = [
-        (
-            group,
+    groups = {
+        group: (
             visit.t(TITLES[group]),
             _is_set(config, group),
             None if group in WITHOUT_PROOF else describe_proof(group, proofs[group], visit.t),
         )
         for group in GROUPS
-    ]
+    }
     push = describe_proof("push", proofs["push"], visit.t) if config.offers_push else None
     lacks_contact = config.lacks_push_contact()
-    return visit.page("settings", groups=groups, push=push, lacks_contact=lacks_contact)
+    return visit.page(
+        "settings",
+        groups=groups,
+        push=push,
+        lacks_contact=lacks_contact,
+        has_way_in=config.has_way_in,
+        cluster_code=_get_cluster_code(visit),
+    )
 
 
 async def show_group(visit: Visit, trial: SettingsTrial | None = None) -> Response:
@@ -118,6 +133,9 @@ async def show_group(visit: Visit, trial: SettingsTrial | None = None) -> Respon
         is_set=_is_set(config, group),
         is_fixed=config.is_fixed(group),
         trial=trial,
+        cluster_code=_get_cluster_code(visit),
+        port=config.web_listen.rpartition(":")[2],
+        qr=draw_qr_code(config.page_url) if group == "address" and config.is_page_reachable else "",
     )
 
 
@@ -139,7 +157,7 @@ async def change_settings(visit: Visit) -> Response:
 
 async def _try_and_save(visit: Visit, config: Config, group: str) -> Response:
     # An empty field clears the secret, so a stored password never goes to a newly typed server.
-    values = {name: visit.get(name) for name in GROUPS[group]}
+    values = {name: _read_setting(name, visit.get(name)) for name in GROUPS[group]}
     if wrong := _find_wrong(config, group, values):
         visit.error = visit.t("Please check “%(field)s”.", field=visit.t(LABELS[wrong]))
         return await show_group(visit)
@@ -152,6 +170,13 @@ async def _try_and_save(visit: Visit, config: Config, group: str) -> Response:
     await asyncio.to_thread(_save, config, group, values)
     await visit.run(partial(forget_proof, channel=group))
     return await show_group(visit, trial)
+
+
+def _read_setting(name: str, typed: str) -> str:
+    """Return a field's value. A bot's token may be pasted with the message that brought it."""
+    is_message = name in ("zalo_bot_token", "telegram_token") and " " in typed
+    match = _BOT_TOKEN.search(typed) if is_message else None
+    return match[0] if match else typed
 
 
 async def _prove_mail(visit: Visit, config: Config) -> Response:

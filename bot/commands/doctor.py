@@ -7,7 +7,6 @@ from dataclasses import dataclass
 from datetime import timedelta
 from functools import partial
 from pathlib import Path
-from urllib.parse import urlsplit
 
 import httpx
 from sqlalchemy.exc import SQLAlchemyError
@@ -21,14 +20,13 @@ from bot.commands.multi_process_checks import check_folders, check_pooling
 from bot.commands.startup_checks import require_free_port
 from bot.commands.status import describe_backup
 from bot.commands.terminal import describe_endangered, describe_public_path, get_translator
-from bot.config import Config, ConfigError, load_config
+from bot.config import Config, ConfigError, is_loopback_url, load_config
 from bot.database import NEWEST, Database
 from bot.disk_space import LOW_BELOW, measure_database_and_disk
 from bot.installation_folder import find_installation_folder, is_relocating, list_endangered_folders
 from bot.notifiers import create_notifiers
 from bot.outbound_proxy import make_client, measure_clock_skew
 from bot.page.public_address import describe_untrusted_certificate, find_proxy_fault
-from bot.page.signing_in.visitor_cookies import LOOPBACK
 from bot.refusals import NewerDatabase, PortTaken, RelocationUnfinished
 from bot.telegram.channel import make_bot, translate_errors
 from bot.telegram.interface import TokenUnknownError, WebhookState
@@ -212,19 +210,19 @@ def _backups(config: Config) -> list[Finding]:
 
 
 async def _page(config: Config) -> list[Finding]:
-    """Check that people can open the page. It may be local only if Telegram is set up."""
+    """Check that people can open the page. It may be local only if a bot is set up."""
     if not config.web_listen:
         return []
     url = config.public_url
     reached = url or t("from this machine only")
     message = t("at http://%(place)s, %(reached)s", place=config.web_listen, reached=reached)
     if not url:
-        mend = t("put an HTTPS proxy before it, and its address into PUBLIC_URL")
-        return [Finding(t("page"), config.telegram_token is not None, message, mend)]
+        mend = t("connect a Zalo or Telegram bot, or put an HTTPS address into PUBLIC_URL")
+        return [Finding(t("page"), config.has_bot, message, mend)]
     if config.public_url_has_path:
         message += "; " + describe_public_path()
-        return [Finding(t("page"), config.telegram_token is not None, message)]
-    if url.startswith("http://") and urlsplit(url).hostname not in {*LOOPBACK, "::1"}:
+        return [Finding(t("page"), config.has_bot, message)]
+    if url.startswith("http://") and not is_loopback_url(url):
         if not config.plain_http:
             message = t("nobody can sign in at %(url)s, as it is not HTTPS", url=url)
             mend = t("use HTTPS, or accept that ballots can be read on the way: PLAIN_HTTP=true")
@@ -257,6 +255,8 @@ def _is_listening(config: Config) -> bool:
 
 
 async def _telegram(config: Config) -> list[Finding]:
+    if config.telegram_token is None and config.has_zalo and config.web_listen:
+        return []
     if config.telegram_token is None and config.web_listen:
         return [Finding(t("token"), good=True, said=t("none: people come by the page"))]
     if config.telegram_token is None:

@@ -95,11 +95,11 @@ def load_page_url_and_bot_name(config: Config, database: Database | None = None)
             name = asyncio.run(_bot_name(config))
         if not name:
             print_line(t("Telegram does not answer: the codes are without its links."), to=err)
-    if database and (config.zalo_bot_token or config.zalo_oa_app_id):
+    if database and config.has_zalo:
         zalo = asyncio.run(_fetch_zalo_link(config, database))
         if not zalo:
             print_line(t("Zalo does not answer: the codes are without its link."), to=err)
-    if not (config.is_page_reachable or config.has_bot):
+    if not config.has_way_in:
         local = t(
             "PUBLIC_URL is not set in .env: the links and QR codes open on this machine only."
         )

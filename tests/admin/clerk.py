@@ -23,7 +23,8 @@ async def served(stage, folder, **settings):
     stage.config = Config(_env_file=None, **settings).placed(folder)
     stage.wires = []
     database, clock = stage.database, stage.clock
-    services = Services(stage.config, database, stage.store, clock, AdminVisits(database, clock))
+    visits, contacts = AdminVisits(database, clock), stage.app.dispatcher.notifier_contacts
+    services = Services(stage.config, database, stage.store, clock, visits, str, contacts)
     site = Site(
         database, stage.page, stage.app.accept, stage.keys, clock,
         store=stage.store, more_routes=list_admin_routes(services),

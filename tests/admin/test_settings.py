@@ -81,7 +81,7 @@ async def test_the_address_is_tried_and_invitations_link_to_it(admin):
     codes = await admin.invite()
 
     assert f"{silent}/vao#{codes[0]}" in admin.words
-    assert "trên máy này" not in admin.words
+    assert "chỉ mở được trên máy này" in admin.words
 
 
 async def test_a_zalo_bot_is_asked_who_it_is(admin, monkeypatch):

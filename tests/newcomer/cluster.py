@@ -69,7 +69,7 @@ class Cluster:
         """Each year's dossier as it was fetched last."""
         self.homes_changed_overnight = 0
         self._codes, self._read, self._nights = {}, Counter(), 0
-        self._config = Config(_env_file=None).placed(folder)
+        self._config = Config(_env_file=None, public_url="https://thidua.example.vn").placed(folder)
         self._site = self._make_site()
         self.admin = self._make_user("")
 

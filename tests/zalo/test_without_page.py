@@ -5,6 +5,7 @@ from models.voting.queries.secret_ballot_access import must_use_paper
 from models.voting.rules.motion import MotionKind, Option, VotingForm
 from models.voting.tables import Motion, MotionState
 from tests.notifications.mail_helpers import opens_a_period
+from tests.voting.conference.chairing import Hall
 from tests.voting.room import SparseSitting
 from tests.zalo.zalo_chat_helpers import start
 
@@ -54,17 +55,22 @@ async def test_only_a_voter_without_telegram_and_the_page_calls_for_paper(either
 async def test_a_secret_vote_goes_to_paper_and_is_counted_in_zalo(stage):
     teller, head = await join_in_zalo(stage), await stage.head()
     sitting = SparseSitting(stage)
-    sitting.add(form=VotingForm.SECRET)
+    motion_id = sitting.add(form=VotingForm.SECRET)
     await head.tap_data(f"voting.open:{sitting.id}")
 
     assert "chỉ dùng Zalo nên sẽ bỏ phiếu kín bằng phiếu giấy" in head.card
 
     await head.tap("Mở")
     await wait_for_notification(stage)
+    await teller.choose("Kiểm phiếu")
+    await teller.send("8 8 0 8 0 0")
+    await teller.choose("Xác nhận")
+    await head.tap_data(f"tellers.show:{motion_id}")
+    await head.tap_data(f"tellers.unanimous:{motion_id}:8")
+    await head.tap_data(f"tellers.close:{motion_id}")
 
-    assert "Mời đồng chí kiểm phiếu giấy" in teller.last
     (motion,) = stage.rows(Motion)
-    assert (motion.form, motion.state) == (VotingForm.PAPER, MotionState.OPEN)
+    assert (motion.form, motion.state) == (VotingForm.PAPER, MotionState.CLOSED)
     assert not motion.public_key
 
 
@@ -84,3 +90,32 @@ async def test_a_secret_ranking_is_not_offered_but_an_open_one_is(stage):
         VotingForm.SECRET: MotionState.DRAFT,
         VotingForm.OPEN: MotionState.OPEN,
     }
+
+
+async def test_a_conference_elects_on_paper_and_does_not_offer_phones(stage):
+    await join_in_zalo(stage)
+    hall = Hall(stage, await stage.head())
+    await hall.arrive()
+    await hall.follow("Có mặt đủ 8")
+    await hall.tap("bầu tự do")
+
+    assert hall.manners == ["Giơ tay", "✅ Phiếu giấy"]
+
+    await hall.follow("Mở bầu")
+
+    assert [motion.form for motion in hall.open_motions] == [VotingForm.PAPER]
+
+
+async def test_new_deadlines_are_told_with_their_dates(stage):
+    zalo = await start(stage)
+    working, reminded = await zalo.join("Kho bạc"), await zalo.join("Hải quan", agrees=False)
+    stage.address = ""
+    await zalo.restart()
+    head = await stage.head()
+    await head.tap_data("schedule.show:1")
+    await head.send("25/12/2026")
+    await head.tap("Dùng các thời hạn này")
+    await wait_for_notification(stage)
+
+    assert "Hội nghị tổng kết: 08:00 thứ Sáu 25/12/2026" in working.last
+    assert "Tự chấm điểm, 17:00 ngày 03/12/2026" in reminded.last

@@ -3,11 +3,10 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-import segno
 from markupsafe import Markup
 
 from bot.page.signing_in.destination import Arrival
-from bot.page.templating import render_template
+from bot.page.templating import draw_qr_code, render_template
 from handlers.i18n import Translator
 from models.people.queries.logins import SignIn
 from models.people.queries.zalo_consent import ZaloLink
@@ -106,8 +105,7 @@ class Devices:
 
     def draw_qr(self) -> Markup:
         """Draw the link for the other device. The code is its fragment, which no log sees."""
-        qr = segno.make_qr(f"{self.place}/vao#{self.code}", error="m")
-        return Markup(qr.svg_inline(light="white", omitsize=True))  # noqa: S704 - only paths
+        return draw_qr_code(f"{self.place}/vao#{self.code}")
 
 
 def render_devices(shown: Devices, t: Translator) -> str:
