@@ -119,3 +119,17 @@ async def test_new_deadlines_are_told_with_their_dates(stage):
 
     assert "Hội nghị tổng kết: 08:00 thứ Sáu 25/12/2026" in working.last
     assert "Tự chấm điểm, 17:00 ngày 03/12/2026" in reminded.last
+
+
+async def test_a_head_in_zalo_is_warned_of_paper_and_led_to_the_page_at_the_machine(stage):
+    zalo = await start(stage)
+    stage.address = ""
+    await zalo.restart()
+    head = await zalo.accept_invitation(stage.code_for("Cục Thuế"), "head")
+    await head.send("/bieuquyet Góp 2 triệu?")
+
+    assert "bằng phiếu giấy" in await head.choose("kín")
+    assert [motion.state for motion in stage.rows(Motion)] == [MotionState.DRAFT]
+    assert "mở trang trên máy tính để in" in await head.send("A")
+    assert [motion.form for motion in stage.rows(Motion)] == [VotingForm.PAPER]
+    assert "trên máy tính đang chạy bot" in await head.send("đăng nhập")

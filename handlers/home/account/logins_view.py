@@ -59,11 +59,12 @@ def describe_login_code(code: str, page: str, bot: str, t: Translator) -> Markup
     plain = code.replace("-", "")
     return join_paragraphs(
         t("Your code: <code>%(code)s</code>", code=code),
-        page
-        and join_lines(
+        join_lines(
             t("In a browser, on the phone or a computer, open:"),
             Markup("{}/vao#{}").format(page, plain),
-        ),
+        )
+        if page
+        else t("To use the page, enter it on the computer that runs the bot."),
         bot
         and join_lines(
             t("In Telegram press this, or send the code to the bot:"),

@@ -5,6 +5,8 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 
+from markupsafe import Markup
+
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.field_kinds import ForOthers, OwnDraft
@@ -262,8 +264,15 @@ def open_votes(
         len(plan.versions),
     )
     if any(draft.is_moved_to_paper for draft in plan.list_chosen(state)):
-        notice = turn.t("Changed to paper. Print the ballots and hand them out.")
+        notice = announce_paper(turn)
     return follow_session(turn, session_id).with_notice(notice)
+
+
+def announce_paper(turn: Turn) -> Markup:
+    """Say that the votes have moved to paper, and that their ballots must be printed."""
+    if turn.by_zalo:
+        return turn.t("Changed to paper. Print the ballots from the page, and hand them out.")
+    return turn.t("Changed to paper. Print the ballots and hand them out.")
 
 
 @on.act("voting.hands")

@@ -47,7 +47,7 @@ def move_to_paper(turn: Turn, session_id: int, opens: bool = False) -> Screen:
     screen = preview or follow_session(turn, session_id)
     if not turn.by_zalo:  # it carries no files
         screen = screen.with_files(_make_ballots(turn, session_id))
-    return screen.with_notice(turn.t("Changed to paper. Print the ballots and hand them out."))
+    return screen.with_notice(opening.announce_paper(turn))
 
 
 @on.show("voting.ballots", needs="file")
