@@ -255,10 +255,9 @@ def _is_listening(config: Config) -> bool:
 
 
 async def _telegram(config: Config) -> list[Finding]:
-    if config.telegram_token is None and config.has_zalo and config.web_listen:
-        return []
     if config.telegram_token is None and config.web_listen:
-        return [Finding(t("token"), good=True, said=t("none: people come by the page"))]
+        by_page = Finding(t("token"), good=True, said=t("none: people come by the page"))
+        return [] if config.has_zalo else [by_page]
     if config.telegram_token is None:
         return [
             Finding(
