@@ -2,7 +2,7 @@
 
 from bot.playground.telegram.user_actions import migrate_to_supergroup, press_button, set_member
 from models.people.tables import Cluster
-from models.shared.messaging_tables import Card, ZaloGroup
+from models.shared.messaging_tables import Card
 from tests.bot.group_helpers import LINK, Group, linked
 from tests.databases import OTHER_CLUSTER
 from tests.meetings.meetings import TITLE, Gathering
@@ -263,8 +263,12 @@ async def test_the_group_is_told_of_a_deadline_by_day_and_reminded_of_it(either_
 
 
 async def test_news_that_the_cluster_has_switched_off_stays_off_in_telegram(stage):
-    _, group = await linked(stage)
-    stage.do(lambda session: session.add(ZaloGroup(cluster_id=1, muted="reminders")))
+    head, group = await linked(stage)
+    await head.tap_data("zalo.show:1")
+
+    assert "nhóm Telegram" in head.card
+
+    await head.tap_data("zalo.switch:1:reminders:0")
     stage.open_period()
     Gathering(stage)
     await stage.settle()

@@ -15,6 +15,7 @@ from models.people.queries.delivery_settings import find_group_restriction
 from models.people.refusals import NotForYou
 from models.people.tables import Cluster
 from models.scoring.queries.progress_board import cluster_of_group, latest_period, load_board
+from models.voting.actions.vote_messages import repost_open_calls
 from models.voting.queries.open_votes import list_open_vote_progress
 
 
@@ -36,6 +37,7 @@ def link_group_chat(turn: Turn) -> Screen:
     current = turn.me.seat
     chosen = current if current in seats and current else seats[0]
     act.link_group(turn.session, turn.me, chosen.cluster_id, turn.chat_id, turn.now)
+    repost_open_calls(turn.session, chosen.cluster_id, turn.now)
     return replace(_show_status(turn, turn.session.get_one(Cluster, chosen.cluster_id)), below=True)
 
 

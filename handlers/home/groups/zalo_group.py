@@ -36,9 +36,10 @@ def _preview(turn: Turn, cluster_id: int, topic: PostTopic, right: Right) -> str
 @on.show("zalo.show")
 def show_zalo_group(turn: Turn, cluster_id: int) -> Screen:
     """Show whether the group is linked, and which kinds of post it gets."""
-    access.require(turn.me, cluster_id, Right.RUN)
+    cluster = access.cluster_for(turn.session, turn.me, cluster_id, Right.RUN)
+    has_telegram = cluster.group_chat_id is not None
     group = load_group(turn.session, cluster_id)
-    return view.render_group(group, turn.t, can_join=_can_join(turn))
+    return view.render_group(group, turn.t, can_join=_can_join(turn), has_telegram=has_telegram)
 
 
 @on.act("zalo.code")

@@ -42,7 +42,9 @@ _PROBLEMS = {
 }
 
 
-def render_group(group: GroupState, t: Translator, *, can_join: bool) -> Screen:
+def render_group(
+    group: GroupState, t: Translator, *, can_join: bool, has_telegram: bool = False
+) -> Screen:
     """Show the state of the link, and the kinds of post."""
     cluster_id = group.cluster_id
     if not group.is_linked:
@@ -71,11 +73,16 @@ def render_group(group: GroupState, t: Translator, *, can_join: bool) -> Screen:
         "Nothing is posted from 21:00 to 7:00, and news that comes together shares one post. "
         "Unpublished points, codes and ballots never appear in the group."
     )
+    in_telegram = t(
+        "These switches also hold for the Telegram group, except that it always gets votes, "
+        "their results and checkpoints."
+    )
     layout = Layout(
         t("Zalo group"),
         status=status,
         body=body,
-        entries=topics if can_join or group.is_linked else (),
+        entries=topics if can_join or group.is_linked or has_telegram else (),
+        footnote=in_telegram if has_telegram else "",
         details=Details(t("What the bot keeps to"), manners) if can_join else None,
     )
     rows = tuple((action,) for action in _list_actions(group, t, can_join=can_join))

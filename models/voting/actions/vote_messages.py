@@ -7,9 +7,10 @@ from typing import Any
 from sqlalchemy import update
 from sqlmodel import Session, col, select
 
+from models.people.outbox import make_group_key
 from models.people.tables import Mandate
 from models.record.rules import SHORT
-from models.shared.messaging_tables import Letter
+from models.shared.messaging_tables import Letter, LetterState
 from models.voting.queries.motion import list_session_motions
 from models.voting.queries.record import find_record_head
 from models.voting.rules.motion import VotingForm
@@ -63,6 +64,19 @@ def make_checkpoint_params(session: Session, motion: Motion) -> dict[str, Any]:
     seq, head = find_record_head(session, motion.cluster_id, year)
     digits = 2 * SHORT if motion.state is MotionState.OPEN else SHORT
     return {"year": year, "seq": seq, "checkpoint": f"{seq}:{head[:digits]}"}
+
+
+def repost_open_calls(session: Session, cluster_id: int, now: datetime) -> None:
+    """Have the calls of the open votes sent to the cluster's newly linked Telegram group."""
+    openings = select(Motion.session_id, Motion.opening).where(
+        Motion.cluster_id == cluster_id, Motion.state == MotionState.OPEN
+    )
+    keys = [
+        make_group_key("ballot-opened", f"{agenda}:{opening}", cluster_id)
+        for agenda, opening in session.exec(openings)
+    ]
+    calls = update(Letter).where(col(Letter.key).in_(keys))
+    session.execute(calls.values(state=LetterState.WAITING, not_before=now))
 
 
 def has_voter_news(session: Session, motion: Motion) -> bool:

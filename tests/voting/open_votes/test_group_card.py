@@ -43,6 +43,32 @@ async def open_named_vote(stage):
     return sitting, motion
 
 
+async def test_ten_units_decide_in_thirteen_acts_and_two_posts(stage):
+    group, phones = await gather_cluster(stage, 10)
+    head, first_update = phones[0], stage.offset
+    await group.says(head, f"/bieuquyet {QUESTION}")
+    await head.tap(OPEN)
+    for phone in phones[:9]:
+        await group.press(phone, "Đồng ý")
+    await stage.later(seconds=5)
+
+    assert phones[1].toast == "Đã ghi cho k3-u01: Đồng ý. Muốn đổi, bấm lựa chọn khác."
+    assert "9/10 đơn vị\nChưa bỏ phiếu (1): k3-u09" in group.last
+    assert "đồng ý" not in group.last.lower()
+
+    await group.press(phones[9], "Không đồng ý")
+    await stage.later(seconds=5)
+    await head.tap("Kiểm phiếu")
+    await stage.later(seconds=5)
+    await stage.later(hours=5)
+    _, call, result = group.posts
+
+    assert stage.offset - first_update == 13
+    assert f"{QUESTION}\nThông qua: 9/10 đồng ý, 1 không đồng ý." in result.data["text"]
+    assert "Thông qua: 9/10 đồng ý" in call.data["text"]
+    assert list_buttons(call) == []
+
+
 async def test_thirty_units_count_once_with_their_last_choice_whatever_arrives(either_stage):
     stage, rng = either_stage, Random(65)  # noqa: S311 - the same order each time
     group, phones = await gather_cluster(stage, 30)
@@ -104,13 +130,22 @@ async def test_presses_without_the_right_count_nothing_and_say_why(stage):
     await voter.tap_data(f"ballot.show:{motion}")
     await group.press(voter, "Không đồng ý")
 
-    assert "Không đồng ý" in voter.card, "her private ballot has become the receipt"
+    assert "không đồng ý" in voter.card.lower(), "her private ballot has become the receipt"
 
     stage.clock.advance(stage.rows(Motion)[0].closes_at - stage.clock())
     await group.forges(voter, agree)
 
     assert voter.toast.startswith(NOT_COUNTED)
     assert [vote.marks for vote in stage.rows(OpenVote)] == [["no"]]
+
+
+async def test_a_group_that_is_linked_during_a_vote_gets_its_card(stage):
+    await stage.head()
+    await open_named_vote(stage)
+    head, group = await linked(stage)
+    await group.press(head, "Đồng ý")
+
+    assert [vote.marks for vote in stage.rows(OpenVote)] == [["yes"]]
 
 
 async def test_whoever_votes_for_two_units_is_sent_to_the_private_chat(stage):
