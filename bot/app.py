@@ -25,6 +25,7 @@ from bot.files.store import Store
 from bot.jobs.clock_steps import PAUSE_AFTER_STEP, ClockRepair
 from bot.jobs.dead_processes import find_jobs_with_work
 from bot.jobs.issued_papers import PaperKeeper
+from bot.jobs.lost_replies import CHECK_REPLIES_EVERY, LossyChannel, ask_again
 from bot.jobs.maintenance import HEARTBEAT_EVERY, Upkeep
 from bot.jobs.reminders import ReminderJobs
 from bot.jobs.vote_counting import VoteCounter
@@ -204,6 +205,9 @@ class App:
             "traffic": (self.traffic.store, repeat_every(STORED_EVERY)),
             "notify": (notifications.send_due, repeat_every(SECOND)),
         }
+        if isinstance(zalo, LossyChannel):
+            repeat = partial(ask_again, zalo, self.card_sender, self.holder)
+            self._periodic["replies"] = (repeat, repeat_every(CHECK_REPLIES_EVERY))
         self.jobs = Scheduler(clock_repair.request, PAUSE_AFTER_STEP)
         self._effects: set[asyncio.Task[None]] = set()
 

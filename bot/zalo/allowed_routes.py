@@ -25,11 +25,14 @@ HOME = "home.show"
 OFFERED = frozenset({*ROUTES, *ACTS, *IDEMPOTENT_ACTS} - NEEDS.keys())
 _LIGHT = re.compile(
     r"(ask|evidence|filing|home|invited|join|reminders|settings|sheetfiles)\.\w+"
-    r"|(sheet|report|ballot)\.(?!submit|withdraw|given|cast|tap)\w+"
+    r"|(sheet|report|ballot)\.(?!submit|withdraw|given|cast)\w+"
     r"|\w+\.(remind|pick|undo)"
-    r"|rollcall\.(here|leave)|hands\.object|announce\.seen|ways\.code"
+    r"|chair\.(rules|add)|voting\.all|rollcall\.(here|leave)|hands\.object|announce\.seen|ways\.code"
 )
-"""Actions that only remind, or change the writer's own draft or reply, which she can put right."""
+"""Actions that only remind, or change the writer's own draft or reply, which she can put right.
+
+`ballot.tap` is among them because a letter never casts by it: the choice is read back first.
+"""
 BINDING = frozenset(name for name in OFFERED - ROUTES.keys() if not _LIGHT.fullmatch(name))
 """Every other action binds, so a new one is guarded against slips and repeated letters."""
 

@@ -27,10 +27,11 @@ from bot.clock import Clock
 from bot.database import TRANSIENT, Database
 from bot.logs import LOG, log_error
 from bot.notifications.queue import load_letters
-from bot.sending.cards import lock_or_create_card
+from bot.sending.cards import CardDelivery, lock_or_create_card
 from bot.sending.styled_text import split_message
 from bot.zalo import notification_text
 from bot.zalo.quota import Quota, find_pause, record_accepted
+from bot.zalo.repeated_questions import list_silent_chats, repeat_question
 from bot.zalo.text_menu import LONGEST, Prompt, strip_tags
 from handlers.home.zalo_wording import load_zalo_translator
 from handlers.turn import Turn
@@ -92,6 +93,31 @@ class ZaloChats(TextOnlyChannel):
     async def download_file(self, chat: int, file: str) -> bytes:
         """Download a photo or a document by its address."""
         return await self._messengers[(await self._find(chat)).kind].fetch(file)
+
+    async def list_silent_chats(self) -> list[int]:
+        """List the chats from which a meeting has waited too long for an answer."""
+        if not self._messengers:
+            return []
+        find = partial(list_silent_chats, quota=self._quota, now=self._clock())
+        return await self._database.run(find)
+
+    async def repeat_question(self, chat: int, holder: str) -> CardDelivery | None:
+        """Store and claim a chat's question once more, if it is still open."""
+
+        def repeat(session: Session) -> CardDelivery | None:
+            turn = self._make_turn(session, chat)
+            return turn and repeat_question(turn, lock_or_create_card(session, chat), holder)
+
+        return await self._database.run(repeat)
+
+    def _make_turn(self, session: Session, chat: int) -> Turn | None:
+        """Return the turn in which the bot writes unasked; None if nobody works in that chat."""
+        now = self._clock()
+        person = access.find_actor(session, chat, local_date(now))
+        if person is None or not person.everywhere:
+            return None
+        t = load_zalo_translator(person.locale)
+        return Turn(session, now, t, SystemRandom(), "", chat, person=person, page=self._page)
 
     async def _find(self, chat: int) -> ZaloLink:
         link = await self._database.run(partial(find_reply_address, chat=chat))
@@ -166,16 +192,14 @@ class ZaloChats(TextOnlyChannel):
         notification: Notification,
         letters: tuple[int, ...],
     ) -> notification_text.Outgoing:
-        now = self._clock()
-        person = access.find_actor(session, chat, local_date(now))
-        if person is None or not person.everywhere:
+        turn = self._make_turn(session, chat)
+        if turn is None:
             return notification_text.Outgoing(notification.text, notification.bold)
-        card, t = lock_or_create_card(session, chat), load_zalo_translator(person.locale)
-        turn = Turn(session, now, t, SystemRandom(), "", chat, person=person, page=self._page)
+        card = lock_or_create_card(session, chat)
         items = [notification_text.read_summary(notification.text, self._page)]
         if rows := load_letters(session, letters):
             items = notification_text.collect_news(turn, rows)
-        can_reply = self._quota.allows_reply(session, kind, now)
+        can_reply = self._quota.allows_reply(session, kind, turn.now)
         return notification_text.prepare_message(turn, card, items, can_reply=can_reply)
 
     # -- what Zalo lacks ----------------------------------------------------------------------

@@ -6,6 +6,7 @@ message just to be opened. A question is named by the route that shows it.
 
 from collections.abc import Iterable
 from dataclasses import replace
+from itertools import chain
 
 from markupsafe import Markup
 
@@ -18,6 +19,7 @@ from handlers.screen import Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
 from handlers.voting.casting.ballot import show_ballot
 from handlers.voting.casting.witnessing import show_hands_to_witness
+from handlers.voting.next_screen import find_chair_screen
 from handlers.voting.voters_view import list_voter_lines
 from models.meetings.queries.rollcall import load_roll_call
 from models.shared.refusals import Refusal
@@ -33,6 +35,7 @@ from models.voting.queries.voters import find_opening_notes
 
 ANSWERS = ("rollcall.here", "ballot.cast", "ballot.tap", "hands.confirm")
 """The actions that settle a question."""
+CHAIR = "chair.show"
 _ASKED_BY = {
     "rollcall.here": "rollcall.show",
     "hands.check": "hands.check",
@@ -117,7 +120,7 @@ def point_to_secret_ballots(turn: Turn, questions: Iterable[str]) -> Markup:
 
 
 def ask_next_question(turn: Turn, answer: str, receipt: Screen, waiting: Iterable[str]) -> Screen:
-    """Return the receipt of an answer, above the next question if one is open."""
+    """Return the receipt of an answer, above the next open question or the chair's screen."""
     clusters = [seat.cluster_id for seat in turn.me.seats]
     running = list_followed_sessions(turn.session, clusters, turn.now)
     questions = dict.fromkeys(
@@ -125,7 +128,8 @@ def ask_next_question(turn: Turn, answer: str, receipt: Screen, waiting: Iterabl
     )
     secret = point_to_secret_ballots(turn, questions)
     screens = (render_question(turn, question) for question in questions)
-    following = next(filter(None, screens), None)
+    chairing = (find_chair_screen(turn, number) for number in running)
+    following = next(filter(None, chain(screens, chairing)), None)
     if following is None:
         if secret:  # which is where the receipt's main button would lead
             rows = tuple(row for row in receipt.rows if row[0].style != "primary")

@@ -12,13 +12,18 @@ from sqlmodel import Session
 
 from bot.channel import BoldRuns, NothingToSend
 from bot.notifications.queue import render_alert
-from bot.sending.cards import lock_or_create_card
+from bot.sending.cards import is_drawn_today, lock_or_create_card
 from bot.sending.screen_json import serialize_screen
 from bot.sending.styled_text import drop_middle_lines, measure_markup, split_bold
 from bot.turns.routing import render_card_route
 from bot.zalo import allowed_routes
 from bot.zalo.keywords import PlainAnswer
-from bot.zalo.meeting_questions import name_question, point_to_secret_ballots, render_question
+from bot.zalo.meeting_questions import (
+    CHAIR,
+    name_question,
+    point_to_secret_ballots,
+    render_question,
+)
 from bot.zalo.numbering_escape import reword_lines_resembling_options
 from bot.zalo.text_menu import WAY_ON, Prompt, compose_prompt, is_code, write_unkeyed_text
 from handlers.home import zalo_view as view
@@ -126,6 +131,8 @@ def prepare_message(turn: Turn, card: Card, news: Sequence[News], *, can_reply: 
     if secret:
         route = next(iter(allowed_routes.list_linked_routes(secret, turn.page)), called[0])
         return _offer(turn, card, before, text, route, is_offered=False)
+    if can_reply and (step := _render_chair_screen(turn, card, news)):
+        return _ask(turn, card, before, step.with_notice(text))
     if _is_at_work(card, before, news[-1], turn.now):
         card.screen = before.interrupt().store_in(card.screen)
         return Outgoing(*split_bold(reword_lines_resembling_options(text, "", turn.t)))
@@ -160,6 +167,15 @@ def _render_questions(
         if screen and all(_name_matter(screen) != _name_matter(x) for x in screens.values()):
             screens[question] = screen
     return screens
+
+
+def _render_chair_screen(turn: Turn, card: Card, news: Sequence[News]) -> Screen | None:
+    """Return the chair's next step, if she is at her screen and the news are of its votes."""
+    are_of_votes = all(item.route.startswith(("voting.", "results.", "chair.")) for item in news)
+    if not (are_of_votes and card.route.startswith(CHAIR) and is_drawn_today(card, turn.now)):
+        return None
+    screen = allowed_routes.drop_page_buttons(turn, render_card_route(turn, card))
+    return replace(screen, text=screen.text[len(screen.notice) :].lstrip(), notice=Markup())
 
 
 def _name_matter(screen: Screen) -> tuple[str, tuple[str, ...]]:

@@ -12,7 +12,7 @@ CHOICE = Markup("<key>")
 """Begins the line of a real choice. Like any other tag, it is not sent."""
 _SIGNS = r"(?:<[^>]*>|&#?\w+;|[^\w\n<&“])*"
 _LETTERED = re.compile(rf"({_SIGNS})(?:[A-Za-z][.)](?=\s|<|$)|([A-HJ-Z]\.\d))")
-_ABOUT_CRITERIA = ("sheet", "evidence.", "filing.", "approval.", "workbook.")
+_ABOUT_CRITERIA = ("sheet", "evidence.", "filing.", "approval.", "workbook.", "appraisal.")
 
 
 def reword_lines_resembling_options(text: Markup, route: str, t: Translator) -> Markup:

@@ -52,6 +52,8 @@ BRIEF, SHORTEST_TITLE = 300, 80
 LETTERS = "ABCDEGHLMNPQRSTUVY"
 """The options' letters, without those that Telex changes or that mean something (K: “không”, X)."""
 WAY_ON = LETTERS[0]
+MOST_KEYS = 45
+"""Half of the codes, so that a message never takes one of the message before it."""
 LABEL, OPTION_LABEL = 70, 110
 SHORT_LINES, SHORT_LABEL = 6, 16
 """More lines than that, all of labels no longer than this, are run together."""
@@ -105,6 +107,8 @@ class Prompt:
     """The routes of the ballots to which the text links."""
     chosen: str = ""
     """The key that the person sent last."""
+    repeats: int = 0
+    """How often the bot has written again, because no answer came."""
 
     @classmethod
     def from_stored(cls, stored: StoredScreen) -> Self:
@@ -250,7 +254,9 @@ def compose_prompt(
     message, bold = _fit(body, "\n" if is_brief else "\n\n", ending, rest)
     warnings = shorten_text("\n".join([*earlier, *fresh]), LONGEST_NOTICE)
     ballots = [route for route in list_linked_routes(message, page) if route.startswith("ballot.")]
-    return replace(prompt, text=message, bold=bold, warnings=warnings, ballots_linked=ballots)
+    return replace(
+        prompt, text=message, bold=bold, warnings=warnings, ballots_linked=ballots, repeats=0
+    )
 
 
 def write_unkeyed_text(screen: Screen, *, is_brief: bool = False) -> Markup:
@@ -404,11 +410,9 @@ def _assign_keys(
     }
     way_on = _find_way_on(buttons, words, t, is_taken=WAY_ON in taken)
     keyed: dict[str, Button] = {}
-    for button in buttons:
+    for button in buttons[:MOST_KEYS]:
         if _needs_code(button, is_doubted=before.is_doubted):
-            if not (key := standing.get(button.to, "")):
-                codes += 1
-                key = f"X{10 + codes * 37 % 90}"  # 37 and 90 are coprime: all 90 come in turn
+            key = ""
         elif button is way_on:
             key = WAY_ON
         elif (word := words.get(button.to)) is None:
@@ -417,8 +421,12 @@ def _assign_keys(
             continue  # a photo goes to the item just answered by itself
         else:
             key = next(letters, "") if word in keyed else word.value
-        if key:
-            keyed[key] = button
+        key = key or standing.get(button.to, "")  # a long list goes on with codes
+        while not key:
+            codes += 1
+            code = f"X{10 + codes * 37 % 90}"  # 37 and 90 are coprime: all 90 come in turn
+            key = "" if code in before.options else code
+        keyed[key] = button
     prompt = replace(
         before,
         options=_map_options(keyed, words, screen, t),

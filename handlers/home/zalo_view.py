@@ -147,6 +147,11 @@ def warn_of_repeated_letter(t: Translator) -> Markup:
     return t("⚠️ The same letter came twice in a row, so the step below has not been taken yet.")
 
 
+def say_answer_missing(t: Translator) -> Markup:
+    """Head a question that is asked again."""
+    return t("⏳ Your answer has not arrived. If you have sent it, please send it again.")
+
+
 def ask_for_letter(t: Translator) -> Markup:
     """Answer a yes to “is there any of these?”."""
     return t("Which one? Please send its letter.")
@@ -189,8 +194,6 @@ def is_checkpoint(line: str) -> bool:
 
 def point_to_earlier_news(page: str, t: Translator) -> Markup:
     """Stand in for the letters that do not fit into a notification."""
-    if not page:
-        return t("There is more news. Send <b>MENU</b> to see what is to be done.")
     return t("Earlier messages are on the page: %(page)s", page=page)
 
 

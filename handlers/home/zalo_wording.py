@@ -22,7 +22,7 @@ REWORDED = {
         "If one is wrong, send its letter before the minutes are issued."
     ),
     "Please press “Received” so that the sender knows.": N_(
-        "Please confirm on the page that you have received this."
+        "Please confirm that you have received this."
     ),
     "Nothing is saved yet. If this is right, press the button.": N_("Nothing is saved yet."),
     "To confirm, please press “%(label)s”.": N_("To confirm, please choose “%(label)s”."),
@@ -31,7 +31,7 @@ REWORDED = {
         "Nothing was changed. To change it, send “change”."
     ),
     "To give one unit more time, press its name on the board.": N_(
-        "One unit is given more time on the page, under its name on the board."
+        "To give one unit more time, choose its name on the board."
     ),
     "Press the button, or type the points, 0 to %(max)s.": N_(
         "Send a letter, or the points, 0 to %(max)s."

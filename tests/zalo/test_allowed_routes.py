@@ -35,7 +35,11 @@ ON_THE_PAGE = {
     """,
     "personal data": "personal.file personal.show",
 }
-ONLY_DESCRIBE_FILES = {"report.review"}
+ONLY_DESCRIBE_FILES = {
+    *(f"dossier.{verb}" for verb in ("correct", "detail", "details", "paper", "receipt", "show")),
+    "honours.sending",
+    "report.review",
+}
 """These share their code with a download, and send nothing."""
 
 

@@ -14,7 +14,9 @@ from bot.demo.tour.background import notify_at_once
 from bot.demo.tour.installation import ZALO_ADDRESS, Installation
 from bot.playground.page_api.other_channels import Window
 from bot.playground.telegram import user_actions
+from bot.zalo.allowed_routes import BINDING
 from bot.zalo.text_menu import Prompt
+from bot.zalo.turns import REPEAT_READINGS
 from handlers.route import get_route_name, url_of
 from models.people.queries.zalo_consent import number_chat
 from models.people.tables import AddressKind
@@ -124,7 +126,10 @@ class ZaloUser:
         for key, (route, _) in (await self._read_options()).items():
             keys.setdefault(route, key)  # the printed letter comes before its synonyms
         route = choose_route(keys, names)
-        await self._type(words.get(get_route_name(route)) or keys.get(route, "menu"))
+        text = words.get(get_route_name(route)) or keys.get(route, "menu")
+        if get_route_name(route) in BINDING and text == (await self.glance()).chosen:
+            await asyncio.sleep(REPEAT_READINGS * self._app.dispatcher.reading.total_seconds())
+        await self._type(text)
 
     async def is_offered(self, *names: str) -> bool:
         """Say whether a reply to the last message can choose one of these routes."""

@@ -164,15 +164,19 @@ def render_conference_step(context: StepContext) -> Screen:
     if conference.meeting.closed_at is not None:
         before = ()  # the minutes stand there
     previous = () if step.open_motions else before[1:][-1:]
-    rows = (
-        *panel.list_rows(),
+    if context.turn.by_zalo:
+        previous, after = (), ()
+    menu = (
         # Roll call stays in reach for late arrivals; more lines would push the action off a phone.
         *_list_steps(context, (*before[:1], *previous), "menu" if ended else "earlier"),
         *_list_steps(context, after[:_STEPS_AHEAD], "menu"),
         (button(t("The whole programme"), "chair.steps", conference.meeting_id, role="menu"),),
         *_list_tools(context, panel),
-        (replace(home_button(t), role="back"),),
     )
+    if context.turn.by_zalo:  # where no message is redrawn, and A must be the step's own action
+        refresh = button(t("Refresh this step"), "chair.show", conference.meeting_id)
+        menu = tuple((replace(x, role="link"),) for row in ((refresh,), *menu) for x in row)
+    rows = (*panel.list_rows(), *menu, (replace(home_button(t), role="back"),))
     if ended and context.turn.by_page:
         rows = _move_revote_to_notice(rows)
     route = "chair.nominees" if context.lists_all_units else "chair.show"

@@ -47,7 +47,7 @@ def render_screen(turn, screen):
     if allowed_routes.is_offered(turn.session, screen.route):
         card = Card(chat_id=CHAT, route=screen.route, kept=dict(screen.kept))
         screen = render_card_route(turn, card)
-        screen = screen.with_notice(notice) if notice else screen
+        screen = screen.with_notice(notice) if notice not in screen.notice else screen
     screen = allowed_routes.restrict_to_zalo(turn, screen, allowed_routes.HOME)
     prompt = compose_prompt(screen, Prompt(), turn.page, turn.t, "")
     lines = [line for line in prompt.text.splitlines() if line.strip("“”") not in notice.unescape()]

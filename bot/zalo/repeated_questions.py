@@ -1,0 +1,104 @@
+"""Zalo can lose a reply, so during a meeting the bot writes again where nothing has come.
+
+A delegate is asked her open question again, and the chair gets her screen once it has changed.
+"""
+
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+
+from sqlmodel import Session, col, select
+
+from bot.sending.cards import CardDelivery
+from bot.turns.routing import render_card_route
+from bot.zalo.meeting_questions import CHAIR, name_question, render_question
+from bot.zalo.quota import Quota
+from bot.zalo.text_menu import Prompt
+from bot.zalo.turns import replace_unsent_reply
+from handlers.home import zalo_view as view
+from handlers.screen import Screen
+from handlers.turn import Turn
+from models.meetings.tables import Meeting
+from models.people.queries.members import list_representatives
+from models.people.queries.zalo_consent import find_link
+from models.people.tables import Account
+from models.shared.dates import local_date
+from models.shared.messaging_tables import Card
+from models.voting.queries.agenda import is_running
+
+PATIENCE, CHAIR_PATIENCE = timedelta(minutes=2), timedelta(minutes=1)
+REPEATS, CHAIR_REPEATS = 2, 5
+"""How often the bot writes again before the person has answered."""
+GIVE_UP_AFTER = timedelta(minutes=30)
+
+
+def list_silent_chats(session: Session, quota: Quota, now: datetime) -> list[int]:
+    """List the Zalo chats of running meetings whose last message has waited too long."""
+    meetings = select(Meeting).where(
+        col(Meeting.roll_opened_at).is_not(None), col(Meeting.closed_at).is_(None)
+    )
+    people = {
+        speaker.person_id
+        for meeting in session.exec(meetings).all()
+        if is_running(meeting, now)
+        for speaker in list_representatives(session, meeting.cluster_id, local_date(now))
+    }
+    if not people:
+        return []
+    cards = (
+        select(Card)
+        .join(Account, col(Account.user_id) == Card.chat_id)
+        .where(col(Account.person_id).in_(people), Account.channel == "zalo")
+    )
+    return [
+        card.chat_id
+        for card in session.exec(cards).all()
+        if _is_overdue(card, now)
+        and (link := find_link(session, card.chat_id))
+        and quota.allows_reply(session, link.kind, now)
+    ]
+
+
+def repeat_question(turn: Turn, card: Card, holder: str) -> CardDelivery | None:
+    """Put a locked card's question on it once more; None if no answer is owed, or none is late."""
+    if not _is_overdue(card, turn.now):
+        return None
+    is_chair = card.route.startswith(CHAIR)
+    screen = _render_changed_step(turn, card) if is_chair else _render_owed_question(turn, card)
+    if screen is None:
+        return None
+    before = Prompt.from_stored(card.screen)
+    delivery = replace_unsent_reply(turn, card, screen, holder)
+    prompt = replace(
+        Prompt.from_stored(card.screen), rivals=before.rivals, repeats=before.repeats + 1
+    )
+    if prompt.options != before.options:  # a reply to the old message may be on its way
+        prompt = prompt.add_rival(before, "", turn.now)
+    card.screen = prompt.store_in(card.screen)
+    return delivery and replace(delivery, stored=card.screen)
+
+
+def _is_overdue(card: Card, now: datetime) -> bool:
+    prompt = Prompt.from_stored(card.screen)
+    if card.dead or not card.message_id or card.made < card.wanted or prompt.is_unsent:
+        return False
+    waited = now - datetime.fromtimestamp(card.message_id / 1000, UTC)
+    if card.route.startswith(CHAIR):
+        return prompt.repeats < CHAIR_REPEATS and CHAIR_PATIENCE <= waited < GIVE_UP_AFTER
+    is_asking = any(map(name_question, prompt.list_actions()))
+    return is_asking and prompt.repeats < REPEATS and PATIENCE <= waited < GIVE_UP_AFTER
+
+
+def _render_changed_step(turn: Turn, card: Card) -> Screen | None:
+    screen = render_card_route(turn, card)
+    is_known = screen.layout is None or screen.layout.to_text() in card.screen["text"]
+    return None if is_known or screen.route != card.route else screen
+
+
+def _render_owed_question(turn: Turn, card: Card) -> Screen | None:
+    if card.route.startswith("ballot.sure"):
+        read_back = render_card_route(turn, card)
+        screen = read_back if read_back.route == card.route else None
+    else:
+        actions = Prompt.from_stored(card.screen).list_actions()
+        screen = render_question(turn, next(filter(None, map(name_question, actions))))
+    return screen and screen.with_notice(view.say_answer_missing(turn.t))
