@@ -27,7 +27,8 @@ _LIGHT = re.compile(
     r"(ask|evidence|filing|home|invited|join|reminders|settings|sheetfiles)\.\w+"
     r"|(sheet|report|ballot)\.(?!submit|withdraw|given|cast)\w+"
     r"|\w+\.(remind|pick|undo)"
-    r"|chair\.(rules|add)|voting\.all|rollcall\.(here|leave)|hands\.object|announce\.seen|ways\.code"
+    r"|chair\.(rules|add)|meeting\.make|voting\.all"
+    r"|rollcall\.(here|leave)|hands\.object|announce\.seen|ways\.code"
 )
 """Actions that only remind, or change the writer's own draft or reply, which she can put right.
 

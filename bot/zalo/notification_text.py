@@ -135,6 +135,8 @@ def prepare_message(turn: Turn, card: Card, news: Sequence[News], *, can_reply: 
         return _ask(turn, card, before, step.with_notice(text))
     if _is_at_work(card, before, news[-1], turn.now):
         card.screen = before.interrupt().store_in(card.screen)
+        has_task = news[-1].letter is None or _find_main_route(news[-1].letter)
+        text = join_lines(text, has_task and not turn.page and view.postpone_news(turn.t))
         return Outgoing(*split_bold(reword_lines_resembling_options(text, "", turn.t)))
     if can_reply and (screen := _offer_letter(turn, news)):
         return _ask(turn, card, before, screen)

@@ -255,7 +255,13 @@ def compose_prompt(
     warnings = shorten_text("\n".join([*earlier, *fresh]), LONGEST_NOTICE)
     ballots = [route for route in list_linked_routes(message, page) if route.startswith("ballot.")]
     return replace(
-        prompt, text=message, bold=bold, warnings=warnings, ballots_linked=ballots, repeats=0
+        prompt,
+        text=message,
+        bold=bold,
+        warnings=warnings,
+        ballots_linked=ballots,
+        repeats=0,
+        chosen="",
     )
 
 

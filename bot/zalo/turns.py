@@ -55,6 +55,8 @@ _ITEM = r"[\w.]{0,9}\d[\w.]{0,9} ?="
 _STARTS_WITH_ITEM = re.compile(_ITEM)
 _BEFORE_ITEM = re.compile(rf"(?:; ?|, )(?={_ITEM})")
 _SIGNED_COPY = re.compile(r"^(?:ban|bang)(?: tu cham| diem)*(?: da| co chu)? ky\b|^signed sheet")
+_OTHER_PAPERS = ("agreement.", "invited.", "proxy.", "registration.", "report.", "tellers.")
+"""These ask for a signed paper of their own, which is not the unit's sheet."""
 _REMOVE_PHOTO = re.compile(
     r"(?:xoa|go|bo|huy) (?:anh|hinh|tep|file|minh chung)(?: nay| do| vua gui)?(?: di| nhe| a)?[.!]?"
     r"|(?:remove|delete) (?:the )?photos?"
@@ -261,7 +263,9 @@ def _route_photo(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Event:
     """Direct a file to what its caption names; have a late one ask for its item."""
     if event.file is None:
         raise PhotosOnly(view.build_screen_url(turn.page, card.route))
-    is_signed_copy = _SIGNED_COPY.search(fold_text(event.file.caption))
+    is_signed_copy = not card.takes.startswith(_OTHER_PAPERS) and _SIGNED_COPY.search(
+        fold_text(event.file.caption)
+    )
     if is_signed_copy and (sheet_id := unassigned_files.find_unit_sheet(turn, card.topic)):
         card.takes = pack("sheetfiles.take", sheet_id)
         return event

@@ -75,7 +75,11 @@ def point_to_page(
     what = listed or t("Papers to print")
     if url:
         return t("📄 On the page (%(what)s): %(page)s", what=what, page=url)
-    return join_lines(f"📄 {what}", _explain_detour(seat, t)) if is_due else Markup()
+    if is_due:
+        return join_lines(f"📄 {what}", _explain_detour(seat, t))
+    if seat and has_right(seat, Right.PREPARE):
+        return t("📄 At the computer that runs the program: %(what)s", what=what)
+    return Markup()
 
 
 def _explain_detour(seat: Seat | None, t: Translator) -> Markup:
@@ -150,6 +154,11 @@ def warn_of_repeated_letter(t: Translator) -> Markup:
 def say_answer_missing(t: Translator) -> Markup:
     """Head a question that is asked again."""
     return t("⏳ Your answer has not arrived. If you have sent it, please send it again.")
+
+
+def postpone_news(t: Translator) -> Markup:
+    """End news that have no choices of their own, because another question is open."""
+    return t("When you have finished what you are doing, send <b>MENU</b> to see to this.")
 
 
 def ask_for_letter(t: Translator) -> Markup:
@@ -241,12 +250,11 @@ def format_reply_hint(
 ) -> Markup:
     """Return the end of a message, which says how to reply; `key` is the one that confirms."""
     listed = Markup(" · ").join([*(name_word(word, t) for word in words), Markup("<b>MENU</b>")])
-    if has_letters and has_code and not (can_agree or key):
+    if has_code and not (can_agree or key):
         return t("Send the letter or code before a line, or: %(words)s", words=listed)
     return join_lines(
-        t("To confirm, send %(word)s.", word=bold(key) if key else name_word(Word.AGREE, t))
-        if can_agree or key
-        else has_code and t("To confirm, send the code."),
+        (can_agree or key)
+        and t("To confirm, send %(word)s.", word=bold(key) if key else name_word(Word.AGREE, t)),
         t("Send a letter, or: %(words)s", words=listed)
         if has_letters
         else t("Or send: %(words)s", words=listed),

@@ -39,6 +39,9 @@ REWORDED = {
     "Ask a delegate of another unit to press <b>That is right</b> on their phone.": N_(
         "Ask a delegate of another unit to confirm on their phone."
     ),
+    "The code holds for 30 minutes. This page changes as soon as it has arrived.": N_(
+        "The code follows in the next message, and holds for 30 minutes."
+    ),
 }
 """Maps a message id to the one that stands for it in Zalo."""
 

@@ -5,7 +5,7 @@ from datetime import timedelta
 from models.meetings.tables import Presence
 from models.voting.tables import OpenVote
 from tests.meetings.meetings import Gathering
-from tests.zalo.zalo_chat_helpers import join_without_page, receive_news
+from tests.zalo.zalo_chat_helpers import join_without_page, notified
 
 AGAIN = "chưa nhận được trả lời"
 
@@ -13,7 +13,7 @@ AGAIN = "chưa nhận được trả lời"
 async def enter_hall(stage):
     chair, delegate = await join_without_page(stage, "Cục Thuế", "Kho bạc")
     meeting = Gathering(stage, starts_at=stage.clock() + timedelta(minutes=5))
-    await receive_news(stage)
+    await notified(stage)
     await chair.send("menu")
     await chair.choose("Điều hành")
     return chair, delegate, meeting
@@ -21,8 +21,8 @@ async def enter_hall(stage):
 
 async def call_roll(stage):
     chair, delegate, meeting = await enter_hall(stage)
-    await chair.send("A")
-    await receive_news(stage)
+    await chair.choose("Điểm danh từng")
+    await notified(stage)
     return chair, delegate, meeting
 
 
@@ -51,12 +51,11 @@ async def test_a_silent_delegate_is_asked_twice_more_and_the_chair_sees_her_come
 
 
 async def test_a_lost_confirmation_of_a_vote_is_asked_for_again(stage):
-    chair, delegate, _ = await call_roll(stage)
-    await delegate.send("có mặt")
-    await chair.choose("đều có mặt")
+    chair, delegate, _ = await enter_hall(stage)
+    await chair.choose("Có mặt đủ")
     await chair.send("/bieuquyet Họp ngày 10/12?")
     await chair.send("A")
-    await receive_news(stage)
+    await notified(stage)
     await delegate.send("B")
     await stage.later(seconds=125)
 
@@ -78,7 +77,7 @@ async def test_a_doubled_letter_takes_no_step_and_a_code_does(stage):
 
     assert meeting.row.roll_opened_at is None
 
-    await chair.choose("điểm danh")
+    await chair.choose("Có mặt đủ")
 
     assert meeting.row.roll_opened_at is not None
 

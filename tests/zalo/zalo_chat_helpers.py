@@ -28,6 +28,14 @@ def answered(stage):
     return {entry.code: entry.answer for entry in stage.rows(Entry) if entry.answer}
 
 
+async def join_without_page(stage, *units):
+    """Return the chats of these units' leaders, none of whom can open the page."""
+    zalo = Zalo(stage, AddressKind.ZALO_BOT)
+    stage.address = ""
+    await zalo.restart()
+    return [await zalo.accept_invitation(stage.code_for(unit), unit) for unit in units]
+
+
 async def notified(stage):
     """Let the waiting letters reach the page, and their notification reach Zalo."""
     await stage.settle()

@@ -175,7 +175,8 @@ def render_conference_step(context: StepContext) -> Screen:
     )
     if context.turn.by_zalo:  # where no message is redrawn, and A must be the step's own action
         refresh = button(t("Refresh this step"), "chair.show", conference.meeting_id)
-        menu = tuple((replace(x, role="link"),) for row in ((refresh,), *menu) for x in row)
+        links = (x for row in menu for x in row if get_route_name(x.to) not in on.NEEDS)
+        menu = tuple((replace(link, role="link"),) for link in (refresh, *links))
     rows = (*panel.list_rows(), *menu, (replace(home_button(t), role="back"),))
     if ended and context.turn.by_page:
         rows = _move_revote_to_notice(rows)
