@@ -16,7 +16,7 @@ def test_a_name_is_cut_into_its_words(words):
 
 
 def test_cutting_a_name_loses_no_letter():
-    rng = random.Random(1)
+    rng = random.Random(1)  # noqa: S311 - must be repeatable
     for _ in range(200):
         name = "".join(rng.choices(["ket", "qua", "nop", "bang", "q", "9"], k=rng.randrange(15)))
         assert "".join(load_matcher().separate_words(name)) == name
