@@ -2,6 +2,7 @@
 
 from markupsafe import Markup
 
+from bot.config import Config
 from bot.page.templating import render_template
 from handlers.i18n import Translator
 
@@ -9,3 +10,8 @@ from handlers.i18n import Translator
 def zalo_reads(t: Translator) -> Markup:
     """Render the warning above a secret ballot that is shown inside Zalo's app."""
     return render_template("sign_in/zalo_warning.html", t)
+
+
+def find_address(config: Config) -> str:
+    """Return the public address; without one, that which opens on this machine."""
+    return config.page_url
