@@ -39,6 +39,10 @@ from models.shared.refusals import Refusal
 
 SKEW_AT_MOST = timedelta(seconds=30)
 ERRORS_SHOWN = 5
+_LET_ZALO_IN = N_(
+    "let Zalo in (the whole certificate chain, TLS 1.2, the agent Java/…), or set "
+    "ZALO_BOT_POLLING=true"
+)
 
 
 def t(message: str, **values: object) -> str:
@@ -380,10 +384,7 @@ async def examine_zalo_webhook(notifiers: Mapping[AddressKind, Notifier]) -> lis
     bot, outcome = notifiers.get(AddressKind.ZALO_BOT), ""
     with suppress(ChannelError):  # the check of the bot itself reports that
         outcome = await bot.test_webhook() if isinstance(bot, ZaloBot) else ""
-    mend = t(
-        "let Zalo in (the whole certificate chain, TLS 1.2, the agent Java/…), or set "
-        "ZALO_BOT_POLLING=true"
-    )
+    mend = t(_LET_ZALO_IN)
     return [Finding(t("Zalo's webhook"), outcome == WEBHOOK_OK, outcome, mend)] if outcome else []
 
 
@@ -413,6 +414,8 @@ def _examine_channel(channel: str, name: str, session: Session) -> list[Finding]
     what = t("%(channel)s, incoming", channel=name)
     if text.has_fallen_back:
         mend = t("check the certificate and the proxy; the webhook then comes back by itself")
+        if channel == AddressKind.ZALO_BOT:
+            mend = t(_LET_ZALO_IN)
         findings.append(Finding(what, good=False, said=text.receiving, mend=mend))
     elif text.receiving and not proof.receive_failure:
         said, warning = text.receiving, text.warning

@@ -1,21 +1,24 @@
 """The connection trial in Zalo, which also finds out whether Zalo keeps messages between polls."""
 
 from collections.abc import Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import partial
 
 from sqlmodel import Session, select
 
+from bot.sending.styled_text import count_utf16_units
 from bot.turns.connection_trial import TrialRunner
 from bot.zalo.channel import Messenger
 from bot.zalo.incoming import Doorway
 from bot.zalo.incoming_messages import ZaloMessage
 from bot.zalo.quota import record_accepted
-from bot.zalo.text_menu import count_utf16_units
 from models.people.tables import AddressKind
 from models.shared.channel_status import Receiving, load_proof
 from models.shared.connection_trial import DIGITS, TrialMessage, TrialMove, TrialStep
 from models.voting.tables import Motion, MotionState
+
+PAUSE_OFFERED_FOR = timedelta(minutes=1)
+"""After that it is offered anew, unless a vote has opened meanwhile."""
 
 
 class ZaloTrial(TrialRunner):
@@ -57,7 +60,8 @@ class ZaloTrial(TrialRunner):
 
     async def _answer(self, message: TrialMessage, move: TrialMove) -> None:
         is_due = move.trial.step is TrialStep.BEFORE_PAUSE
-        self._may_pause_until = {message.writer: move.trial.ends_at} if is_due else {}
+        until = min(move.trial.ends_at, self._clock() + PAUSE_OFFERED_FOR)
+        self._may_pause_until = {message.writer: until} if is_due else {}
         await super()._answer(message, move)
 
     def _list_steps(self, session: Session) -> Sequence[TrialStep]:

@@ -112,6 +112,17 @@ def advance_trial(
     if not _belongs_to_trial(row, message):
         return None
     row.seen = [*row.seen, key][-REMEMBERED_MESSAGES:]
+    fits = _apply_message(row, message, steps, now)
+    if row.step == TrialStep.ENDED:
+        row.writer = ""
+    return TrialMove(step, _to_state(row), is_misfit=not fits)
+
+
+def _apply_message(
+    row: ChannelTrial, message: TrialMessage, steps: Sequence[TrialStep], now: datetime
+) -> bool:
+    """Change the trial as a message asks, and say whether it fits the present step."""
+    step = TrialStep(row.step)
     if step is TrialStep.CODE:
         row.writer, row.ends_at, row.step = _hash_id(message.writer), now + LIFETIME, steps[0]
     elif fold_text(message.text) == fold_text(STOP):
@@ -120,13 +131,13 @@ def advance_trial(
         row.digits = (row.digits + message.text)[: 2 * len(DIGITS)]
     elif step is TrialStep.BEFORE_PAUSE and message.has_paused_polling:
         row.step, row.paused_at = TrialStep.PAUSE, message.sent_at
+    elif step is TrialStep.BEFORE_PAUSE and step not in steps:
+        _finish_step(row, SKIPPED, steps)
     elif result := _judge_answer(row, message):
         _finish_step(row, result, steps)
     else:
-        return TrialMove(step, _to_state(row), is_misfit=True)
-    if row.step == TrialStep.ENDED:
-        row.writer = ""
-    return TrialMove(step, _to_state(row))
+        return False
+    return True
 
 
 def record_trial_result(session: Session, channel: str, step: TrialStep, result: str) -> None:

@@ -17,6 +17,7 @@ from bot.commands.doctor import check_notifiers, examine_zalo_webhook, run_check
 from bot.jobs.webhook_watch import store_receiving
 from bot.notifications.channel_traffic import CallLog
 from bot.outbound_proxy import measure_clock_skew
+from bot.page.public_address import find_proxy_fault
 from bot.playground.server import serve
 from bot.playground.telegram.state import DEFAULT_TOKEN, World
 from bot.playground.telegram.update_queue import WebhookSettings
@@ -28,6 +29,7 @@ from bot.telegram.error_reports import note_answer
 from bot.telegram.service import connect_and_poll
 from bot.zalo.error_reports import describe_reply
 from bot.zalo.zalo_bot import ZaloBot
+from handlers.i18n import translator
 from models.people.tables import AddressKind
 from models.shared.channel_status import (
     MOST_ERRORS,
@@ -41,7 +43,7 @@ from models.shared.channel_status import (
 )
 from tests.notifications.mail_helpers import opens_a_period
 from tests.notifications.push_helpers import pushing, report_shown, subscribe
-from tests.page.visitor import Visitor
+from tests.page.visitor import Visitor, served
 from tests.zalo.platforms import TOKEN, Chat
 from tests.zalo.zalo_bot_helpers import sees
 from tests.zalo.zalo_chat_helpers import start
@@ -217,6 +219,7 @@ async def test_the_doctor_says_that_a_bot_has_fallen_back_or_silent(stage, docto
 
     assert not findings["Zalo bot, incoming"].good
     assert "webhook.err.tls" in findings["Zalo bot, incoming"].said
+    assert "ZALO_BOT_POLLING" in findings["Zalo bot, incoming"].mend
     assert "none has come back" in findings["Zalo bot, out and back"].mend
 
 
@@ -339,3 +342,10 @@ async def test_errors_are_counted_by_call_and_code_and_the_oldest_gives_way(eith
 
     assert counts == {0: 3, 99: 1} | dict.fromkeys(range(2, MOST_ERRORS), 1)
     assert load() == []
+
+
+async def test_the_upload_probe_is_not_logged_as_a_refused_form(stage, caplog):
+    async with served(stage) as url:
+        assert await find_proxy_fault(url, translator("en")) is None
+
+    assert "form refused" not in caplog.text

@@ -48,6 +48,12 @@ def read_results(stage, channel="zalo-bot"):
     return stage.do(partial(load_trial, channel=channel)).results
 
 
+def open_vote(stage):
+    sitting = SessionDriver(stage)
+    sitting.add()
+    sitting.open()
+
+
 @asynccontextmanager
 async def polled(stage):
     platform = BotPlatform(stage.clock, TOKEN)
@@ -156,14 +162,18 @@ async def test_polling_is_not_paused_during_a_vote(stage, is_voting, last):
         lambda session: record_receiving(session, "zalo-bot", Receiving.POLLING, "", stage.clock())
     )
     if is_voting:
-        sitting = SessionDriver(stage)
-        sitting.add()
-        sitting.open()
+        open_vote(stage)
     begin(stage)
     for text in (WORDS, "xong", "xong", "xong", "xong"):
         await chat.send(text)
 
     assert last in chat.last
+
+    if not is_voting:
+        open_vote(stage)
+
+        assert "Đã thử xong" in await chat.send("1")
+        assert read_results(stage)["pause"] == "skipped"
 
 
 async def test_a_trial_takes_only_its_code_and_its_chat_for_half_an_hour(either_stage):
