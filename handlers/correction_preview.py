@@ -56,7 +56,7 @@ def preview_correction(
         *other_rows,
         (Button(t("◀️ Leave it as it is").striptags(), back_to, role="back"),),
     )
-    return compose(layout, rows, **fields)
+    return compose(layout, rows, is_dialog=True, **fields)
 
 
 def _list_consequences(

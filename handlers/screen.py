@@ -116,7 +116,7 @@ class Screen:
     route: str = ""
     """The route that draws this screen again."""
     topic: str = ""
-    """The screen is redrawn when an action invalidates this topic."""
+    """What it follows besides its reader's clusters; see `models.shared.topic_names`."""
     asks: str = ""
     """The ANSWERS handler, with its arguments, that receives a typed reply."""
     expects: Literal["", "date", "moment", "text"] = ""
@@ -167,6 +167,10 @@ class Screen:
     """The payload of the action that has taken the place of the one just pressed."""
     file_grid: FileGrid | None = None
     """An uploaded file as the page shows it; `fills` receives the changes to its reading."""
+    is_dialog: bool = False
+    """A confirmation or receipt without a question: a change in the cluster does not replace it."""
+    drawn_notice: Markup = NO_WORDS
+    """The end of `notice` that the route draws from data, and that a redraw must not keep."""
 
     def __post_init__(self) -> None:
         """Leave the style `primary` to the first button that has it."""

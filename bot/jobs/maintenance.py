@@ -94,9 +94,9 @@ class Upkeep:
         if stale_cards is None:
             return 0
         for chat_id in stale_cards.chats:
-            await self._draw_and_deliver(
-                partial(self._dispatcher.redraw_card, chat_id=chat_id, now=now)
-            )
+            refresh = partial(self._dispatcher.refresh_card, chat_id=chat_id, now=now)
+            has_own_change = chat_id not in stale_cards.bystanders
+            await self._draw_and_deliver(partial(refresh, has_own_change=has_own_change))
         return await self._database.run(
             partial(_finish_invalidations, stale=stale_cards, now=self._clock())
         )

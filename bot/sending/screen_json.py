@@ -9,6 +9,7 @@ from typing import Any, cast
 
 from markupsafe import Markup, escape
 
+from bot.sending.redrawing import is_dialog
 from handlers.screen import Button, Screen
 from models.shared.stored_screen import StoredButton, StoredScreen, is_encrypted
 from models.voting.ballot_sealing import KeyLost, Keys, StoreAway
@@ -19,6 +20,8 @@ def serialize_screen(screen: Screen, *, with_layout: bool = True) -> StoredScree
     stored = _serialize_page_parts(screen, with_layout=with_layout)
     if screen.under_finger:
         stored["under_finger"] = screen.under_finger
+    if screen.drawn_notice:
+        stored["drawn_notice"] = str(screen.drawn_notice)
     stored["text"] = truncate_to_message(screen.text)
     stored["rows"] = [[_serialize_button(button) for button in row] for row in screen.rows]
     return stored
@@ -113,6 +116,8 @@ def serialize_and_encrypt(screen: Screen, keys: Keys, *, with_layout: bool = Tru
         ).encode()
         encrypted = keys.encrypt_choice(stored["seal"], plain.ljust(PADDED_SIZE))
         stored["veiled"] = base64.b64encode(encrypted).decode()
+    elif screen.route and is_dialog(screen):
+        stored["dialog"] = True
     return stored
 
 

@@ -485,7 +485,7 @@ def ask_to_record_correction(progress: DossierProgress, t: Translator) -> Screen
         t("✅ Record edition %(number)s", number=number), "dossier.corrected", *key, number
     )
     rows = _arrange_buttons(yes, (), _offer_back(dossier, t, "dossier.correct"))
-    return compose(layout, rows, route=pack("dossier.correct", *key, 1))
+    return compose(layout, rows, route=pack("dossier.correct", *key, 1), is_dialog=True)
 
 
 def ask_receipt(dossier: DossierState, t: Translator) -> Screen:

@@ -330,7 +330,9 @@ def confirm_successor(
     args = (cluster_id, year, unit_id)
     record = button(t("🏛 Record the term of office"), "handover.name", *args, style="primary")
     back = button(t("◀️ Back"), "handover.show", cluster_id, year)
-    return compose(layout, ((record,), (back,)), route=pack("handover.successor", *args))
+    return compose(
+        layout, ((record,), (back,)), route=pack("handover.successor", *args), is_dialog=True
+    )
 
 
 def confirm_withdrawal(cluster_id: int, year: int, unit: str, t: Translator) -> Screen:

@@ -71,6 +71,7 @@ def show_meeting(turn: Turn, meeting_id: int) -> Screen:
     own = own_invitation(turn.me, meeting.cluster_id, invited)
     if not may(turn.me, meeting.cluster_id, Right.SEE_BOARD):
         screen = invitation_reply_view.render_meeting(state, own, turn.now, turn.t, office=False)
+        screen = replace(screen, route=pack("meeting.show", meeting_id))
     else:
         came = count_attending_units(turn.session, meeting_id)
         powers = _find_powers(turn, meeting)

@@ -451,4 +451,4 @@ def confirm_discard(state: MeetingState, t: Translator) -> Screen:
     )
     yes = button(t("Discard the draft"), "meeting.dropped", state.meeting_id, style="danger")
     route = pack("meeting.drop", state.meeting_id)
-    return compose(layout, ((yes,), make_back_row(state, t)), route=route)
+    return compose(layout, ((yes,), make_back_row(state, t)), route=route, is_dialog=True)

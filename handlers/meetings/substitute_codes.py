@@ -37,4 +37,4 @@ def send_delegate_code(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
     message = format_invitation(delegate, unit_name, code, links, turn.now + VALID_FOR, t)
     rows = tuple(row for row in screen.rows if get_route_name(row[0].to) != "invited.code")
     notice = t("Pass this code on to comrade %(name)s only.", name=delegate.name)
-    return replace(screen.with_notice(notice), rows=rows, secrets=(message,))
+    return replace(screen.with_notice(notice), rows=rows, secrets=(message,), is_dialog=True)

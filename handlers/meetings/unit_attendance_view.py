@@ -174,7 +174,9 @@ def confirm_departure(
         entries=list_warnings([warning] if has_hand else []),
         section=state.title,
     )
-    return compose(layout, tuple(rows), route=pack("rollcall.leaving", meeting_id, unit_id))
+    return compose(
+        layout, tuple(rows), route=pack("rollcall.leaving", meeting_id, unit_id), is_dialog=True
+    )
 
 
 def confirm_attendance_removal(state: Roll, row: RollUnit, last: Stay, t: Translator) -> Screen:
@@ -202,4 +204,6 @@ def confirm_attendance_removal(state: Roll, row: RollUnit, last: Stay, t: Transl
             ),
         ),
     )
-    return compose(layout, rows, route=pack("rollcall.striking", meeting_id, unit_id))
+    return compose(
+        layout, rows, route=pack("rollcall.striking", meeting_id, unit_id), is_dialog=True
+    )

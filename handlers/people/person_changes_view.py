@@ -136,7 +136,7 @@ def confirm_move(representative: Speaker, before: str, unit: MemberUnit, t: Tran
         (button(t("🔁 Move"), "moving.move", *args, style="primary"),),
         make_person_row(representative, t),
     )
-    return compose(layout, rows, route=pack("moving.to", *args))
+    return compose(layout, rows, route=pack("moving.to", *args), is_dialog=True)
 
 
 def render_move_letter(place: str, t: Translator) -> Screen:

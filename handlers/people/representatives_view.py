@@ -373,7 +373,9 @@ def confirm_seat_end(representative: Speaker, t: Translator, *, waits: bool = Fa
         (button(label, "people.end", representative.mandate_id, style="danger"),),
     )
     layout = Layout(t("Ends representing the unit"), body=body)
-    return compose(layout, rows, route=pack("people.ending", representative.mandate_id))
+    return compose(
+        layout, rows, route=pack("people.ending", representative.mandate_id), is_dialog=True
+    )
 
 
 def make_placeholder_name(unit: str, t: Translator) -> str:

@@ -255,7 +255,7 @@ def ask_undo(change: UnitChange, t: Translator) -> Screen:
     undo = button(t("↩️ Undo this change"), "units.undone", change.id, style="danger")
     rows = ((undo,), _make_back_row(pack("units.show", change.cluster_id), t))
     layout = Layout(t("Undo the latest change"), body=body)
-    return compose(layout, rows, route=pack("units.undo", change.id))
+    return compose(layout, rows, route=pack("units.undo", change.id), is_dialog=True)
 
 
 def render_unit_change_letter(cluster_name: str, change: UnitChange, t: Translator) -> Screen:

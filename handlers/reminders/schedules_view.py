@@ -349,7 +349,12 @@ def confirm_reset(state: ScheduleState, usual: ReminderSchedule, t: Translator) 
         entries=(*steps, Entry(_format_overdue_rule(usual, t))),
     )
     yes = (button(t("↩️ Return to the usual steps"), "ladders.reset", *state.at, style="primary"),)
-    return compose(layout, (yes, _make_back_row(state, t)), route=pack("ladders.sure", *state.at))
+    return compose(
+        layout,
+        (yes, _make_back_row(state, t)),
+        route=pack("ladders.sure", *state.at),
+        is_dialog=True,
+    )
 
 
 AUDIENCE_BY_INITIAL = {audience.value[0]: audience for audience in Audience}

@@ -338,7 +338,7 @@ def confirm_issuing_calendar(
     )
     confirm = button(t("✅ Put the calendar in force"), "calendar.made", *key, style="primary")
     rows = ((confirm,), make_back_row(calendar, t))
-    return compose(layout, rows, route=pack("calendar.making", *key))
+    return compose(layout, rows, route=pack("calendar.making", *key), is_dialog=True)
 
 
 def offer_dossier_date(calendar: YearCalendar, t: Translator) -> Rows:
@@ -409,7 +409,7 @@ def confirm_copying_last_year_dates(
     )
     confirm = button(t("✅ Take these dates"), "calendar.copied", *key, style="primary")
     rows = ((confirm,), make_back_row(calendar, t))
-    return compose(layout, rows, route=pack("calendar.copying", *key))
+    return compose(layout, rows, route=pack("calendar.copying", *key), is_dialog=True)
 
 
 def _make_copied_entry(copied: Copied, t: Translator) -> Entry:

@@ -27,6 +27,7 @@ class StoredScreen(TypedDict, total=False):
     text: str
     rows: list[list[StoredButton]]
     notice: str
+    drawn_notice: str
     under_finger: str
 
     # What only the page shows.
@@ -50,6 +51,8 @@ class StoredScreen(TypedDict, total=False):
     """The text that must overwrite an earlier message which shows such a choice."""
 
     # The state of the card.
+    dialog: bool
+    """A change in the cluster may only reword it; see `bot.sending.redrawing`."""
     outdated: bool
     """The screen must be rendered again before it is shown."""
     unread: dict[str, float]

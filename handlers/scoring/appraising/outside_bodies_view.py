@@ -159,7 +159,7 @@ def confirm_unassigning_body(state: Outside, here: BodySummary, t: Translator) -
         (button(t("✖️ Take the part away"), "outside.release", *args, style="danger"),),
     )
     layout = Layout(t("Take the part away"), body=text)
-    return compose(layout, rows, route=pack("outside.releasing", *args))
+    return compose(layout, rows, route=pack("outside.releasing", *args), is_dialog=True)
 
 
 # -- the people of a body -------------------------------------------------------------------------

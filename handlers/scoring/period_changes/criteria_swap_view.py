@@ -129,7 +129,7 @@ def ask_about_rewordings(swap: ShownSwap, page: int, t: Translator) -> Screen:
         )
         rows = (*listed.turning, *rows, (item_by_item_button,))
     back = Button(to_plain_text(t("◀️ Not yet")), swap.back_to, role="back")
-    return compose(layout, (*rows, (back,)), route=listed.route)
+    return compose(layout, (*rows, (back,)), route=listed.route, is_dialog=True)
 
 
 def ask_about_rewording(swap: ShownSwap, position: int, t: Translator) -> Screen:
@@ -144,6 +144,7 @@ def ask_about_rewording(swap: ShownSwap, position: int, t: Translator) -> Screen
         replace(layout, context=f"{position + 1}/{len(swap.plan.rewordings)}"),
         (*rows, make_back_row(t("◀️ Back"), "swap.plan", *swap.key, UNASKED)),
         route=pack("swap.one", *swap.key, swap.same, position),
+        is_dialog=True,
     )
 
 

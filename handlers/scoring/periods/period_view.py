@@ -268,7 +268,10 @@ def render_preview(
     )
     start = button(t("✅ Open the period"), "period.open", *args, plan.grace_days, style="primary")
     return compose(
-        layout, ((start,), go_home(t)), route=pack("period.preview", *args, plan.grace_days)
+        layout,
+        ((start,), go_home(t)),
+        route=pack("period.preview", *args, plan.grace_days),
+        is_dialog=True,
     )
 
 
@@ -369,7 +372,9 @@ def confirm_deadline_change(
         t("✅ Move the deadline"), "period.moved", period.period_id, due_at, style="primary"
     )
     back = make_back_row(t("◀️ Back to the board"), "board.show", period.period_id)
-    return compose(layout, ((move,), back), route=pack("period.sure", period.period_id, due_at))
+    return compose(
+        layout, ((move,), back), route=pack("period.sure", period.period_id, due_at), is_dialog=True
+    )
 
 
 def render_opened_letter(period: PeriodState, sheet_id: int | None, t: Translator) -> Screen:

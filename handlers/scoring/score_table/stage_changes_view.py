@@ -81,7 +81,7 @@ def confirm_closing(period: PeriodState, missing: tuple[str, ...], t: Translator
         (button(t("✅ Close self-scoring"), "agreeing.closed", period.period_id, style="primary"),),
         make_back_row(t("◀️ Not yet"), "board.show", period.period_id, 0),
     )
-    return compose(layout, rows, route=pack("agreeing.close", period.period_id))
+    return compose(layout, rows, route=pack("agreeing.close", period.period_id), is_dialog=True)
 
 
 def render_obstacles(
@@ -183,7 +183,7 @@ def confirm_locking(state: ScoreTable, waiting: int, now: datetime, t: Translato
         lock = offer_timer(period_id, Timer.OBJECTIONS, t, style)
     answer = button(t("💬 Objections"), "objections.objections", period_id, style="primary")
     rows = (*(((answer,),) if waiting else ()), (lock,), offer_back_to_score_table(period_id, t))
-    return compose(layout, rows, route=pack("agreeing.next", period_id))
+    return compose(layout, rows, route=pack("agreeing.next", period_id), is_dialog=True)
 
 
 def confirm_publishing(state: ScoreTable, t: Translator) -> Screen:
@@ -195,7 +195,7 @@ def confirm_publishing(state: ScoreTable, t: Translator) -> Screen:
         offer_back_to_score_table(period.period_id, t),
     )
     layout = lay_out_period(t("Publish the result"), period, t, body=body)
-    return compose(layout, rows, route=pack("agreeing.next", period.period_id))
+    return compose(layout, rows, route=pack("agreeing.next", period.period_id), is_dialog=True)
 
 
 def render_letter_with_table_link(

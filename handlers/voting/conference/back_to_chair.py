@@ -10,31 +10,31 @@ from handlers.screen import Role, Screen, button
 from handlers.turn import Turn
 from models.meetings.tables import Meeting
 
-_KEY = "chair"
+RETURN_KEY = "chair"
 
 
 def set_meeting_to_return_to(turn: Turn, screen: Screen, meeting_id: int) -> Screen:
     """Make the screens that follow this one lead back to a meeting."""
-    return replace(screen, kept={**screen.kept, _KEY: [meeting_id, turn.today.isoformat()]})
+    return replace(screen, kept={**screen.kept, RETURN_KEY: [meeting_id, turn.today.isoformat()]})
 
 
 def get_meeting_to_return_to(turn: Turn) -> int | None:
     """Return the meeting from whose chair's screen the card came today."""
-    meeting_id, day = turn.kept.get(_KEY, (None, ""))
+    meeting_id, day = turn.kept.get(RETURN_KEY, (None, ""))
     return int(meeting_id) if day == turn.today.isoformat() else None
 
 
 def strip_return_route(turn: Turn) -> Turn:
     """Return the turn as a handler sees it, with only what handlers have kept."""
-    if _KEY not in turn.kept:
+    if RETURN_KEY not in turn.kept:
         return turn
-    return replace(turn, kept={key: value for key, value in turn.kept.items() if key != _KEY})
+    return replace(turn, kept={key: value for key, value in turn.kept.items() if key != RETURN_KEY})
 
 
 def keep_way_back(turn: Turn, screen: Screen) -> Screen:
     """Add the button to the chair's screen, if the card came from there and the meeting goes on."""
     meeting_id = get_meeting_to_return_to(turn)
-    if not meeting_id or _KEY in screen.kept or screen.route.startswith("home."):
+    if not meeting_id or RETURN_KEY in screen.kept or screen.route.startswith("home."):
         return screen
     has_arrow = any(link.role == "back" for row in screen.rows for link in row)
     role: Role = "link" if has_arrow else "back"

@@ -45,7 +45,7 @@ from models.meetings.refusals import MeetingCancelled
 from models.people.access import Right
 from models.people.queries.consent import list_waiting
 from models.people.rules.consent import ConsentKind
-from models.shared.topic_names import chair_topic
+from models.shared.topic_names import group_topic
 from models.voting.queries.conferences.absent_voters import list_absent_voters
 from models.voting.queries.conferences.conference import (
     Conference,
@@ -184,9 +184,10 @@ def render_conference_step(context: StepContext) -> Screen:
     screen = _compose(context, panel.layout, rows, pack(route, conference.meeting_id))
     screen = replace(screen, table=panel.table)
     # Read from the votes, not the press: it outlasts a redraw, and the clock counts, too.
-    return (
-        replace(screen.with_notice(announce_results(context, ended)), toast="") if ended else screen
-    )
+    if not ended:
+        return screen
+    results = announce_results(context, ended)
+    return replace(screen.with_notice(results), toast="", drawn_notice=results)
 
 
 def list_attendance_warnings(turn: Turn, conference: Conference) -> list[Entry]:
@@ -280,7 +281,7 @@ def _offer_back(context: StepContext) -> Button:
 def _compose(context: StepContext, layout: Layout, rows: Rows, route: str) -> Screen:
     turn, conference = context.turn, context.conference
     layout = replace(layout, section=turn.t("Chair the meeting"))
-    screen = compose(layout, rows, route=route, topic=chair_topic(conference.meeting.cluster_id))
+    screen = compose(layout, rows, route=route, topic=group_topic(conference.meeting.cluster_id))
     return set_meeting_to_return_to(turn, screen, conference.meeting_id)
 
 

@@ -149,7 +149,7 @@ def ask_replacement(turn: Turn, motion_id: int, name: str, page: PageNumber = 0)
         *as_links(everybody if vote.is_election else None),
         _offer_back(t, "revote.ask", motion_id),
     )
-    return compose(layout, rows, route=current_page.route)
+    return compose(layout, rows, route=current_page.route, is_dialog=True)
 
 
 def _list_replacements(vote: EarlierVote, mistake: Mistake) -> Sequence[tuple[str, Entry]]:

@@ -79,7 +79,10 @@ def confirm_extension(state: VoteBoard, closes_at: datetime, t: Translator) -> S
     extend = button(t("✅ Give more time"), "voting.extend", *args, style="primary")
     layout = replace(describe_vote(state, t), entries=entries)
     return compose(
-        layout, ((extend,), _list_back_links(progress, t)), route=pack("voting.later", *args)
+        layout,
+        ((extend,), _list_back_links(progress, t)),
+        route=pack("voting.later", *args),
+        is_dialog=True,
     )
 
 

@@ -108,7 +108,9 @@ def render_code(
             ),
         ),
     )
-    return compose(layout, rows, route=pack("standin.code", *args, speaker.mandate_id))
+    return compose(
+        layout, rows, route=pack("standin.code", *args, speaker.mandate_id), is_dialog=True
+    )
 
 
 def describe_code(code: str, links: Sequence[str], t: Translator) -> Markup:

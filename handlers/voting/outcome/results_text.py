@@ -28,4 +28,4 @@ def share_results(turn: Turn, session_id: int) -> Screen:
     )
     back = button(t("📊 See the results"), "results.list", session_id, 0)
     layout = Layout(t("Text for the Zalo group"), context=results.title, body=body)
-    return compose(layout, ((back,),), route=back.to, secrets=(message,))
+    return compose(layout, ((back,),), route=back.to, secrets=(message,), is_dialog=True)

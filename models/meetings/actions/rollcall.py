@@ -42,7 +42,7 @@ from models.people.tables import Role
 from models.shared.dates import local_date
 from models.shared.refusals import DateInPast
 from models.shared.text import many_lines, one_line
-from models.shared.topic_names import chair_topic, cluster_topic, meeting_topic, roll_call_topic
+from models.shared.topic_names import cluster_topic, meeting_topic, roll_call_topic
 
 # -- stays ----------------------------------------------------------------------------------------
 
@@ -207,7 +207,7 @@ def note_stay(
     log_meeting_change(session, me, meeting, verb, now, **about, **values)
     put_requests_to_hall(session, meeting, now)
     invalidate_screens(
-        session, roll_call_topic(meeting.id), chair_topic(meeting.cluster_id), but=me.chat
+        session, roll_call_topic(meeting.id), cluster_topic(meeting.cluster_id), but=me.chat
     )
 
 

@@ -55,7 +55,10 @@ def ask_right_unit(turn: Turn, sheet_id: int, page: int = 0) -> Screen:
         section=t("Enter for a unit"),
     )
     return compose(
-        layout, (*listed.turning, go_back(t, "proxy.show", sheet_id)), route=listed.route
+        layout,
+        (*listed.turning, go_back(t, "proxy.show", sheet_id)),
+        route=listed.route,
+        is_dialog=True,
     )
 
 

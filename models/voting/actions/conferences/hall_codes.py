@@ -13,7 +13,7 @@ from models.meetings.tables import HallCode
 from models.people.access import Actor, Right
 from models.people.actions.signing_in.invitation_codes import CODE_LETTERS, hash_code
 from models.people.outbox import invalidate_screens
-from models.shared.topic_names import chair_topic
+from models.shared.topic_names import cluster_topic
 
 CODE_HOURS = 24
 """How long a code is valid; the hall is often set up on the evening before."""
@@ -44,4 +44,4 @@ def revoke_codes(session: Session, me: Actor, meeting_id: int, now: datetime) ->
     revoked = delete(HallCode).where(col(HallCode.meeting_id) == meeting_id)
     if session.connection().execute(revoked).rowcount:
         log_meeting_change(session, me, meeting, "hall-codes-revoked", now)
-        invalidate_screens(session, chair_topic(meeting.cluster_id), but=me.chat)
+        invalidate_screens(session, cluster_topic(meeting.cluster_id), but=me.chat)

@@ -9,7 +9,7 @@ from models.people.access import Actor, Right, require
 from models.people.outbox import invalidate_screens
 from models.people.tables import Cluster
 from models.shared.audit import write_audit_entry
-from models.shared.topic_names import chair_topic
+from models.shared.topic_names import cluster_topic
 from models.voting.actions.agenda import lock_agenda
 from models.voting.actions.motion import change_motion, lock_editable_draft
 from models.voting.queries.opening import load_voting_rules
@@ -35,7 +35,7 @@ def remember_manner(
     write_audit_entry(
         session, now, "manner-chosen", f"cluster:{cluster_id}", new=manner.value, **who
     )
-    invalidate_screens(session, chair_topic(cluster_id), but=me.chat)
+    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
 
 
 def apply_manner(

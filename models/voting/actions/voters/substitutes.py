@@ -22,7 +22,7 @@ from models.people.queries.members import find_namesake, list_representatives
 from models.people.refusals import NotForYou
 from models.people.tables import Cluster, Mandate, Role
 from models.shared.dates import local_date
-from models.shared.topic_names import chair_topic, cluster_topic, meeting_topic, people_topic
+from models.shared.topic_names import cluster_topic, meeting_topic, people_topic
 from models.voting.actions.agenda import is_second_vote, is_unit_leader
 from models.voting.queries.conferences.substitute_seats import SEAT_MADE, find_delegate_seat
 from models.voting.queries.conferences.substitutes import find_renamable_delegate
@@ -185,7 +185,7 @@ def _assign_vote(
     )
     how, cause = "proxy" if proxy else "proxy-ended", Cause(now, me.person_id, None)
     record_voter(session, cluster_id, row.unit_id, how, today, cause)
-    invalidate_screens(session, chair_topic(cluster_id), but=me.chat)
+    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
     if proxy and not is_unit_leader(me, cluster_id, row.unit_id):
         people = list_representatives(session, cluster_id, today, unit_id=row.unit_id)
         leaders = [

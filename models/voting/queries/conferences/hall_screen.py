@@ -13,7 +13,7 @@ from models.scoring.queries.score_table.ranking import score_table
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.visibility import build_reader
 from models.shared.dates import local_date
-from models.shared.topic_names import chair_topic, cluster_topic, group_topic, score_table_topic
+from models.shared.topic_names import cluster_topic, group_topic, score_table_topic
 from models.voting.queries.conferences.conference import Conference
 from models.voting.queries.conferences.programme import find_reviewed_period
 from models.voting.queries.motion import list_units_present_now
@@ -50,7 +50,7 @@ def find_expiry(session: Session, meeting_id: int, now: datetime) -> datetime | 
 def list_topics(session: Session, meeting: Meeting) -> set[str]:
     """Return the topics whose changes concern a hall screen."""
     cluster_id = meeting.cluster_id
-    about_cluster = {chair_topic(cluster_id), cluster_topic(cluster_id), group_topic(cluster_id)}
+    about_cluster = {cluster_topic(cluster_id), group_topic(cluster_id)}
     period = find_reviewed_period(session, meeting)
     return {*about_cluster, score_table_topic(period.id)} if period else about_cluster
 

@@ -1,0 +1,117 @@
+"""What a redraw may change on a screen that somebody holds.
+
+Every screen follows its reader's clusters. Most changes there do not concern the reader, so a
+dialog (a question, a form, a confirmation or a receipt) takes only new wording from them. It is
+replaced when its own topic changes, or when its answer is refused.
+"""
+
+from dataclasses import replace
+from datetime import datetime
+
+from markupsafe import Markup
+
+from handlers.intents.conversation_keys import ASIDE, CONVERSATION_KEYS
+from handlers.route import get_route_name
+from handlers.screen import Button, Screen
+from handlers.voting.conference.back_to_chair import RETURN_KEY
+from models.shared.dates import local_date
+from models.shared.messaging_tables import Card
+from models.shared.stored_screen import StoredButton, StoredScreen, is_encrypted
+from models.shared.topic_names import ballot_topic, cluster_topic, group_topic, read_topic_id
+
+
+def is_dialog(screen: Screen) -> bool:
+    """Say whether a screen awaits an answer or gives one, and does not ask to follow everything."""
+    if any(read_topic_id(screen.topic, topic) for topic in (cluster_topic, group_topic)):
+        return False
+    layout = screen.layout
+    if layout is None or layout.question or layout.kind != "card":
+        return True
+    holds_input = bool(screen.kept.keys() - {RETURN_KEY, ASIDE})
+    has_no_address = screen.route in ("", "home.show")  # home itself has its cluster's topic
+    return screen.is_dialog or holds_input or has_no_address or bool(screen.asks or screen.fills)
+
+
+def follows_cluster(route: str, topic: str, stored: StoredScreen) -> bool:
+    """Say whether a screen is drawn again when its cluster changes.
+
+    A ballot follows only its vote. A reply to a text, and a screen that speaks of one browser,
+    cannot be drawn again without their request.
+    """
+    if is_encrypted(stored) or (route.startswith("ballot.") and read_topic_id(topic, ballot_topic)):
+        return False
+    is_reply = stored.get("text") == stored.get("notice")
+    return bool(route) and not is_reply and not stored.get("per_device")
+
+
+def merge_redrawn_screen(
+    card: Card, fresh: Screen, now: datetime, *, has_own_change: bool
+) -> Screen | None:
+    """Return what takes the place of a card's screen; None if that must stay as it is.
+
+    `has_own_change` says that the card's topic or person has changed, and not only its cluster.
+    """
+    is_of_today = card.drawn_at is not None and local_date(card.drawn_at) == local_date(now)
+    if is_of_today and _is_same_step(card, fresh):
+        fresh = _carry_notice(card, fresh)
+    if card.screen.get("dialog") and not has_own_change and not _takes_same_answers(card, fresh):
+        return None
+    return fresh
+
+
+def _is_same_step(card: Card, fresh: Screen) -> bool:
+    """Say whether a notice still fits: “submitted” must not stand above a returned sheet."""
+    if fresh.secret_version or not follows_cluster(card.route, card.topic, card.screen):
+        return False
+    before = {
+        get_route_name(button.get("to", ""))
+        for button in _list_buttons(card.screen)
+        if button.get("style") == "primary"
+    }
+    after = {
+        get_route_name(button.to)
+        for row in fresh.rows
+        for button in row
+        if button.style == "primary"
+    }
+    return (card.route, card.asks, before) == (fresh.route, fresh.asks, after)
+
+
+def _carry_notice(card: Card, fresh: Screen) -> Screen:
+    """Add what the last turn put on the screen: its notice, with its buttons and typed text."""
+    stored = card.screen
+    fresh = replace(fresh, under_finger=stored.get("under_finger", ""))
+    notice = stored.get("notice", "").removesuffix(stored.get("drawn_notice", fresh.notice)).strip()
+    if not notice:
+        return fresh
+    rows = list(fresh.rows)
+    drawn = {button.to for row in rows for button in row if button.role == "notice"}
+    for position, row in enumerate(() if "drawn_notice" in stored else stored["rows"]):
+        if row and row[0].get("role") == "notice" and row[0].get("to") not in drawn:
+            rows.insert(position, tuple(map(_restore_notice_button, row)))
+    typed = {key: value for key, value in card.kept.items() if key in CONVERSATION_KEYS}
+    fresh = replace(fresh, rows=tuple(rows), kept={**typed, **fresh.kept})
+    return fresh.with_notice(Markup(notice))  # noqa: S704 - stored as HTML
+
+
+def _restore_notice_button(stored: StoredButton) -> Button:
+    return Button(
+        stored["label"],
+        stored.get("to", ""),
+        stored.get("url", ""),
+        stored.get("style", ""),
+        role="notice",
+        full_label=stored.get("full_label", ""),
+    )
+
+
+def _takes_same_answers(card: Card, fresh: Screen) -> bool:
+    """Say whether every press, text and file would do the same on the new drawing."""
+    before = [button.get("to", "") for button in _list_buttons(card.screen)]
+    after = [button.to for row in fresh.rows for button in row]
+    inputs = (fresh.route, fresh.asks, fresh.takes, fresh.kept)
+    return before == after and inputs == (card.route, card.asks, card.takes, card.kept)
+
+
+def _list_buttons(stored: StoredScreen) -> list[StoredButton]:
+    return [button for row in stored.get("rows", ()) for button in row]
