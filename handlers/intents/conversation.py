@@ -1,6 +1,7 @@
 """Decide what a typed text is: the answer to the open question, a control word, or a request.
 
-A request only ever leads to a screen that shows or asks. It takes a press to change data.
+A request only ever leads to a screen that shows or asks. It takes a press to change data, or
+the answer to a question.
 """
 
 from collections.abc import Mapping

@@ -73,7 +73,7 @@ async def test_a_quick_vote_is_typed_in_lines_and_counts_down(stage, page):
     await sign_in(stage, page.site, page.context, "Cục Thuế")
     await open_vote(stage)
     await page.goto("/s/home.show")
-    await say(page, "/bieuquyet")
+    await say(page, "biểu quyết nhanh")
     await expect(page.locator("#pending")).to_be_empty()
     await page.locator("#text").press_sequentially("Họp ở đâu?\nHuế\nVinh")
     await expect(page.locator("#text")).to_have_value("Họp ở đâu?\nHuế\nVinh")
