@@ -15,7 +15,7 @@ from handlers.screen import Button, File, Rows, Screen, button, join_paragraphs,
 from handlers.year.layout_parts import collect, make_rows
 from models.announcements.queries import Announced, Confirmed, ListedAnnouncement, unread_key
 from models.people.tables import Office
-from models.shared.topic_names import announcement_list_topic, announcement_topic
+from models.shared.topic_names import announcement_topic
 
 PER_PAGE = 5
 LABEL_LENGTH = 32
@@ -45,9 +45,7 @@ def render_list(
     )
     new = button(t("✍️ New announcement"), "announce.new", cluster_id, style="primary")
     buttons = make_rows(may_run and new, *pager.turning, home_button(t))
-    return screen.compose(
-        layout, buttons, route=pager.route, topic=announcement_list_topic(cluster_id)
-    )
+    return screen.compose(layout, buttons, route=pager.route)
 
 
 def _make_entry(listed: ListedAnnouncement, t: Translator, *, sees_all: bool) -> Entry:

@@ -24,7 +24,6 @@ from handlers.screen import Button, Rows, Screen, button, compose, join_lines, t
 from handlers.year.layout_parts import make_rows
 from models.consultation.queries import CommentState, ConsultationState
 from models.consultation.rules.consultation import WHOLE, CommentVerdict
-from models.shared.topic_names import consultation_topic
 from models.voting.queries.comment_motions import CommentOutcome
 
 EXCERPT_LENGTH = 1500
@@ -142,11 +141,7 @@ def ask_verdict_reason(
     args = (comment.comment_id, verdict.value)
     back = button(t("◀️ Back to the comment"), "consult.comment", comment.comment_id, role="back")
     return compose(
-        layout,
-        ((back,),),
-        route=pack("consult.why", *args),
-        asks=pack("consult.because", *args),
-        topic=consultation_topic(consultation.consultation_id),
+        layout, ((back,),), route=pack("consult.why", *args), asks=pack("consult.because", *args)
     )
 
 
@@ -186,7 +181,6 @@ def confirm_ending_consultation(
         add_progress(layout, consultation, now, t),
         rows,
         route=pack("consult.ending", consultation_id),
-        topic=consultation_topic(consultation_id),
     )
 
 

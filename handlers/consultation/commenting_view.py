@@ -31,7 +31,7 @@ from models.consultation.rules.consultation import (
     DiffPiece,
     diff_words,
 )
-from models.shared.topic_names import cluster_topic, consultation_topic
+from models.shared.topic_names import cluster_topic
 
 ARTICLES_PER_PAGE = 6
 """Articles on one page of a draft, each with a button."""
@@ -146,7 +146,7 @@ def render_draft(
         layout,
         rows,
         route=pager.route,
-        topic=consultation_topic(consultation_id),
+        topic=cluster_topic(consultation.cluster_id),
         asks=pack("consult.typed", consultation_id, WHOLE) if asks else "",
     )
 
@@ -301,7 +301,7 @@ def render_article(
         layout,
         rows,
         route=pager.route,
-        topic=consultation_topic(consultation_id),
+        topic=cluster_topic(consultation.cluster_id),
         asks=pack("consult.typed", consultation_id, key) if takes else "",
     )
 
@@ -354,10 +354,7 @@ def render_papers(consultation: ConsultationState, t: Translator) -> Screen:
         lay_out_part(consultation, draft.number, t("Papers of the draft"), t), entries=papers
     )
     return compose(
-        layout,
-        (make_back_row(consultation, t),),
-        route=pack("consult.papers", consultation_id),
-        topic=consultation_topic(consultation_id),
+        layout, (make_back_row(consultation, t),), route=pack("consult.papers", consultation_id)
     )
 
 

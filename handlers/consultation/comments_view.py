@@ -38,7 +38,6 @@ from handlers.screen import (
 from handlers.year.layout_parts import collect, list_warnings, make_rows
 from models.consultation.queries import CommentState, ConsultationState
 from models.consultation.rules.consultation import WHOLE, Article, CommentVerdict, DiffPiece
-from models.shared.topic_names import consultation_topic
 
 COMMENTS_PER_PAGE = 5
 
@@ -61,7 +60,7 @@ def render_comments(
         ),
     )
     rows = (*pager.turning, make_back_row(consultation, t))
-    return compose(layout, rows, route=pager.route, topic=consultation_topic(consultation_id))
+    return compose(layout, rows, route=pager.route)
 
 
 def _make_comment_entry(
@@ -138,7 +137,7 @@ def render_comment(
         button(t("All comments"), "consult.comments", consultation_id, role="link"),
     )
     rows = (*pager.turning, *acts, links, make_back_row(consultation, t))
-    return compose(layout, rows, route=pager.route, topic=consultation_topic(consultation_id))
+    return compose(layout, rows, route=pager.route)
 
 
 def _describe_later_change(
@@ -232,7 +231,6 @@ def confirm_comment(
         layout,
         rows,
         route=pack("consult.typing", consultation_id, key),
-        topic=consultation_topic(consultation_id),
         asks=pack("consult.typed", consultation_id, key) if is_open else "",
         kept={"comment": list(typed)},
     )

@@ -24,7 +24,7 @@ from handlers.screen import Button, Rows, Screen, button, compose, join_lines, s
 from handlers.year.layout_parts import back_button, collect, list_warnings, make_rows
 from models.consultation.queries import CommentState, ConsultationState, ConsultedTable, DraftState
 from models.consultation.rules.consultation import Article, CommentVerdict, ConsultedKind, DiffPiece
-from models.shared.topic_names import consultation_topic
+from models.shared.topic_names import cluster_topic
 
 OFFERED_PROPOSALS = 2
 """Proposals, accepted or put to the vote, that are offered as an article's new text."""
@@ -121,7 +121,7 @@ def render_unsent_draft(
         layout,
         rows,
         route=pager.route,
-        topic=consultation_topic(consultation_id),
+        topic=cluster_topic(consultation.cluster_id),
         asks=pack("consult.more", consultation_id),
         expects="text",
         takes=pack("consult.enclose", consultation_id),
@@ -145,9 +145,7 @@ def _render_table_draft(
         _make_back_row(state, t),
     )
     takes = pack("consult.enclose", consultation_id)
-    return compose(
-        layout, rows, route=pager.route, topic=consultation_topic(consultation_id), takes=takes
-    )
+    return compose(layout, rows, route=pager.route, takes=takes)
 
 
 def _make_article_entry(state: ConsultationState, article: Article, t: Translator) -> Entry:
@@ -169,7 +167,6 @@ def ask_new_text(consultation: ConsultationState, draft: DraftState, t: Translat
         layout,
         ((back,),),
         route=pack("consult.replace", consultation_id),
-        topic=consultation_topic(consultation_id),
         asks=pack("consult.replaced", consultation_id),
         expects="text",
         takes=pack("consult.reread", consultation_id),
@@ -233,7 +230,6 @@ def ask_article_text(
         layout,
         rows,
         route=pager.route,
-        topic=consultation_topic(consultation_id),
         asks=pack("consult.edited", consultation_id, draft.version, key),
         expects="text",
     )
@@ -296,7 +292,6 @@ def ask_more_time(
         route=pack("consult.time", consultation_id),
         asks=pack("consult.extended", consultation_id),
         expects="date",
-        topic=consultation_topic(consultation_id),
     )
 
 
@@ -345,12 +340,7 @@ def confirm_sending(
         button(t("Another deadline for comments"), "consult.date", consultation_id, role="link"),
         _make_text_button(consultation, t),
     )
-    return compose(
-        layout,
-        rows,
-        route=pack("consult.sending", consultation_id, comment_by),
-        topic=consultation_topic(consultation_id),
-    )
+    return compose(layout, rows, route=pack("consult.sending", consultation_id, comment_by))
 
 
 def _describe_changes(

@@ -22,7 +22,7 @@ from handlers.screen import (
 from models.consultation.queries import CommentState, ConsultationState, ConsultedTable
 from models.consultation.rules.consulted_table import ConsultedRow
 from models.criteria.rules.editing.values import LONG_NAME
-from models.shared.topic_names import consultation_topic
+from models.shared.topic_names import cluster_topic
 
 OFFERED_COMMENTS = 3
 
@@ -80,7 +80,7 @@ def render_rewording(rewording: Rewording, t: Translator) -> Screen:
         layout,
         tuple((action,) for action in (*actions, points, _make_back_button(rewording, t))),
         route=pack("consult.wording", *rewording.place),
-        topic=consultation_topic(state.consultation_id),
+        topic=cluster_topic(state.cluster_id),
         asks=pack("consult.worded", *rewording.place),
         kept={"wording": [*rewording.place, rewording.typed]} if rewording.typed else {},
     )

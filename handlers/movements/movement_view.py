@@ -27,7 +27,7 @@ from handlers.year.layout_parts import collect, count_units, group, make_rows
 from models.movements.queries import MovementCard, MovementState, Report, UnitProgress
 from models.movements.rules import MovementPlan
 from models.shared.duties import Duty, DutyKind
-from models.shared.topic_names import cluster_topic, movement_topic
+from models.shared.topic_names import cluster_topic
 
 PER_PAGE = 6
 UNITS_PER_PAGE = 8
@@ -174,9 +174,7 @@ def render_movement(card: MovementCard, today: date, t: Translator, untold: int 
         and button(t("End or withdraw it"), "movement.end", movement_id, role="link"),
         (*_make_back_to_list_row(movement.cluster_id, t), home_button(t)),
     )
-    return compose(
-        layout, rows, route=pack("movement.show", movement_id), topic=movement_topic(movement_id)
-    )
+    return compose(layout, rows, route=pack("movement.show", movement_id))
 
 
 def _list_own_progress(
@@ -266,9 +264,7 @@ def render_movement_progress_board(
         tuple(WideRow((entry.label, entry.value, entry.note), entry.to) for entry in entries),
     )
     rows = (*pager.turning, make_back_row(movement, t))
-    return compose(
-        layout, rows, route=pager.route, topic=movement_topic(movement.movement_id), table=table
-    )
+    return compose(layout, rows, route=pager.route, table=table)
 
 
 def _make_unit_entry(movement: MovementState, unit: UnitProgress, t: Translator) -> Entry:
@@ -323,7 +319,6 @@ def render_unit_progress(movement: MovementState, unit: UnitProgress, t: Transla
         layout,
         ((back, home_button(t)),),
         route=pack("movement.unit", movement.movement_id, unit.unit_id),
-        topic=movement_topic(movement.movement_id),
     )
 
 

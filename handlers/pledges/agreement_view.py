@@ -24,7 +24,6 @@ from handlers.year.layout_parts import back_button, collect, count_units, list_w
 from models.pledges.queries.agreement import AgreementState, UnitWord
 from models.pledges.rules.agreement import AgreementItem
 from models.shared.duties import make_duty_key
-from models.shared.topic_names import agreement_topic
 
 MAX_CONTENTS_PER_PAGE = 20
 """The most contents in one chat message."""
@@ -141,7 +140,7 @@ def render_agreement(
         ),
         home_button(t),
     )
-    return compose(layout, rows, route=pager.route, topic=agreement_topic(agreement_id))
+    return compose(layout, rows, route=pager.route)
 
 
 def _list_own_answers(
@@ -199,9 +198,7 @@ def confirm_signing(agreement: AgreementState, unit: UnitWord, t: Translator) ->
         button(t("Not sign, and say why"), "agreement.say", *args, 0, role="link"),
         button(t("◀️ Back to the text"), "agreement.show", agreement.agreement_id, role="back"),
     )
-    return compose(
-        layout, rows, route=pack("agreement.signing", *args), topic=agreement_topic(args[0])
-    )
+    return compose(layout, rows, route=pack("agreement.signing", *args))
 
 
 def ask_reservation_or_refusal(
@@ -273,7 +270,7 @@ def render_signatures(agreement: AgreementState, page: int, t: Translator, *, ru
         and button(t("All others signed one page"), "agreement.unit", agreement_id, 0, role="link"),
         button(t("◀️ Back to the text"), "agreement.show", agreement_id, role="back"),
     )
-    return compose(layout, rows, route=pager.route, topic=agreement_topic(agreement_id))
+    return compose(layout, rows, route=pager.route)
 
 
 def _list_silent_units(agreement: AgreementState) -> list[UnitWord]:
@@ -314,9 +311,7 @@ def render_signed_page(
         and button(t("Noted by mistake"), "agreement.forget", *args, role="link"),
         back_button(t, "agreement.units", agreement.agreement_id),
     )
-    return compose(
-        layout, rows, route=pack("agreement.signed", *args), topic=agreement_topic(args[0])
-    )
+    return compose(layout, rows, route=pack("agreement.signed", *args))
 
 
 # -- letters ----------------------------------------------------------------------------------

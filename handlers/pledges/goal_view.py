@@ -24,7 +24,7 @@ from handlers.screen import (
 from handlers.year.layout_parts import collect, count_units, make_rows
 from models.pledges.queries.goal import WHOLE, Goal, GoalProgress, GoalsState, UnitGoals
 from models.pledges.rules.agreement import AgreementItem
-from models.shared.topic_names import targets_topic
+from models.shared.topic_names import cluster_topic
 
 GOALS_PER_PAGE = 6
 UNITS_PER_PAGE = 8
@@ -36,7 +36,7 @@ HEADING_LENGTH = 60
 
 def make_topic(goals: GoalsState) -> str:
     """Return the topic of the screens about a year's targets."""
-    return targets_topic(goals.cluster_id, goals.year)
+    return cluster_topic(goals.cluster_id)
 
 
 def format_planned_amount(content: AgreementItem, t: Translator) -> Markup:

@@ -25,7 +25,7 @@ from handlers.screen import (
 from handlers.year.layout_parts import back_button, collect, count_units, group, make_rows
 from models.pledges.queries.registration import Registered, RegistrationState, UnitRegistration
 from models.pledges.rules.agreement import AgreementItem
-from models.shared.topic_names import registration_topic
+from models.shared.topic_names import cluster_topic
 
 TARGETS_PER_PAGE = 6
 """Targets on one page of a registration."""
@@ -49,7 +49,7 @@ class RegistrationReader:
 
 def make_topic(registration: RegistrationState) -> str:
     """Return the topic of the screens about a year's registrations."""
-    return registration_topic(registration.cluster_id, registration.year)
+    return cluster_topic(registration.cluster_id)
 
 
 def lay_out_heading(year: int, name: str, t: Translator) -> Layout:

@@ -27,7 +27,6 @@ from handlers.screen import (
 )
 from handlers.year.layout_parts import back_button, collect, group, make_rows
 from models.practices.queries import PracticeState
-from models.shared.topic_names import practice_list_topic, practice_topic
 
 PRACTICES_PER_PAGE = 6
 FOLLOWERS_PER_PAGE = 3
@@ -77,7 +76,7 @@ def render_list(
         ),
         home_button(t),
     )
-    return compose(layout, buttons, route=pager.route, topic=practice_list_topic(cluster_id))
+    return compose(layout, buttons, route=pager.route)
 
 
 def _make_entry(practice: PracticeState, t: Translator) -> Entry:
@@ -130,7 +129,7 @@ def render_practice(
         and button(t("Open the file"), "practice.file", practice_id, role="link"),
         (_make_list_button(practice.cluster_id, t), home_button(t)),
     )
-    return compose(layout, rows, route=pager.route, topic=practice_topic(practice_id))
+    return compose(layout, rows, route=pager.route)
 
 
 def _make_list_button(cluster_id: int, t: Translator) -> Button:
@@ -179,7 +178,6 @@ def ask_practice_result(practice: PracticeState, t: Translator) -> Screen:
         make_rows(back_button(t, "practice.show", practice_id)),
         route=pack("practice.say", practice_id),
         asks=pack("practice.said", practice_id),
-        topic=practice_topic(practice_id),
     )
 
 
@@ -195,9 +193,7 @@ def confirm_withdrawal(practice: PracticeState, t: Translator) -> Screen:
         button(t("Take it back from the units"), "practice.withdraw", practice_id, style="danger"),
         back_button(t, "practice.show", practice_id),
     )
-    return compose(
-        layout, rows, route=pack("practice.leave", practice_id), topic=practice_topic(practice_id)
-    )
+    return compose(layout, rows, route=pack("practice.leave", practice_id))
 
 
 def _add_attachment(layout: Layout, draft: PracticeDraft, t: Translator) -> Layout:

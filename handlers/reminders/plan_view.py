@@ -28,7 +28,6 @@ from models.people.tables import Office
 from models.reminders.plan import DutyGroup, PlanState, ReminderScope, SlotState, WeekState
 from models.reminders.rules.plan import Planned, hash_duty_subject
 from models.shared.duties import Duty, DutyKind
-from models.shared.topic_names import reminders_topic
 
 # -- reminder plan --------------------------------------------------------------------------------
 
@@ -61,7 +60,7 @@ def render_reminder_plan(state: PlanState, page: int, now: datetime, t: Translat
     group_route = "zalo.show" if desk.may_run else "zalo.text"
     group = button(t("Zalo group"), group_route, desk.cluster_id, role="menu")
     rows = (*current.turning, (steps, group), make_home_row(t))
-    return compose(layout, rows, route=current.route, topic=reminders_topic(desk.cluster_id))
+    return compose(layout, rows, route=current.route)
 
 
 def _make_entry(planned: Planned, desk: ReminderScope, now: datetime, t: Translator) -> Entry:
@@ -125,7 +124,6 @@ def render_planned_reminder(state: SlotState, now: datetime, t: Translator) -> S
         layout,
         (*_make_change_rows(state, t), (_make_back_button(state.desk, t),)),
         route=pack("reminders.slot", *_list_payload_args(state.desk, planned)),
-        topic=reminders_topic(state.desk.cluster_id),
     )
 
 

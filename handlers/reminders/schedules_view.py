@@ -30,7 +30,6 @@ from models.reminders.rules.schedule import (
     list_overdue_days,
 )
 from models.shared.duties import DutyKind
-from models.shared.topic_names import reminders_topic
 
 # -- schedule words --------------------------------------------------------------------------------
 
@@ -162,7 +161,7 @@ def render_reminder_schedules(
     )
     back = button(t("◀️ The reminders to come"), "reminders.plan", desk.cluster_id, role="back")
     rows = (*current.turning, (back,))
-    return compose(layout, rows, route=current.route, topic=reminders_topic(desk.cluster_id))
+    return compose(layout, rows, route=current.route)
 
 
 def _summarize(schedule: ReminderSchedule, t: Translator) -> Markup:
@@ -201,7 +200,6 @@ def render_reminder_schedule(state: ScheduleState, t: Translator) -> Screen:
         layout,
         (*(_make_change_rows(state, t) if may_run else ()), (back,)),
         route=pack("ladders.show", *state.at),
-        topic=reminders_topic(state.desk.cluster_id),
     )
 
 
@@ -290,7 +288,6 @@ def ask_overdue_days(state: ScheduleState, t: Translator) -> Screen:
             _make_back_row(state, t),
         ),
         route=pack("ladders.afters", *state.at),
-        topic=reminders_topic(state.desk.cluster_id),
     )
 
 
@@ -318,7 +315,6 @@ def render_reminder_step(state: ScheduleState, number: int, t: Translator) -> Sc
         layout,
         (*split_into_rows(tones, 1), _make_back_row(state, t)),
         route=pack("ladders.step", *state.at, step.days),
-        topic=reminders_topic(state.desk.cluster_id),
     )
 
 

@@ -20,7 +20,7 @@ from models.pledges.queries.goal import Goal
 from models.reports.queries.report import Reports, ReportState, UnitFacts
 from models.reports.rules import PART_AT_MOST
 from models.scoring.tables import SheetState
-from models.shared.topic_names import reports_topic
+from models.shared.topic_names import cluster_topic
 from models.year.queries.half_years import Half
 
 PART_PAGE_LENGTH = 3000
@@ -31,7 +31,7 @@ UNITS_SHOWN = 12
 
 def make_topic(half: Half) -> str:
     """Return the topic of the screens about these reports."""
-    return reports_topic(half.cluster_id, half.year, half.code.value)
+    return cluster_topic(half.cluster_id)
 
 
 def _get_half_key(half: Half) -> tuple[int, int, str]:

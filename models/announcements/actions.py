@@ -34,7 +34,7 @@ from models.shared.messaging_tables import Letter, LetterState
 from models.shared.refusals import RemindedToday
 from models.shared.tables import insert_new
 from models.shared.text import checked_reason, many_lines
-from models.shared.topic_names import announcement_list_topic, announcement_topic, cluster_topic
+from models.shared.topic_names import announcement_topic, cluster_topic
 
 SAID_AT_MOST = 3000
 
@@ -295,7 +295,6 @@ def _note(
 def _mark(session: Session, me: Actor, cluster_id: int, announcement_id: int) -> None:
     topics = (
         announcement_topic(announcement_id),
-        announcement_list_topic(cluster_id),
         cluster_topic(cluster_id),
     )
     invalidate_screens(session, *topics, but=me.chat)

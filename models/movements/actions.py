@@ -33,7 +33,7 @@ from models.shared.dates import end_of_day, local_date
 from models.shared.refusals import DateInPast
 from models.shared.tables import insert_new
 from models.shared.text import checked_reason, many_lines, one_line
-from models.shared.topic_names import cluster_topic, movement_topic
+from models.shared.topic_names import cluster_topic
 from models.year.refusals import NotAMember
 
 NAME_AT_MOST = 200
@@ -79,7 +79,7 @@ def launch_movement(
         )
         facts = {"name": plan.name, "ends_on": plan.ends_on.isoformat()}
         _note(session, me, cluster_id, movement_id, "launched", now, new=facts)
-        _changed(session, me, cluster_id, movement_id, now)
+        _changed(session, me, cluster_id, now)
     return movement_id
 
 
@@ -158,7 +158,7 @@ def register_unit(
         old, row.pledge, row.by = row.pledge, clean_pledge, me.person_id
     facts = {"unit_id": unit_id, "old": old, "new": clean_pledge}
     _note(session, me, movement.cluster_id, movement_id, "joined", now, **facts)
-    _changed(session, me, movement.cluster_id, movement_id, now)
+    _changed(session, me, movement.cluster_id, now)
 
 
 def report_progress(
@@ -204,7 +204,7 @@ def report_progress(
     )
     facts = {"unit_id": unit_id, "part": due_on.isoformat(), "new": percent}
     _note(session, me, movement.cluster_id, movement_id, "reported", now, **facts)
-    _changed(session, me, movement.cluster_id, movement_id, now)
+    _changed(session, me, movement.cluster_id, now)
 
 
 def _registered(session: Session, movement_id: int, unit_id: int) -> MovementUnit | None:
@@ -241,7 +241,7 @@ def end_movement(session: Session, me: Actor, movement_id: int, why: str, now: d
         session, now, "movement-ended", str(movement_id), people, movement=movement_id
     )
     _note(session, me, movement.cluster_id, movement_id, "ended", now, why=reason)
-    _changed(session, me, movement.cluster_id, movement_id, now)
+    _changed(session, me, movement.cluster_id, now)
 
 
 def _mine(session: Session, me: Actor, movement_id: int, unit_id: int) -> MovementState:
@@ -266,7 +266,7 @@ def _note(
     write_audit_entry(session, now, verb, f"movement:{movement_id}", **facts)
 
 
-def _changed(session: Session, me: Actor, cluster_id: int, movement_id: int, now: datetime) -> None:
-    """Invalidate the movement's screens, and recheck the cluster's reminders."""
-    invalidate_screens(session, movement_topic(movement_id), cluster_topic(cluster_id), but=me.chat)
+def _changed(session: Session, me: Actor, cluster_id: int, now: datetime) -> None:
+    """Invalidate the cluster's screens, and recheck its reminders."""
+    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
     recheck_reminders(session, cluster_id, now)

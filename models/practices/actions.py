@@ -22,7 +22,7 @@ from models.shared.dates import local_date
 from models.shared.messaging_tables import Letter, LetterState
 from models.shared.tables import insert_new
 from models.shared.text import many_lines, one_line
-from models.shared.topic_names import practice_list_topic, practice_topic
+from models.shared.topic_names import cluster_topic
 from models.year.rules.steps import review_year
 
 NAME_AT_MOST = 150
@@ -104,9 +104,7 @@ def _noted(
     write_audit_entry(
         session, now, verb, thing, cluster_id=cluster_id, person_id=me.person_id, **facts
     )
-    invalidate_screens(
-        session, practice_topic(practice_id), practice_list_topic(cluster_id), but=me.chat
-    )
+    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
 
 
 def _standing(

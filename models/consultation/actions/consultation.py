@@ -46,7 +46,7 @@ from models.shared.messaging_tables import Letter, LetterState
 from models.shared.refusals import DateInPast, UnknownButton
 from models.shared.tables import insert_new
 from models.shared.text import checked_reason, many_lines
-from models.shared.topic_names import cluster_topic, consultation_topic
+from models.shared.topic_names import cluster_topic
 
 Articles = tuple[Article, ...]
 Edit = Callable[[Articles, Articles], Articles]
@@ -124,7 +124,7 @@ def _edit(
     rows = serialize_articles(edit(as_articles(draft.articles), known))
     if rows != draft.articles:
         draft.articles, draft.version = rows, draft.version + 1
-        invalidate_screens(session, consultation_topic(row.id), but=me.chat)
+        invalidate_screens(session, cluster_topic(row.cluster_id), but=me.chat)
 
 
 def append_draft_text(session: Session, me: Actor, consultation_id: int, typed: str) -> None:
@@ -248,9 +248,7 @@ def log_consultation_change(
     write_audit_entry(
         session, now, verb, thing, cluster_id=row.cluster_id, person_id=me.person_id, **facts
     )
-    invalidate_screens(
-        session, consultation_topic(row.id), cluster_topic(row.cluster_id), but=me.chat
-    )
+    invalidate_screens(session, cluster_topic(row.cluster_id), but=me.chat)
     recheck_reminders(session, row.cluster_id, now)
 
 

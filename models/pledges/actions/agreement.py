@@ -34,7 +34,7 @@ from models.shared.dates import local_date
 from models.shared.refusals import DateInPast, UnknownButton
 from models.shared.tables import insert_new
 from models.shared.text import checked_reason, many_lines
-from models.shared.topic_names import agreement_topic, cluster_topic
+from models.shared.topic_names import cluster_topic
 from models.year.rules.steps import YearStep
 from models.year.tables import StepDone
 
@@ -265,7 +265,5 @@ def _noted(
     write_audit_entry(
         session, now, verb, thing, cluster_id=cluster_id, person_id=me.person_id, **facts
     )
-    invalidate_screens(
-        session, agreement_topic(agreement_id), cluster_topic(cluster_id), but=me.chat
-    )
+    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
     recheck_reminders(session, cluster_id, now)

@@ -18,7 +18,7 @@ from models.scoring.rules.evidence import shown_name
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.refusals import RemindedToday
-from models.shared.topic_names import cluster_topic, targets_topic
+from models.shared.topic_names import cluster_topic
 from models.year.refusals import NotAMember, NothingPending
 
 Place = tuple[int, int, int]
@@ -142,6 +142,4 @@ def _keep(
     facts = {"person_id": me.person_id, "unit_id": unit_id, "cluster_id": cluster_id}
     new = {"amount": standing.amount, "done": standing.done, "file": file.sha256 if file else ""}
     write_audit_entry(session, now, "told", thing, part=goal.key, new=new, **facts)
-    invalidate_screens(
-        session, targets_topic(cluster_id, year), cluster_topic(cluster_id), but=me.chat
-    )
+    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)

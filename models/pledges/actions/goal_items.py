@@ -19,7 +19,7 @@ from models.scoring.tables import Entry, EvidenceKind
 from models.shared.audit import write_audit_entry
 from models.shared.refusals import UnknownButton
 from models.shared.tables import insert_new
-from models.shared.topic_names import targets_topic
+from models.shared.topic_names import cluster_topic
 
 
 def link_item(
@@ -49,7 +49,7 @@ def link_item(
     thing = f"goals:{cluster_id}:{year}"
     facts = {"person_id": me.person_id, "cluster_id": cluster_id}
     write_audit_entry(session, now, "bound", thing, part=code, old=before, new=key, **facts)
-    invalidate_screens(session, targets_topic(cluster_id, year), but=me.chat)
+    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
 
 
 def copy_result_to_item(

@@ -25,7 +25,7 @@ from models.shared.dates import local_date
 from models.shared.refusals import NothingTyped
 from models.shared.tables import insert_new
 from models.shared.text import checked_reason
-from models.shared.topic_names import cluster_topic, registration_topic
+from models.shared.topic_names import cluster_topic
 from models.year.refusals import NotAMember
 from models.year.rules.steps import YearStep
 from models.year.tables import StepDone
@@ -247,7 +247,6 @@ def _noted(session: Session, me: Actor, row: Registration, verb: str, now: datet
     )
     invalidate_screens(
         session,
-        registration_topic(row.cluster_id, row.year),
         cluster_topic(row.cluster_id),
         but=me.chat,
     )

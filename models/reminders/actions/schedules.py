@@ -30,7 +30,7 @@ from models.shared.duties import DutyKind
 from models.shared.messaging_tables import IS_WAITING, Letter
 from models.shared.refusals import RemindedToday
 from models.shared.tables import insert_new
-from models.shared.topic_names import reminders_topic
+from models.shared.topic_names import cluster_topic
 from models.year.refusals import NothingPending
 
 
@@ -123,7 +123,7 @@ def _noted(
 
 
 def _told(session: Session, me: Actor, cluster_id: int, now: datetime) -> None:
-    invalidate_screens(session, reminders_topic(cluster_id), but=me.chat)
+    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
     recheck_reminders(session, cluster_id, now)
 
 

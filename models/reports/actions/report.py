@@ -17,7 +17,7 @@ from models.shared.audit import write_audit_entry
 from models.shared.refusals import UnknownButton
 from models.shared.tables import insert_new
 from models.shared.text import many_lines
-from models.shared.topic_names import cluster_topic, reports_topic, sheet_topic
+from models.shared.topic_names import cluster_topic, sheet_topic
 from models.year.queries.half_years import Half, find_dossier_sent_day
 from models.year.refusals import NotAMember
 
@@ -130,7 +130,6 @@ def _change(session: Session, me: Actor, row: UnitReport, now: datetime, **value
         )
     invalidate_screens(
         session,
-        reports_topic(row.cluster_id, row.year, row.code.value),
         cluster_topic(row.cluster_id),
         but=me.chat,
     )
