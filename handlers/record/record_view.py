@@ -19,7 +19,6 @@ from handlers.screen import (
 )
 from models.record.queries import ChainHead
 from models.record.rules import SHORT
-from models.shared.topic_names import record_topic
 from models.voting.queries.record import PER_PAGE, RecordEntryView, RecordState
 
 VERIFIER = "kiem-tra-nhat-ky.py"
@@ -104,7 +103,6 @@ def render_record(state: RecordState, t: Translator) -> Screen:
         layout,
         _list_buttons(state, t),
         route=pack("record.show", state.cluster_id, state.year, state.page),
-        topic=record_topic(state.cluster_id),
     )
 
 

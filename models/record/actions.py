@@ -12,7 +12,7 @@ from models.people.tables import Cluster, Unit
 from models.record.rules import FIRST, hash_entry, to_canonical_json
 from models.record.tables import RecordEntry
 from models.shared.tables import select_columns
-from models.shared.topic_names import record_topic
+from models.shared.topic_names import cluster_topic
 
 
 def append_entry(
@@ -65,7 +65,7 @@ def append_entry(
         at=now,
     )
     session.add(entry)
-    invalidate_screens(session, record_topic(cluster_id))
+    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat if me else None)
     if told:
         enqueue_group_letter(
             session,

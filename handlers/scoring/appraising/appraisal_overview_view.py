@@ -23,7 +23,6 @@ from handlers.screen import (
 from models.people.queries.members import MemberUnit
 from models.scoring.queries.appraisal_overview import AppraisalOverview, BodyProgress, UnitAppraisal
 from models.scoring.rules.stages import Stage
-from models.shared.topic_names import appraisal_topic
 
 PER_PAGE = 12
 
@@ -40,8 +39,7 @@ def render_overview(state: AppraisalOverview, page: int, t: Translator) -> Scree
         section=t("Appraising"),
     )
     actions = lead_with_primary((*offer_waiting_sheets(state, t), *_list_period_actions(state, t)))
-    topic = appraisal_topic(state.period.period_id)
-    return compose(layout, (*listed.turning, *actions, go_home(t)), route=listed.route, topic=topic)
+    return compose(layout, (*listed.turning, *actions, go_home(t)), route=listed.route)
 
 
 def tabulate_appraisal(state: AppraisalOverview, t: Translator) -> WideTable:
@@ -200,7 +198,7 @@ def render_explanations(state: AppraisalOverview, t: Translator, page: int = 0) 
         section=t("Appraising"),
     )
     rows = (*listed.turning, make_back_row(t("◀️ All units"), "appraisal.show", period_id))
-    return compose(layout, rows, route=listed.route, topic=appraisal_topic(period_id))
+    return compose(layout, rows, route=listed.route)
 
 
 def render_appraisers(
@@ -237,4 +235,4 @@ def render_appraisers(
     outside = button(t("🏛 Bodies from outside"), "outside.show", *args, role="menu")
     rows = ((outside,), make_back_row(t("◀️ All units"), "appraisal.show", period_id))
     route = pack("appraisal.team", period_id)
-    return compose(layout, rows, route=route, topic=appraisal_topic(period_id))
+    return compose(layout, rows, route=route)

@@ -35,7 +35,7 @@ from models.people.queries.members import Speaker
 from models.scoring.queries.appraisal_overview import AppraisalOverview
 from models.scoring.queries.outside_bodies import BodySummary, Outside
 from models.scoring.rules.stages import Stage
-from models.shared.topic_names import cluster_topic, people_topic
+from models.shared.topic_names import cluster_topic
 
 CODES_SHOWN = 100
 
@@ -46,10 +46,6 @@ def list_codes_below(group: Group) -> Iterator[str]:
         yield child.code
         if isinstance(child, Group):
             yield from list_codes_below(child)
-
-
-def _people_topic(state: Outside) -> str:
-    return people_topic(state.cluster_id)
 
 
 # -- the head -------------------------------------------------------------------------------------
@@ -87,7 +83,7 @@ def render_outside_bodies(state: Outside, t: Translator) -> Screen:
         layout,
         (make_back_row(t("👥 Units and people"), "people.show", state.cluster_id),),
         route=pack("outside.show", *args),
-        topic=_people_topic(state),
+        topic=cluster_topic(state.cluster_id),
         asks="" if state.loaded is None else pack("outside.named", *args),
     )
 
@@ -135,7 +131,7 @@ def render_outside_body(state: Outside, here: BodySummary, t: Translator) -> Scr
         layout,
         rows,
         route=pack("outside.body", *args),
-        topic=_people_topic(state),
+        topic=cluster_topic(state.cluster_id),
         asks=pack("outside.typed", *args) if table else "",
     )
 

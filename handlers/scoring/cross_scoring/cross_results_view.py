@@ -33,7 +33,6 @@ from handlers.screen import (
 from models.criteria.rules.table import Group
 from models.scoring.queries.cross_round import ItemResult, PeerScore, SheetResults
 from models.scoring.rules.stages import Stage
-from models.shared.topic_names import cross_round_topic
 
 SAID = 80
 """Characters of a name or a comment in a list."""
@@ -53,12 +52,7 @@ def render_sheets(
         ),
         footnote=t("A unit's own results are shown when the score table is opened."),
     )
-    return compose(
-        layout,
-        (*listed.turning, go_home(t)),
-        route=listed.route,
-        topic=cross_round_topic(period_id),
-    )
+    return compose(layout, (*listed.turning, go_home(t)), route=listed.route)
 
 
 def render_part_cross_scores(
@@ -83,7 +77,7 @@ def render_part_cross_scores(
         *([(appraise,)] if results.stage is Stage.APPRAISAL else []),
         make_back_row(t("◀️ All units"), "cross.sheets", results.period_id),
     )
-    return compose(layout, rows, route=items.route, topic=cross_round_topic(results.period_id))
+    return compose(layout, rows, route=items.route)
 
 
 def _list_item(results: SheetResults, item: ItemResult, t: Translator) -> Entry:
@@ -159,9 +153,7 @@ def render_peer_scores(results: SheetResults, result: ItemResult, t: Translator)
         *([(appraise,)] if results.stage is Stage.APPRAISAL else []),
         go_back(t, "cross.results", results.sheet_id, position, page),
     )
-    return compose(
-        layout, rows, route=pack("cross.result", *args), topic=cross_round_topic(results.period_id)
-    )
+    return compose(layout, rows, route=pack("cross.result", *args))
 
 
 def _list_score(score: PeerScore, result: ItemResult, t: Translator) -> Entry:

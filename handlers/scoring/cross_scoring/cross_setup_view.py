@@ -24,7 +24,6 @@ from handlers.screen import (
     to_plain_text,
 )
 from models.scoring.queries.cross_round import RoundProgress, SetUp, TaskRow
-from models.shared.topic_names import cross_round_topic
 
 PER_PAGE = 12
 
@@ -50,7 +49,7 @@ def render_progress(state: RoundProgress, page: int, now: datetime, t: Translato
         ),
     )
     rows = (*listed.turning, *_list_progress_buttons(state, now, t))
-    return compose(layout, rows, route=listed.route, topic=cross_round_topic(period_id))
+    return compose(layout, rows, route=listed.route)
 
 
 def _list_task(row: TaskRow, t: Translator) -> Entry:
@@ -115,8 +114,7 @@ def ask_new_deadline(
         rows, route = split_into_rows(dates, 2), pack("cross.move", period_id)
     back = go_back(t, "cross.progress", period_id)
     asks = pack("cross.move", period_id)
-    topic = cross_round_topic(period_id)
-    return compose(layout, (*rows, back), route=route, topic=topic, asks=asks, expects="date")
+    return compose(layout, (*rows, back), route=route, asks=asks, expects="date")
 
 
 def confirm_closing(state: RoundProgress, now: datetime, *, own: bool, t: Translator) -> Screen:
@@ -154,7 +152,6 @@ def confirm_closing(state: RoundProgress, now: datetime, *, own: bool, t: Transl
         lay_out_period(t("Close cross-scoring"), state.period, t, body=body, entries=entries),
         ((end,), (move,), back) if waits else ((close,), back),
         route=pack("cross.closing", period_id),
-        topic=cross_round_topic(period_id),
     )
 
 
@@ -233,7 +230,6 @@ def render_cross_scoring_setup(
         layout,
         _list_setup_buttons(state, draft, offers, now, t),
         route=pack("cross.setup", draft.period_id),
-        topic=cross_round_topic(draft.period_id),
         asks=pack("cross.due", draft.period_id),
         expects="date",
         kept=draft.kept(),
@@ -324,9 +320,7 @@ def render_conflicts(state: SetUp, *, opened: bool, t: Translator) -> Screen:
         (button(t("➕ Declare"), "cross.conflict", period_id),),
         go_back(t, "cross.setup", period_id),
     )
-    return compose(
-        layout, rows, route=pack("cross.conflicts", period_id), topic=cross_round_topic(period_id)
-    )
+    return compose(layout, rows, route=pack("cross.conflicts", period_id))
 
 
 def _explain_conflicts(state: SetUp, *, opened: bool, t: Translator) -> Markup:
@@ -342,7 +336,7 @@ def ask_conflict(state: SetUp, chosen: tuple[int, ...], t: Translator) -> Screen
     period_id = state.period.period_id
     names = [state.names[unit][1] for unit in chosen]
     back = go_back(t, "cross.conflicts", period_id)
-    route, topic = pack("cross.conflict", period_id, *chosen), cross_round_topic(period_id)
+    route = pack("cross.conflict", period_id, *chosen)
     title = t("Conflicts of interest in cross-scoring")
     if len(chosen) > 1:
         question = t("Please type the reason. It is kept in the record.")
@@ -350,7 +344,7 @@ def ask_conflict(state: SetUp, chosen: tuple[int, ...], t: Translator) -> Screen
             title, context=" – ".join(names), question=question, placeholder=t("Reason")
         )
         asks = pack("cross.conflicted", period_id, *chosen)
-        return compose(layout, (back,), route=route, topic=topic, asks=asks)
+        return compose(layout, (back,), route=route, asks=asks)
     buttons = [
         button(short, "cross.conflict", period_id, *chosen, unit, role="choice")
         for unit, (_, short) in state.names.items()
@@ -358,4 +352,4 @@ def ask_conflict(state: SetUp, chosen: tuple[int, ...], t: Translator) -> Screen
     ]
     question = t("Between %(unit)s and which unit?", unit=names[0]) if names else t("Which unit?")
     rows = (*split_into_rows(buttons, 2), back)
-    return compose(Layout(title, question=question), rows, route=route, topic=topic)
+    return compose(Layout(title, question=question), rows, route=route)

@@ -44,7 +44,7 @@ from handlers.screen import (
 from models.criteria.rules.table import Group
 from models.scoring.queries.cross_scores import Crossing, CrossItem, TaskView
 from models.scoring.rules.typed_points import Ruling
-from models.shared.topic_names import cross_round_topic, cross_task_topic
+from models.shared.topic_names import cross_task_topic
 
 NAMED = 12
 """At most this many unscored items are named in the confirmation."""
@@ -451,6 +451,4 @@ def render_cross_scoring_tasks(
     )
     upcoming = [(_offer_task(task, t),) for task in tasks if task.editable]
     rows = (*upcoming[:1], go_home(t))
-    return compose(
-        layout, rows, route=pack("cross.mine", period_id), topic=cross_round_topic(period_id)
-    )
+    return compose(layout, rows, route=pack("cross.mine", period_id))

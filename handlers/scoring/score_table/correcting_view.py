@@ -23,7 +23,7 @@ from models.criteria.rules.table import Item
 from models.scoring.queries.period import PeriodState
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
 from models.scoring.tables import Reopening
-from models.shared.topic_names import score_table_topic
+from models.shared.topic_names import cluster_topic
 
 OTHERS_SHOWN = 4
 """Other units whose new rank gets a row; the rest are counted."""
@@ -177,7 +177,7 @@ def ask_second_office(change: ScoreChange, request_id: int, t: Translator) -> Sc
         t,
         other_rows=((button(t("I do not agree"), "agreeing.declining", period_id),),),
         route=pack("agreeing.second", period_id),
-        topic=score_table_topic(period_id),
+        topic=cluster_topic(change.before.period.cluster_id),
     )
 
 
@@ -194,9 +194,7 @@ def render_waiting(change: ScoreChange, t: Translator, *, may_drop: bool) -> Scr
     )
     drop = make_secondary_button(t("Take the request back"), "agreeing.dropped", period_id)
     rows = (*([(drop,)] if may_drop else []), offer_back_to_score_table(period_id, t))
-    return compose(
-        layout, rows, route=pack("agreeing.second", period_id), topic=score_table_topic(period_id)
-    )
+    return compose(layout, rows, route=pack("agreeing.second", period_id))
 
 
 def render_correction_request(change: ScoreChange, t: Translator, *, decides: bool) -> Screen:

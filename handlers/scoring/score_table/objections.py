@@ -1,6 +1,7 @@
 """Objections to the open score table, their answers, and points that the conference agrees."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 from decimal import Decimal
 from typing import Any
 
@@ -32,6 +33,7 @@ from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points
 from models.scoring.visibility import build_reader
 from models.shared.refusals import UnknownButton
 from models.shared.text import checked_reason
+from models.shared.topic_names import cluster_topic
 
 
 def _load_item(turn: Turn, sheet_id: int, number: int) -> tuple[TableRow, Item]:
@@ -114,7 +116,8 @@ def show_objection(turn: Turn, exchange_id: int) -> Screen:
     reader = build_reader(turn.session, turn.me, opened.period, turn.today)
     may_answer = reader.may_appraise(opened.sheet)
     is_head = any(has_right(seat, Right.RUN) for seat in reader.seats)
-    return view.render_objection(objection, item, points, t, answers=may_answer, runs=is_head)
+    screen = view.render_objection(objection, item, points, t, answers=may_answer, runs=is_head)
+    return replace(screen, topic=cluster_topic(opened.period.cluster_id))
 
 
 def _load_disputed_item(turn: Turn, exchange_id: int) -> tuple[Objection, JudgedItem]:

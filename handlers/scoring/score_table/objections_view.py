@@ -28,7 +28,6 @@ from models.scoring.queries.score_table.ranking import Objection
 from models.scoring.queries.score_table.scores import TableRow
 from models.scoring.rules.typed_points import Ruling
 from models.shared.points import round_points
-from models.shared.topic_names import score_table_topic
 
 LISTED = 12
 """Objections on one page of the list."""
@@ -111,9 +110,7 @@ def render_objections(
         section=t("Results of scoring"),
     )
     back = make_back_row(t("◀️ Back to the table"), "ranking.show", period_id, 0)
-    return compose(
-        layout, (*listed.turning, back), route=listed.route, topic=score_table_topic(period_id)
-    )
+    return compose(layout, (*listed.turning, back), route=listed.route)
 
 
 def _make_status(objection: Objection, t: Translator) -> Status:
@@ -156,7 +153,6 @@ def render_objection(
         (team, back) if runs and objection.waits and not answers else (back,),
         route=pack("objections.objection", objection.exchange_id),
         asks=pack("objections.answer", objection.exchange_id) if asks else "",
-        topic=score_table_topic(objection.period_id),
     )
 
 

@@ -39,7 +39,6 @@ from handlers.screen import (
 from models.criteria.rules.settings import Layer
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
 from models.scoring.rules.stages import Stage
-from models.shared.topic_names import score_table_topic
 
 PER_PAGE = 10
 
@@ -107,7 +106,7 @@ def render_table(
         make_secondary_button("📊 Excel", "ranking.excel", period_id),
     )
     rows = (*lead_with_primary(ways), *listed.turning, files, go_home(t))
-    return compose(layout, rows, route=listed.route, topic=score_table_topic(period_id))
+    return compose(layout, rows, route=listed.route)
 
 
 def _make_own_figure(state: ScoreTable, row: TableRow, t: Translator) -> Figure | None:

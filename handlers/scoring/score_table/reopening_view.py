@@ -16,7 +16,6 @@ from handlers.scoring.score_table.stage_changes_view import (
 )
 from handlers.screen import Screen, button, compose, join_lines, join_paragraphs
 from models.scoring.queries.period import PeriodState
-from models.shared.topic_names import score_table_topic
 
 
 def ask_reopening_reason(period: PeriodState, t: Translator) -> Screen:
@@ -106,7 +105,7 @@ def confirm_declining(period: PeriodState, why: str, t: Translator) -> Screen:
     decline = button(t("Refuse the request"), "agreeing.dropped", period_id, style="primary")
     back = button(t("◀️ Back"), "agreeing.second", period_id, role="back")
     route = pack("agreeing.declining", period_id)
-    return compose(layout, ((decline,), (back,)), route=route, topic=score_table_topic(period_id))
+    return compose(layout, ((decline,), (back,)), route=route)
 
 
 def _name_request(t: Translator) -> Markup:

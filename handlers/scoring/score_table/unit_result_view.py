@@ -41,7 +41,6 @@ from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import CriteriaTable, Item
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
 from models.shared.points import ZERO
-from models.shared.topic_names import score_table_topic
 
 CHANGES_PER_PAGE = 6
 ITEMS_PER_PAGE = 12
@@ -152,7 +151,7 @@ def render_unit(
         else make_back_row(t("◀️ Back to the table"), "ranking.show", period_id, 0)
     )
     rows = (*listed.turning, *set_button_role("menu", menu), back)
-    return compose(layout, rows, route=listed.route, topic=score_table_topic(period_id))
+    return compose(layout, rows, route=listed.route)
 
 
 def _lead_to_correction(entry: Entry, row: TableRow, number: int, t: Translator) -> Entry:
@@ -202,9 +201,7 @@ def render_part(state: ScoreTable, row: TableRow, index: int, page: int, t: Tran
         section=t("Correct the points of %(unit)s", unit=row.short_name),
     )
     rows = (*listed.turning, go_back(t, "ranking.unit", row.sheet_id, 0))
-    return compose(
-        layout, rows, route=listed.route, topic=score_table_topic(state.period.period_id)
-    )
+    return compose(layout, rows, route=listed.route)
 
 
 def _make_total_figure(row: TableRow, t: Translator) -> Figure | None:
@@ -310,9 +307,7 @@ def render_other_items(state: ScoreTable, row: TableRow, page: int, t: Translato
         section=t("Results of scoring"),
     )
     rows = (*listed.turning, go_back(t, "ranking.unit", row.sheet_id, 0))
-    return compose(
-        layout, rows, route=listed.route, topic=score_table_topic(state.period.period_id)
-    )
+    return compose(layout, rows, route=listed.route)
 
 
 def _format_counted(row: TableRow, item: Item, t: Translator) -> str:
@@ -349,7 +344,7 @@ def render_item(
 
     `objections`: how many objections to it wait for an answer.
     """
-    final, period_id = row.items[item.code].final, state.period.period_id
+    final = row.items[item.code].final
     waiting = t.n("%(count)s objection waits", "%(count)s objections wait", objections)
     caption = t("/%(max)s points", max=format_standard_points(item, t))
     layout = Layout(
@@ -365,7 +360,6 @@ def render_item(
         layout,
         (*lead_with_primary(ways), _lead_back_to_list(state, row, number, t)),
         route=pack("ranking.item", row.sheet_id, number),
-        topic=score_table_topic(period_id),
     )
 
 

@@ -34,13 +34,7 @@ from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.refusals import DateInPast, RemindedToday
 from models.shared.tables import select_columns
-from models.shared.topic_names import (
-    appraisal_topic,
-    cluster_topic,
-    cross_round_topic,
-    cross_task_topic,
-    score_table_topic,
-)
+from models.shared.topic_names import cluster_topic, cross_task_topic
 
 
 def lock_period_for_cross_scoring(session: Session, me: Actor, period_id: int) -> Period:
@@ -218,9 +212,7 @@ def close_round(
         enqueue_letters(
             session, now, "cross-closed", f"{period_id}:{unit_id}", people, period=period_id
         )
-    invalidate_screens(
-        session, score_table_topic(period_id), appraisal_topic(period_id), but=me.chat
-    )
+    invalidate_screens(session, cluster_topic(period.cluster_id), but=me.chat)
     recheck_reminders(session, period.cluster_id, now)
     return len(missing)
 
@@ -259,7 +251,9 @@ def note_crossing(
         cluster_id=period.cluster_id,
         **facts,
     )
-    topics = (cross_round_topic(period.id), cluster_topic(period.cluster_id))
     invalidate_screens(
-        session, *topics, *(cross_task_topic(task.id) for task in tasks), but=me.chat
+        session,
+        cluster_topic(period.cluster_id),
+        *(cross_task_topic(task.id) for task in tasks),
+        but=me.chat,
     )

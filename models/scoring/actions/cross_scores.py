@@ -35,7 +35,7 @@ from models.shared.dates import local_date
 from models.shared.refusals import UnknownButton
 from models.shared.tables import select_columns
 from models.shared.text import checked_reason, many_lines, says_something
-from models.shared.topic_names import cluster_topic, cross_round_topic, cross_task_topic
+from models.shared.topic_names import cluster_topic, cross_task_topic
 
 
 @dataclass(frozen=True, slots=True)
@@ -232,7 +232,6 @@ def _audit(desk: CrossDesk, verb: str, code: str, **facts: Any) -> None:
 def _mark_cards(desk: CrossDesk) -> None:
     task = desk.task
     topics = (
-        cross_round_topic(task.period_id),
         cross_task_topic(task.id),
         cluster_topic(desk.cluster_id),
     )

@@ -22,7 +22,7 @@ from models.scoring.refusals import UnknownItem
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
 from models.shared.dates import local_date
-from models.shared.topic_names import appraisal_topic
+from models.shared.topic_names import cluster_topic
 
 
 def assign_items(
@@ -59,7 +59,7 @@ def assign_items(
         )
     ).all()
     for period in periods:
-        invalidate_screens(session, appraisal_topic(period.id), but=me.chat)
+        invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
         if wanted:
             _tell(session, period, unit_id, now)
 

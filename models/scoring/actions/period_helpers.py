@@ -14,15 +14,7 @@ from models.scoring.refusals import WrongStage
 from models.scoring.tables import Period, Sheet
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
-from models.shared.topic_names import (
-    appraisal_topic,
-    board_topic,
-    cluster_topic,
-    cross_round_topic,
-    group_topic,
-    score_table_topic,
-    sheet_topic,
-)
+from models.shared.topic_names import board_topic, cluster_topic, group_topic, sheet_topic
 
 
 def require_running(period: Period) -> None:
@@ -80,9 +72,6 @@ def refresh_period(session: Session, me: Actor | None, period: Period, now: date
         session,
         *(sheet_topic(sheet.id) for sheet in sheets_in(session, period)),
         board_topic(period.id),
-        score_table_topic(period.id),
-        appraisal_topic(period.id),
-        cross_round_topic(period.id),
         cluster_topic(period.cluster_id),
         group_topic(period.cluster_id),
         but=me.chat if me else None,

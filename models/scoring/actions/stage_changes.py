@@ -62,14 +62,7 @@ from models.shared.dates import local_date
 from models.shared.refusals import DateInPast
 from models.shared.tables import select_columns
 from models.shared.text import checked_reason
-from models.shared.topic_names import (
-    appraisal_topic,
-    board_topic,
-    cluster_topic,
-    group_topic,
-    score_table_topic,
-    sheet_topic,
-)
+from models.shared.topic_names import board_topic, cluster_topic, group_topic, sheet_topic
 
 # -- the agreed table in the record ----------------------------------------------------------------
 
@@ -442,6 +435,9 @@ def _refresh(session: Session, me: Actor, period: Period, now: datetime) -> None
 
 
 def _mark(session: Session, period: Period, me: Actor) -> None:
-    topics = [board_topic(period.id), score_table_topic(period.id), appraisal_topic(period.id)]
-    topics += [cluster_topic(period.cluster_id), group_topic(period.cluster_id)]
+    topics = [
+        board_topic(period.id),
+        cluster_topic(period.cluster_id),
+        group_topic(period.cluster_id),
+    ]
     invalidate_screens(session, *topics, but=me.chat)

@@ -49,7 +49,7 @@ def scorer(request, flat):
 def test_cards_are_marked_as_for_one_item_and_not_again_by_a_second_press(scorer):
     for_one = scorer.marked_by(scorer.agrees_with_one)
 
-    assert len(for_one) == 3
+    assert len(for_one) == 2
     assert scorer.marked_by(scorer.agrees_with_the_rest) == for_one
     assert scorer.marked_by(scorer.agrees_with_the_rest) == []
 

@@ -49,7 +49,7 @@ from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.points import ZERO
 from models.shared.text import checked_reason
-from models.shared.topic_names import cluster_topic, score_table_topic, sheet_topic
+from models.shared.topic_names import cluster_topic, sheet_topic
 
 Moved = tuple[Decimal | None, Decimal | None] | None
 """An item's points before and after a change, or None if they are the same."""
@@ -317,7 +317,6 @@ def invalidate_score_table_screens(session: Session, open_sheet: OpenSheet, me: 
     """Invalidate the screens of the score table, the sheet and the cluster."""
     period = open_sheet.period
     topics = (
-        score_table_topic(period.id),
         sheet_topic(open_sheet.sheet.id),
         cluster_topic(period.cluster_id),
     )
@@ -570,4 +569,4 @@ def _note_ground(
         cluster_id=period.cluster_id,
         why=why,
     )
-    invalidate_screens(session, score_table_topic(period.id), but=me.chat)
+    invalidate_screens(session, cluster_topic(period.cluster_id), but=me.chat)

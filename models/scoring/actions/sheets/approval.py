@@ -15,7 +15,7 @@ from models.scoring.refusals import LeaderApproves, NotAwaitingApproval, SheetEm
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.text import checked_reason
-from models.shared.topic_names import people_topic, sheet_topic
+from models.shared.topic_names import cluster_topic, sheet_topic
 
 
 def set_approval_required(
@@ -32,7 +32,7 @@ def set_approval_required(
         verb = "leaders-approve" if wanted else "leaders-need-not-approve"
         write_audit_entry(session, now, verb, f"cluster:{cluster_id}", cluster_id=cluster_id,
              person_id=me.person_id)  # fmt: skip
-        invalidate_screens(session, people_topic(cluster_id), but=me.chat)
+        invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
 
 
 def find_approver(

@@ -44,14 +44,7 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import Appraisal, ProxySheet, SheetState
 from models.scoring.visibility import build_reader
 from models.shared.dates import local_date
-from models.shared.topic_names import (
-    appraisal_topic,
-    board_topic,
-    cluster_topic,
-    group_topic,
-    score_table_topic,
-    sheet_topic,
-)
+from models.shared.topic_names import board_topic, cluster_topic, group_topic, sheet_topic
 
 
 @dataclass(frozen=True, slots=True)
@@ -336,6 +329,9 @@ def _refresh(session: Session, me: Actor, open_sheet: OpenSheet) -> None:
     """Have the sheet read again in this transaction, and every card that shows it redrawn."""
     access.forget_sheets(session)
     period = open_sheet.period
-    topics = [board_topic(period.id), score_table_topic(period.id), appraisal_topic(period.id)]
-    topics += [cluster_topic(period.cluster_id), group_topic(period.cluster_id)]
+    topics = [
+        board_topic(period.id),
+        cluster_topic(period.cluster_id),
+        group_topic(period.cluster_id),
+    ]
     invalidate_screens(session, sheet_topic(open_sheet.sheet.id), *topics, but=me.chat)

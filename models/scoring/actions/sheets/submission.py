@@ -35,14 +35,7 @@ from models.scoring.tables import Appraisal, Entry, Period, Sheet, SheetState, S
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.tables import select_columns
-from models.shared.topic_names import (
-    appraisal_topic,
-    board_topic,
-    cluster_topic,
-    group_topic,
-    score_table_topic,
-    sheet_topic,
-)
+from models.shared.topic_names import board_topic, cluster_topic, group_topic, sheet_topic
 
 # -- comparing all units ---------------------------------------------------------------------------
 
@@ -133,7 +126,6 @@ def submit_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) -> s
         enqueue_letters(
             session, now, "proxy-replaced", key, sorted(people - {me.person_id}), sheet=sheet_id
         )
-        invalidate_screens(session, appraisal_topic(period.id), score_table_topic(period.id))
     submission = keep_submission(desk, totals, entries, desk.days)
     if period.stage is Stage.APPRAISAL:
         compute_leaders(session, period, now)
