@@ -35,7 +35,7 @@ from models.dossier.queries.dossier_facts import FactDifference
 from models.dossier.rules.dossier import PaperKind
 from models.scoring.tables import PeriodCode
 from models.shared.issued_papers import Edition
-from models.shared.topic_names import dossier_topic
+from models.shared.topic_names import cluster_topic
 
 YEAR_END = PeriodCode.YEAR_END.value
 EDITIONS = 20
@@ -178,7 +178,7 @@ def _compose_papers(
         ),
         rows,
         table=WideTable(columns, tuple(map(_tabulate_entry, entries))),
-        topic=dossier_topic(*key),
+        topic=cluster_topic(key[0]),
         **fields,
     )
 
@@ -281,9 +281,7 @@ def render_paper(progress: DossierProgress, kind: PaperKind, today: date, t: Tra
     )
     back = _offer_back(dossier, t, "dossier.correct" if dossier.sent_on else "dossier.show")
     rows = _arrange_buttons(next(iter(offered), None), offered, back)
-    return compose(
-        layout, rows, route=route, takes=pack("dossier.file", *args), topic=dossier_topic(*key)
-    )
+    return compose(layout, rows, route=route, takes=pack("dossier.file", *args))
 
 
 def _warn_of_bare_decrees(progress: DossierProgress, t: Translator) -> Markup:
@@ -336,7 +334,6 @@ def confirm_sending(
         _arrange_buttons(button(label, "honours.sent", *args), (), _offer_back(dossier, t)),
         route=pack("honours.sending", *args),
         asks=pack("honours.sent_on", *key),
-        topic=dossier_topic(*key),
     )
 
 
@@ -378,7 +375,7 @@ def render_dossier(
     )
     names = offer_name_correction(dossier.cluster_id, t) if is_head else None
     rows = _arrange_buttons(main, (*links, names), home_button(t))
-    return compose(layout, rows, route=pack("dossier.show", *key), topic=dossier_topic(*key))
+    return compose(layout, rows, route=pack("dossier.show", *key))
 
 
 def _list_sent(dossier: DossierState, t: Translator) -> tuple[Entry, ...]:

@@ -10,7 +10,6 @@ from handlers.screen import Screen, button, compose, join_lines, split_into_rows
 from models.dossier.queries.cluster_report import ClusterReport
 from models.dossier.queries.paper_details import PaperDetails
 from models.scoring.tables import PeriodCode
-from models.shared.topic_names import dossier_topic
 
 
 def render_report(
@@ -56,5 +55,4 @@ def render_report(
         *split_into_rows([replace(link, role="link") for link in links], 2),
         *([] if main == home_button(t) else [(replace(home_button(t), role="back"),)]),
     )
-    topic = dossier_topic(cluster_id, year)
-    return compose(layout, rows, route=pack("report.review", *args), topic=topic)
+    return compose(layout, rows, route=pack("report.review", *args))

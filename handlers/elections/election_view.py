@@ -21,7 +21,6 @@ from handlers.voting.words import as_links, list_ways_back
 from handlers.year.layout_parts import list_warnings
 from models.elections.queries.election import Election, TermState, day_before
 from models.people.tables import Office
-from models.shared.topic_names import election_topic
 
 
 def encode_day(day: date) -> str:
@@ -42,7 +41,6 @@ def render_election(
         _add_term(_describe_winner(election, t), election, t),
         (*_list_term_buttons(election, tomorrow, t), *as_links(revote), *_list_exits(election, t)),
         route=_make_route(election),
-        topic=election_topic(election.motion_id),
     )
 
 

@@ -28,7 +28,7 @@ from models.elections.refusals import ElectionOpen
 from models.elections.rules.handover import HandoverLine
 from models.people.access import Seat
 from models.people.tables import Office
-from models.shared.topic_names import cluster_topic, handover_topic
+from models.shared.topic_names import cluster_topic
 
 TEXT_LENGTH = 80
 """Characters of a line and of a note: twenty of each fit on one screen."""
@@ -84,7 +84,6 @@ def render_handover(
         layout,
         (*([(main,)] if main else []), *links, (replace(home, role="back"),)),
         route=pack("handover.show", handover.cluster_id, handover.year),
-        topic=handover_topic(handover.handover_id),
     )
 
 

@@ -29,7 +29,6 @@ from models.honours.queries.honours import ProposedHonour
 from models.honours.rules.honour_plan import UNNAMED, HonourSource
 from models.honours.tables import HonourState
 from models.record.rules import hash_value
-from models.shared.topic_names import honours_topic
 
 NO_HONOUR = "none"
 _PER_PAGE = 12
@@ -173,9 +172,7 @@ def render_units(plan: HonourPlan, meeting_id: int, page: int, t: Translator) ->
     )
     layout = Layout(t("Which unit is proposed?"), entries=ranking.entries)
     rows = (*ranking.buttons, *current_page.turning, (_offer_back(plan, meeting_id, t),))
-    return compose(
-        layout, rows, route=current_page.route, table=ranking.table, topic=honours_topic(*key)
-    )
+    return compose(layout, rows, route=current_page.route, table=ranking.table)
 
 
 def ask_honour(plan: HonourPlan, row: PlanRow, meeting_id: int, t: Translator) -> Screen:
@@ -279,7 +276,7 @@ def render_quotas(plan: HonourPlan, t: Translator) -> Screen:
         footnote=t("The suggestion follows these numbers. Proposing more only gives a warning."),
     )
     rows = (*((link,) for link in buttons), (_offer_back(plan, 0, t),))
-    return compose(layout, rows, route=pack("honours.quotas", *key), topic=honours_topic(*key))
+    return compose(layout, rows, route=pack("honours.quotas", *key))
 
 
 def ask_quota(plan: HonourPlan, honour: Honour, t: Translator) -> Screen:

@@ -38,7 +38,6 @@ from models.honours.queries.honours import ProposedHonour, UnproposedUnit, Vote,
 from models.honours.rules.honour_plan import UNNAMED
 from models.honours.rules.honours import BARRING, Why
 from models.honours.tables import HonourState
-from models.shared.topic_names import honours_topic
 
 _PER_PAGE = 10
 _ACTIVE_STATES = (HonourState.PROPOSED, HonourState.FORWARDED, HonourState.AWARDED)
@@ -73,7 +72,7 @@ def render_proposals(honours: YearHonours, page: int, t: Translator) -> Screen:
         *current_page.turning,
         *_list_exits(honours, [dossier], t),
     )
-    return compose(layout, rows, route=current_page.route, topic=honours_topic(*key))
+    return compose(layout, rows, route=current_page.route)
 
 
 def render_planned_honours(
@@ -97,7 +96,7 @@ def render_planned_honours(
     links = [*others, *list_plan_links(plan, 0, t), button(t("Quotas"), "honours.quotas", *key)]
     rows = ((replace(main, style="primary"),), *ranking.buttons, *_list_exits(honours, links, t))
     route = pack("honours.show", *key)
-    return compose(layout, rows, route=route, table=ranking.table, topic=honours_topic(*key))
+    return compose(layout, rows, route=route, table=ranking.table)
 
 
 def _lay_out_honours(honours: YearHonours, t: Translator) -> Layout:

@@ -22,7 +22,6 @@ from handlers.screen import (
 from handlers.voting.words import as_links, list_ways_back
 from models.honours.queries.honours import ProposedHonour
 from models.honours.tables import HonourState
-from models.shared.topic_names import honours_topic
 
 
 def _back(cluster_id: int, year: int, t: Translator) -> Button:
@@ -66,7 +65,6 @@ def render_proposal(
         ),
         (*main, *as_links(*links), list_ways_back(_back(proposal.cluster_id, proposal.year, t), t)),
         route=pack("honours.proposal", proposal_id),
-        topic=honours_topic(proposal.cluster_id, proposal.year),
     )
 
 

@@ -25,7 +25,7 @@ from handlers.year.layout_parts import back_button, count_units, make_rows
 from models.meetings.queries.meeting import MeetingState
 from models.meetings.rules import PAPERS_AT_MOST, TIMES, Changes, MeetingField, Value
 from models.people.queries.members import MemberUnit
-from models.shared.topic_names import meeting_topic
+from models.shared.topic_names import cluster_topic
 
 UNITS_PER_PAGE = 10
 _ORDER = list(MeetingField)
@@ -238,7 +238,7 @@ def render_changes_saved(state: MeetingState, t: Translator) -> Screen:
         home_button(t),
     )
     route = pack("meeting.show", state.meeting_id)
-    return compose(layout, rows, route=route, topic=meeting_topic(state.meeting_id))
+    return compose(layout, rows, route=route)
 
 
 # -- papers and units -------------------------------------------------------------------------
@@ -274,7 +274,7 @@ def render_papers(state: MeetingState, t: Translator) -> Screen:
         rows,
         route=pack("meeting.papers", meeting_id),
         takes=pack("meeting.paper", meeting_id),
-        topic=meeting_topic(meeting_id),
+        topic=cluster_topic(state.cluster_id),
     )
 
 
@@ -290,7 +290,7 @@ def ask_paper_to_remove(state: MeetingState, t: Translator, page: int = 0) -> Sc
     )
     layout = Layout(t("Which paper is to be removed?"), context=state.title, entries=entries)
     rows = make_rows(*pager.turning, back_button(t, "meeting.papers", meeting_id))
-    return compose(layout, rows, route=pager.route, topic=meeting_topic(meeting_id))
+    return compose(layout, rows, route=pager.route)
 
 
 def render_unit_picker(
@@ -328,7 +328,7 @@ def render_unit_picker(
         button(t("Done"), "meeting.show", meeting_id, style="primary"),
         back_button(t, "meeting.show", meeting_id),
     )
-    return compose(layout, rows, route=current.route, topic=meeting_topic(meeting_id))
+    return compose(layout, rows, route=current.route)
 
 
 def _make_unit_entry(

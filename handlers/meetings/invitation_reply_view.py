@@ -35,7 +35,7 @@ from handlers.year.layout_parts import collect, list_warnings, make_rows
 from models.meetings.queries.meeting import InvitedUnit, MeetingState
 from models.meetings.tables import Reply
 from models.people.queries.members import Speaker
-from models.shared.topic_names import meeting_topic, people_topic
+from models.shared.topic_names import cluster_topic
 
 
 def render_meeting(
@@ -74,10 +74,7 @@ def render_meeting(
         rows,
         route=pack("invited.show", meeting_id, *_list_invitation_args(state, own)),
         takes=_pack_proof_route(state, own) if own and can_answer and _may_send_proof(own) else "",
-        # The answer to a request redraws the screens about people, not those about meetings.
-        topic=people_topic(state.cluster_id)
-        if own and can_answer and own.delegate_is_waiting
-        else meeting_topic(meeting_id),
+        topic=cluster_topic(state.cluster_id),
     )
 
 
@@ -150,12 +147,7 @@ def render_programme(state: MeetingState, page: int, t: Translator) -> Screen:
         body=current.rows[0] if state.programme else t("(none yet)"),
     )
     back = button(t("◀️ Back to the invitation"), "invited.show", meeting_id, role="back")
-    return compose(
-        layout,
-        make_rows(*current.turning, back),
-        route=current.route,
-        topic=meeting_topic(meeting_id),
-    )
+    return compose(layout, make_rows(*current.turning, back), route=current.route)
 
 
 def _lay_out_question(
@@ -297,7 +289,6 @@ def confirm_replacing_substitute(state: MeetingState, own: InvitedUnit, t: Trans
         _lay_out_question(state, own, t, question, *_warn_of_replacement(own, t)),
         ((yes,), _make_back_row(state, own, t)),
         route=pack("invited.replacing", *args),
-        topic=meeting_topic(state.meeting_id),
     )
 
 

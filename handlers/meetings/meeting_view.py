@@ -28,7 +28,7 @@ from handlers.year.layout_parts import back_button, collect, count_units, list_w
 from models.meetings.queries.meeting import InvitedUnit, ListedMeeting, MeetingState, Repeated
 from models.meetings.rules import MeetingField
 from models.meetings.tables import MeetingKind
-from models.shared.topic_names import cluster_topic, meeting_topic
+from models.shared.topic_names import cluster_topic
 
 # -- links to votes and agreements ----------------------------------------------------------------
 
@@ -238,7 +238,7 @@ def render_draft(state: MeetingState, invited: Sequence[InvitedUnit], t: Transla
         layout,
         rows,
         route=pack("meeting.show", meeting_id),
-        topic=meeting_topic(meeting_id),
+        topic=cluster_topic(state.cluster_id),
         asks=asks,
     )
 
@@ -326,12 +326,7 @@ def render_called_meeting(
     if state.is_cancelled:
         layout, rows = mark_cancelled(layout, state, t), ((answers,),)
     back = (*_make_list_row(state.cluster_id, t), home_button(t))
-    return compose(
-        layout,
-        (*rows, back),
-        route=pack("meeting.show", meeting_id),
-        topic=meeting_topic(meeting_id),
-    )
+    return compose(layout, (*rows, back), route=pack("meeting.show", meeting_id))
 
 
 def mark_cancelled(layout: Layout, state: MeetingState, t: Translator) -> Layout:
@@ -398,7 +393,6 @@ def render_preview(
         replace(invitation, status=Status(t("Not sent yet"), "waiting"), entries=entries),
         make_rows(call if invited else choose, back_button(t, "meeting.show", meeting_id)),
         route=pack("meeting.preview", meeting_id),
-        topic=meeting_topic(meeting_id),
     )
 
 

@@ -20,7 +20,6 @@ from handlers.screen import Screen, WideRow, WideTable, button, compose, to_plai
 from handlers.year.layout_parts import collect, count_units, make_rows
 from models.meetings.queries.meeting import InvitedUnit, MeetingState
 from models.meetings.tables import Reply
-from models.shared.topic_names import meeting_topic
 
 UNITS_PER_PAGE = 10
 
@@ -65,7 +64,7 @@ def render_invitation_answers(
     rows = make_rows(
         ahead and waiting and powers.reminds and remind, *current.turning, make_back_row(state, t)
     )
-    return compose(layout, rows, route=current.route, topic=meeting_topic(meeting_id), table=table)
+    return compose(layout, rows, route=current.route, table=table)
 
 
 def _make_answer_entry(meeting_id: int, invitee: InvitedUnit, t: Translator) -> Entry:
@@ -117,4 +116,4 @@ def render_unit_answer(
     layout = Layout(
         invited_unit.name, context=state.title, entries=list_answer_entries(invited_unit, t)
     )
-    return compose(layout, rows, route=pack("meeting.reply", *args), topic=meeting_topic(args[0]))
+    return compose(layout, rows, route=pack("meeting.reply", *args))

@@ -25,7 +25,7 @@ from models.meetings.queries.rollcall import Roll, RollUnit, Stay
 from models.meetings.rules import can_reopen, compute_roll_call_start
 from models.meetings.tables import Reply
 from models.shared.dates import local_date
-from models.shared.topic_names import roll_call_topic
+from models.shared.topic_names import cluster_topic
 
 # -- roll words -----------------------------------------------------------------------------------
 
@@ -153,9 +153,7 @@ def render_attendance(state: Roll, page: int, now: datetime, t: Translator) -> S
         make_exit_row(state, t),
     )
     table = _tabulate_units(state, t) if state.may_look else None
-    return compose(
-        layout, rows, route=current.route, topic=roll_call_topic(state.meeting_id), table=table
-    )
+    return compose(layout, rows, route=current.route, table=table)
 
 
 def _tabulate_units(state: Roll, t: Translator) -> WideTable:
@@ -264,7 +262,7 @@ def render_notes(state: Roll, page: int, t: Translator) -> Screen:
         layout,
         (*current.turning, *(((drop,),) if state.said else ()), make_back_row(state, t)),
         route=current.route,
-        topic=roll_call_topic(state.meeting_id),
+        topic=cluster_topic(state.cluster_id),
         asks=pack("rollcall.said", state.meeting_id),
     )
 
@@ -401,7 +399,7 @@ def render_absent_units(state: Roll, page: int, t: Translator) -> Screen:
         ),
     )
     rows = (*current.turning, make_back_row(state, t))
-    return compose(layout, rows, route=current.route, topic=roll_call_topic(meeting_id))
+    return compose(layout, rows, route=current.route)
 
 
 def render_attended_units(state: Roll, page: int, t: Translator) -> Screen:
@@ -422,4 +420,4 @@ def render_attended_units(state: Roll, page: int, t: Translator) -> Screen:
     )
     layout = replace(_describe_roll(state, t), body=body, entries=entries)
     rows = (*current.turning, make_back_row(state, t))
-    return compose(layout, rows, route=current.route, topic=roll_call_topic(state.meeting_id))
+    return compose(layout, rows, route=current.route)

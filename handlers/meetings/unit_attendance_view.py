@@ -22,7 +22,7 @@ from models.meetings.queries.rollcall import Roll, RollUnit, Stay
 from models.meetings.rules import split_guest_names
 from models.meetings.tables import Reply
 from models.people.queries.members import Speaker
-from models.shared.topic_names import roll_call_topic
+from models.shared.topic_names import cluster_topic
 
 MAX_NAMES = 4
 """How many of a unit's people are offered as its attendee; other names are typed."""
@@ -62,7 +62,7 @@ def render_unit_attendance(
         layout,
         rows,
         route=pack("rollcall.unit", meeting_id, unit_id),
-        topic=roll_call_topic(state.meeting_id),
+        topic=cluster_topic(state.cluster_id),
         asks=pack("rollcall.name", meeting_id, unit_id, current_stay.presence_id)
         if current_stay
         else "",
@@ -86,7 +86,6 @@ def ask_another_attendee(
         layout,
         (*_make_name_rows(state, row, here, people, more=True), back),
         route=pack("rollcall.more", meeting_id, unit_id),
-        topic=roll_call_topic(state.meeting_id),
         asks=pack("rollcall.name", meeting_id, unit_id, here.presence_id, 1),
     )
 

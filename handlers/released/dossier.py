@@ -18,7 +18,6 @@ from models.dossier.queries.dossier import DossierPaperState, DossierState
 from models.dossier.rules.dossier import PaperKind
 from models.honours.queries.honours import YearHonours
 from models.released import also_accepts
-from models.shared.topic_names import dossier_topic
 
 
 def _describe_paper(paper: DossierPaperState, t: Translator) -> Entry:
@@ -67,7 +66,7 @@ def show_dossier(found: DossierState, t: Translator, propose: Button | None = No
         button(t("📨 The dossier has been sent"), "honours.sending", *key),
     ]
     rows = split_into_rows([*(actions if found.may_run else ()), home_button(t)], 1)
-    return compose(layout, rows, route=pack("dossier.show", *key), topic=dossier_topic(*key))
+    return compose(layout, rows, route=pack("dossier.show", *key))
 
 
 @also_accepts(view.render_paper)
@@ -92,7 +91,6 @@ def show_paper(found: DossierState, each: DossierPaperState, t: Translator) -> S
         split_into_rows(buttons, 1),
         route=pack("dossier.paper", *args),
         takes=pack("dossier.file", *args),
-        topic=dossier_topic(*key),
     )
 
 
@@ -111,7 +109,7 @@ def show_correction(found: DossierState, t: Translator) -> Screen:
         (button(t("📨 The correction was sent today"), "dossier.correct", *key, 1),),
         (_offer_back(found, "dossier.show", t),),
     )
-    return compose(layout, rows, route=pack("dossier.correct", *key), topic=dossier_topic(*key))
+    return compose(layout, rows, route=pack("dossier.correct", *key))
 
 
 @also_accepts(view.ask_to_record_correction)

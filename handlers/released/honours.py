@@ -13,7 +13,6 @@ from handlers.screen import Button, Screen, button, compose, join_lines, split_i
 from models.honours.queries.honours import HonourCard, YearHonours
 from models.honours.rules.honours import Why
 from models.released import also_accepts
-from models.shared.topic_names import honours_topic
 
 
 def _offer_back(honours: YearHonours, t: Translator) -> Button:
@@ -65,7 +64,7 @@ def show_honour(found: YearHonours, card: HonourCard, t: Translator) -> Screen:
         entries=tuple(entries),
     )
     rows = split_into_rows([*buttons, _offer_back(found, t)], 1)
-    return compose(layout, rows, route=pack("honours.one", *key[:2]), topic=honours_topic(*key[:2]))
+    return compose(layout, rows, route=pack("honours.one", *key[:2]))
 
 
 @also_accepts(confirm_proposing_without_vote)

@@ -13,7 +13,7 @@ from models.people.tables import Cluster
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.issued_papers import list_editions
-from models.shared.topic_names import cluster_topic, dossier_topic
+from models.shared.topic_names import cluster_topic
 
 
 def receive_dossier(
@@ -70,6 +70,4 @@ def _announce(session: Session, row: Dossier, verb: str, now: datetime, **facts:
     key = f"{row.cluster_id}:{row.year}:{now.timestamp()}:{bool(row.returned_why):d}"
     where = {"cluster": row.cluster_id, "year": row.year}
     enqueue_daytime_letters(session, now, "dossier-answered", key, people, **where, **answer)
-    invalidate_screens(
-        session, dossier_topic(row.cluster_id, row.year), cluster_topic(row.cluster_id)
-    )
+    invalidate_screens(session, cluster_topic(row.cluster_id))

@@ -18,7 +18,7 @@ from models.shared.dates import local_date
 from models.shared.issued_papers import Edition, list_editions
 from models.shared.refusals import DateInFuture
 from models.shared.tables import insert_new
-from models.shared.topic_names import cluster_topic, dossier_topic
+from models.shared.topic_names import cluster_topic
 from models.year.actions.calendar import set_done
 from models.year.queries.calendar import is_calendar_in_force
 from models.year.rules.steps import YearStep
@@ -195,4 +195,4 @@ def _changed(
 ) -> None:
     thing = f"dossier:{key[0]}:{key[1]}"
     write_audit_entry(session, now, verb, thing, person_id=me.person_id, cluster_id=key[0], **facts)
-    invalidate_screens(session, dossier_topic(*key), cluster_topic(key[0]), but=me.chat)
+    invalidate_screens(session, cluster_topic(key[0]), but=me.chat)

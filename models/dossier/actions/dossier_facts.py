@@ -12,7 +12,7 @@ from models.dossier.tables import DossierFact
 from models.people.access import Actor
 from models.people.outbox import invalidate_screens
 from models.shared.audit import write_audit_entry
-from models.shared.topic_names import cluster_topic, dossier_topic
+from models.shared.topic_names import cluster_topic
 
 
 def remember_facts(session: Session, cluster_id: int, year: int, wording: str) -> None:
@@ -48,6 +48,4 @@ def accept_spellings(
     write_audit_entry(
         session, now, "spellings accepted", subject, person_id=me.person_id, cluster_id=cluster_id
     )
-    invalidate_screens(
-        session, dossier_topic(cluster_id, year), cluster_topic(cluster_id), but=me.chat
-    )
+    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)

@@ -22,7 +22,7 @@ from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.issued_papers import list_editions
 from models.shared.refusals import UnknownButton
-from models.shared.topic_names import dossier_topic
+from models.shared.topic_names import cluster_topic
 
 
 def set_detail(
@@ -75,7 +75,7 @@ def set_detail(
     write_audit_entry(
         session, now, "detail set", thing, person_id=me.person_id, cluster_id=cluster_id, **facts
     )
-    invalidate_screens(session, dossier_topic(cluster_id, year), but=me.chat)
+    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
 
 
 def _is_sent_number(session: Session, subject: str, sent: str, number: str, now: datetime) -> bool:
@@ -105,7 +105,7 @@ def note_download(
     """
     lock_dossier(session, me, cluster_id, year)
     _load_draft(session, cluster_id, year).downloaded = fingerprint
-    invalidate_screens(session, dossier_topic(cluster_id, year), but=me.chat)
+    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
 
 
 def _load_draft(session: Session, cluster_id: int, year: int) -> DossierDraft:

@@ -25,13 +25,7 @@ from models.people.tables import Cluster, Office, OfficeTerm
 from models.record.actions import append_entry
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
-from models.shared.topic_names import (
-    agenda_topic,
-    cluster_topic,
-    election_topic,
-    group_topic,
-    year_topic,
-)
+from models.shared.topic_names import cluster_topic, group_topic
 from models.voting.actions.vote_messages import make_term_params
 from models.voting.queries.motion import motion_for
 from models.voting.queries.provisional_results import require_final_vote
@@ -158,8 +152,6 @@ def _tell(
     people = list_other_people(session, me, cluster_id, local_date(now))
     thread = make_term_params(session, motion, now)
     enqueue_letters(session, now, "elected", str(motion.id), people, motion=motion.id, **thread)
-    topics = (cluster_topic(cluster_id), group_topic(cluster_id), agenda_topic(motion.session_id))
-    invalidate_screens(
-        session, *topics, election_topic(motion.id), year_topic(cluster_id, year), but=me.chat
-    )
+    topics = (cluster_topic(cluster_id), group_topic(cluster_id))
+    invalidate_screens(session, *topics, but=me.chat)
     recheck_reminders(session, cluster_id, now)

@@ -39,7 +39,7 @@ from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date, working_day_from
 from models.shared.tables import insert_all_new, insert_new
 from models.shared.text import one_line
-from models.shared.topic_names import cluster_topic, handover_topic
+from models.shared.topic_names import cluster_topic
 from models.year.rules.steps import YearStep, at_hour
 from models.year.tables import StepDone
 
@@ -309,4 +309,4 @@ def _note(session: Session, me: Actor, row: Handover, verb: str, now: datetime) 
 
 
 def _mark(session: Session, me: Actor, row: Handover) -> None:
-    invalidate_screens(session, handover_topic(row.id), cluster_topic(row.cluster_id), but=me.chat)
+    invalidate_screens(session, cluster_topic(row.cluster_id), but=me.chat)

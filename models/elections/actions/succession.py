@@ -45,7 +45,7 @@ from models.record.actions import append_entry
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.refusals import StaleCard
-from models.shared.topic_names import cluster_topic, handover_topic
+from models.shared.topic_names import cluster_topic
 from models.voting.queries.conferences.conference import find_unrecorded_election
 from models.voting.queries.provisional_results import require_final_year
 from models.voting.tables import MotionState
@@ -235,5 +235,5 @@ def invite_successor(
     else:
         person = (row.incoming_id, name_for(absent.unit.short_name), Role.LEADER)
         mandate_id = add_speaker(session, inviter, row.cluster_id, *person, now, local_date(now))
-    invalidate_screens(session, handover_topic(row.id), cluster_topic(row.cluster_id), but=me.chat)
+    invalidate_screens(session, cluster_topic(row.cluster_id), but=me.chat)
     return mandate_id, create_invitation(session, inviter, mandate_id, now, rng)

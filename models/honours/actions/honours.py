@@ -38,7 +38,7 @@ from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.refusals import DateInFuture, OutOfRange, UnknownButton, WhyNeeded
 from models.shared.text import checked_reason, one_line
-from models.shared.topic_names import cluster_topic, honours_topic
+from models.shared.topic_names import cluster_topic
 from models.voting.actions.corrections.correction_notes import note_correction
 from models.voting.actions.score_table_votes import refuse_outdated
 from models.voting.queries.provisional_results import is_provisional, require_final_year
@@ -129,7 +129,7 @@ def record_vote(session: Session, motion: Motion, now: datetime, me: Actor | Non
             _note_under_vote(session, me, row, outvoted, now)
             _decided(session, me, row, HonourState.WITHDRAWN, now)
     _announce(session, me, made, now)
-    invalidate_screens(session, honours_topic(key[0], key[1]))
+    invalidate_screens(session, cluster_topic(key[0]))
 
 
 def _can_overturn(motion: Motion) -> bool:
@@ -469,4 +469,4 @@ def note_honours(
     thing = f"honours:{key[0]}:{key[1]}"
     person_id, chat = (me.person_id, me.chat) if me else (None, None)
     write_audit_entry(session, now, verb, thing, person_id=person_id, cluster_id=key[0], **facts)
-    invalidate_screens(session, honours_topic(*key), cluster_topic(key[0]), but=chat)
+    invalidate_screens(session, cluster_topic(key[0]), but=chat)

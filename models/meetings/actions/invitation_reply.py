@@ -27,7 +27,7 @@ from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.rules.evidence import shown_name
 from models.shared.dates import local_date
 from models.shared.text import one_line
-from models.shared.topic_names import meeting_topic
+from models.shared.topic_names import cluster_topic
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,7 +73,7 @@ def answer_invitation(
     _tell_delegates(session, me, meeting, row, before["delegate"], now)
     change = {"old": _kept(before), "new": _kept(wanted)}
     log_meeting_change(session, me, meeting, "answered", now, unit_id=row.unit_id, **change)
-    invalidate_screens(session, meeting_topic(meeting_id), but=me.chat)
+    invalidate_screens(session, cluster_topic(meeting.cluster_id), but=me.chat)
     recheck_reminders(session, meeting.cluster_id, now)
     return True
 
@@ -134,7 +134,7 @@ def attach_authorisation(
     row.authorisation, row.authorisation_name = proof.sha256, shown_name(proof.name)
     new = {"name": row.authorisation_name}
     log_meeting_change(session, me, meeting, "authorised", now, unit_id=row.unit_id, new=new)
-    invalidate_screens(session, meeting_topic(meeting_id), but=me.chat)
+    invalidate_screens(session, cluster_topic(meeting.cluster_id), but=me.chat)
 
 
 def lock_invitation(

@@ -57,7 +57,7 @@ from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Letter, LetterState
 from models.shared.refusals import RemindedToday
-from models.shared.topic_names import cluster_topic, meeting_topic, roll_call_topic
+from models.shared.topic_names import cluster_topic
 from models.year.refusals import NothingPending
 from models.year.rules.steps import at_hour, review_year
 
@@ -255,8 +255,7 @@ def discard_draft(session: Session, me: Actor, meeting_id: int, now: datetime) -
 def invalidate_meeting_screens(session: Session, me: Actor, meeting: Meeting) -> None:
     """Invalidate every screen that shows the meeting."""
     cluster = meeting.cluster_id
-    topics = (meeting_topic(meeting.id), roll_call_topic(meeting.id), cluster_topic(cluster))
-    invalidate_screens(session, *topics, but=me.chat)
+    invalidate_screens(session, cluster_topic(cluster), but=me.chat)
 
 
 def log_meeting_change(

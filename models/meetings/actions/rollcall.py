@@ -42,7 +42,7 @@ from models.people.tables import Role
 from models.shared.dates import local_date
 from models.shared.refusals import DateInPast
 from models.shared.text import many_lines, one_line
-from models.shared.topic_names import cluster_topic, meeting_topic, roll_call_topic
+from models.shared.topic_names import cluster_topic
 
 # -- stays ----------------------------------------------------------------------------------------
 
@@ -206,9 +206,7 @@ def note_stay(
     about = {"part": f"unit:{stay.unit_id}", "unit_id": stay.unit_id}
     log_meeting_change(session, me, meeting, verb, now, **about, **values)
     put_requests_to_hall(session, meeting, now)
-    invalidate_screens(
-        session, roll_call_topic(meeting.id), cluster_topic(meeting.cluster_id), but=me.chat
-    )
+    invalidate_screens(session, cluster_topic(meeting.cluster_id), but=me.chat)
 
 
 # -- opening and closing ---------------------------------------------------------------------------
@@ -417,12 +415,7 @@ def _note_window(
 
 
 def _mark_window(session: Session, me: Actor, meeting: Meeting) -> None:
-    topics = (
-        roll_call_topic(meeting.id),
-        meeting_topic(meeting.id),
-        cluster_topic(meeting.cluster_id),
-    )
-    invalidate_screens(session, *topics, but=me.chat)
+    invalidate_screens(session, cluster_topic(meeting.cluster_id), but=me.chat)
 
 
 # -- keeping the list, as head or secretary --------------------------------------------------------
@@ -524,7 +517,7 @@ def add_discussion_note(
         raise TooManyNotes(NOTES_AT_MOST)
     meeting.discussion = [*meeting.discussion, remark]
     log_meeting_change(session, me, meeting, "said", now, new=remark)
-    invalidate_screens(session, roll_call_topic(meeting.id), but=me.chat)
+    invalidate_screens(session, cluster_topic(meeting.cluster_id), but=me.chat)
 
 
 def remove_discussion_note(
@@ -540,7 +533,7 @@ def remove_discussion_note(
         return
     old, meeting.discussion = meeting.discussion[-1], meeting.discussion[:-1]
     log_meeting_change(session, me, meeting, "said no more", now, old=old)
-    invalidate_screens(session, roll_call_topic(meeting.id), but=me.chat)
+    invalidate_screens(session, cluster_topic(meeting.cluster_id), but=me.chat)
 
 
 def _minuted(session: Session, me: Actor, meeting_id: int) -> Meeting:
