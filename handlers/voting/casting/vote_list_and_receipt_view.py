@@ -21,7 +21,7 @@ from handlers.screen import (
     to_plain_text,
 )
 from handlers.voting.words import as_links, format_numbered_title, format_title
-from models.shared.topic_names import agenda_topic, ballot_topic
+from models.shared.topic_names import ballot_topic
 from models.voting.queries.ballot import BallotState, RollLine, Vote
 from models.voting.rules.motion import ABSTAIN, NO, YES, BallotReceipt, Method, VotingForm
 from models.voting.tables import MotionState
@@ -408,7 +408,7 @@ def render_ballots(
         *as_links(results),
         (replace(home_button(t), role="back"),),
     )
-    return compose(layout, rows, route=current_page.route, topic=agenda_topic(session_id))
+    return compose(layout, rows, route=current_page.route)
 
 
 def _describe_row(state: BallotState, now: datetime, t: Translator) -> Entry:

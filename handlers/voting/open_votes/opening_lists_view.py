@@ -23,7 +23,6 @@ from handlers.voting.words import (
     list_agenda_and_home_links,
     list_ways_back,
 )
-from models.shared.topic_names import agenda_topic
 from models.voting.queries.motion import VotingUnit
 from models.voting.queries.opening import MotionToOpen, Opening
 
@@ -59,8 +58,7 @@ def ask_motions(state: Opening, plan: OpeningPlan, page: int, t: Translator) -> 
         (button(t("➡️ Continue"), "voting.open", session_id, style="primary"),),
         list_agenda_and_home_links(session_id, t),
     )
-    topic = agenda_topic(session_id)
-    return compose(layout, rows, route=current_page.route, topic=topic, kept=plan.kept())
+    return compose(layout, rows, route=current_page.route, kept=plan.kept())
 
 
 def _describe_draft(

@@ -40,7 +40,7 @@ from handlers.voting.words import (
     name_voting_form,
 )
 from handlers.year.layout_parts import list_warnings
-from models.shared.topic_names import agenda_topic, group_topic, turnout_topic
+from models.shared.topic_names import group_topic, turnout_topic
 from models.voting.queries.open_votes import OnRoll, VoteBoard, VoteProgress
 from models.voting.queries.results import Result
 from models.voting.queries.witnessing import HandList, find_asked_last
@@ -433,7 +433,7 @@ def render_open_votes(
         *as_links(results if ended_count else None),
         list_agenda_and_home_links(session_id, t),
     )
-    screen_topic = group_topic(votes[0].cluster_id) if votes else agenda_topic(session_id)
+    screen_topic = group_topic(votes[0].cluster_id) if votes else ""
     return compose(layout, rows, route=current_page.route, topic=screen_topic)
 
 

@@ -32,7 +32,7 @@ from handlers.voting.outcome.hands_words import (
 )
 from handlers.voting.outcome.result_sentence import state_result_and_sequel
 from handlers.voting.words import as_links, format_vote_number, list_ways_back
-from models.shared.topic_names import agenda_topic, ballot_topic
+from models.shared.topic_names import ballot_topic
 from models.voting.queries.minutes import NumberedPaper
 from models.voting.queries.results import Named, NamedVote, Result, SessionResults
 from models.voting.rules.motion import BallotReceipt, Method, MotionKind, VotingForm
@@ -74,9 +74,7 @@ def render_results(
         list_ways_back(button(t("◀️ The agenda"), "agenda.show", results.session_id), t),
     )
     table = _tabulate_results(results.results, t)
-    return compose(
-        layout, rows, route=current_page.route, topic=agenda_topic(results.session_id), table=table
-    )
+    return compose(layout, rows, route=current_page.route, table=table)
 
 
 def describe_result(result: Result, t: Translator) -> Entry:
@@ -167,7 +165,7 @@ def render_count_minutes(
         list_ways_back(button(t("📊 All results"), "results.list", results.session_id, 0), t)
     )
     route = pack("results.papers", results.session_id)
-    return compose(layout, tuple(rows), route=route, topic=agenda_topic(results.session_id))
+    return compose(layout, tuple(rows), route=route)
 
 
 NAME = 60

@@ -34,7 +34,7 @@ from handlers.voting.words import (
 )
 from handlers.year.layout_parts import list_warnings
 from models.people.tables import Role
-from models.shared.topic_names import agenda_topic, cluster_topic
+from models.shared.topic_names import cluster_topic
 from models.voting.queries.agenda import Agenda, ListedSession, MotionItem, PossibleVoter, Warnings
 from models.voting.queries.motion import VotingUnit
 from models.voting.rules.motion import MotionKind
@@ -101,9 +101,9 @@ def _list_ways_to_sessions(cluster_id: int, t: Translator) -> tuple[Button, ...]
 def compose_agenda_screen(
     session_id: int, layout: Layout, rows: Rows, t: Translator, **fields: Any
 ) -> Screen:
-    """Return a screen that follows a session's changes, and leads back to its agenda."""
+    """Return a screen that leads back to a session's agenda."""
     exits = list_ways_back(make_session_button(session_id, t), t)
-    return compose(layout, (*rows, exits), topic=agenda_topic(session_id), **fields)
+    return compose(layout, (*rows, exits), **fields)
 
 
 # -- a new one --------------------------------------------------------------------------------
@@ -170,7 +170,7 @@ def render_office_agenda(
         ),
         _list_ways_to_sessions(agenda.cluster_id, t),
     )
-    return compose(layout, rows, route=current_page.route, topic=agenda_topic(session_id))
+    return compose(layout, rows, route=current_page.route)
 
 
 def _warn_of_missing_voters(agenda: Agenda, warned: Warnings, t: Translator) -> list[Entry]:
@@ -299,7 +299,7 @@ def render_member_agenda(
         entries=(*(_describe_motion(motion, t) for motion in current_page.rows), *voters),
     )
     rows += [*current_page.turning, _list_ways_to_sessions(agenda.cluster_id, t)]
-    return compose(layout, tuple(rows), route=current_page.route, topic=agenda_topic(session_id))
+    return compose(layout, tuple(rows), route=current_page.route)
 
 
 # -- nominations, the title, giving up -------------------------------------------------------------

@@ -40,7 +40,6 @@ from handlers.year.layout_parts import list_warnings
 from models.criteria.rules.settings import Honour
 from models.people.queries.members import MemberUnit
 from models.people.tables import ClusterKind
-from models.shared.topic_names import agenda_topic
 from models.voting.queries.agenda import Agenda, MotionItem
 from models.voting.refusals import OptionsNeeded, SeatsBeyond, ShareNeeded
 from models.voting.rules.motion import MOST_OPTIONS, Method, MotionKind, Option
@@ -77,7 +76,7 @@ def compose_motion_screen(
         layout, context=f"{format_vote_number(item)}. {item.title}" if item.title else ""
     )
     exits = list_ways_back(make_back_button(item, t), t)
-    return compose(layout, (*rows, exits), topic=agenda_topic(item.session_id), **fields)
+    return compose(layout, (*rows, exits), **fields)
 
 
 # -- the overview -----------------------------------------------------------------------------
@@ -297,7 +296,6 @@ def ask_option_to_remove(item: MotionItem, page: int, t: Translator) -> Screen:
         Layout(t("Which option is to be removed?"), context=item.title, entries=entries),
         (*current_page.turning, list_ways_back(back, t)),
         route=current_page.route,
-        topic=agenda_topic(item.session_id),
     )
 
 

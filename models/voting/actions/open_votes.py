@@ -22,11 +22,9 @@ from models.shared.audit import Audit, write_audit_entry
 from models.shared.dates import local_date
 from models.shared.text import checked_reason
 from models.shared.topic_names import (
-    agenda_topic,
     ballot_topic,
     cluster_topic,
     group_topic,
-    score_table_topic,
     turnout_topic,
 )
 from models.voting.actions.vote_messages import (
@@ -87,11 +85,8 @@ def invalidate_motion_screens(session: Session, motions: Sequence[Motion], by: i
     topics = {ballot_topic(motion.id) for motion in motions} | {
         turnout_topic(motion.id) for motion in motions
     }
-    topics |= {agenda_topic(motion.session_id) for motion in motions}
     topics |= {cluster_topic(motion.cluster_id) for motion in motions}
     topics |= {group_topic(motion.cluster_id) for motion in motions}
-    tables = (motion for motion in motions if "version" in motion.subject)
-    topics |= {score_table_topic(motion.subject["period"]) for motion in tables}
     invalidate_screens(session, *sorted(topics), but=by)
 
 
@@ -329,7 +324,7 @@ def draft_next_round(session: Session, me: Actor, motion_id: int) -> int:
     session.add(following)
     session.flush()  # its id
     invalidate_screens(
-        session, agenda_topic(motion.session_id), ballot_topic(motion.id), but=me.chat
+        session, cluster_topic(motion.cluster_id), ballot_topic(motion.id), but=me.chat
     )
     return following.id
 

@@ -25,8 +25,8 @@ from models.record.actions import append_entry
 from models.shared.audit import note_all
 from models.shared.dates import local_date
 from models.shared.topic_names import (
-    agenda_topic,
     ballot_topic,
+    cluster_topic,
     group_topic,
     person_topic,
     turnout_topic,
@@ -302,7 +302,7 @@ def _announce(
         *(person_topic(person_id) for person_id in people),
         *(turnout_topic(motion.id) for motion in motions),
         *(ballot_topic(motion.id) for motion in motions),
-        agenda_topic(session_id),
+        cluster_topic(cluster_id),
         group_topic(cluster_id),
         but=me.chat,
     )

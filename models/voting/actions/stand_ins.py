@@ -3,7 +3,7 @@
 from datetime import datetime
 from random import Random
 
-from sqlmodel import Session, col, select
+from sqlmodel import Session
 
 from models.meetings.actions.attendee_names import correct_attendee_name
 from models.meetings.actions.rollcall import (
@@ -14,7 +14,6 @@ from models.meetings.actions.rollcall import (
 )
 from models.meetings.actions.stand_in_consent import put_requests_to_hall
 from models.meetings.rules import is_among_guests
-from models.meetings.tables import Invitee, Meeting, Reply
 from models.people.access import Actor, Right
 from models.people.actions.consent import ask_consent
 from models.people.actions.mandates import add_speaker, create_invitation
@@ -24,7 +23,7 @@ from models.people.queries.members import find_namesake, list_representatives
 from models.people.rules.consent import ConsentKind, SeatChange
 from models.people.tables import ConsentRequest, Role
 from models.shared.dates import local_date
-from models.shared.topic_names import meeting_topic
+from models.shared.topic_names import cluster_topic
 from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.conferences.vote_auto_open import opening_topic
 
@@ -97,22 +96,10 @@ def ask_consent_in_hall(session: Session, change: SeatChange, now: datetime) -> 
     """
     request = ask_consent(session, change, now)
     if change.kind is ConsentKind.TAKE:
-        _redraw_invitations(session, change)
+        invalidate_screens(session, cluster_topic(change.cluster_id))
     if change.kind is ConsentKind.TAKE and (
         meeting := find_running_meeting(session, change.cluster_id, now)
     ):
         put_requests_to_hall(session, meeting, now)
         invalidate_screens(session, opening_topic(change.cluster_id))
     return request
-
-
-def _redraw_invitations(session: Session, change: SeatChange) -> None:
-    """Redraw the invitations that may show the code which a unit's substitute has just used."""
-    meeting_ids = session.exec(
-        select(Meeting.id)
-        .join(Invitee, col(Invitee.meeting_id) == Meeting.id)
-        .where(Meeting.cluster_id == change.cluster_id, col(Invitee.unit_id).in_(change.units))
-        .where(Invitee.reply == Reply.SUBSTITUTE)
-    ).all()
-    for meeting_id in meeting_ids:
-        invalidate_screens(session, meeting_topic(meeting_id))

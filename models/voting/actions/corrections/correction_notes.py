@@ -9,13 +9,7 @@ from models.people.outbox import invalidate_screens
 from models.people.queries.members import map_unit_codes
 from models.record.actions import append_entry
 from models.shared.audit import write_audit_entry
-from models.shared.topic_names import (
-    agenda_topic,
-    ballot_topic,
-    cluster_topic,
-    election_topic,
-    honours_topic,
-)
+from models.shared.topic_names import ballot_topic, cluster_topic
 from models.voting.rules.corrections import CorrectionKind, VoteCorrection
 from models.voting.tables import Motion, ReviewSession
 
@@ -45,5 +39,4 @@ def note_correction(
         append_entry(session, cluster_id, year, "vote-corrected", facts, now, me)
     who = {"person_id": me.person_id if me else None, "cluster_id": cluster_id}
     write_audit_entry(session, now, "vote-corrected", f"motion:{motion.id}", new=facts, **who)
-    topics = (ballot_topic(motion.id), election_topic(motion.id), agenda_topic(motion.session_id))
-    invalidate_screens(session, *topics, honours_topic(cluster_id, year), cluster_topic(cluster_id))
+    invalidate_screens(session, ballot_topic(motion.id), cluster_topic(cluster_id))

@@ -27,7 +27,7 @@ from models.scoring.actions.membership import align_sheets
 from models.scoring.actions.score_table.departures import set_unranked
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
-from models.shared.topic_names import cluster_topic, group_topic, people_topic
+from models.shared.topic_names import cluster_topic, group_topic
 from models.voting.queries.units.membership import check_change, is_built_on
 
 
@@ -168,6 +168,6 @@ def _announce(
     )
     settle_agreement(session, me, cluster_id, now)
     align_sheets(session, cluster_id, now)
-    topics = people_topic(cluster_id), cluster_topic(cluster_id), group_topic(cluster_id)
+    topics = cluster_topic(cluster_id), group_topic(cluster_id)
     invalidate_screens(session, *topics, but=me.chat)
     recheck_reminders(session, cluster_id, now)

@@ -17,13 +17,7 @@ from models.record.actions import append_entry
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.text import fold_text, is_placeholder_name
-from models.shared.topic_names import (
-    agenda_topic,
-    cluster_topic,
-    dossier_topic,
-    group_topic,
-    people_topic,
-)
+from models.shared.topic_names import cluster_topic, group_topic
 from models.voting.actions.units.membership import lock_unit_changes
 from models.voting.queries.motion import list_unit_ids_on_ballot
 from models.voting.rules.motion_edits import TITLE_LIMIT
@@ -97,7 +91,6 @@ def _rewrite_motions(
             else option
             for option in motion.options
         ]
-        invalidate_screens(session, agenda_topic(motion.session_id))
 
 
 def _rewrite_changes(
@@ -142,5 +135,5 @@ def _announce(
     enqueue_daytime_letters(
         session, now, "unit-respelled", key, people, cluster=cluster_id, old=old, new=new
     )
-    topics = people_topic(cluster_id), cluster_topic(cluster_id), group_topic(cluster_id)
-    invalidate_screens(session, *topics, dossier_topic(cluster_id, year), but=me.chat)
+    topics = cluster_topic(cluster_id), group_topic(cluster_id)
+    invalidate_screens(session, *topics, but=me.chat)

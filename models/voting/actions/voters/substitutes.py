@@ -22,7 +22,7 @@ from models.people.queries.members import find_namesake, list_representatives
 from models.people.refusals import NotForYou
 from models.people.tables import Cluster, Mandate, Role
 from models.shared.dates import local_date
-from models.shared.topic_names import cluster_topic, meeting_topic, people_topic
+from models.shared.topic_names import cluster_topic
 from models.voting.actions.agenda import is_second_vote, is_unit_leader
 from models.voting.queries.conferences.substitute_seats import SEAT_MADE, find_delegate_seat
 from models.voting.queries.conferences.substitutes import find_renamable_delegate
@@ -78,7 +78,7 @@ def correct_delegate_name(
         return False
     rename_person(session, me, seat.person_id, name, now)
     row.delegate = name
-    invalidate_screens(session, meeting_topic(meeting_id), but=me.chat)
+    invalidate_screens(session, cluster_topic(meeting.cluster_id), but=me.chat)
     return True
 
 
@@ -108,7 +108,7 @@ def keep_or_give_vote(
         key, told = f"{meeting.id}:{unit_id}:{now.isoformat()}", [before or row.proxy_id or 0]
         about = {"meeting": meeting.id, "unit": unit_id, "name": row.delegate}
         enqueue_letters(session, now, "delegate-named", f"{key}:{keeps:d}", told, **about)
-    invalidate_screens(session, meeting_topic(meeting_id), but=me.chat)
+    invalidate_screens(session, cluster_topic(meeting.cluster_id), but=me.chat)
 
 
 def invite_delegate(
@@ -141,7 +141,7 @@ def invite_delegate(
         mandate_id = create_seat(session, me, *seat, now, today)
         log_meeting_change(session, me, meeting, SEAT_MADE, now, unit_id=unit_id, new=mandate_id)
         _assign_vote(session, me, meeting, row, now)
-        invalidate_screens(session, meeting_topic(meeting_id), but=me.chat)
+        invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
     return mandate_id, create_invitation(session, None, mandate_id, now, rng, made_by=me.person_id)
 
 
@@ -160,7 +160,7 @@ def _end_dropped_seat(
     withdraw_requests(session, mandate, now)
     close_mandate(session, mandate, cause, today)
     announce_end(session, mandate, cause)
-    invalidate_screens(session, people_topic(cluster_id), cluster_topic(cluster_id), but=me.chat)
+    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
 
 
 def _assign_vote(

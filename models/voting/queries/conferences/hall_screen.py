@@ -13,9 +13,8 @@ from models.scoring.queries.score_table.ranking import score_table
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.visibility import build_reader
 from models.shared.dates import local_date
-from models.shared.topic_names import cluster_topic, group_topic, score_table_topic
+from models.shared.topic_names import cluster_topic, group_topic
 from models.voting.queries.conferences.conference import Conference
-from models.voting.queries.conferences.programme import find_reviewed_period
 from models.voting.queries.motion import list_units_present_now
 from models.voting.queries.open_votes import (
     VoteProgress,
@@ -49,10 +48,8 @@ def find_expiry(session: Session, meeting_id: int, now: datetime) -> datetime | 
 
 def list_topics(session: Session, meeting: Meeting) -> set[str]:
     """Return the topics whose changes concern a hall screen."""
-    cluster_id = meeting.cluster_id
-    about_cluster = {cluster_topic(cluster_id), group_topic(cluster_id)}
-    period = find_reviewed_period(session, meeting)
-    return {*about_cluster, score_table_topic(period.id)} if period else about_cluster
+    del session  # released scripts pass it
+    return {cluster_topic(meeting.cluster_id), group_topic(meeting.cluster_id)}
 
 
 def choose_open_vote(session: Session, motions: list[Motion], now: datetime) -> VoteProgress:
