@@ -32,7 +32,7 @@ from models.people.refusals import NotForYou
 from models.people.tables import Office
 from models.shared.refusals import StaleCard
 from models.shared.text import many_lines
-from models.shared.topic_names import inquiry_topic
+from models.shared.topic_names import cluster_topic
 
 
 def _name_head(turn: Turn, cluster_id: int) -> Markup:
@@ -125,7 +125,7 @@ def _render_inquiry(turn: Turn, inquiry_id: int, reply: str = "") -> Screen:
         layout,
         ((send,), back) if reply else (back,),
         route=pack("ask.inquiry", inquiry_id),
-        topic=inquiry_topic(inquiry_id),
+        topic=cluster_topic(inquiry.cluster_id),
         asks=asks,
         kept={TYPED: [asks, reply]} if reply else {},
     )

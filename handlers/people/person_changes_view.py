@@ -20,7 +20,7 @@ from handlers.screen import (
     join_paragraphs,
 )
 from models.people.queries.members import MemberUnit, Speaker
-from models.shared.topic_names import people_topic
+from models.shared.topic_names import cluster_topic
 
 
 def ask_if_same_person(
@@ -114,7 +114,7 @@ def ask_new_unit(
         ),
     )
     rows = (*current.turning, make_person_row(representative, t))
-    return compose(layout, rows, route=current.route, topic=people_topic(cluster_id))
+    return compose(layout, rows, route=current.route, topic=cluster_topic(cluster_id))
 
 
 def confirm_move(representative: Speaker, before: str, unit: MemberUnit, t: Translator) -> Screen:

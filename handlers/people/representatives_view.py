@@ -34,7 +34,6 @@ from models.people.queries.members import MemberUnit, Speaker
 from models.people.rules.invitation_expiry import last_day
 from models.people.rules.unit_change import ChangeKind
 from models.people.tables import NAME_AT_MOST, ClusterKind, Role
-from models.shared.topic_names import people_topic
 
 PER_PAGE = 12
 MAY_BE_NAMED = (Role.LEADER, Role.OFFICER, Role.SUBSTITUTE)
@@ -84,7 +83,7 @@ def render_units(
         (button(t("Bodies from outside"), "outside.show", cluster_id, role="menu"),),
         make_home_row(t),
     )
-    return compose(layout, rows, route=current.route, topic=people_topic(cluster_id))
+    return compose(layout, rows, route=current.route)
 
 
 def _describe_joining(
@@ -158,7 +157,6 @@ def confirm_invite_all(cluster_id: int, units: Sequence[Unrepresented], t: Trans
         layout,
         (*(((make,),) if uninvited else ()), make_units_row(cluster_id, t)),
         route=pack("people.inviting", cluster_id),
-        topic=people_topic(cluster_id),
     )
 
 
@@ -249,7 +247,6 @@ def render_unit(
             make_units_row(cluster_id, t),
         ),
         route=pack("people.unit", cluster_id, here.unit_id),
-        topic=people_topic(cluster_id),
     )
 
 
@@ -265,7 +262,7 @@ def render_former_unit(cluster_id: int, unit: MemberUnit, left_on: date, t: Tran
         make_units_row(cluster_id, t),
     )
     route = pack("people.unit", cluster_id, unit.unit_id)
-    return compose(layout, rows, route=route, topic=people_topic(cluster_id))
+    return compose(layout, rows, route=route)
 
 
 def _describe_reach(speaker: Speaker, t: Translator) -> Status:
@@ -344,7 +341,6 @@ def render_person(
         layout,
         ((invite,), *split_into_rows(menu, 2), back),
         route=pack("people.person", representative.mandate_id),
-        topic=people_topic(cluster_id),
     )
 
 

@@ -18,7 +18,6 @@ from models.people.queries.members import Speaker, list_representatives, member_
 from models.people.refusals import NotForYou
 from models.people.tables import Office, Role
 from models.shared.text import fold_text
-from models.shared.topic_names import people_topic
 
 
 def _load_officers(turn: Turn, cluster_id: int) -> tuple[int, list[Speaker]]:
@@ -56,7 +55,6 @@ def ask_secretary(turn: Turn, cluster_id: int) -> Screen:
         (make_home_row(t),),
         route=pack("secretary.ask", cluster_id),
         asks=pack("secretary.named", cluster_id),
-        topic=people_topic(cluster_id),
     )
 
 

@@ -24,7 +24,6 @@ from handlers.screen import (
 from models.people.queries.members import MemberUnit
 from models.people.rules.unit_change import ChangeKind, UnitRequest
 from models.people.tables import ClusterKind, Office, UnitChange
-from models.shared.topic_names import people_topic
 from models.voting.queries.units.membership import MembershipEffects
 
 KEPT = "unit_request"
@@ -97,10 +96,7 @@ def render_unit_change_menu(
             (button(t("Undo the latest change"), "units.undo", changes[0].id, role="link"),)
         )
     return compose(
-        layout,
-        (*rows, make_units_row(cluster_id, t)),
-        route=pack("units.show", cluster_id),
-        topic=people_topic(cluster_id),
+        layout, (*rows, make_units_row(cluster_id, t)), route=pack("units.show", cluster_id)
     )
 
 

@@ -27,7 +27,7 @@ from handlers.grid import Edit
 from handlers.turn import Turn
 from models.meetings.queries.next_meeting import find_next_start
 from models.shared.dates import end_of_day
-from models.shared.topic_names import cluster_topic, people_topic, person_topic
+from models.shared.topic_names import cluster_topic, person_topic
 from models.shared.topic_versions import chat_topic, count_by_topic
 from models.voting.queries.conferences.vote_auto_open import opening_topic
 
@@ -167,7 +167,7 @@ def _list_person_topics(turn: Turn) -> set[str]:
     topics = {chat_topic(turn.chat_id), person_topic(turn.me.person_id)}
     for seat in turn.me.everywhere:
         cluster = seat.cluster_id
-        topics |= {cluster_topic(cluster), people_topic(cluster), opening_topic(cluster)}
+        topics |= {cluster_topic(cluster), opening_topic(cluster)}
     return topics
 
 

@@ -30,7 +30,7 @@ from models.people.tables import ConsentRequest, Mandate, Unit
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Letter
-from models.shared.topic_names import cluster_topic, people_topic
+from models.shared.topic_names import cluster_topic
 
 
 def require_consent(
@@ -237,4 +237,4 @@ def _redraw(session: Session, request: ConsentRequest) -> None:
     people = session.exec(select(Mandate.person_id).where(Mandate.cluster_id == cluster_id))
     keys = [f"consent-asked:{request.id}:{person_id}" for person_id in people]
     session.execute(update(Letter).where(col(Letter.key).in_(keys)).values(stale=True))
-    invalidate_screens(session, people_topic(cluster_id), cluster_topic(cluster_id))
+    invalidate_screens(session, cluster_topic(cluster_id))

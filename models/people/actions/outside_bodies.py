@@ -28,7 +28,7 @@ from models.people.tables import (
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.text import fold_text, one_line
-from models.shared.topic_names import cluster_topic, people_topic
+from models.shared.topic_names import cluster_topic
 
 CALLED_AT_MOST = 200
 _BEGINNING = date(1900, 1, 1)
@@ -157,6 +157,5 @@ def _noted(
 ) -> None:
     who = {"person_id": me.person_id if me else None, "unit_id": unit_id, "cluster_id": cluster_id}
     write_audit_entry(session, now, verb, f"cluster:{cluster_id}", **who, **facts)
-    topics = people_topic(cluster_id), cluster_topic(cluster_id)
-    invalidate_screens(session, *topics, but=me.chat if me else None)
+    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat if me else None)
     recheck_reminders(session, cluster_id, now)

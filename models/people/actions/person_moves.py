@@ -20,7 +20,7 @@ from models.people.refusals import ConsentNeeded, MandateOver, NotYourCluster, S
 from models.people.rules.consent import ConsentKind, SeatChange
 from models.people.tables import ConsentRequest, Mandate, Person, Role, valid_on
 from models.shared.audit import write_audit_entry
-from models.shared.topic_names import cluster_topic, people_topic
+from models.shared.topic_names import cluster_topic
 
 
 def move_person(
@@ -74,9 +74,7 @@ def move_person(
     cause = Cause(now, me.person_id, consent)
     announce_end(session, old, cause, moved=True)
     announce_start(session, new, cause)
-    invalidate_screens(
-        session, people_topic(old.cluster_id), cluster_topic(old.cluster_id), but=me.chat
-    )
+    invalidate_screens(session, cluster_topic(old.cluster_id), but=me.chat)
     recheck_reminders(session, old.cluster_id, now)
     return new.id
 

@@ -11,7 +11,7 @@ from models.people.tables import NAME_AT_MOST, Cluster, Mandate, Person
 from models.shared.audit import write_audit_entry
 from models.shared.name_parsing import strip_name_courtesies
 from models.shared.text import one_line
-from models.shared.topic_names import people_topic
+from models.shared.topic_names import cluster_topic
 
 
 def read_name(typed: str) -> str:
@@ -61,5 +61,5 @@ def rename_person(session: Session, me: Actor, person_id: int, name: str, now: d
         session, now, "renamed", f"person:{person_id}", person_id=me.person_id, **facts
     )
     invalidate_screens(
-        session, *(people_topic(cluster_id) for cluster_id in sorted(clusters)), but=me.chat
+        session, *(cluster_topic(cluster_id) for cluster_id in sorted(clusters)), but=me.chat
     )

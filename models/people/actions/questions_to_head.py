@@ -11,7 +11,7 @@ from models.people.refusals import AlreadyReplied, NobodyToAsk, TooManyInquiries
 from models.people.tables import Inquiry, Office
 from models.shared.dates import local_date
 from models.shared.text import many_lines
-from models.shared.topic_names import inquiry_topic
+from models.shared.topic_names import cluster_topic
 
 WAITING_AT_MOST = 5
 
@@ -53,7 +53,7 @@ def reply_to(session: Session, me: Actor, inquiry_id: int, text: str, now: datet
     enqueue_daytime_letters(
         session, now, "inquiry-reply", _name_letter(row), [row.person_id], inquiry=row.id
     )
-    invalidate_screens(session, inquiry_topic(row.id), but=me.chat)
+    invalidate_screens(session, cluster_topic(row.cluster_id), but=me.chat)
 
 
 def _name_letter(row: Inquiry) -> str:

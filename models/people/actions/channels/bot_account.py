@@ -12,7 +12,7 @@ from models.people.tables import PAGE_NUMBERS, Account, Cluster
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Card, Inbox, Letter
-from models.shared.topic_names import people_topic
+from models.shared.topic_names import cluster_topic
 
 
 def record_bot_account(session: Session, account: int, now: datetime) -> None:
@@ -49,7 +49,7 @@ def record_bot_account(session: Session, account: int, now: datetime) -> None:
     # The new bot's update ids may repeat the old bot's.
     session.execute(delete(Inbox).where(col(Inbox.done_at).is_not(None)))
     for cluster_id in session.exec(select(Cluster.id).order_by(col(Cluster.id))).all():
-        invalidate_screens(session, people_topic(cluster_id))
+        invalidate_screens(session, cluster_topic(cluster_id))
         send_missing_people_list(
             session, cluster_id or 0, office_people(session, cluster_id or 0, local_date(now)), now
         )

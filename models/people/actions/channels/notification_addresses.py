@@ -21,7 +21,7 @@ from models.shared.channel_status import record_traffic
 from models.shared.dates import local_date
 from models.shared.refusals import Refusal
 from models.shared.tables import insert_new
-from models.shared.topic_names import people_topic
+from models.shared.topic_names import cluster_topic
 
 MAIL_CODE_LASTS = timedelta(minutes=30)
 ZALO_CODE_LASTS = timedelta(minutes=5)
@@ -68,7 +68,7 @@ def _changed(session: Session, person_id: int, now: datetime, but: int | None = 
     invalidate_screens(session, addresses_topic(person_id), but=but)
     me = access.load_person_as_actor(session, person_id, local_date(now))
     clusters = {seat.cluster_id for seat in me.everywhere} if me else set()
-    mark_people = [people_topic(cluster_id) for cluster_id in sorted(clusters)]
+    mark_people = [cluster_topic(cluster_id) for cluster_id in sorted(clusters)]
     if mark_people:
         invalidate_screens(session, *mark_people)
 

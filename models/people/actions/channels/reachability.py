@@ -14,7 +14,7 @@ from models.people.tables import (
 )
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Card
-from models.shared.topic_names import people_topic
+from models.shared.topic_names import cluster_topic
 
 
 def set_reachable(session: Session, user_id: int, now: datetime, *, reachable: bool) -> int | None:
@@ -37,7 +37,7 @@ def _tell_heads(session: Session, person_id: int, now: datetime, *, lost: bool) 
     today = local_date(now)
     person = access.load_person_as_actor(session, person_id, today)
     for seat in person.everywhere if person else ():
-        invalidate_screens(session, people_topic(seat.cluster_id))
+        invalidate_screens(session, cluster_topic(seat.cluster_id))
         if not lost and Office.HEAD in seat.offices:
             send_missing_people_list(session, seat.cluster_id, [person_id], now)
         if lost:

@@ -17,7 +17,7 @@ from models.people.tables import Account, Device, Invitation, Mandate, Notificat
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.messaging_tables import ZaloGroup
-from models.shared.topic_names import cluster_topic, people_topic
+from models.shared.topic_names import cluster_topic
 
 _RUN = re.compile(f"[{CODE_LETTERS}]+")
 
@@ -75,7 +75,7 @@ def _tell_heads(session: Session, exposed: Exposed, key: str, now: datetime) -> 
         enqueue_letters(
             session, now, "code-exposed", f"{cluster_id}:{key}", heads, cluster=cluster_id, **codes
         )
-        invalidate_screens(session, people_topic(cluster_id), cluster_topic(cluster_id))
+        invalidate_screens(session, cluster_topic(cluster_id))
 
 
 def _revoke_invitations(session: Session, hashes: Collection[str], now: datetime) -> set[int]:
