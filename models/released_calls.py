@@ -20,6 +20,7 @@ from models.people.tables import NotificationAddress
 from models.scoring.queries.sheets.evidence import count_evidence, find_items_lacking_evidence
 from models.scoring.tables import Exchange, ExchangeKind
 from models.shared.tables import CLUSTERS, YEARS, fetch_prepared, select_columns
+from models.shared.topic_names import cluster_topic
 from models.voting.queries.minutes import NOBODY, Signatory
 from models.voting.queries.motion import _check_elector, _load_seats, _load_votable
 from models.voting.rules.motion import MotionTerms
@@ -135,3 +136,79 @@ def end_personal_codes(session: Session, text: str) -> None:
     session.execute(
         update(NotificationAddress).where(exposed).values(code_hash="", code_until=None)
     )
+
+
+def name_year_topic(cluster_id: int, year: int, period_code: str = "") -> str:
+    """Return the topic that has replaced those of a cluster's year."""
+    del year, period_code
+    return cluster_topic(cluster_id)
+
+
+def appraisal_topic(period_id: int) -> str:
+    """Return the topic of a period's appraisal overview."""
+    return f"appraisal:{period_id}"
+
+
+def cross_round_topic(period_id: int) -> str:
+    """Return the topic of a period's round of cross-scoring."""
+    return f"cross:{period_id}"
+
+
+def score_table_topic(period_id: int) -> str:
+    """Return the topic of a period's score table."""
+    return f"table:{period_id}"
+
+
+def meeting_topic(meeting_id: int) -> str:
+    """Return the topic of a meeting and the answers to its invitation."""
+    return f"meeting:{meeting_id}"
+
+
+def roll_call_topic(meeting_id: int) -> str:
+    """Return the topic of a meeting's roll call."""
+    return f"roll:{meeting_id}"
+
+
+def agenda_topic(session_id: int) -> str:
+    """Return the topic of a voting session's agenda and results."""
+    return f"session:{session_id}"
+
+
+def election_topic(motion_id: int) -> str:
+    """Return the topic of an election's outcome and term."""
+    return f"election:{motion_id}"
+
+
+def handover_topic(handover_id: int) -> str:
+    """Return the topic of a handover's checklist."""
+    return f"handover:{handover_id}"
+
+
+def agreement_topic(agreement_id: int) -> str:
+    """Return the topic of an agreement and its signatures."""
+    return f"agreement:{agreement_id}"
+
+
+def consultation_topic(consultation_id: int) -> str:
+    """Return the topic of a consultation and its comments."""
+    return f"consultation:{consultation_id}"
+
+
+def movement_topic(movement_id: int) -> str:
+    """Return the topic of a movement."""
+    return f"movement:{movement_id}"
+
+
+def practice_topic(practice_id: int) -> str:
+    """Return the topic of a good practice."""
+    return f"practice:{practice_id}"
+
+
+def transcription_topic(transcription_id: int) -> str:
+    """Return the topic of a file that is being read as a table of criteria."""
+    return f"transcription:{transcription_id}"
+
+
+def inquiry_topic(inquiry_id: int) -> str:
+    """Return the topic of a question to the head and its answer."""
+    return f"inquiry:{inquiry_id}"

@@ -1,7 +1,8 @@
-"""The names of topics. A screen follows a topic, and an action invalidates all screens that do.
+"""The names of topics: what an action invalidates, so that screens are redrawn.
 
-Both sides call the same function, since a misspelt name would silently leave a screen stale. The
-names are stored with screens and letters, so they do not change.
+Every screen follows its reader's clusters. Narrower topics are for what comes too often to redraw
+a cluster (cells, ballots, deliveries), and for what concerns one person. The names are stored with
+screens and letters, so they do not change.
 """
 
 from collections.abc import Callable, Iterable
@@ -20,7 +21,7 @@ def list_topic_ids(topics: Iterable[str], make_topic: Callable[[int], str]) -> l
 
 
 def cluster_topic(cluster_id: int) -> str:
-    """Return the topic of a cluster's home screens, and of its screens without another topic."""
+    """Return the topic of all of a cluster's screens; a dialog that names it is replaced, too."""
     return f"cluster:{cluster_id}"
 
 
@@ -30,18 +31,8 @@ def group_topic(cluster_id: int) -> str:
 
 
 def zalo_group_topic(cluster_id: int) -> str:
-    """Return the topic of the screens that show a cluster's Zalo group."""
+    """Return the topic of the screens that wait for a cluster's Zalo group to be linked."""
     return f"zalo-group:{cluster_id}"
-
-
-def chair_topic(cluster_id: int) -> str:
-    """Return the topic of the chair's screen, which follows the cluster and its group."""
-    return f"chair:{cluster_id}"
-
-
-def people_topic(cluster_id: int) -> str:
-    """Return the topic of a cluster's lists of units and people."""
-    return f"people:{cluster_id}"
 
 
 def person_topic(person_id: int) -> str:
@@ -54,19 +45,9 @@ def ended_login_topic(user_id: int) -> str:
     return f"ended:{user_id}"
 
 
-def reminders_topic(cluster_id: int) -> str:
-    """Return the topic of a cluster's planned reminders and their schedules."""
-    return f"reminders:{cluster_id}"
-
-
 def criteria_topic(criteria_id: int) -> str:
     """Return the topic of a table of criteria."""
     return f"criteria:{criteria_id}"
-
-
-def transcription_topic(transcription_id: int) -> str:
-    """Return the topic of a file that is being read as a table of criteria."""
-    return f"transcription:{transcription_id}"
 
 
 def sheet_topic(sheet_id: int) -> str:
@@ -79,44 +60,9 @@ def board_topic(period_id: int) -> str:
     return f"board:{period_id}"
 
 
-def appraisal_topic(period_id: int) -> str:
-    """Return the topic of a period's appraisal overview."""
-    return f"appraisal:{period_id}"
-
-
-def cross_round_topic(period_id: int) -> str:
-    """Return the topic of a period's round of cross-scoring."""
-    return f"cross:{period_id}"
-
-
 def cross_task_topic(task_id: int) -> str:
     """Return the topic of one unit's cross-scoring of another."""
     return f"cross-task:{task_id}"
-
-
-def score_table_topic(period_id: int) -> str:
-    """Return the topic of a period's score table."""
-    return f"table:{period_id}"
-
-
-def record_topic(cluster_id: int) -> str:
-    """Return the topic of a cluster's record."""
-    return f"record:{cluster_id}"
-
-
-def meeting_topic(meeting_id: int) -> str:
-    """Return the topic of a meeting and the answers to its invitation."""
-    return f"meeting:{meeting_id}"
-
-
-def roll_call_topic(meeting_id: int) -> str:
-    """Return the topic of a meeting's roll call."""
-    return f"roll:{meeting_id}"
-
-
-def agenda_topic(session_id: int) -> str:
-    """Return the topic of a voting session's agenda and results."""
-    return f"session:{session_id}"
 
 
 def ballot_topic(motion_id: int) -> str:
@@ -129,81 +75,6 @@ def turnout_topic(motion_id: int) -> str:
     return f"votes:{motion_id}"
 
 
-def election_topic(motion_id: int) -> str:
-    """Return the topic of an election's outcome and term."""
-    return f"election:{motion_id}"
-
-
-def handover_topic(handover_id: int) -> str:
-    """Return the topic of a handover's checklist."""
-    return f"handover:{handover_id}"
-
-
-def honours_topic(cluster_id: int, year: int) -> str:
-    """Return the topic of a year's proposed honours."""
-    return f"honours:{cluster_id}:{year}"
-
-
-def dossier_topic(cluster_id: int, year: int) -> str:
-    """Return the topic of a year's dossier."""
-    return f"dossier:{cluster_id}:{year}"
-
-
-def year_topic(cluster_id: int, year: int) -> str:
-    """Return the topic of a cluster's year."""
-    return f"year:{cluster_id}:{year}"
-
-
-def agreement_topic(agreement_id: int) -> str:
-    """Return the topic of an agreement and its signatures."""
-    return f"agreement:{agreement_id}"
-
-
-def registration_topic(cluster_id: int, year: int) -> str:
-    """Return the topic of the units' registrations of a year."""
-    return f"registration:{cluster_id}:{year}"
-
-
-def targets_topic(cluster_id: int, year: int) -> str:
-    """Return the topic of the units' progress on their targets."""
-    return f"goals:{cluster_id}:{year}"
-
-
-def reports_topic(cluster_id: int, year: int, period_code: str) -> str:
-    """Return the topic of the units' reports for a review."""
-    return f"reports:{cluster_id}:{year}:{period_code}"
-
-
 def announcement_topic(announcement_id: int) -> str:
-    """Return the topic of an announcement and its confirmations."""
+    """Return the topic of an announcement's deliveries."""
     return f"announce:{announcement_id}"
-
-
-def announcement_list_topic(cluster_id: int) -> str:
-    """Return the topic of a cluster's list of announcements."""
-    return f"news:{cluster_id}"
-
-
-def consultation_topic(consultation_id: int) -> str:
-    """Return the topic of a consultation and its comments."""
-    return f"consultation:{consultation_id}"
-
-
-def movement_topic(movement_id: int) -> str:
-    """Return the topic of a movement."""
-    return f"movement:{movement_id}"
-
-
-def practice_topic(practice_id: int) -> str:
-    """Return the topic of a good practice."""
-    return f"practice:{practice_id}"
-
-
-def practice_list_topic(cluster_id: int) -> str:
-    """Return the topic of a cluster's list of good practices."""
-    return f"practices:{cluster_id}"
-
-
-def inquiry_topic(inquiry_id: int) -> str:
-    """Return the topic of a question to the head and its answer."""
-    return f"inquiry:{inquiry_id}"
