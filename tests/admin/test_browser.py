@@ -96,3 +96,28 @@ async def test_one_press_divides_units_that_ran_together(page):
     await page.get_by_role("button", name="Tách riêng “Thành đoàn”").click()
 
     await expect(page.locator("h1")).to_contain_text("4 đơn vị")
+
+
+async def return_to_tab(page):
+    async with page.expect_response(page.url) as fetched:
+        await page.evaluate("dispatchEvent(new Event('visibilitychange'))")
+    await (await fetched.value).finished()
+
+
+async def test_an_open_overview_follows_its_cluster_and_keeps_a_tick(page, stage):
+    await page.goto(f"{ROOT}/cum/{CLUSTER}")
+    await expect(page.locator(".figure")).to_contain_text("0/8")
+    await stage.joins("Kho bạc")
+    await return_to_tab(page)
+    await expect(page.locator(".figure")).to_contain_text("1/8")
+
+    await page.goto(ROOT)
+    tick = page.get_by_role("checkbox").first
+    await tick.check()
+    stage.do(lambda session: setattr(session.get_one(Cluster, 1), "name", "Cụm mới đổi tên"))
+    await return_to_tab(page)
+    await expect(tick).to_be_checked()
+
+    await tick.uncheck()
+    await return_to_tab(page)
+    await expect(page.locator("main")).to_contain_text("Cụm mới đổi tên")
