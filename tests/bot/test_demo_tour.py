@@ -101,15 +101,13 @@ async def test_an_english_reader_does_what_each_sentence_says_and_gets_the_minut
         await send(head, "Meet again in March?")
         await clicks(head.get_by_role("button", name=open_vote))
 
-        await reach_step(page, "vote")
-        await expect(zalo.locator(".bubble").last).to_contain_text("Meet again in March?")
-        await send_in_zalo(page, "B", "Disagree")
-        await send_in_zalo(page, "A", "has been recorded")
-        for label in ("Vote", "Agree", "Confirm"):
-            await press(telegram, label)
+        [agree] = await read_bold_words(page, "vote")
+        for pane in (head.locator("#card"), hall, zalo, telegram):
+            await expect(pane.get_by_text("Meet again in March?").last).to_be_in_viewport(ratio=1)
+        await send_in_zalo(page, agree, "Recorded")
+        await press(telegram, "Disagree")
         await expect(hall.locator("li.good")).to_have_count(5)
-        for label in ("Cast my unit's vote", "^Agree", "Confirm"):
-            await clicks(head.locator("#card").get_by_role("button", name=re.compile(label)))
+        await clicks(head.locator("#card").get_by_role("button", name=re.compile("^Agree")))
 
         [count] = await read_bold_words(page, "count")
         await clicks(head.get_by_role("button", name=count))
@@ -158,7 +156,7 @@ async def test_on_a_phone_it_is_all_done_for_a_vietnamese_reader_who_then_starts
         await reach_step(page, "remind")
 
 
-async def test_a_visitor_who_strays_is_led_back_and_her_ticks_are_confirmed(url):
+async def test_a_visitor_who_strays_is_led_back_and_her_own_choices_count(url):
     async with open_browser() as browser:
         page = await browser.new_page(viewport=PC, locale="en-GB")
         await page.goto(url)
@@ -186,15 +184,12 @@ async def test_a_visitor_who_strays_is_led_back_and_her_ticks_are_confirmed(url)
         await expect(zalo.locator(".bubble").last).to_contain_text("Disagree")
         await press(telegram, "Disagree")
         await clicks(head.get_by_role("button", name="Disagree"))
-        await expect(head.get_by_role("button", name="Confirm")).to_be_visible()
         await zalo.get_by_role("link").first.click()
         await zalo.locator("iframe").evaluate(
             "(frame) => { frame.src = new URL('/s/ballot.show:1', frame.src); }"
         )
         linked = zalo.frame_locator("iframe")
         await clicks(linked.get_by_role("button", name="Disagree"))
-        await expect(linked.get_by_role("button", name="Confirm")).to_be_in_viewport(ratio=1)
-        await page.click("#help")
 
         await reach_step(page, "count")
         await page.click("#help")

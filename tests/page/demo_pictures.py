@@ -6,6 +6,7 @@ from types import SimpleNamespace
 from PIL import Image
 from playwright.async_api import expect
 
+from bot.demo.tour.autoplay import QUESTION
 from tests.bot.demo_helpers import PICTURE, card, phone, press, program, reach_step
 from tests.browser import open_browser
 
@@ -59,7 +60,7 @@ async def photograph_tour(browser, url):
                 above = await take_screenshot(page)
             await page.click("#help")
         await expect(page.frame_locator("#hall iframe").locator("li.good")).to_have_count(3)
-        await expect(page.locator("#zalo .bubble").last).to_contain_text("🗳")
+        await expect(page.locator("#zalo .bubble").last).to_contain_text(QUESTION[locale])
         shots[name] = stack_pictures(above, await take_screenshot(page))
         await page.close()
     return shots

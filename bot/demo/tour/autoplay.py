@@ -11,12 +11,13 @@ from bot.demo.tour.progress import Progress, TourStep, read_progress
 from handlers.route import pack
 
 ALL_ACHIEVED = {"vi": "đạt hết", "en": "all achieved"}
+AGREE = {"vi": "đồng ý", "en": "agree"}
 QUESTION = {
     "vi": "Tổ chức hội nghị tổng kết vào ngày 18/12?",
     "en": "Hold the year-end conference on 18 December?",
 }
 ON_SHEET = ("sheet.submit", "sheet.rest")
-ON_BALLOT = ("ballot.cast", "ballot.pick")
+ON_BALLOT = ("ballot.cast", "ballot.tap", "ballot.pick")
 TO_HAND_IN = (*ON_SHEET, "sheet.next", "sheet.check", "sheet.part", "sheet.show")
 TO_VOTE = (*ON_BALLOT, "ballot.read", "ballot.vote", "ballot.show", "ballot.list")
 """The routes of the buttons that lead there, the last step first."""
@@ -140,7 +141,8 @@ class Helper:
         if progress.is_secret or choose_route(page.routes, ["ballot.cast"]):
             await self._cast(cluster.in_zalo, partial(page.press, *TO_VOTE))
         else:
-            move = partial(self._zalo.choose_or_ask_for_menu, *TO_VOTE, words={})
+            words = {} if progress.has_options else {"ballot.tap": AGREE[self._language]}
+            move = partial(self._zalo.choose_or_ask_for_menu, *TO_VOTE, words=words)
             await self._cast(cluster.in_zalo, move)
         self.acting = "telegram"
         await self._cast(cluster.in_telegram, partial(self._telegram.press_or_start, *TO_VOTE))

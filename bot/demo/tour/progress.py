@@ -36,6 +36,7 @@ class Progress:
     is_secret: bool = False
     voted: frozenset[int] = frozenset()
     """The units that have cast the open vote."""
+    has_options: bool = False
 
 
 def read_progress(session: Session, cluster: TourCluster) -> Progress:
@@ -58,7 +59,8 @@ def read_progress(session: Session, cluster: TourCluster) -> Progress:
     done = frozenset(step for step, is_done in conditions.items() if is_done)
     if motion is None:
         return Progress(done, minutes)
-    return Progress(done, minutes, motion.id, motion.form is VotingForm.SECRET, voted)
+    is_secret = motion.form is VotingForm.SECRET
+    return Progress(done, minutes, motion.id, is_secret, voted, bool(motion.options))
 
 
 def list_voted_units(session: Session, motion_id: int) -> frozenset[int]:
