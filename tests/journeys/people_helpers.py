@@ -1,0 +1,117 @@
+"""People who know only what they read: in Zalo, in Telegram, and at the office PC."""
+
+import re
+from datetime import timedelta
+
+from tests.newcomer.browser import Browser, read_text
+
+READING = timedelta(seconds=5)
+PATIENCE = 5
+"""How often somebody sends a message that gets no reply."""
+
+
+class ZaloUser:
+    """Sends the letter, number or code before a label, and writes again if no reply comes."""
+
+    def __init__(self, installation, name):
+        self.installation, self.name = installation, name
+
+    @property
+    def texts(self):
+        return [x.text for x in self.installation.zalo.arrivals.of(self.name) if not x.mine]
+
+    @property
+    def screen(self):
+        return self.texts[-1]
+
+    async def send_once(self, text):
+        """Send a text, and say whether a reply has come."""
+        before = len(self.texts)
+        self.installation.stage.clock.advance(READING)
+        await self.installation.write_in_zalo(self.name, text)
+        return len(self.texts) > before
+
+    async def send(self, text):
+        for _ in range(PATIENCE):
+            if await self.send_once(text):
+                return
+        raise AssertionError(f"no reply to {text!r} after:\n{self.screen}")
+
+    def find_key(self, label):
+        line = rf"(?:^|· )([A-Z]|X\d\d|\d+)\. [^·\n]*{re.escape(label)}"
+        match = re.search(line, self.screen, re.MULTILINE)
+        return match and match[1]
+
+    def is_offered(self, label):
+        return bool(self.find_key(label))
+
+    async def choose(self, *labels):
+        for label in labels:
+            assert self.is_offered(label), f"{self.name} finds no {label!r} in:\n{self.screen}"
+            await self.send(self.find_key(label))
+            if "Chưa ghi nhận" in self.screen:  # two messages awaited an answer
+                named = re.search(r"Nhắn (X\d\d)", self.screen)
+                await self.send(named[1] if named else self.find_key(label))
+
+    async def follow_reminder(self):
+        await self.send(re.search(r"Nhắn (\w) để làm ngay", self.screen)[1])
+
+    async def go_home(self):
+        await self.send("menu")
+
+
+class TelegramUser:
+    """Presses the newest button that has a label."""
+
+    def __init__(self, installation, name):
+        self.stage, self.name = installation.stage, name
+        self.phone = self.stage.stranger(name)
+
+    @property
+    def texts(self):
+        return self.phone.texts
+
+    @property
+    def screen(self):
+        return self.phone.text
+
+    async def send(self, text):
+        self.stage.clock.advance(READING)
+        await self.phone.send(text)
+
+    def is_offered(self, label):
+        return any(label in button for button in self.phone.buttons)
+
+    async def follow_reminder(self):
+        await self.choose(self.phone.buttons[0])
+
+    async def choose(self, *labels):
+        for label in labels:
+            self.stage.clock.advance(READING)
+            await self.phone.tap(label)
+
+    async def go_home(self):
+        await self.send("/start")
+
+
+class OfficePC(Browser):
+    """The browser on the machine that runs the program."""
+
+    def __init__(self, stage):
+        super().__init__(stage.serve_page)
+        self.stage = stage
+
+    async def choose(self, label, answers=None, file=None):
+        """Press a button, having filled in the fields whose labels hold the keys of `answers`."""
+        controls = [x for x in self.tree.xpath("//main//a | //button") if label in read_text(x)]
+        assert controls, f"no {label!r} on: {self.text}"
+        typed = {
+            field.name: answer
+            for words, answer in (answers or {}).items()
+            for question, field in self.list_fields(controls[0])
+            if words in question
+        }
+        self.stage.clock.advance(READING)
+        await self.press(controls[0], typed, file)
+        await self.stage.settle()
+        assert not self.refusal, self.text
