@@ -365,9 +365,9 @@ def _write_hint(prompt: Prompt, menu: Keyed, t: Translator, *, is_brief: bool) -
     main = next((key for key, button in menu if button.style == "primary"), "")
     marks = [key for key, button in menu if _is_mark(button)]
     is_ranking = any(route.startswith("ballot.rank") for route in routes.values())
-    is_one_tap = any(route.startswith("ballot.tap") for route in routes.values())
+    if any(route.startswith("ballot.tap") for route in routes.values()):
+        return view.explain_voting(t, is_yes_or_no=PlainAnswer.ASSENT in routes)
     return join_lines(
-        is_one_tap and view.explain_voting(t),
         marks[1:] and view.explain_marking(marks[:2], t, is_ranking=is_ranking),
         view.format_reply_hint(
             t,

@@ -261,9 +261,11 @@ def format_reply_hint(
     )
 
 
-def explain_voting(t: Translator) -> Markup:
+def explain_voting(t: Translator, *, is_yes_or_no: bool) -> Markup:
     """Say how one message casts a named vote."""
-    return t("Quickest: write out your choice in its own words.")
+    if is_yes_or_no:
+        return t("Send <b>agree</b> or <b>disagree</b>.")
+    return t("Send the name of your choice, or its letter.")
 
 
 def ask_to_confirm_anew(t: Translator) -> Markup:

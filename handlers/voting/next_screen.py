@@ -13,7 +13,7 @@ from models.people.tables import Role
 from models.voting.actions.open_votes import is_reminded_lately
 from models.voting.queries.agenda import is_running
 from models.voting.queries.ballot import ballot_state, votes_to_cast
-from models.voting.queries.motion import list_units_present_now, motion_for, session_for
+from models.voting.queries.motion import motion_for, session_for
 from models.voting.queries.open_votes import (
     list_finished_votes,
     load_session_progress,
@@ -43,14 +43,6 @@ def follow_session(turn: Turn, session_id: int) -> Screen:
     return find_chair_screen(turn, session_id) or show_session(turn, session_id, 0)
 
 
-def runs_remote_vote(turn: Turn, cluster_id: int, session_id: int) -> bool:
-    """Say whether the reader runs a session's votes outside a meeting, with no chair's screen."""
-    if not may(turn.me, cluster_id, Right.RUN):
-        return False
-    agenda = turn.session.get_one(ReviewSession, session_id)
-    return not list_units_present_now(turn.session, agenda, turn.now)
-
-
 def show_vote(turn: Turn, motion_id: int) -> Screen:
     """Show who has voted, with the head's own ballot; once the vote has ended, its result."""
     state = load_vote_board(turn.session, turn.me, motion_id, turn.now)
@@ -62,9 +54,11 @@ def show_vote(turn: Turn, motion_id: int) -> Screen:
         turn.session, vote.session_id, vote.opening, turn.now
     )
     screen = progress_view.render_turnout_board(state, turn.now, turn.t, is_reminded=is_reminded)
-    if runs_remote_vote(turn, vote.cluster_id, vote.session_id):
+    if state.may_run:
         ballot = ballot_state(turn.session, turn.me, motion_id, turn.now)
-        if votes_to_cast([ballot], turn.now):
+        # At a meeting the chair's screen asks for her vote, and this one only repeats it.
+        is_shown = not state.at_meeting or any(line.has_own_vote for line in ballot.mine)
+        if is_shown and votes_to_cast([ballot], turn.now):
             screen = add_own_ballot(turn, screen, ballot)
     return (
         replace(screen, table=progress_view.tabulate_turnout(state, turn.t))

@@ -58,5 +58,5 @@ async def test_a_vote_that_has_ended_is_done_only_for_those_who_cast(stage, has_
     await stage.later(seconds=2)
     await stage.later(days=4)
 
-    assert ("Đã xong: Bỏ phiếu" in "".join(leader.texts)) is has_voted
-    assert ("Không nhắc nữa: Bỏ phiếu" in "".join(leader.texts)) is not has_voted
+    assert ("Đã xong: Biểu quyết" in "".join(leader.texts)) is has_voted
+    assert ("Không nhắc nữa: Biểu quyết" in "".join(leader.texts)) is not has_voted

@@ -82,7 +82,7 @@ async def test_a_further_round_is_told_from_the_first(stage):
 
     sitting.open()
     await stage.later(seconds=5)
-    assert "2. Bầu Cụm trưởng (vòng 2)" in voter.text
+    assert voter.text.startswith("Bầu Cụm trưởng (vòng 2)")
     await goes(voter, f"ballot.list:{sitting.id}")
     assert "2. Bầu Cụm trưởng (vòng 2)" in living(voter) + "".join(labels(voter))
 

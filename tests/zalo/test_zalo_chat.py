@@ -310,7 +310,7 @@ async def open_vote(stage, form):
     return head, voter
 
 
-async def test_the_head_opens_a_named_vote_and_only_what_was_read_back_is_cast(stage):
+async def test_the_head_opens_a_named_vote_and_an_unconfirmed_letter_is_not_cast(stage):
     head, voter = await open_vote(stage, "công khai")
 
     assert "Họp ở đâu?" in head.last
@@ -322,10 +322,9 @@ async def test_the_head_opens_a_named_vote_and_only_what_was_read_back_is_cast(s
     await voter.send("sửa")
     await voter.send("menu")
     await voter.send("A")
-    await voter.send("bim son")
 
     assert not stage.rows(OpenVote)
-    assert "Bỉm Sơn" in await voter.choose("Xác nhận")
+    assert "Bỉm Sơn" in await voter.send("bim son")
     assert len(stage.rows(OpenVote)) == 1
 
 

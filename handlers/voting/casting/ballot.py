@@ -13,7 +13,7 @@ from handlers.screen import File, Screen
 from handlers.turn import Turn
 from handlers.voting.casting import choice_view
 from handlers.voting.casting import vote_list_and_receipt_view as view
-from handlers.voting.casting.ballot_call import render_call, render_ended_call
+from handlers.voting.casting.ballot_call import acknowledge_choice, render_call, render_ended_call
 from handlers.voting.casting.choice import (
     NOTHING,
     BallotPaper,
@@ -25,10 +25,11 @@ from handlers.voting.casting.choice import (
     list_rank_choices,
     list_toggle_choices,
 )
-from handlers.voting.next_screen import runs_remote_vote, show_vote
+from handlers.voting.next_screen import find_chair_screen, show_vote
 from handlers.voting.open_votes.latecomers_view import advise_latecomer
 from handlers.voting.outcome.result_sentence import state_result
 from handlers.voting.voters_view import add_voter_lines
+from models.people.access import Right, may
 from models.reminders.duties.ballots import make_duty_subject
 from models.shared.duties import make_duty_key
 from models.shared.refusals import Refusal, UnknownButton
@@ -259,9 +260,15 @@ def cast_tapped_choice(turn: Turn, motion_id: int, unit_id: int, token: str) -> 
     choice = paper.meant("pick", list_pick_choices(state), token)
     marks = () if choice == choice_view.NONE else (choice,)
     states = _cast_marks(turn, states, state, unit_id, marks)
-    is_only_vote = len(votes_to_cast(states, turn.now)) == 1
-    if is_only_vote and runs_remote_vote(turn, state.cluster_id, state.session_id):
-        return show_vote(turn, motion_id)
+    if len(votes_to_cast(states, turn.now)) == 1 and may(turn.me, state.cluster_id, Right.RUN):
+        chair = find_chair_screen(turn, state.session_id)
+        if chair is None:
+            return show_vote(turn, motion_id)
+        if not turn.by_zalo:  # there the meeting's next question follows the receipt
+            line = _get_ballot(states, motion_id).line(unit_id)
+            receipt, change = acknowledge_choice(state, line, turn.t)
+            rows = (*chair.rows, (replace(change, role="notice"),))
+            return replace(chair, rows=rows).with_notice(receipt)
     return _render_receipt(turn, states, motion_id, unit_id)
 
 

@@ -3,6 +3,8 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
+from markupsafe import Markup
+
 from handlers.i18n import Translator
 from handlers.layout import Layout, Status
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines
@@ -10,7 +12,7 @@ from handlers.turn import Turn
 from handlers.voting.casting import choice_view
 from handlers.voting.casting import vote_list_and_receipt_view as view
 from handlers.voting.casting.choice import BallotPaper, list_pick_choices
-from models.voting.queries.ballot import BallotState
+from models.voting.queries.ballot import BallotState, RollLine
 
 
 def render_call(turn: Turn, state: BallotState, heading: str) -> Screen:
@@ -29,9 +31,9 @@ def render_call(turn: Turn, state: BallotState, heading: str) -> Screen:
         ends_at=None,
     )
     # Zalo follows the main button by itself, and asks the ballot behind it.
-    if turn.by_zalo or not _fits_other_message(state):
+    if turn.by_zalo or not fits_other_message(state):
         return compose(layout, ((_make_vote_button(turn, state),),))
-    rows = (*_list_choices(turn, state), *view.list_subject_links(state, t, state.mine[0]))
+    rows = (*list_choice_buttons(turn, state), *view.list_subject_links(state, t, state.mine[0]))
     question = join_lines(choice_view.ask_for_one(state, t), choice_view.list_long_names(rows))
     return compose(replace(layout, question=question), rows)
 
@@ -51,34 +53,42 @@ def add_own_ballot(turn: Turn, board: Screen, state: BallotState) -> Screen:
     # In Zalo the main action is `A`, which the news that all have voted will need for the count.
     if turn.by_zalo or not has_voted:
         rows = tuple(map(_demote_reminder, rows))
-    if not has_voted and _fits_other_message(state):
-        choices = _list_choices(turn, state)
-        question = join_lines(
-            t("Ballot of %(unit)s", unit=state.mine[0].name),
-            choice_view.ask_for_one(state, t),
-            not (turn.by_page or turn.by_zalo) and choice_view.list_long_names(choices),
-        )
-        layout, rows = replace(layout, question=question), (*choices, *rows)
+    if not has_voted and fits_other_message(state):
+        layout = replace(layout, question=ask_for_own_choice(turn, state))
+        rows = (*list_choice_buttons(turn, state), *rows)
     elif not has_voted:
         rows = ((_make_vote_button(turn, state),), *rows)
     elif state.is_one_tap and len(state.mine) == 1:
-        line = state.mine[0]
-        choice = view.format_ballot_choice(state, line.marks or (), t)
-        receipt = t("Recorded for %(unit)s: %(choice)s.", unit=line.name, choice=choice)
-        change = button(
-            t("↩️ Vote again"), "ballot.vote", state.motion_id, line.unit_id, role="link"
-        )
+        receipt, change = acknowledge_choice(state, state.mine[0], t)
         layout = replace(layout, body=join_lines(receipt, layout.body))
         rows = (*rows[:-1], (change,), rows[-1])
     return replace(board, text=layout.to_text(), layout=layout, rows=rows)
 
 
-def _fits_other_message(state: BallotState) -> bool:
+def ask_for_own_choice(turn: Turn, state: BallotState) -> Markup:
+    """Say whose ballot the choices on the head's screen are."""
+    cuts_labels = not (turn.by_page or turn.by_zalo)
+    return join_lines(
+        turn.t("Ballot of %(unit)s", unit=state.mine[0].name),
+        choice_view.ask_for_one(state, turn.t),
+        cuts_labels and choice_view.list_long_names(list_choice_buttons(turn, state)),
+    )
+
+
+def acknowledge_choice(state: BallotState, line: RollLine, t: Translator) -> tuple[Markup, Button]:
+    """Return a named vote's receipt as one line, and the button that changes the vote."""
+    choice = view.format_ballot_choice(state, line.marks or (), t)
+    change = button(t("↩️ Vote again"), "ballot.vote", state.motion_id, line.unit_id, role="link")
+    return t("Recorded for %(unit)s: %(choice)s.", unit=line.name, choice=choice), change
+
+
+def fits_other_message(state: BallotState) -> bool:
     """Say whether one list of buttons is the reader's whole ballot."""
     return state.is_one_tap and len(state.mine) == 1 and len(state.keys) <= view.PER_PAGE
 
 
-def _list_choices(turn: Turn, state: BallotState) -> Rows:
+def list_choice_buttons(turn: Turn, state: BallotState) -> Rows:
+    """List the buttons that cast the reader's vote."""
     line = state.mine[0]
     tokens = BallotPaper(turn, state, line).words("pick", list_pick_choices(state))
     return choice_view.list_picks(state, line, tokens, state.keys, turn.t)

@@ -31,7 +31,7 @@ class Panel:
     choices: tuple[Button, ...] = ()
     """The manners of voting, in a row above the action."""
     rows: Rows = ()
-    """The buttons that the layout's entries stand for."""
+    """The buttons that the layout's entries stand for, or that answer its question."""
     table: WideTable | None = None
     """The entries for a wide screen."""
     nominees: Rows = ()

@@ -4,8 +4,6 @@ import asyncio
 import contextlib
 import re
 
-import pytest
-
 from bot.page import endpoints, vote_auto_open
 from bot.sending.outbox_sender import RateLimiter
 from models.people.actions.signing_in import devices
@@ -126,10 +124,9 @@ async def test_a_browser_that_owes_its_pin_gets_only_the_address(stage):
         assert "PIN" in (await new.open(f"ballot.show:{motion_id}")).answer.text
 
 
-@pytest.mark.parametrize("form", [VotingForm.SECRET, VotingForm.OPEN])
-async def test_a_ballot_that_is_being_marked_stays_and_the_letter_comes(stage, form):
+async def test_a_ballot_that_is_being_marked_stays_and_the_letter_comes(stage):
     async with meeting_in(stage) as hall:
-        tab, first = hall.tabs[1], hall.open_vote(form)
+        tab, first = hall.tabs[1], hall.open_vote()
         await tab.open(f"ballot.show:{first}")
         await tab.tap("Không đồng ý")
         await stage.later(seconds=6)

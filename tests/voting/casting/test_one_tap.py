@@ -8,8 +8,9 @@ import pytest
 from models.shared.messaging_tables import Letter
 from models.voting.rules.motion import MotionKind, Option, VotingForm
 from models.voting.rules.typed_choice import find_named_choice, read_opinion
-from models.voting.tables import Envelope, MotionState, OpenVote
+from models.voting.tables import Envelope, MotionState, OpenVote, ReviewSession
 from tests.voting.casting.ballot_helpers import opened, ready
+from tests.voting.room import Room
 from tests.voting.sessions import SessionDriver
 
 LABELS = {"yes": "Đồng ý", "no": "Không đồng ý", "o1": "Hà Nam", "o2": "Hạ Nam", "o3": "12"}
@@ -152,3 +153,16 @@ async def test_the_head_is_told_once_when_the_last_unit_has_voted(either_stage):
 
     assert sitting.motion(motion).state is MotionState.CLOSED
     assert "Thông qua: 8/8 đồng ý." in head.card
+
+
+@pytest.mark.by_page_too
+async def test_the_chair_votes_on_her_own_screen(stage):
+    head, room = await stage.head(), Room(stage)
+    await head.send("/bieuquyet Nghỉ giải lao?")
+    await head.tap("công khai")
+    await head.tap_data(f"chair.show:{stage.rows(ReviewSession, id=room.id)[0].meeting_id}")
+    await head.tap("Không đồng ý", message_id=head.card_id)
+
+    assert head.card.startswith("Đã ghi phiếu của Cục Thuế Thanh Hóa: Không đồng ý.")
+    assert "1/8 đã bỏ phiếu" in head.card
+    assert list_marks(stage) == [["no"]]

@@ -85,10 +85,9 @@ async def vote_on_phones(chair, chats, in_room):
         await chat.send("A")
         await chat.send("A")
     for phone in in_room:
-        for label in ("Bỏ phiếu", "Đồng ý", "Xác nhận"):
-            await phone.tap(label)
+        await phone.tap("Đồng ý")
     await chair.stage.later(seconds=2)
-    await chair.tap("Bỏ phiếu", "Đồng ý", "Xác nhận", BACK)
+    await chair.tap("Bỏ phiếu", "Đồng ý")
     await chair.follow("Kiểm phiếu")
     await deliver(chair.stage)
 
@@ -142,7 +141,7 @@ async def test_a_conference_with_substitutes_and_zalo(stage):
         "her leader": 7,
         "absent leader": 6,
     }
-    assert chair.taps == 28
+    assert chair.taps == 26
     assert chair.waits == {"roll call": 1, "ballots": 1, "witness": 1}
     assert len(stage.rows(OpenVote, motion_id=stage.rows(Motion)[-1].id)) == 7
     assert not stage.rows(HandCheck, is_pending=True)

@@ -87,8 +87,8 @@ async def test_everybody_is_told_and_reads_the_result(stage):
 
     told = [text for text in member.texts[before:] if "Kết quả biểu quyết, bỏ phiếu" in text]
     assert len(told) == 1
-    assert "Cụm thi đua số 10 đề nghị tặng Cờ thi đua của Chính phủ" in told[0]
-    assert "Không đạt tỷ lệ quy định" in told[0]
+    assert "Thông qua: 7/8 đồng ý, 1 không đồng ý." in told[0]
+    assert "Không thông qua: 5/8 đồng ý" in told[0]
     await member.tap("Xem kết quả")
     assert "1. Đề nghị tặng Cờ" in living(member)
     assert "đạt, 7/8 phiếu" in living(member)
