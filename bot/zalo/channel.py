@@ -106,7 +106,9 @@ class ZaloChats(TextOnlyChannel):
 
         def repeat(session: Session) -> CardDelivery | None:
             turn = self._make_turn(session, chat)
-            return turn and repeat_question(turn, lock_or_create_card(session, chat), holder)
+            if turn is None:
+                return None
+            return repeat_question(turn, lock_or_create_card(session, chat), holder)
 
         return await self._database.run(repeat)
 

@@ -65,6 +65,7 @@ BINDING_READ_BACK = (
     "hands.deny",
     "hands.dispute",
     "quick.open",
+    "tellers.put",
     "voting.opened",
 )
 """The binding actions that a plain yes confirms too. Elsewhere it may be a vote, or mere thanks."""

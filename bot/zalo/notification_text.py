@@ -78,10 +78,11 @@ def collect_news(turn: Turn, letters: Sequence[Letter]) -> list[News]:
     summary = [_read_alert(turn, alert)] if alert else []
     screens = (_render_letter(turn, letter) for letter in letters if letter not in others)
     told = {str(screen.text): _read_letter(screen) for screen in screens if screen}
-    # The last one gets the reply, so what asks for nothing must not hide a reminder's task.
-    if any(_find_main_route(item.letter) for item in told.values() if item.letter):
-        return [*summary, *told.values()]
-    return [*told.values(), *summary]
+    news = sorted(told.values(), key=lambda item: not item.route.startswith("results."))
+    # The last one gets the reply, so what asks for nothing must not hide a task.
+    if any(_find_main_route(item.letter) for item in news if item.letter):
+        return [*summary, *news]
+    return [*news, *summary]
 
 
 def _read_alert(turn: Turn, alert: Alert) -> News:

@@ -41,7 +41,7 @@ from handlers.i18n import Translator
 from handlers.layout import Entry
 from handlers.route import get_route_name
 from handlers.routing_tables import NEEDS, ROUTES
-from handlers.screen import Button, Screen, join_lines, to_plain_text
+from handlers.screen import Button, Screen, join_lines, split_into_rows, to_plain_text
 from models.shared.stored_screen import StoredScreen
 from models.shared.text import fold_text
 
@@ -57,6 +57,7 @@ MOST_KEYS = 45
 LABEL, OPTION_LABEL = 70, 110
 SHORT_LINES, SHORT_LABEL = 6, 16
 """More lines than that, all of labels no longer than this, are run together."""
+MINOR_IN_LINE = 3
 LONGEST_NOTICE = 600
 RIVAL_LASTS, RIVALS = timedelta(days=2), 6
 """How long a replaced message may still get its answer, and how many of them are remembered."""
@@ -332,7 +333,7 @@ def _write_option(key: str, label: str, route: str, t: Translator) -> Markup:
 
 
 def _write_menu(keyed: Keyed, route: str, t: Translator, *, is_brief: bool) -> list[Markup]:
-    """Return a line for each main choice, and one for the secondary ones that have a letter."""
+    """Return a line for each main choice, and shared lines for the secondary ones."""
     major, minor = list[Markup](), list[Markup]()
     for key, button in keyed:
         if key not in _WORDS:
@@ -345,7 +346,7 @@ def _write_menu(keyed: Keyed, route: str, t: Translator, *, is_brief: bool) -> l
     is_ballot = any(button.role == "option" for _, button in keyed)
     if is_many and not is_ballot and max(map(measure_markup, major)) <= SHORT_LABEL:
         major = [Markup(" · ").join(major)]
-    return [*major, Markup(" · ").join(minor)]
+    return [*major, *(Markup(" · ").join(row) for row in split_into_rows(minor, MINOR_IN_LINE))]
 
 
 def _has_line(word: str, button: Button) -> bool:
@@ -463,7 +464,7 @@ def _find_way_on(
         and button.to not in words
         and not _needs_code(button, is_doubted=False)
         and not is_refusal(button)
-        and not button.label.endswith(t("Not assigned"))
+        and not button.label.endswith((t("Not assigned"), t("That is not how we voted")))
     )
     return None if is_taken else next(usual, None)
 

@@ -17,7 +17,7 @@ from bot.turns.routing import handle_event, render_card_route
 from bot.zalo import allowed_routes
 from bot.zalo.ballot_replies import mark_options, read_back_unless_certain
 from bot.zalo.keywords import PlainAnswer, parse_control_word, read_answer
-from bot.zalo.meeting_questions import ANSWERS, ask_next_question, render_question
+from bot.zalo.meeting_questions import ANSWERS, CHAIR, ask_next_question, render_question
 from bot.zalo.text_menu import WAY_ON, Prompt, compose_prompt, is_code, parse_option_key
 from handlers.home import zalo_view as view
 from handlers.home.zalo_view import Word
@@ -61,6 +61,7 @@ _REMOVE_PHOTO = re.compile(
     r"(?:xoa|go|bo|huy) (?:anh|hinh|tep|file|minh chung)(?: nay| do| vua gui)?(?: di| nhe| a)?[.!]?"
     r"|(?:remove|delete) (?:the )?photos?"
 )
+_GO_ON = ("tiep", "tiep tuc", "tiep theo", "next")
 _UNDO = ("hoan tac", "undo")
 _CAPTION = re.compile(
     r"\s*(?:mục|muc|item)\s+([\w.]{0,19}\w)[\s.:,–-]*(.*)", re.IGNORECASE | re.DOTALL
@@ -116,13 +117,17 @@ def _is_late(event: Event, card: Card) -> bool:
 
 
 def _repeats_key(event: Event, card: Card, prompt: Prompt, reading: timedelta) -> bool:
-    """Say whether a key would take a binding action on the screen that it has just led to."""
+    """Say whether a key would act on the screen that it has just led to.
+
+    Items and ballots are answered in quick succession, and read back before they bind.
+    """
     key = parse_option_key(event.text)
     if key != prompt.chosen or key not in prompt.options or _is_late(event, card):
         return False
     waited = timedelta(milliseconds=event.sent_at - (card.message_id or 0))
-    is_binding = get_route_name(prompt.options[key][0]) in allowed_routes.BINDING
-    return is_binding and waited < reading * REPEAT_READINGS
+    name = get_route_name(prompt.options[key][0])
+    is_free = name in ROUTES or name.startswith(("sheet.", "ballot."))
+    return (name in allowed_routes.BINDING or not is_free) and waited < reading * REPEAT_READINGS
 
 
 def _serve_choice(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen | None:
@@ -165,6 +170,8 @@ def _follow_option(
     screen = _press_button(turn, event, card, route, label)
     if name in ANSWERS and allowed_routes.is_offered(turn.session, route):
         return ask_next_question(turn, route, screen, Prompt.from_stored(card.screen).waiting)
+    if label and name not in ROUTES and screen.route.startswith(CHAIR) and not screen.notice:
+        return screen.with_notice(view.acknowledge_choice(label, turn.t))
     return screen
 
 
@@ -189,7 +196,8 @@ def _find_key(event: Event, card: Card, prompt: Prompt) -> str:
 def _serve_word(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen | None:
     """Serve a word that works without a button of its own; None for any other text."""
     word, is_at_item = parse_control_word(event.text), card.asks.startswith(SHEET)
-    if word is Word.DETAILS and is_at_item:
+    goes_on = card.route.startswith(CHAIR) and fold_text(event.text) in _GO_ON
+    if goes_on or (word is Word.DETAILS and is_at_item):
         return render_card_route(turn, card)
     if _agrees_in_vain(event.text, card, prompt):
         return render_card_route(turn, card).with_notice(view.ask_to_confirm_anew(turn.t))
@@ -305,8 +313,10 @@ def store_reply(
     unsent = before.warnings if card.made < card.wanted else ""
     is_doubted = before.is_doubted and _is_same_matter(screen.route, card.route)
     before = replace(before, is_doubted=is_doubted, rivals=())
-    # One message confirms a list of hands, so a repeated answer must not be taken for that.
-    if screen.unasked and screen.route.startswith("hands."):
+    # One message confirms or enters a list of hands, so a repeated answer must not do that.
+    has_voted = card.route.startswith("ballot.") and bool(parse_option_key(event.text))
+    is_back_in_chair = has_voted and screen.route.startswith(CHAIR)
+    if screen.unasked and (screen.route.startswith("hands.") or is_back_in_chair):
         before = before.add_rival(before, "", turn.now)
     prompt = replace(
         compose_prompt(screen, before, turn.page, turn.t, unsent, in_full=in_full),

@@ -161,6 +161,11 @@ def postpone_news(t: Translator) -> Markup:
     return t("When you have finished what you are doing, send <b>MENU</b> to see to this.")
 
 
+def acknowledge_choice(label: str, t: Translator) -> Markup:
+    """Name the choice that was taken, above a screen that does not speak of it."""
+    return t("You chose: %(label)s", label=label)
+
+
 def ask_for_letter(t: Translator) -> Markup:
     """Answer a yes to “is there any of these?”."""
     return t("Which one? Please send its letter.")

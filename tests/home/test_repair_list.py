@@ -185,14 +185,14 @@ async def test_an_open_field_and_an_unconfirmed_command_keep_their_text(stage):
     assert read_route(head) == "ask.command:extend"
 
 
-async def test_zalo_lists_the_decisions_and_links_to_their_repairs_on_the_page(stage):
+async def test_zalo_lists_the_decisions_and_offers_their_repairs(stage):
     chat = await (await start(stage)).join("Cục Thuế")
     Absent(stage).enter()
 
     await chat.send("nhap nham roi")
 
     assert "Bảng nhập thay cho Bảo hiểm xã hội · 950 điểm" in chat.last
-    assert "/s/repairs.list:1" in chat.last
+    assert chat.key("Bảng nhập thay") == "A"
 
 
 async def test_a_conference_is_postponed_before_its_invitations(stage):

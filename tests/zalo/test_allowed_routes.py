@@ -23,9 +23,9 @@ ON_THE_PAGE = {
         handover.minutes invited.ics invited.papers meeting.fetch meeting.letter meeting.proof
         practice.file practice.paper proxy.workbook ranking.excel ranking.pdf ranking.picture
         record.take registration.page registration.paper report.draft report.open report.word
-        results.docx results.number results.pdf results.picture rollcall.minutes sheet.downloads
-        sheet.paper sheet.picture sheetfiles.send tellers.paper transcript.file voting.ballots
-        workbook.get workbook.show
+        results.docx results.minutes results.number results.pdf results.picture rollcall.minutes
+        sheet.downloads sheet.paper sheet.picture sheetfiles.send tellers.paper transcript.file
+        voting.ballots workbook.get workbook.show
     """,
     "grid": "proxy.form proxy.grid workbook.grid",
     "pin": "ways.forget",

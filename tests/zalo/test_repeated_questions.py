@@ -89,3 +89,16 @@ async def test_the_same_letter_takes_the_step_once_there_was_time_to_read(stage)
     await chair.send("A")
 
     assert meeting.row.roll_opened_at is not None
+
+
+async def test_the_chairs_own_vote_sent_twice_raises_no_hands(stage):
+    chair, _, _ = await enter_hall(stage)
+    await chair.choose("Có mặt đủ")
+    await chair.send("/bieuquyet Họp ngày 10/12?")
+    await chair.send("A")
+    await notified(stage)
+    await chair.send("nhất trí")
+
+    assert "A. 7 đơn vị còn lại giơ tay" in await chair.send("A")
+    assert "Chưa ghi nhận" in await chair.send("A")
+    assert len(stage.rows(OpenVote)) == 1

@@ -1,0 +1,94 @@
+"""The head and a member do their work in Zalo, where neither can open the page."""
+
+import re
+from datetime import timedelta
+
+from models.pledges.tables import AgreementWord
+from tests.documents.sample_files import picture
+from tests.meetings.meetings import Gathering
+from tests.scoring.way import PeriodDriver
+from tests.zalo.zalo_chat_helpers import join_without_page, notified
+
+
+async def choose_in_turn(chat, *labels):
+    for label in labels:
+        await chat.choose(label)
+    return chat.last
+
+
+async def test_a_cut_is_explained_and_objected_to(stage):
+    period = PeriodDriver(stage)
+    period.submit_all()
+    period.close()
+    head, member = await join_without_page(stage, "Cục Thuế", "Kho bạc")
+    await head.send("thẩm định")
+    await head.choose("Kho bạc")
+    await head.send("1=90 vì thiếu minh chứng")
+    await choose_in_turn(head, "Xác nhận", "Đồng ý 31", "Đồng ý 31", "Gửi kết quả")
+    await notified(stage)
+
+    assert "100 → 90 · thiếu minh chứng" in member.last
+
+    await choose_in_turn(member, "Xem kết quả", "I.1.1")
+    await member.send("Đơn vị đã bổ sung công văn số 12")
+    await member.choose("Gửi giải trình")
+    await head.send("menu")
+    await head.choose("Trả lời giải trình")
+    await head.send("95 vì đã bổ sung công văn")
+    await head.choose("Gửi trả lời")
+    await stage.later(days=4)
+    period.open()
+    await notified(stage)
+
+    assert "Hạng 8/8" in await member.choose("Xem kết quả")
+
+    await member.choose("I.1.1")
+    await member.send("Đề nghị tính đủ điểm theo công văn số 12")
+    await member.choose("Gửi ý kiến")
+    await notified(stage)
+
+    assert "Đề nghị tính đủ điểm" in await head.send("A")
+    assert not re.search("http|trên trang|[Bb]ấm", head.transcript() + member.transcript())
+
+
+async def test_the_agreement_is_signed_by_a_letter_or_on_a_photo(stage):
+    head, member = await join_without_page(stage, "Cục Thuế", "Kho bạc")
+    stage.open_period()
+    await head.send("giao ước")
+    await head.choose("Soạn giao ước")
+    await head.send("1. Hoàn thành nhiệm vụ được giao")
+    await choose_in_turn(head, "Tiếp tục", "Gửi các đơn vị ký")
+    await member.send("giao ước")
+
+    assert "1/8 đơn vị đã ký" in await choose_in_turn(member, "Ký giao ước", "✅ Ký")
+    assert "PDF" not in member.last
+    assert "Tại máy tính chạy chương trình: Tải bản PDF" in head.last
+
+    await choose_in_turn(head, "Đơn vị đã ký", "Hải quan")
+    await head.send("bản ký", picture())
+
+    assert [bool(word.sha256) for word in stage.rows(AgreementWord)] == [False, True]
+
+
+async def test_the_chair_gives_a_code_cancels_a_vote_and_closes(stage):
+    (chair,) = await join_without_page(stage, "Cục Thuế")
+    meeting = Gathering(stage, starts_at=stage.clock() + timedelta(minutes=5))
+    await chair.send("menu")
+    await choose_in_turn(chair, "Điều hành", "Điểm danh từng", "dự thay", "Bảo hiểm")
+    code = re.search(r"\w{5}-\w{5}", await chair.send("Lê Văn Tám"))[0]
+    substitute = await chair.zalo.accept_invitation(code, "tám")
+
+    assert "Lê Văn Tám" in substitute.transcript()
+
+    await chair.send("A")
+
+    assert "đã chọn: Có mặt đủ" in await chair.choose("Có mặt đủ")
+    assert "2. Bầu Cụm trưởng" in await chair.send("tiếp tục")
+
+    await chair.send("/bieuquyet Họp ngày 10/12?")
+    await choose_in_turn(chair, "công khai", "Hủy biểu quyết", "Mở nhầm", "Hủy biểu quyết")
+    await choose_in_turn(chair, "Cả chương trình", "Bế mạc", "Bế mạc dù")
+
+    assert meeting.row.closed_at is not None
+    assert "mở trang tại máy tính chạy chương trình" in chair.last
+    assert ". Tải biên bản" not in chair.last
