@@ -1,23 +1,36 @@
-"""Describe a request to cancel votes or to withdraw an honour."""
+"""Describe a request that touches what the units decide by vote."""
+
+from collections.abc import Mapping
+from typing import Any
 
 from markupsafe import Markup
 from sqlmodel import Session
 
 from handlers.i18n import Translator
-from handlers.screen import join_lines, shorten_names
+from handlers.screen import Rows, button, join_lines, shorten_names, to_plain_text
+from models.criteria.tables import CriteriaSet
 from models.honours.tables import HonourProposal
 from models.people.queries.members import unit_names
 from models.people.rules.consent import ConsentKind
 from models.people.tables import ConsentRequest
 from models.shared.dates import local_date
-from models.voting.tables import Motion
+from models.voting.rules.motion import read_terms
+from models.voting.rules.strictness import count_fewest_in_favour
+from models.voting.rules.tally import quorum_needed
+from models.voting.tables import Motion, ReviewSession
 
 _TITLES_ROOM = 1000
 
 
 def describe_vote_request(session: Session, request: ConsentRequest, t: Translator) -> Markup:
-    """Say what would be taken back, and the reason that the head gives."""
+    """Say what would change, and any reason that the head gives."""
     details = request.details
+    if request.kind is ConsentKind.CRITERIA:
+        return _describe_criteria(session, details, t)
+    if request.kind is ConsentKind.LOWER_RULE:
+        title = session.get_one(ReviewSession, details["session"]).title
+        effect = t("Let “%(title)s” decide with fewer votes than the cluster's rule.", title=title)
+        return join_lines(effect, _compare_rules(details, t))
     if request.kind is ConsentKind.CANCEL:
         titles = [session.get_one(Motion, motion_id).title for motion_id in details["motions"]]
         effect = join_lines(
@@ -33,3 +46,39 @@ def describe_vote_request(session: Session, request: ConsentRequest, t: Translat
             unit=names[proposal.unit_id][0],
         )
     return join_lines(effect, t("Reason: %(why)s", why=details["why"]))
+
+
+def offer_next_step(session: Session, request: ConsentRequest, t: Translator) -> Rows:
+    """Return the button by which the head goes on once her request has been confirmed."""
+    if request.kind is ConsentKind.LOWER_RULE:
+        session_id = request.details["session"]
+        return ((button(t("Go on to open the vote"), "voting.open", session_id, style="primary"),),)
+    if request.kind is ConsentKind.CRITERIA:
+        args = (request.cluster_id, session.get_one(CriteriaSet, request.details["set"]).year)
+        return ((button(t("Go on with the new table"), "criteria.show", *args, style="primary"),),)
+    return ()
+
+
+def _describe_criteria(session: Session, details: Mapping[str, Any], t: Translator) -> Markup:
+    year = session.get_one(CriteriaSet, details["set"]).year
+    codes = to_plain_text(", ".join(details["changed"]), _TITLES_ROOM)
+    return join_lines(
+        t("Adopt a changed criteria table for %(year)s.", year=year),
+        details["is_voted"] and t("It is not the one that the units voted for."),
+        codes and t("Items that differ from the table in use: %(codes)s", codes=codes),
+        "rule" in details and _compare_rules(details, t),
+    )
+
+
+def _compare_rules(details: Mapping[str, Any], t: Translator) -> Markup:
+    terms, rule = read_terms(details["terms"]), read_terms(details["rule"])
+    entitled = details["entitled"]
+    return t(
+        "Of %(all)s units, %(quorum)s would have to take part and %(votes)s to agree. The rule "
+        "asks for %(usual_quorum)s and %(usual_votes)s.",
+        all=entitled,
+        quorum=quorum_needed(terms.quorum, entitled),
+        votes=count_fewest_in_favour(terms, entitled),
+        usual_quorum=quorum_needed(rule.quorum, entitled),
+        usual_votes=count_fewest_in_favour(rule, entitled),
+    )

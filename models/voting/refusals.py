@@ -101,6 +101,27 @@ class RevoteFixed(Refusal):
     words = "A vote that is held again keeps its question and the majority of the first vote."
 
 
+class RevoteWeaker(Refusal):
+    words = (
+        "A new vote needs at least the quorum and the majority of the first, and is secret if that "
+        "one was."
+    )
+
+
+@dataclass(eq=False)
+class AlreadyDecided(Refusal):
+    """The draft must first be made a new vote, by `declare_revote`."""
+
+    motion_id: int
+    words = "The units have already decided this. A new vote on it needs a reason."
+
+
+@dataclass(eq=False)
+class AlreadyBeingVoted(Refusal):
+    title: str
+    words = "Another vote is about the same matter as “%(title)s”. Only one can be open at a time."
+
+
 class NotRepeatable(Refusal):
     words = (
         "This vote cannot be held again: it has no final result, a later vote has replaced it, or "

@@ -57,10 +57,12 @@ class Honours(SessionDriver):
         version |= {"by": me.person_id, "content": json.dumps(content)}
         session.add(TableVersion(**version))
 
-    def votes(self, unit, code, yes=8, *, form=VotingForm.OPEN, cast=8):
+    def votes(self, unit, code, yes=8, *, form=VotingForm.OPEN, cast=8, again=False):
         """A counted vote on a unit for an honour: so many of `cast` say yes."""
         about = {"unit": self.unit(unit), "honour": code, "period": self.period_id}
         motion = self.add(MotionKind.HONOUR, form, title=f"{unit}: {code}", subject=about)
+        if again:
+            self.declare_revote(motion)
         self.open(motion)
         self.cast_all(motion, *["yes"] * yes, *["no"] * (cast - yes))
         return motion

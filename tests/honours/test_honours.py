@@ -230,7 +230,7 @@ async def test_units_tied_in_a_choice_wait_for_the_next_step(stage):
 def test_the_score_table_proposes_whom_the_votes_have_passed(flat):
     ranks = {"Cục Thuế": (1, FLAG), "Kho bạc": (2, FLAG), "Ngân hàng": (3, MERIT)}
     honours = Honours(flat, ranks).all_voted()
-    honours.voted("Ngân hàng", MERIT, 2)
+    honours.voted("Ngân hàng", MERIT, 2, again=True)
 
     def told():
         return flat.do(lambda s: voted_honours(s, honours.cluster_id_in(s), 2026)).proposed
@@ -311,26 +311,26 @@ def test_the_last_vote_on_a_unit_counts(flat):
     honours = Honours(flat, TWO)
     honours.voted("Cục Thuế", FLAG, 8)
     flat.clock.advance(timedelta(minutes=1))
-    honours.voted("Cục Thuế", FLAG, 3)
+    honours.voted("Cục Thuế", FLAG, 3, again=True)
     assert honours.proposal("Cục Thuế").state is HonourState.WITHDRAWN
     with pytest.raises(BallotNeeded):
         honours.proposes("Cục Thuế")
     flat.clock.advance(timedelta(minutes=1))
-    last = honours.voted("Cục Thuế", FLAG, 7)
+    last = honours.voted("Cục Thuế", FLAG, 7, again=True)
 
     (proposal,) = flat.rows(HonourProposal)
     assert (proposal.state, proposal.motion_id) == (HonourState.PROPOSED, last)
     assert "nhật ký" in checked(flat).lower()
 
 
-def test_a_failed_vote_does_not_withdraw_what_has_been_sent(flat):
+def test_a_new_vote_that_fails_also_withdraws_what_has_been_sent(flat):
     honours = Honours(flat, TWO)
     honours.voted("Cục Thuế", FLAG)
     honours.by(act.forward_proposals, honours.cluster_id, 2026, date(2026, 11, 9))
-    honours.voted("Cục Thuế", FLAG, 3)
+    honours.voted("Cục Thuế", FLAG, 3, again=True)
 
-    assert honours.proposal("Cục Thuế").state is HonourState.FORWARDED
-    assert [now.why for _, now in honours.year().honour(FLAG).changed] == [Why.NOT_PASSED]
+    assert honours.proposal("Cục Thuế").state is HonourState.WITHDRAWN
+    assert honours.proposal("Cục Thuế").why == "Ghi nhầm phiếu"
 
 
 def test_the_winner_of_a_choice_is_proposed(flat):

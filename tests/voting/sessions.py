@@ -10,6 +10,7 @@ from models.people.queries.members import list_representatives, member_units
 from models.people.tables import Account, Cluster, Mandate, Person, Role
 from models.shared.dates import local_date
 from models.voting.actions import casting, counting, opening, witnessing
+from models.voting.actions.corrections.revoting import declare_revote
 from models.voting.actions.open_votes import declare_void
 from models.voting.rules.motion import PRESETS, MotionKind, MotionTerms, Option, VotingForm
 from models.voting.tables import (
@@ -156,6 +157,10 @@ class SessionDriver:
             )
 
         return stage.do(work)
+
+    def declare_revote(self, motion_id, why="Ghi nhầm phiếu"):
+        """The head gives the reason that a draft about a decided matter needs."""
+        self.by(declare_revote, motion_id, why)
 
     def cast(self, motion_id, unit, *marks, reads=True, as_unit=None, role=Role.LEADER):
         """The unit's leader casts; returns the fingerprint."""

@@ -9,6 +9,7 @@ from handlers.criteria.consultation_warning import warn_of_consultation
 from handlers.criteria.criteria import preview_draft
 from handlers.criteria.import_report_view import describe_sums
 from handlers.criteria.table_rules_view import warn_of_added_rules
+from handlers.people.consent import request_consent
 from handlers.route import pack
 from handlers.scoring.period_changes import criteria_swap_view as view
 from handlers.scoring.period_changes.common import (
@@ -24,11 +25,13 @@ from models.criteria.queries import load_editable, require_version
 from models.criteria.tables import CriteriaSet
 from models.people.access import Right
 from models.people.queries.members import unit_names
+from models.people.refusals import ConsentNeeded
 from models.scoring import access
 from models.scoring.actions.criteria_swap import swap_table
 from models.scoring.queries.criteria_swap import find_period_for_draft, plan_swap
 from models.scoring.tables import Period
 from models.shared.dates import end_of_working_day
+from models.voting.actions.corrections.decision_guard import guard_criteria
 from models.year.rules.review_deadlines import Milestone
 
 DAYS_TO_RESUBMIT = 2
@@ -129,6 +132,10 @@ def adopt_and_swap(
 ) -> Screen:
     """Adopt the draft and swap to it as it was previewed, or do neither."""
     period = access.lock_period_with_right(turn.session, turn.me, period_id, Right.RUN)
+    try:
+        guard_criteria(turn.session, turn.me, set_id, turn.now)
+    except ConsentNeeded as needed:
+        return request_consent(turn, needed)
     adopt_draft(turn.session, turn.me, set_id, turn.now, stamp)
     due_at = _find_deadline(turn, period)
     return apply_criteria_table_swap(turn, period_id, fingerprint, due_at, same)

@@ -8,7 +8,7 @@ from typing import Any
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.correction_preview import Correction, preview_correction
-from handlers.field_kinds import ForOthers
+from handlers.field_kinds import ForOthers, OwnDraft
 from handlers.honours.honour_plan_view import abbreviate_code
 from handlers.honours.honour_words import format_honour_name
 from handlers.i18n import Translator, translator
@@ -20,11 +20,17 @@ from handlers.turn import Turn
 from handlers.voting.conference.chair_view import load_meeting_step
 from handlers.voting.conference.vote_panels import list_repeatable_votes
 from handlers.voting.corrections import revote_plan as plans
-from handlers.voting.corrections.correction_words import describe_corrections
+from handlers.voting.corrections.correction_words import describe_corrections, state_reason
 from handlers.voting.corrections.revote_buttons import name_revote, offer_reopening
 from handlers.voting.corrections.revote_plan import ALL_UNITS, SAME_UNIT, EarlierVote, Mistake
 from handlers.voting.next_screen import follow_vote
-from handlers.voting.open_votes.opening import DEFAULT_DAYS, MEETING_MINUTES, open_or_warn
+from handlers.voting.open_votes.decided_matter_view import render_reason_question
+from handlers.voting.open_votes.opening import (
+    DEFAULT_DAYS,
+    MEETING_MINUTES,
+    open_or_warn,
+    preview_drafts,
+)
 from handlers.voting.open_votes.paper_ballots import send_ballots
 from handlers.voting.outcome.results_words import abbreviate_outcome, describe_outcome
 from handlers.voting.words import as_links
@@ -33,7 +39,11 @@ from models.meetings.tables import Meeting
 from models.people.access import Right, require
 from models.shared.refusals import UnknownButton
 from models.shared.text import checked_reason
-from models.voting.actions.corrections.revoting import draft_revote, find_revote_meeting
+from models.voting.actions.corrections.revoting import (
+    declare_revote,
+    draft_revote,
+    find_revote_meeting,
+)
 from models.voting.actions.open_votes import WHY_AT_MOST
 from models.voting.queries.corrections import can_vote_again, list_revotes
 from models.voting.queries.motion import motion_for
@@ -41,7 +51,7 @@ from models.voting.queries.results import load_motion_results, result_for
 from models.voting.refusals import NotRepeatable, StillOpen
 from models.voting.rules.motion import VotingForm
 from models.voting.rules.voting_method import Manner
-from models.voting.tables import MotionState, ReviewSession
+from models.voting.tables import Motion, MotionState, ReviewSession
 
 _PER_PAGE = 12
 _TITLE_SHOWN = 120
@@ -223,11 +233,19 @@ def _render_preview(vote: EarlierVote, mistake: Mistake, choice: str, reason: st
         button(label, "revote.open", *args),
         pack("results.show", motion_id),
         t,
-        other_rows=_offer_hall(vote),
+        other_rows=(*_offer_other_end(vote, mistake, choice), *_offer_hall(vote)),
         route=pack("revote.preview", *args),
         asks=pack("revote.why", *args),
         kept={"revote": motion_id, "why": reason},
     )
+
+
+def _offer_other_end(vote: EarlierVote, mistake: Mistake, choice: str) -> Rows:
+    turn = vote.turn
+    if find_revote_meeting(turn.session, vote.motion, turn.now):
+        return ()
+    args = (vote.motion.id, mistake, choice) if choice else (vote.motion.id, mistake)
+    return as_links(button(turn.t("Choose another closing time"), "revote.timing", *args))
 
 
 def _offer_hall(vote: EarlierVote) -> Rows:
@@ -239,16 +257,28 @@ def _offer_hall(vote: EarlierVote) -> Rows:
     return as_links(offer_reopening(vote.turn, session.get_one(Meeting, meeting_id)))
 
 
-@on.act("revote.open")
-def open_revote(turn: Turn, motion_id: int, name: str, choice: str = "") -> Screen:
-    """Open the new vote that is on screen, or show what stands in its way."""
-    vote, mistake = _load_vote(turn, motion_id), _read_mistake(name)
+def _draft_new_vote(vote: EarlierVote, mistake: Mistake, choice: str) -> Motion:
+    turn = vote.turn
     question, reason = plans.plan_question(vote, mistake, choice), _read_reason(vote, mistake)
     t = translator(vote.cluster.locale)
     title = t("New vote of %(day)s", day=t.date(turn.today))
-    revote = draft_revote(
-        turn.session, turn.me, motion_id, question, reason, title.unescape(), turn.now
+    return draft_revote(
+        turn.session, turn.me, vote.motion.id, question, reason, title.unescape(), turn.now
     )
+
+
+@on.act("revote.timing")
+def ask_closing_time(turn: Turn, motion_id: int, name: str, choice: str = "") -> Screen:
+    """Draft the new vote that is on screen, and offer the closing times of any other vote."""
+    revote = _draft_new_vote(_load_vote(turn, motion_id), _read_mistake(name), choice)
+    return preview_drafts(turn, revote.session_id, only=revote.id)
+
+
+@on.act("revote.open")
+def open_revote(turn: Turn, motion_id: int, name: str, choice: str = "") -> Screen:
+    """Open the new vote that is on screen, or show what stands in its way."""
+    vote = _load_vote(turn, motion_id)
+    revote = _draft_new_vote(vote, _read_mistake(name), choice)
     is_in_hall = find_revote_meeting(turn.session, vote.motion, turn.now) is not None
     minutes = MEETING_MINUTES if is_in_hall else _REMOTE_MINUTES
     by_hands = is_in_hall and vote.cluster.voting_manner == Manner.HANDS
@@ -257,6 +287,21 @@ def open_revote(turn: Turn, motion_id: int, name: str, choice: str = "") -> Scre
     if revote.form is VotingForm.PAPER:
         return send_ballots(turn, revote.session_id)
     return follow_vote(turn, revote.id)
+
+
+@on.show("revote.reason")
+def ask_draft_reason(turn: Turn, motion_id: int) -> Screen:
+    """Ask why a draft puts a decided matter to the vote again."""
+    return render_reason_question(turn, motion_id)
+
+
+@on.text("revote.reason", kind=OwnDraft(is_stored=True))
+def take_draft_reason(turn: Turn, motion_id: int) -> Screen:
+    """Make the draft a new vote with the typed reason, and show what would be opened."""
+    declare_revote(turn.session, turn.me, motion_id, turn.text, turn.now)
+    draft = motion_for(turn.session, turn.me, motion_id)
+    preview = preview_drafts(turn, draft.session_id, only=motion_id)
+    return preview.with_notice(state_reason(draft.replaces_why, turn.t))
 
 
 @on.letter("election-replaced", daytime=True)

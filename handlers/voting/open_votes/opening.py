@@ -10,6 +10,7 @@ from markupsafe import Markup
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.field_kinds import ForOthers, OwnDraft
+from handlers.people.consent import request_consent
 from handlers.route import decode_moment
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -22,18 +23,21 @@ from handlers.voting.open_votes import (
     reminder_letters_view,
 )
 from handlers.voting.open_votes import opening_view as view
+from handlers.voting.open_votes.decided_matter_view import render_reason_question
 from handlers.voting.open_votes.opening_plan import OpeningPlan, get_vote_opening_plan
 from handlers.voting.open_votes.opening_warnings import needs_roll_call
 from handlers.voting.words import join_unit_names
 from models.people import access
 from models.people.access import Right
 from models.people.queries.members import list_representatives
+from models.people.refusals import ConsentNeeded
 from models.shared.dates import end_of_day, parse_moment
 from models.shared.refusals import DateInPast, UnknownButton
 from models.voting.actions import counting
 from models.voting.actions import open_votes as open_vote_actions
 from models.voting.actions import opening as act
 from models.voting.actions.conferences.voting_method import apply_manner, remember_manner
+from models.voting.actions.corrections.decision_guard import guard_voting_rule
 from models.voting.actions.witnessing import count_or_ask
 from models.voting.queries.ballot import ballot_state
 from models.voting.queries.motion import session_for
@@ -47,7 +51,13 @@ from models.voting.queries.open_votes import (
     opened_together,
 )
 from models.voting.queries.opening import Opening, load_opening
-from models.voting.refusals import MotionChanged, NoSooner, NothingToOpen, VotesMissing
+from models.voting.refusals import (
+    AlreadyDecided,
+    MotionChanged,
+    NoSooner,
+    NothingToOpen,
+    VotesMissing,
+)
 from models.voting.rules.motion import VotingForm
 from models.voting.rules.voting_method import Manner
 from models.voting.tables import ReviewSession
@@ -230,16 +240,22 @@ def open_selected_motions(
     if not is_warned and (needs_roll_call(state, chosen) or any(map(state.is_short, chosen))):
         return _render_preview(turn, state, plan)
     args = state.session_id, dict(plan.versions), plan.closes_at(turn.now)
-    act.open_motions(
-        turn.session,
-        turn.keys,
-        turn.me,
-        *args,
-        turn.now,
-        turn.rng,
-        by_hands=by_hands,
-        has_page=bool(turn.page),
-    )
+    try:
+        guard_voting_rule(turn.session, turn.me, state.session_id, plan.versions, turn.now)
+        act.open_motions(
+            turn.session,
+            turn.keys,
+            turn.me,
+            *args,
+            turn.now,
+            turn.rng,
+            by_hands=by_hands,
+            has_page=bool(turn.page),
+        )
+    except AlreadyDecided as decided:
+        return render_reason_question(turn, decided.motion_id)
+    except ConsentNeeded as needed:
+        return request_consent(turn, needed)
     return None
 
 

@@ -21,6 +21,7 @@ from models.honours.queries.honours import (
     load_proposal_basis,
     proposal_for,
     read_votes,
+    votes_of_year,
 )
 from models.honours.refusals import BallotNeeded, DecisionNeeded, HonourSettled, UnitIneligible
 from models.honours.rules.honours import BARRING, QUOTA_AT_MOST, judge_unit, strip_honour_prefix
@@ -43,7 +44,6 @@ from models.voting.actions.corrections.correction_notes import note_correction
 from models.voting.actions.score_table_votes import refuse_outdated
 from models.voting.queries.provisional_results import is_provisional, require_final_year
 from models.voting.rules.corrections import CorrectionKind, VoteCorrection
-from models.voting.rules.tally import read_count
 from models.voting.tables import Motion, ReviewSession, is_set_aside
 
 SOURCE_AT_MOST = 300
@@ -107,8 +107,8 @@ def _held(
 def record_vote(session: Session, motion: Motion, now: datetime, me: Actor | None) -> None:
     """Propose every unit that a counted vote on an honour has passed, whatever the quota.
 
-    A proposal that is voted on again and fails is withdrawn, unless it has been sent or few
-    units voted. Call it in the transaction that decides the vote, after its entry in the record.
+    A proposal that is voted on again and fails is withdrawn, unless it has been sent. Call it in
+    the transaction that decides the vote, after its entry in the record.
     """
     if not is_about_honour(motion):
         return
@@ -118,24 +118,19 @@ def record_vote(session: Session, motion: Motion, now: datetime, me: Actor | Non
     for unit_id, vote in read_votes(motion).items():
         row = _find_or_make(session, *key, (unit_id, honour.code))
         _spend_choice(session, row)
+        may_end = motion.replaces_id is not None or row.motion_id is None
         if vote.passed and row.state in (None, HonourState.WITHDRAWN):
             made.append(
                 _fill(session, row, honour, motion.id, me.person_id if me else motion.made_by, now)
             )
         elif vote.passed and row.state is HonourState.PROPOSED:
             renew_proposal(session, row, motion)
-        elif row.state is HonourState.PROPOSED and not vote.waits and _can_overturn(motion):
+        elif row.state is HonourState.PROPOSED and not vote.waits and may_end:
             outvoted = VoteCorrection(CorrectionKind.REPLACED, now, new_motion_id=motion.id)
             _note_under_vote(session, me, row, outvoted, now)
             _decided(session, me, row, HonourState.WITHDRAWN, now)
     _announce(session, me, made, now)
     invalidate_screens(session, cluster_topic(key[0]))
-
-
-def _can_overturn(motion: Motion) -> bool:
-    """Tell whether most units voted. Presence alone would let the head fail a vote by herself."""
-    sizes = read_count(motion.result).sizes
-    return motion.replaces_id is not None or 2 * sizes.cast > sizes.entitled
 
 
 def propose_units(
@@ -184,12 +179,16 @@ def name_proposal(
 ) -> None:
     """Assign an honour to a proposal whose vote named none.
 
-    Who: the head. When: it has not been sent. Refuses: NotForYou, NotYourCluster, HonourSettled.
+    Who: the head. When: it has not been sent. Refuses: NotForYou, NotYourCluster, HonourSettled,
+    and BallotNeeded if the units have refused the unit that honour.
     """
     row = proposal_for(session, me, proposal_id, Right.RUN, lock=True)
     other = _find_or_make(session, row.cluster_id, row.year, (row.unit_id, honour.code))
     if row.state is not HonourState.PROPOSED or other.state is not None:
         raise HonourSettled
+    vote = votes_of_year(session, row.cluster_id, row.year).get((row.unit_id, honour.code))
+    if vote and not vote.passed:
+        raise BallotNeeded
     _announce(session, me, [_fill(session, row, honour, row.motion_id, me.person_id, now)], now)
 
 

@@ -27,11 +27,20 @@ class ConsentKind(StrEnum):
     """Withdraw an honour that a vote has passed."""
     RESTART = "restart"
     """Archive all work so far as a trial."""
+    LOWER_RULE = "lower_rule"
+    """Let a session decide by a lower quorum or majority than the cluster's own."""
+    CRITERIA = "criteria"
+    """Adopt criteria that differ from the voted ones, or that lower the voting rule."""
 
     @property
     def is_about_vote(self) -> bool:
-        """Whether it takes back what units have voted for; `units` is then the asker's own."""
-        return self in (ConsentKind.CANCEL, ConsentKind.WITHDRAW)
+        """Whether it touches what units decide by vote; `units` is then the asker's own."""
+        return self in (
+            ConsentKind.CANCEL,
+            ConsentKind.WITHDRAW,
+            ConsentKind.LOWER_RULE,
+            ConsentKind.CRITERIA,
+        )
 
 
 class ConsentState(StrEnum):

@@ -25,7 +25,7 @@ from models.voting.refusals import LotCommitted, LotNotCommitted, LotSourceNeede
 from models.voting.rules.motion import TieStep
 from models.voting.rules.paper_count_and_lots import draw_lot, hash_commitment, normalize_drawn_text
 from models.voting.rules.tally import Count, read_count
-from models.voting.tables import LotDraw, Motion, MotionState, ReviewSession
+from models.voting.tables import LotDraw, Motion, MotionState, ReviewSession, is_set_aside
 
 SOURCE_AT_LEAST, SOURCE_AT_MOST = 10, 300
 DRAWN_AT_MOST = 100
@@ -179,7 +179,7 @@ def require_count_needing_lot(motion: Motion) -> Count:
     """Return the count of a motion whose result calls for a lot. Raises StillOpen, NoLot."""
     if motion.state in (MotionState.OPEN, MotionState.DRAFT):
         raise StillOpen
-    if motion.state is not MotionState.CLOSED:
+    if motion.state is not MotionState.CLOSED or is_set_aside(motion):
         raise NoLot
     count = read_count(motion.result)
     if count.further != TieStep.LOT.value:

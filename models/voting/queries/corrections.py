@@ -52,10 +52,14 @@ def can_vote_again(session: Session, motion: Motion) -> bool:
     if not is_about_honour(motion):
         return True
     votes = votes_of_year(session, motion.cluster_id, find_year(session, motion))
+    is_last = any(vote.motion_id == motion.id for vote in votes.values())
+    return is_last and not is_award_decided(session, motion)
+
+
+def is_award_decided(session: Session, motion: Motion) -> bool:
+    """Tell whether the higher level has decided on an honour that this vote proposed."""
     settled = (HonourState.AWARDED, HonourState.NOT_AWARDED)
-    return any(vote.motion_id == motion.id for vote in votes.values()) and not any(
-        proposal.state in settled for proposal in list_proposals_by(session, motion)
-    )
+    return any(proposal.state in settled for proposal in list_proposals_by(session, motion))
 
 
 def find_year(session: Session, motion: Motion) -> int:

@@ -324,7 +324,10 @@ def play_corrections(play):
     play.attempt("consent.give:1", case="cancelling")
     head.press("voting.end:1", "revote.ask:1", "revote.choose:1:unit", "revote.preview:1")
     head.type("revote.why:1")
+    head.press("revote.timing:*", keep=False)
     head.press("revote.open:*")
+    add_motion(play, "head")
+    head.type("revote.reason:3")
 
 
 def play_election(play):

@@ -99,12 +99,13 @@ async def test_a_later_vote_in_which_few_take_part_withdraws_no_honour(stage):
     later = year.add(
         MotionKind.HONOUR, VotingForm.OPEN, title="Lần nữa", terms=terms, subject=about
     )
+    year.declare_revote(later)
     year.open(later)
     year.cast_all(later, "no")
 
     await year.run_out(later)
 
-    assert year.motion(later).result["elected"] == []
+    assert year.motion(later).void_why == "no_quorum"
     assert year.proposal("Kho bạc").state is HonourState.PROPOSED
 
 
@@ -115,6 +116,8 @@ def test_an_election_drafted_by_hand_replaces_the_one_before_it(stage):
         motions.append(
             sitting.add(MotionKind.HEAD, VotingForm.OPEN, options=options, subject={"year": 2027})
         )
+        if len(motions) > 1:
+            sitting.declare_revote(motions[-1])
         sitting.open(motions[-1])
         sitting.cast_all(motions[-1], *["yes"] * 8)
         sitting.close_early(motions[-1])

@@ -7,7 +7,6 @@ looked at their choices would reveal them.
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
-from typing import Any
 
 from sqlmodel import Session
 
@@ -18,16 +17,15 @@ from models.people.access import (
     Right,
     extend_head_rights_to_year,
     list_own_unit_ids,
-    require,
 )
 from models.people.queries.consent import find_seconding_unit, has_other_people
-from models.people.refusals import ConsentNeeded
-from models.people.rules.consent import ConsentKind, SeatChange
+from models.people.rules.consent import ConsentKind
 from models.people.tables import ConsentRequest
 from models.shared.dates import local_date
 from models.shared.refusals import WhyNeeded
 from models.shared.text import checked_reason
 from models.voting.actions.corrections.correction_notes import note_correction
+from models.voting.actions.corrections.decision_guard import require_second_office
 from models.voting.actions.open_votes import WHY_AT_MOST, void_vote
 from models.voting.queries.corrections import is_outcome_foreseeable
 from models.voting.queries.motion import motion_for
@@ -53,7 +51,7 @@ def cancel_votes(
     running = [motion for motion in motions if motion.state is MotionState.OPEN]
     if consent is None and any(is_outcome_foreseeable(session, motion) for motion in running):
         details = {"motions": [motion.id for motion in running], "why": reason}
-        _require_second_office(session, me, running[0].cluster_id, ConsentKind.CANCEL, details)
+        require_second_office(session, me, running[0].cluster_id, ConsentKind.CANCEL, details)
     correction = _add_consent(
         session, VoteCorrection(CorrectionKind.CANCELLED, now, reason), consent, now
     )
@@ -81,7 +79,7 @@ def withdraw_honour(
     if consent is None and proposal.motion_id and proposal.state in LIVE:
         details = {"proposal": proposal_id, "why": checked_reason(why, missing=WhyNeeded)}
         head = extend_head_rights_to_year(me, proposal.year)
-        _require_second_office(session, head, proposal.cluster_id, ConsentKind.WITHDRAW, details)
+        require_second_office(session, head, proposal.cluster_id, ConsentKind.WITHDRAW, details)
     correction = _add_consent(session, VoteCorrection(CorrectionKind.WITHDRAWN, now), consent, now)
     withdraw_proposal(session, me, proposal_id, why, now, correction)
 
@@ -89,14 +87,6 @@ def withdraw_honour(
 def needs_second_office(session: Session, me: Actor, cluster_id: int) -> bool:
     """Tell whether the head has anybody to ask: somebody of another unit has joined, ever."""
     return has_other_people(session, cluster_id, me.person_id, list_own_unit_ids(me, cluster_id))
-
-
-def _require_second_office(
-    session: Session, me: Actor, cluster_id: int, kind: ConsentKind, details: dict[str, Any]
-) -> None:
-    own_unit = require(me, cluster_id, Right.RUN).unit_id or 0
-    if needs_second_office(session, me, cluster_id):
-        raise ConsentNeeded(SeatChange(kind, cluster_id, me.person_id, [own_unit], details=details))
 
 
 def _add_consent(

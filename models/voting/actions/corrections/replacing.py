@@ -1,7 +1,7 @@
 """Set an earlier vote aside once a later one has decided its question anew."""
 
 from contextlib import suppress
-from datetime import date, datetime
+from datetime import datetime
 
 from sqlmodel import Session, select
 
@@ -21,18 +21,18 @@ from models.people.tables import Office, OfficeTerm
 from models.shared.dates import local_date
 from models.voting.actions.corrections.correction_notes import note_correction
 from models.voting.actions.vote_messages import outdate_witness_requests
-from models.voting.queries.conferences.programme import list_motions
 from models.voting.queries.corrections import (
     find_year,
-    is_repeatable,
     list_proposals_by,
     list_winners,
 )
+from models.voting.queries.decisions import find_vote_to_replace
 from models.voting.queries.motion import list_unit_ids_on_ballot
 from models.voting.queries.provisional_results import is_provisional
 from models.voting.refusals import ResultProvisional
 from models.voting.rules.corrections import CorrectionKind, VoteCorrection
-from models.voting.tables import HandCheck, Motion, MotionState, is_set_aside
+from models.voting.rules.motion import MotionKind
+from models.voting.tables import HandCheck, Motion
 
 
 def replace_earlier_vote(session: Session, motion: Motion, now: datetime, me: Actor | None) -> None:
@@ -41,8 +41,8 @@ def replace_earlier_vote(session: Session, motion: Motion, now: datetime, me: Ac
     Call it in the transaction that decides the vote, after its entry in the record and before
     `record_vote`. A replacement that does not pass leaves the earlier vote standing.
     """
-    earlier = _find_earlier_vote(session, motion, local_date(now))
-    if earlier is None or is_set_aside(earlier) or not _overrules(motion, earlier):
+    earlier = find_vote_to_replace(session, motion)
+    if earlier is None or not _overrules(motion, earlier):
         return
     correction = VoteCorrection(
         CorrectionKind.REPLACED,
@@ -68,9 +68,13 @@ def replace_earlier_vote(session: Session, motion: Motion, now: datetime, me: Ac
             end_replaced_proposal(session, me, proposal, motion.replaces_why, now)
 
 
-def could_overrule(session: Session, motion: Motion, now: datetime) -> bool:
+def could_overrule(
+    session: Session,
+    motion: Motion,
+    now: datetime,  # noqa: ARG001 - a released parameter
+) -> bool:
     """Tell whether counting a vote could change an earlier result or an existing proposal."""
-    if _find_earlier_vote(session, motion, local_date(now)) is not None:
+    if find_vote_to_replace(session, motion) is not None:
         return True
     if not is_about_honour(motion):
         return False
@@ -83,24 +87,6 @@ def _get_honour(motion: Motion) -> str:
     return str(motion.subject.get("honour", ""))
 
 
-def _find_earlier_vote(session: Session, motion: Motion, today: date) -> Motion | None:
-    """Return the vote that it names; else an election for the same year whose term is to come."""
-    if motion.replaces_id is not None:
-        earlier = session.get_one(Motion, motion.replaces_id)
-        return None if earlier.state is MotionState.VOID else earlier  # annulled meanwhile
-    if motion.kind not in OFFICE_OF or "year" not in motion.subject:
-        return None
-    for other in list_motions(
-        session, cluster_id=motion.cluster_id, year=find_year(session, motion)
-    ):
-        is_same = (other.kind, other.subject) == (motion.kind, motion.subject)
-        if other is not motion and is_same and is_repeatable(other) and list_winners(other):
-            term = find_term_of_vote(session, other.id)
-            if term is None or term.from_on > today:
-                return other
-    return None
-
-
 def _overrules(motion: Motion, earlier: Motion) -> bool:
     """Tell whether a vote has chosen somebody, or has answered the very same question."""
     if motion.kind in OFFICE_OF:
@@ -111,6 +97,8 @@ def _overrules(motion: Motion, earlier: Motion) -> bool:
         list_unit_ids_on_ballot(earlier),
         _get_honour(earlier),
     )
+    if is_about_honour(earlier) and earlier.kind is MotionKind.CHOICE:
+        return is_same  # a vote on one of its units leaves the others their result
     return is_same or motion.round > 1 or bool(list_winners(motion))
 
 

@@ -7,16 +7,30 @@ from sqlmodel import Session
 
 from models.meetings.tables import Meeting
 from models.people.access import Actor, Right
+from models.people.queries.members import member_units
+from models.shared.dates import local_date
 from models.shared.text import checked_reason
 from models.voting.actions import agenda
-from models.voting.actions.motion import delete_motion, note_motion
+from models.voting.actions.motion import (
+    delete_motion,
+    lock_editable_draft,
+    note_motion,
+    read_motion_content,
+)
 from models.voting.actions.open_votes import WHY_AT_MOST
 from models.voting.queries.agenda import find_free_title, find_running_meeting
-from models.voting.queries.corrections import can_vote_again, find_year, list_revotes
+from models.voting.queries.corrections import (
+    can_vote_again,
+    find_year,
+    is_award_decided,
+    list_revotes,
+)
+from models.voting.queries.decisions import list_challenged_votes
 from models.voting.queries.motion import find_last_agenda_position, motion_for
 from models.voting.refusals import NotRepeatable, StillOpen
-from models.voting.rules.motion import Absent, Option, QuorumOn, VotingForm, read_terms
-from models.voting.rules.motion_edits import TITLE_LIMIT
+from models.voting.rules.motion import Absent, Option, VotingForm, read_terms
+from models.voting.rules.motion_edits import TITLE_LIMIT, MotionPart, edit_content
+from models.voting.rules.strictness import tighten_terms
 from models.voting.tables import Motion, MotionState, ReviewSession, draft_like
 
 
@@ -59,8 +73,7 @@ def draft_revote(
         raise StillOpen
     for draft in (attempt for attempt in attempts if attempt.state is MotionState.DRAFT):
         delete_motion(session, me, draft.session_id, draft.id, draft.version, now)
-    # Measured by presence, a vote in which nobody took part would overturn the earlier one.
-    form, terms = earlier.form, replace(read_terms(earlier.terms), quorum_on=QuorumOn.CAST)
+    form, terms = earlier.form, read_terms(earlier.terms)
     if meeting := find_revote_meeting(session, earlier, now):
         session_id = agenda.ensure_session(session, me, meeting, meeting.title, now)
     else:
@@ -86,8 +99,41 @@ def draft_revote(
     )
     session.add(revote)
     session.flush()  # the audit log needs its id
+    _tighten_draft(session, revote, now)
     note_motion(session, me, revote, "motion-added", now, new=revote.kind.value)
     return revote
+
+
+def declare_revote(session: Session, me: Actor, motion_id: int, why: str, now: datetime) -> None:
+    """Make a draft about a decided matter a new vote on it, at least as strict as the first.
+
+    Who: the head. Refuses: NotForYou, NotYourCluster, SessionDropped, NotADraft, ReasonNeeded,
+    TextTooLong, NotRepeatable.
+    """
+    motion_for(session, me, motion_id, Right.RUN)
+    draft = lock_editable_draft(session, me, motion_id)
+    reason = checked_reason(" ".join(why.split()), WHY_AT_MOST)
+    challenged = list_challenged_votes(session, draft)
+    if not challenged or any(is_award_decided(session, earlier) for earlier in challenged):
+        raise NotRepeatable
+    draft.replaces_id, draft.replaces_why = challenged[-1].id, reason
+    _tighten_draft(session, draft, now)
+    draft.version += 1
+    note_motion(session, me, draft, "motion-changed", now, new=draft.title)
+
+
+def _tighten_draft(session: Session, draft: Motion, now: datetime) -> None:
+    """Raise a draft to the quorum, majority and secrecy of each vote that it could overturn."""
+    entitled = len(member_units(session, draft.cluster_id, local_date(now)))
+    content = read_motion_content(draft)
+    for earlier in list_challenged_votes(session, draft):
+        terms = tighten_terms(content.terms, read_terms(earlier.terms), entitled)
+        content = replace(content, terms=terms)
+        if content.form is VotingForm.OPEN and earlier.form is not VotingForm.OPEN:
+            content = edit_content(content, MotionPart.FORM, VotingForm.SECRET)
+            if terms.absent is Absent.WRITTEN:  # a written opinion is not secret
+                content = edit_content(content, MotionPart.ABSENT, Absent.NONE)
+    draft.form, draft.terms = content.form, content.terms.stored()
 
 
 def _ensure_remote_session(

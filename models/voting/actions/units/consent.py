@@ -4,6 +4,7 @@ from datetime import datetime
 
 from sqlmodel import Session
 
+from models.criteria.actions import adopt_draft
 from models.people import access
 from models.people.access import Actor
 from models.people.actions.consent import record_consent
@@ -64,5 +65,7 @@ def _carry_out(session: Session, request: ConsentRequest, now: datetime) -> None
             cancel_votes(session, asker, details["motions"], details["why"], now, request)
         case ConsentKind.WITHDRAW:
             withdraw_honour(session, asker, details["proposal"], details["why"], now, request)
+        case ConsentKind.CRITERIA:
+            adopt_draft(session, asker, details["set"], now, details["stamp"])
         case ConsentKind.RESTART:
             restart_cluster(session, asker, request.cluster_id, now, request)

@@ -260,7 +260,7 @@ def _is_undecided(motion: Motion, among: Sequence[Motion]) -> bool:
         return not (is_given_up or lost_its_first_round) and find_repetition(among, motion) is None
     if motion.state is not MotionState.CLOSED or not read_count(motion.result).further:
         return False
-    return all(other_motion.follows_id != motion.id for other_motion in among)
+    return not is_set_aside(motion) and all(other.follows_id != motion.id for other in among)
 
 
 def _had_quorum(_session: Session, conference: Conference, _step: Step) -> bool:

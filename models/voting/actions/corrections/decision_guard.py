@@ -1,0 +1,173 @@
+"""The guard before what the units have decided: it takes a new vote or a second office to change.
+
+A count overturns a result only if its motion names that vote in `replaces_id`, and
+`guard_decisions` opens no other motion about a decided matter.
+"""
+
+from collections.abc import Collection, Sequence
+from datetime import datetime
+from typing import Any
+
+from sqlmodel import Session, select
+
+from models.criteria.queries import (
+    find_current,
+    find_previous_adopted_table,
+    get_cached_table,
+    read_table_document,
+    require_version,
+)
+from models.criteria.rules.comparison import compare_tables
+from models.criteria.tables import CriteriaSet, SetState
+from models.people.access import Actor, Right, list_own_unit_ids, require
+from models.people.queries.consent import has_other_people
+from models.people.queries.members import member_units
+from models.people.refusals import ConsentNeeded
+from models.people.rules.consent import WAITS_FOR, ConsentKind, ConsentState, SeatChange
+from models.people.tables import Cluster, ConsentRequest
+from models.shared.dates import local_date
+from models.voting.queries.decisions import (
+    find_vote_to_replace,
+    list_challenged_votes,
+    list_matters,
+)
+from models.voting.queries.motion import list_session_motions, session_for
+from models.voting.queries.opening import load_voting_rules
+from models.voting.queries.voted_criteria import differs_from_voted_criteria
+from models.voting.refusals import AlreadyBeingVoted, AlreadyDecided, RevoteWeaker
+from models.voting.rules.motion import MotionKind, MotionTerms, VotingForm, read_terms, usual_terms
+from models.voting.rules.strictness import is_weaker
+from models.voting.tables import Motion, MotionState, ReviewSession
+
+
+def guard_decisions(session: Session, drafts: Sequence[Motion], entitled: int) -> None:
+    """Refuse to open drafts that would decide a matter twice, or again by a weaker vote.
+
+    Who: `open_motions`. Refuses: AlreadyBeingVoted, AlreadyDecided, RevoteWeaker.
+    """
+    guarded = [draft for draft in drafts if draft.replaces_id or list_matters(session, draft)]
+    if not guarded:
+        return
+    _refuse_parallel_votes(session, guarded)
+    for draft in guarded:
+        challenged = list_challenged_votes(session, draft)
+        if challenged and find_vote_to_replace(session, draft) is None:
+            raise AlreadyDecided(draft.id)
+        for earlier in challenged:
+            loses_secrecy = draft.form is VotingForm.OPEN and earlier.form is not VotingForm.OPEN
+            if loses_secrecy or is_weaker(
+                read_terms(draft.terms), read_terms(earlier.terms), entitled
+            ):
+                raise RevoteWeaker
+
+
+def _refuse_parallel_votes(session: Session, drafts: Sequence[Motion]) -> None:
+    cluster_id = drafts[0].cluster_id
+    # Of two sessions that open the same matter at once, the second must see the first.
+    session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
+    running = session.exec(
+        select(Motion).filter_by(cluster_id=cluster_id, state=MotionState.OPEN)
+    ).all()
+    taken = {matter for motion in running for matter in list_matters(session, motion)}
+    for draft in drafts:
+        matters = list_matters(session, draft)
+        if matters & taken:
+            raise AlreadyBeingVoted(draft.title)
+        taken |= matters
+
+
+def guard_voting_rule(
+    session: Session, me: Actor, session_id: int, motion_ids: Collection[int], now: datetime
+) -> None:
+    """Demand a second office before a matter is put to a vote below the cluster's own rule.
+
+    Who: the head, before `open_motions`. A consent holds for its session, for a week. Refuses:
+    NotForYou, NotYourCluster, ConsentNeeded.
+    """
+    agenda = session_for(session, me, session_id, Right.RUN, lock=True)
+    drafts = [
+        motion
+        for motion in list_session_motions(session, session_id)
+        if motion.id in motion_ids
+        and motion.state is MotionState.DRAFT
+        and list_matters(session, motion)
+    ]
+    if not drafts:
+        return
+    rule = usual_terms(
+        MotionKind.DOCUMENT, load_voting_rules(session, agenda.cluster_id, agenda.year)
+    )
+    entitled = len(member_units(session, agenda.cluster_id, local_date(now)))
+    for draft in drafts:
+        terms = read_terms(draft.terms)
+        if is_weaker(terms, rule, entitled) and all(
+            is_weaker(terms, allowed, entitled)
+            for allowed in _list_allowed_terms(session, agenda, now)
+        ):
+            guard_decisions(session, drafts, entitled)  # so that nobody is asked in vain
+            details = {"session": session_id, **_describe_lowering(terms, rule, entitled)}
+            require_second_office(session, me, agenda.cluster_id, ConsentKind.LOWER_RULE, details)
+
+
+def _list_allowed_terms(
+    session: Session, agenda: ReviewSession, now: datetime
+) -> list[MotionTerms]:
+    given = select(ConsentRequest).filter_by(
+        cluster_id=agenda.cluster_id, kind=ConsentKind.LOWER_RULE, state=ConsentState.GIVEN
+    )
+    return [
+        read_terms(request.details["terms"])
+        for request in session.exec(given.where(ConsentRequest.at > now - WAITS_FOR))
+        if request.details["session"] == agenda.id
+    ]
+
+
+def guard_criteria(session: Session, me: Actor, criteria_set_id: int, now: datetime) -> None:
+    """Demand a second office for a draft that alters voted criteria or lowers the voting rule.
+
+    Who: the head, before `adopt_draft`. Refuses: NotForYou, NotYourCluster, ConsentNeeded.
+    """
+    draft = require_version(session, me, criteria_set_id, lock=True)
+    if draft.state != SetState.DRAFT:
+        return
+    cluster_id, details = draft.cluster_id, dict[str, Any]()
+    current = find_current(session, cluster_id, draft.year) or find_previous_adopted_table(
+        session, cluster_id, draft.year
+    )
+    if current is not None:
+        terms, rule = _read_rule(session, draft), _read_rule(session, current)
+        entitled = len(member_units(session, cluster_id, local_date(now)))
+        if is_weaker(terms, rule, entitled):
+            details = _describe_lowering(terms, rule, entitled)
+    is_voted = differs_from_voted_criteria(session, draft)
+    if details or is_voted:
+        details |= {"set": draft.id, "stamp": draft.stamp, "is_voted": is_voted}
+        details["changed"] = _list_changed_items(current, draft) if current else []
+        require_second_office(session, me, cluster_id, ConsentKind.CRITERIA, details)
+
+
+def _list_changed_items(current: CriteriaSet, draft: CriteriaSet) -> list[str]:
+    changes = compare_tables(read_table_document(current), read_table_document(draft))
+    revalued = (new for _, new in changes.revalued)
+    return [item.code for item in (*changes.added, *changes.removed, *revalued, *changes.reworded)]
+
+
+def _read_rule(session: Session, criteria: CriteriaSet) -> MotionTerms:
+    table = get_cached_table(session, criteria.id, criteria.content_hash).table
+    return usual_terms(MotionKind.DOCUMENT, table.ballot)
+
+
+def _describe_lowering(terms: MotionTerms, rule: MotionTerms, entitled: int) -> dict[str, Any]:
+    return {"terms": terms.stored(), "rule": rule.stored(), "entitled": entitled}
+
+
+def require_second_office(
+    session: Session, me: Actor, cluster_id: int, kind: ConsentKind, details: dict[str, Any]
+) -> None:
+    """Stop the head until a second office agrees, unless no other unit has ever joined.
+
+    Refuses: NotForYou, NotYourCluster, ConsentNeeded.
+    """
+    own_unit = require(me, cluster_id, Right.RUN).unit_id or 0
+    if has_other_people(session, cluster_id, me.person_id, list_own_unit_ids(me, cluster_id)):
+        raise ConsentNeeded(SeatChange(kind, cluster_id, me.person_id, [own_unit], details=details))

@@ -1,0 +1,95 @@
+"""Which office, honour, score table or criteria a motion is about, and which votes decided them."""
+
+from typing import NamedTuple
+
+from sqlmodel import Session, col, select
+
+from models.elections.queries.election import OFFICE_OF, find_term_of_vote
+from models.honours.queries.honour_list import identify_honour, is_about_honour, list_honours
+from models.honours.queries.honours import votes_of_year
+from models.voting.queries.corrections import find_year
+from models.voting.queries.motion import list_unit_ids_on_ballot
+from models.voting.queries.score_table_votes import find_voted_period, find_voted_version
+from models.voting.rules.motion import MotionKind, TieStep
+from models.voting.rules.tally import read_count
+from models.voting.tables import Motion, MotionState, is_set_aside
+
+
+class Matter(NamedTuple):
+    """Something that the units decide once, however a motion words it."""
+
+    kind: MotionKind
+    year: int
+    unit_id: int = 0
+    honour: str = ""
+    period_id: int = 0
+    version: int = 0
+
+
+def list_matters(session: Session, motion: Motion) -> set[Matter]:
+    """List what a motion decides; nothing for a question that the program does not act on."""
+    if is_about_honour(motion):
+        year = find_year(session, motion)
+        code = motion.subject.get("honour")
+        if not code:
+            honours = list_honours(session, motion.cluster_id, year).honours
+            code = identify_honour(motion, honours).code
+        units = list_unit_ids_on_ballot(motion)
+        return {Matter(MotionKind.HONOUR, year, unit_id, code) for unit_id in units}
+    if period := find_voted_period(session, motion):
+        is_draft = motion.state is MotionState.DRAFT
+        version = period.version if is_draft else find_voted_version(session, motion)
+        return {Matter(motion.kind, period.year, period_id=period.id, version=version)}
+    key = "year" if motion.kind in OFFICE_OF else "criteria"
+    return {Matter(motion.kind, motion.subject[key])} if key in motion.subject else set()
+
+
+def list_deciding_votes(session: Session, cluster_id: int, matters: set[Matter]) -> list[Motion]:
+    """List the votes whose decision on the matters of one motion stands, the latest last.
+
+    A refused honour is decided. An office, a table or criteria that found no majority are not,
+    because the cluster cannot do without them.
+    """
+    if not matters:
+        return []
+    kind, year, *_ = min(matters)
+    counted = (
+        select(Motion)
+        .filter_by(cluster_id=cluster_id, state=MotionState.CLOSED)
+        .order_by(col(Motion.closed_at), col(Motion.id))
+    )
+    if kind is MotionKind.HONOUR:
+        motion_ids = [
+            vote.motion_id
+            for (unit_id, code), vote in votes_of_year(session, cluster_id, year).items()
+            if Matter(kind, year, unit_id, code) in matters and not (vote.waits or vote.is_replaced)
+        ]
+        return [*session.exec(counted.where(col(Motion.id).in_(motion_ids)))] if motion_ids else []
+    return [
+        motion
+        for motion in session.exec(counted.filter_by(kind=kind)).all()
+        if list_matters(session, motion) & matters and _has_decided(session, motion, year)
+    ]
+
+
+def _has_decided(session: Session, motion: Motion, year: int) -> bool:
+    count = read_count(motion.result)
+    if is_set_aside(motion) or not (count.passed or count.further == TieStep.LOT):
+        return False
+    term = find_term_of_vote(session, motion.id)
+    # An election that only filled the rest of the year before leaves this year's office open.
+    return term is None or term.to_on.year >= year
+
+
+def find_vote_to_replace(session: Session, motion: Motion) -> Motion | None:
+    """Find the vote that a motion puts again, unless it was annulled or replaced meanwhile."""
+    earlier = session.get(Motion, motion.replaces_id) if motion.replaces_id else None
+    stands = earlier and earlier.state is MotionState.CLOSED and not is_set_aside(earlier)
+    return earlier if stands else None
+
+
+def list_challenged_votes(session: Session, draft: Motion) -> list[Motion]:
+    """List the standing votes that a draft could overturn; the one that it names comes last."""
+    votes = list_deciding_votes(session, draft.cluster_id, list_matters(session, draft))
+    named = find_vote_to_replace(session, draft)
+    return [*(vote for vote in votes if vote is not named), named] if named else votes

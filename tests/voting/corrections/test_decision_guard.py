@@ -1,0 +1,226 @@
+"""What the units have decided changes only by a new vote, or with a second office."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from models.criteria.actions import copy_last_adopted_table, store_draft
+from models.criteria.tables import CriteriaSet, SetState
+from models.honours.actions.honours import name_proposal, record_award
+from models.honours.refusals import BallotNeeded
+from models.honours.rules.honour_plan import make_honour
+from models.honours.tables import HonourState
+from models.people.refusals import ConsentNeeded
+from models.voting.actions.corrections.decision_guard import guard_criteria, guard_voting_rule
+from models.voting.actions.motion import change_motion
+from models.voting.refusals import AlreadyBeingVoted, AlreadyDecided, NotRepeatable, RevoteWeaker
+from models.voting.rules.motion import Base, MotionKind, MotionTerms, Op, Threshold, VotingForm
+from models.voting.rules.motion_edits import MotionPart
+from models.voting.tables import Motion, MotionState
+from tests.criteria.rules.criteria_tables import sample_document
+from tests.honours.honours_helpers import DECISION, FLAG, TWO, Honours
+from tests.meetings.meetings import living
+from tests.record.record_helpers import checked
+from tests.voting.corrections.repair_helpers import (
+    NO,
+    YES,
+    begin_election,
+    close,
+    confirm_from_home,
+    elect,
+    join_deputy,
+    list_elected_heads,
+    read_papers,
+)
+from tests.voting.refusing import refused
+from tests.voting.sessions import SessionDriver
+
+ONE_TENTH = MotionTerms((Threshold(Op.AT_LEAST, 1, 10, Base.ENTITLED),), quorum=(1, 10))
+
+
+def draft_election(sitting, unit, form=VotingForm.OPEN, **parts):
+    options = sitting.unit_options(unit)
+    return sitting.add(MotionKind.HEAD, form, options=options, subject={"year": 2027}, **parts)
+
+
+def hold_vote(sitting, motion_id, choices=YES):
+    sitting.open(motion_id)
+    sitting.cast_all(motion_id, *choices)
+    sitting.close_early(motion_id)
+    return motion_id
+
+
+async def press_open(head, sitting):
+    await head.send("/start")
+    await head.tap_data(f"voting.open:{sitting.id}")
+    await head.tap("Mở bỏ phiếu")
+
+
+async def test_the_heads_single_ballot_does_not_replace_an_election(stage):
+    hall = await begin_election(stage)
+    await elect(hall, "Kho bạc")
+    await close(hall)
+    head, remote = hall.phone, SessionDriver(stage)
+    second = draft_election(remote, "Cục Thuế", terms=ONE_TENTH)
+
+    await press_open(head, remote)
+    assert "Các đơn vị đã quyết định việc này" in living(head)
+    await head.send("Đơn vị trúng cử xin rút")
+    await hall.follow("Mở bỏ phiếu")
+    remote.cast(second, "Cục Thuế", "yes")
+    await remote.run_out(second)
+
+    vote = remote.motion(second)
+    assert (vote.form, vote.void_why) == (VotingForm.SECRET, "no_quorum")
+    assert list_elected_heads(stage) == [remote.unit("Kho bạc")]
+    minutes, _ = await read_papers(hall)
+    assert "Đơn vị trúng cử xin rút" in minutes
+
+
+def test_a_secret_election_is_not_held_again_by_name(either_stage):
+    sitting = SessionDriver(either_stage)
+    hold_vote(sitting, draft_election(sitting, "Kho bạc", VotingForm.SECRET))
+    second = draft_election(sitting, "Cục Thuế")
+    sitting.declare_revote(second)
+    sitting.by(change_motion, second, sitting.motion(second).version, MotionPart.FORM, "open")
+
+    with refused(either_stage, RevoteWeaker):
+        sitting.open(second)
+
+
+def test_an_office_has_one_election_at_a_time_until_somebody_wins(stage):
+    sitting = SessionDriver(stage)
+    first, second = draft_election(sitting, "Kho bạc"), draft_election(sitting, "Hải quan")
+    with refused(stage, AlreadyBeingVoted):
+        sitting.open(first, second)
+    sitting.open(first)
+    with refused(stage, AlreadyBeingVoted):
+        sitting.open(second)
+
+    hold_vote(sitting, first, NO)
+    sitting.open(second)
+
+    assert sitting.motion(second).state is MotionState.OPEN
+
+
+@pytest.mark.parametrize("kind", [MotionKind.SCORE_TABLE, MotionKind.DOCUMENT])
+def test_an_approved_table_is_put_again_only_as_a_new_vote(stage, kind):
+    year = Honours(stage, TWO)
+    subject = {"criteria": 2027} if kind is MotionKind.DOCUMENT else {"period": year.period_id}
+    first = hold_vote(year, year.add(kind, subject=subject))
+    second = year.add(kind, subject=subject)
+    with refused(stage, AlreadyDecided):
+        year.open(second)
+
+    year.declare_revote(second)
+    hold_vote(year, second, NO)
+
+    assert year.motion(first).corrections[0]["new_motion_id"] == second
+
+
+def test_a_refused_honour_passes_only_by_a_new_vote_and_an_awarded_one_has_none(stage):
+    year = Honours(stage, TWO)
+    year.voted("Cục Thuế", FLAG, 1)
+    with pytest.raises(AlreadyDecided):
+        year.voted("Cục Thuế", FLAG)
+
+    year.voted("Cục Thuế", FLAG, again=True)
+
+    assert "Lý do: Ghi nhầm phiếu" in checked(stage)
+    year.by(record_award, year.proposal("Cục Thuế").id, DECISION)
+    with pytest.raises(NotRepeatable):
+        year.voted("Cục Thuế", FLAG, again=True)
+
+
+def test_a_vote_without_an_honour_is_not_named_after_a_refused_one(stage):
+    year = Honours(stage, TWO)
+    year.voted("Cục Thuế", FLAG, 1)
+    year.voted("Cục Thuế", "")
+
+    with refused(stage, BallotNeeded):
+        year.by(name_proposal, year.proposal("Cục Thuế").id, make_honour("Cờ", code=FLAG))
+
+
+def test_a_new_vote_on_the_loser_of_a_choice_leaves_the_winner_its_honour(stage):
+    year = Honours(stage, TWO)
+    options = year.unit_options("Kho bạc", "Cục Thuế")
+    choice = year.add(MotionKind.CHOICE, options=options, subject={"honour": FLAG})
+    hold_vote(year, choice, [options[0].key] * 8)
+
+    year.voted("Cục Thuế", FLAG, again=True)
+
+    assert [year.proposal(option.label).state for option in options] == [HonourState.PROPOSED] * 2
+
+
+async def test_a_vote_below_the_clusters_rule_waits_for_the_deputy(stage):
+    head, deputy = await stage.head(), await join_deputy(stage)
+    sitting = SessionDriver(stage)
+    election = draft_election(sitting, "Cục Thuế", terms=replace(ONE_TENTH, quorum=(1, 2)))
+
+    await press_open(head, sitting)
+    assert "Chỉ cần 4/8 đơn vị tham gia, 1 đồng ý" in living(head)
+    assert sitting.motion(election).state is MotionState.DRAFT
+    await confirm_from_home(deputy)
+    await head.tap("Tiếp tục mở biểu quyết")
+    await head.tap("Mở bỏ phiếu: 1")
+
+    assert sitting.motion(election).state is MotionState.OPEN
+    sitting.by(guard_voting_rule, sitting.id, [sitting.add(terms=ONE_TENTH)])
+    still_lower = sitting.add(terms=ONE_TENTH, subject={"criteria": 2027})
+    with refused(stage, ConsentNeeded):
+        sitting.by(guard_voting_rule, sitting.id, [still_lower])
+
+
+def draft_criteria(sitting, **changes):
+    sitting.stage.clock.advance(timedelta(minutes=1))
+    document = sample_document() | {"year": 2027} | changes
+    return sitting.by(lambda *args: store_draft(*args).id, sitting.cluster_id, document)
+
+
+async def test_a_slip_in_voted_criteria_is_mended_with_the_deputy(stage):
+    head, deputy = await stage.head(), await join_deputy(stage)
+    sitting = SessionDriver(stage)
+    voted = draft_criteria(sitting)
+    hold_vote(sitting, sitting.add(subject={"criteria": 2027}))
+    sitting.by(guard_criteria, voted)
+    mended = draft_criteria(sitting, title_vi="Bảng đã sửa")
+
+    await head.tap_data(f"criteria.adopt:{mended}")
+    assert "khác bảng các đơn vị đã biểu quyết" in living(head)
+    assert stage.rows(CriteriaSet, id=mended)[0].state is SetState.DRAFT
+    await confirm_from_home(deputy)
+
+    assert stage.rows(CriteriaSet, id=mended)[0].state is SetState.ADOPTED
+
+
+def test_a_vote_without_a_draft_keeps_the_last_criteria(stage):
+    sitting = SessionDriver(stage)
+    hold_vote(sitting, sitting.add(subject={"criteria": 2027}))
+    changed = draft_criteria(sitting, title_vi="Bảng khác")
+    kept = sitting.by(lambda *args: copy_last_adopted_table(*args).id, sitting.cluster_id, 2027)
+
+    sitting.by(guard_criteria, kept)
+    with refused(stage, ConsentNeeded):
+        sitting.by(guard_criteria, changed)
+
+
+def test_criteria_without_a_vote_need_a_second_office_only_to_lower_the_rule(stage):
+    sitting = SessionDriver(stage)
+    sitting.by(guard_criteria, draft_criteria(sitting, title_vi="Bảng đã sửa"))
+    lower = draft_criteria(sitting, ballot_defaults={"quorum": "1/10"})
+
+    with refused(stage, ConsentNeeded):
+        sitting.by(guard_criteria, lower)
+
+
+async def test_a_new_vote_outside_a_meeting_can_choose_its_end(stage):
+    head, sitting = await stage.head(), SessionDriver(stage)
+    first = hold_vote(sitting, sitting.add(MotionKind.QUICK))
+
+    await head.tap_data(f"revote.preview:{first}")
+    for label in ("Chọn giờ đóng phiếu khác", "15 phút", "Mở bỏ phiếu"):
+        await head.tap(label)
+
+    (revote,) = stage.rows(Motion, replaces_id=first)
+    assert (revote.closes_at - revote.opened_at) // timedelta(minutes=1) == 15
