@@ -59,8 +59,10 @@ def period_for(session: Session, me: Actor, period_id: int, right: Right | None 
     return _uncancelled(row_for(session, me, Period, period_id, right))
 
 
-def lock_period_with_right(session: Session, me: Actor, period_id: int, right: Right) -> Period:
-    """Lock and return the period if the actor has `right` in its cluster."""
+def lock_period_with_right(
+    session: Session, me: Actor, period_id: int, right: Right | None
+) -> Period:
+    """Lock and return the period if the actor has `right` in its cluster; for None, any seat."""
     return _uncancelled(row_for(session, me, Period, period_id, right, lock=True))
 
 

@@ -36,7 +36,7 @@ class CorrectionTasks:
 def list_correction_tasks(here: Situation) -> CorrectionTasks:
     """Find the next step of each correction; without one under way, nothing is read."""
     tasks, years = CorrectionTasks(), here.survey.years
-    if not (here.seat.offices or here.seat.finishes):
+    if not (here.seat.unit_id or here.seat.finishes):
         return tasks
     if here.survey.has.correction:
         for period in list_periods_in_correction(here.turn.session, here.cluster_id, years):

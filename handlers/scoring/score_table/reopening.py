@@ -14,11 +14,15 @@ from handlers.scoring.score_table.ranking import show_table
 from handlers.scoring.score_table.stage_changes import list_review_deadlines, load_period_state
 from handlers.screen import Screen
 from handlers.turn import Turn
-from models.people.access import Right, extend_head_rights_to_year
+from models.people.access import Right, extend_head_rights_to_year, may
 from models.people.tables import Person
 from models.scoring import access
 from models.scoring.actions import stage_changes
-from models.scoring.queries.score_table.reopening import may_confirm, waiting_reopening
+from models.scoring.queries.score_table.reopening import (
+    may_confirm,
+    require_say_in_request,
+    waiting_reopening,
+)
 from models.scoring.rules.stages import TableApproval
 from models.scoring.tables import Period, PeriodCode
 from models.shared.text import checked_reason
@@ -79,10 +83,11 @@ def send_request(turn: Turn, period_id: int) -> Screen:
 @on.show("agreeing.second")
 def ask_second_office(turn: Turn, period_id: int) -> Screen:
     """Show the waiting request for a decision; the score table if none waits."""
-    year = access.period_for(turn.session, turn.me, period_id).year
-    period = access.period_for(
-        turn.session, extend_head_rights_to_year(turn.me, year), period_id, Right.SEE_BOARD
-    )
+    period = access.period_for(turn.session, turn.me, period_id)
+    if not may(
+        extend_head_rights_to_year(turn.me, period.year), period.cluster_id, Right.SEE_BOARD
+    ):
+        require_say_in_request(turn.session, turn.me, period, turn.today)
     request = waiting_reopening(turn.session, period.id)
     if request is None:
         return show_table(turn, period_id)
@@ -106,7 +111,7 @@ def reopen_table(turn: Turn, period_id: int, until: datetime) -> Screen:
 @on.show("agreeing.declining")
 def confirm_declining(turn: Turn, period_id: int) -> Screen:
     """Ask before a second office refuses the waiting request."""
-    period = access.period_for(turn.session, turn.me, period_id, Right.SEE_BOARD)
+    period = access.period_for(turn.session, turn.me, period_id)
     request = waiting_reopening(turn.session, period.id)
     if request is None or not may_confirm(turn.session, turn.me, period, request, turn.today):
         return ask_second_office(turn, period_id)

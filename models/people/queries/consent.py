@@ -1,13 +1,13 @@
 """Whose consent a change of seats needs, who can give it, and which requests wait for it."""
 
 from collections import defaultdict
-from collections.abc import Collection, Mapping
+from collections.abc import Collection
 from datetime import date, datetime
 
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor, Right, may
-from models.people.queries.members import Speaker, list_representatives, member_units
+from models.people.queries.members import MemberUnit, Speaker, list_representatives, member_units
 from models.people.queries.unit_changes import list_changes
 from models.people.rules.consent import (
     BY_HALL,
@@ -134,11 +134,18 @@ def find_approvers(session: Session, request: ConsentRequest, today: date) -> di
     seats = _map_seats(session, request.cluster_id, today)
     askers = seats.pop(request.asked_by, set())
     seats.pop(request.person_id or 0, None)
-    for person_id in _list_admitted_by_hall(session, request):
+    newcomers = _list_admitted_by_hall(session, request)
+    for person_id in newcomers:
         seats.pop(person_id, None)
     awaited, answerable, hall = set(request.awaited), {}, list_hall_people(request, today)
     if request.kind.is_about_vote:
-        return dict.fromkeys(_choose_second_office(seats, askers | awaited, offices), awaited)
+        own = askers | awaited
+        second = list_second_offices(session, request.cluster_id, own, today, barred=newcomers)
+        return {
+            person_id: awaited
+            for person_id, units in seats.items()
+            if units.isdisjoint(own) and any(unit.unit_id in units for unit in second)
+        }
     for person_id, units in seats.items():
         if units & heads:
             answerable[person_id] = awaited & heads
@@ -194,12 +201,31 @@ def find_hall_request(session: Session, me: Actor, now: datetime) -> ConsentRequ
     return None
 
 
-def _choose_second_office(
-    seats: Mapping[int, set[int]], own: set[int], offices: set[int]
-) -> list[int]:
-    """Choose the people of other units with an office; if none has joined, of all other units."""
-    others = {person_id: units for person_id, units in seats.items() if not units & own}
-    return [person_id for person_id, units in others.items() if units & offices] or [*others]
+def list_second_offices(
+    session: Session,
+    cluster_id: int,
+    own: Collection[int],
+    today: date,
+    *,
+    is_about_own_points: bool = False,
+    barred: Collection[int] = (),
+) -> list[MemberUnit]:
+    """List the units that can confirm what the units `own` may not do alone.
+
+    They are the others with an office; if nobody of those has joined, all others. The secretary
+    never confirms the head's own points. The people in `barred` do not count as having joined.
+    """
+    joined = {
+        unit_id
+        for person_id, units in _map_seats(session, cluster_id, today).items()
+        if person_id not in barred and units.isdisjoint(own)
+        for unit_id in units
+    }
+    others = [unit for unit in member_units(session, cluster_id, today) if unit.unit_id not in own]
+    if is_about_own_points:
+        others = [unit for unit in others if unit.offices != {Office.SECRETARY}]
+    offices = [unit for unit in others if unit.offices]
+    return offices if any(unit.unit_id in joined for unit in offices) else others
 
 
 def has_other_people(

@@ -21,7 +21,6 @@ from models.people.queries.members import (
     map_unit_codes,
     office_people,
 )
-from models.people.refusals import NotForYou
 from models.record.actions import append_entry
 from models.record.rules import hash_value
 from models.record.tables import RecordEntry
@@ -30,7 +29,11 @@ from models.scoring.actions.outside_bodies import notify_outside_bodies
 from models.scoring.actions.score_table.versions import begin_version, freeze_targets
 from models.scoring.actions.sheets.submission import compute_leaders
 from models.scoring.queries.score_table.ranking import serialize_score_table
-from models.scoring.queries.score_table.reopening import may_confirm, waiting_reopening
+from models.scoring.queries.score_table.reopening import (
+    may_confirm,
+    require_say_in_request,
+    waiting_reopening,
+)
 from models.scoring.queries.time_limits import Timer, list_limits
 from models.scoring.refusals import (
     CrossOpen,
@@ -307,12 +310,18 @@ def file_request(session: Session, me: Actor, period: Period, request: Reopening
     _mark(session, period, me)
 
 
+def lock_period_to_answer(session: Session, me: Actor, period_id: int, now: datetime) -> Period:
+    """Lock a period for somebody who answers its request. Raises NotForYou, NotYourCluster."""
+    period = access.lock_period_with_right(session, me, period_id, None)
+    require_say_in_request(session, me, period, local_date(now))
+    return period
+
+
 def record_second_office(
     session: Session, me: Actor, period: Period, request: Reopening, now: datetime
 ) -> None:
     """Note the actor as the second office of a request. Raises NotForYou, OtherOfficeNeeded."""
-    if not any(seat.offices for seat in me.seats if seat.cluster_id == period.cluster_id):
-        raise NotForYou
+    require_say_in_request(session, me, period, local_date(now))
     if not may_confirm(session, me, period, request, local_date(now)):
         raise OtherOfficeNeeded
     request.confirmed_by, request.confirmed_at = me.person_id, now
@@ -331,13 +340,13 @@ def confirm_reopening(
 ) -> None:
     """Open a locked table again, as the second of two offices.
 
-    Who: an office holder of another unit than the asker's. When: a request to reopen is pending.
+    Who: somebody of a second office. When: a request to reopen is pending.
     Does: the table is under review again until `until`, as a new version; what was agreed stays in
     the record; everybody is told. Refuses: NotForYou, NotYourCluster, WrongStage, NoReopening,
     OtherOfficeNeeded, DateInPast.
     """
     period = _at(
-        access.lock_period_with_right(session, me, period_id, Right.SEE_BOARD),
+        lock_period_to_answer(session, me, period_id, now),
         Stage.LOCKED,
         Stage.PUBLISHED,
     )
@@ -358,17 +367,14 @@ def confirm_reopening(
 def drop_reopening(session: Session, me: Actor, period_id: int, now: datetime) -> None:
     """Withdraw or decline the pending request to reopen the table.
 
-    Who: an office of the cluster, or the outgoing head. When: a request is pending. Does: the table
+    Who: an office, its stand-in or the outgoing head. When: a request is pending. Does: the table
     stays as agreed; the head, and the person who asked, are told. Refuses: NotForYou,
     NotYourCluster, NoReopening.
     """
     me = people_access.extend_head_rights_to_year(
         me, access.period_for(session, me, period_id).year
     )
-    period = access.lock_period_with_right(session, me, period_id, Right.SEE_BOARD)
-    seats = [seat for seat in me.seats if seat.cluster_id == period.cluster_id and seat.offices]
-    if not seats:
-        raise NotForYou
+    period = lock_period_to_answer(session, me, period_id, now)
     asked = waiting_reopening(session, period_id)
     if asked is None:
         raise NoReopening

@@ -9,6 +9,7 @@ from sqlmodel import Session
 from models.honours.actions.honours import record_vote
 from models.people.access import Actor, Right, list_own_unit_ids, seat_in
 from models.people.outbox import enqueue_group_letter, enqueue_letters
+from models.people.queries.consent import list_second_offices
 from models.people.queries.members import list_representatives, member_units
 from models.people.refusals import NotForYou
 from models.people.tables import Office
@@ -30,6 +31,7 @@ from models.voting.tables import LotDraw, Motion, MotionState, ReviewSession, is
 SOURCE_AT_LEAST, SOURCE_AT_MOST = 10, 300
 DRAWN_AT_MOST = 100
 CONFIRMERS = frozenset({Office.DEPUTY, Office.SECRETARY})
+"""Kept for scripts; `list_second_offices` decides who confirms."""
 
 
 def announce_lot(session: Session, me: Actor, motion_id: int, source: str, now: datetime) -> None:
@@ -122,8 +124,7 @@ def hash_drawn_text(text: str) -> str:
 def confirm_lot(session: Session, me: Actor, motion_id: int, mark: str, now: datetime) -> None:
     """Confirm the drawn number, and break the tie by it.
 
-    Who: somebody of the deputy's or the secretary's unit, or of any other unit if no other holds
-    these offices; never the head's unit or the person who typed it. When: the number is typed and
+    Who: somebody of a second office, but not the person who typed it. When: the number is typed and
     matches `mark`. Does: orders the tied candidates by the lot, completes the result, writes the
     record and tells everybody. A second time changes nothing. Refuses: NotForYou, NotYourCluster,
     StillOpen, NoLot, LotNotCommitted, StaleCard.
@@ -199,11 +200,12 @@ def may_confirm(session: Session, me: Actor, cluster_id: int, typed_by: int, now
 
 
 def _confirming_units(session: Session, cluster_id: int, now: datetime) -> frozenset[int]:
-    """Return the deputy's and the secretary's units, else all units; never the head's."""
-    units = member_units(session, cluster_id, local_date(now))
-    others = [unit for unit in units if Office.HEAD not in unit.offices]
-    held = [unit for unit in others if unit.offices & CONFIRMERS]
-    return frozenset(unit.unit_id for unit in held or others)
+    today = local_date(now)
+    members = member_units(session, cluster_id, today)
+    heads = {unit.unit_id for unit in members if Office.HEAD in unit.offices}
+    return frozenset(
+        unit.unit_id for unit in list_second_offices(session, cluster_id, heads, today)
+    )
 
 
 def _confirmers(session: Session, motion: Motion, me: Actor, now: datetime) -> list[int]:

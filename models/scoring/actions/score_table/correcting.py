@@ -4,7 +4,7 @@ from datetime import datetime
 
 from sqlmodel import Session
 
-from models.people.access import Actor, Right, load_actor
+from models.people.access import Actor, load_actor
 from models.people.outbox import enqueue_letters
 from models.people.queries.members import list_other_people, map_unit_codes
 from models.scoring import access
@@ -57,7 +57,7 @@ def apply_correction(
     one. Refuses: NotForYou, NotYourCluster, NoReopening, OtherOfficeNeeded.
     """
     period, today = (
-        access.lock_period_with_right(session, me, period_id, Right.SEE_BOARD),
+        stage_changes.lock_period_to_answer(session, me, period_id, now),
         local_date(now),
     )
     request = waiting_reopening(session, period_id)

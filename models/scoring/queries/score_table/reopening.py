@@ -7,8 +7,9 @@ from sqlalchemy import and_, or_
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor, Right, list_own_unit_ids, load_actor, may
-from models.people.queries.consent import has_other_people
+from models.people.queries.consent import has_other_people, list_second_offices
 from models.people.queries.members import MemberUnit, joined_people, member_units
+from models.people.refusals import NotForYou
 from models.people.tables import Office
 from models.scoring.queries.score_table.scores import TableCorrection
 from models.scoring.rules.stages import Stage
@@ -49,18 +50,16 @@ def waiting_reopening(session: Session, period_id: int) -> Reopening | None:
 def list_confirming_units(
     session: Session, period: Period, asker: Actor, unit_id: int | None, today: date
 ) -> list[MemberUnit]:
-    """List the units that can confirm a request; `unit_id` is the unit whose points it changes.
+    """List the second offices of a request; `unit_id` is the unit whose points it changes.
 
-    They hold an office, and the asker does not speak for them. The points of the asker's own unit
-    need the deputy or the next head, as their appraisal does.
+    The head in office is one only for her predecessor.
     """
     own = list_own_unit_ids(asker, period.cluster_id)
-    units = [unit for unit in member_units(session, period.cluster_id, today) if unit.offices]
+    is_own = unit_id in own
     if not _has_handed_over(asker, period):
-        units = [unit for unit in units if Office.HEAD not in unit.offices]
-    if unit_id in own:
-        units = [unit for unit in units if unit.offices != {Office.SECRETARY}]
-    return [unit for unit in units if unit.unit_id not in own]
+        members = member_units(session, period.cluster_id, today)
+        own |= {unit.unit_id for unit in members if Office.HEAD in unit.offices}
+    return list_second_offices(session, period.cluster_id, own, today, is_about_own_points=is_own)
 
 
 def _has_handed_over(asker: Actor, period: Period) -> bool:
@@ -110,6 +109,15 @@ def may_confirm(
     unit_id = session.get_one(Sheet, request.sheet_id).unit_id if request.sheet_id else None
     units = list_confirming_units(session, period, asker, unit_id, today)
     return any(unit.unit_id in mine for unit in units)
+
+
+def require_say_in_request(session: Session, me: Actor, period: Period, today: date) -> None:
+    """Raise NotForYou unless the actor holds an office, or stands in for the second one."""
+    if any(seat.offices for seat in me.seats if seat.cluster_id == period.cluster_id):
+        return
+    request = waiting_reopening(session, period.id)
+    if request is None or not may_confirm(session, me, period, request, today):
+        raise NotForYou
 
 
 def list_corrections(session: Session, period_id: int) -> tuple[TableCorrection, ...]:

@@ -4,10 +4,9 @@ from datetime import datetime
 
 from sqlmodel import Session
 
-from models.people.access import Actor, Right
-from models.scoring import access
+from models.people.access import Actor
 from models.scoring.actions.score_table.correcting import apply_correction
-from models.scoring.actions.stage_changes import mark_published
+from models.scoring.actions.stage_changes import lock_period_to_answer, mark_published
 from models.scoring.rules.stages import Stage, TableApproval
 from models.voting.queries.score_table_votes import find_approval
 
@@ -19,7 +18,7 @@ def confirm_correction(
 
     Who, when and refusals: as `apply_correction`.
     """
-    period = access.lock_period_with_right(session, me, period_id, Right.SEE_BOARD)
+    period = lock_period_to_answer(session, me, period_id, now)
     was_published = period.stage is Stage.PUBLISHED
     apply_correction(session, me, period_id, request_id, now)
     if was_published and find_approval(session, period) is TableApproval.NONE:
