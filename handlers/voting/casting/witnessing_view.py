@@ -94,6 +94,10 @@ def render_witness_request(
         if all(hand_list.is_counted for hand_list in lists)
         else t("If nobody confirms within 5 minutes, the chair may count without that.")
     )
+    if all(hand_list.replaces_result for hand_list in lists):
+        notice = t(
+            "A new vote counts only once another unit confirms the list, or all vote themselves."
+        )
     question = (
         t("Is that what you saw in the hall, and what the papers say?")
         if any(hand_list.written for hand_list in lists)

@@ -31,7 +31,7 @@ def preview_reopening(turn: Turn, meeting_id: int) -> Screen:
         t("Reopen the meeting"),
         meeting.title,
         consequences=[
-            t("The meeting goes on with the units that were present"),
+            t("The roll is called again before the meeting goes on"),
             *(describe_unfinished_step(turn.session, conference, x.kind, t) for x in unfinished),
             t(
                 "The minutes note the closing at %(time)s and the reopening",

@@ -161,6 +161,10 @@ def _explain_missing(state: VoteBoard, t: Translator) -> Markup:
 
 
 def _explain_notice(hand_list: HandList, now: datetime, t: Translator) -> Markup:
+    if hand_list.replaces_result:
+        return t(
+            "A new vote counts only once another unit confirms the list, or all vote themselves."
+        )
     ends_at = hand_list.notice_ends_at
     if ends_at is None or ends_at <= now:
         return t("Nobody has confirmed the list. If you count now, the minutes will say so.")

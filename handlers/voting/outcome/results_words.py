@@ -26,7 +26,7 @@ from models.voting.rules.motion import (
     VotingForm,
 )
 from models.voting.rules.tally import Count, Need, quorum_needed
-from models.voting.tables import DENIED, DEPENDED, RESTORED, MotionState
+from models.voting.tables import DENIED, DEPENDED, NO_WITNESS, RESTORED, MotionState
 
 # -- results numbers ------------------------------------------------------------------------------
 # The basis of a result: turnout, thresholds and tie-breaks.
@@ -201,22 +201,6 @@ def describe_outcome(result: Result, t: Translator) -> Markup:
 def explain_void(result: Result, t: Translator) -> Markup:
     """Explain why a vote has no result."""
     reason = result.void_why
-    if reason == "no_quorum":
-        return t(
-            "The vote is void: fewer than %(share)s of the units took part. Nothing that was cast "
-            "has been opened.",
-            share=format_share(*result.terms.quorum),
-        )
-    if reason == "key_lost":
-        return t(
-            "The vote is void: the key that the envelopes were sealed with is gone, so they cannot "
-            "be opened. The vote has to be held again."
-        )
-    if reason == RESTORED:
-        return t(
-            "The vote is void: the bot's data were restored from a backup, which never holds the "
-            "keys of secret ballots. The vote has to be held again."
-        )
     if reason.startswith(DENIED):
         return t(
             "The provisional result is annulled: %(units)s called the list of hands wrong. This "
@@ -228,6 +212,24 @@ def explain_void(result: Result, t: Translator) -> Markup:
             "The vote is void: it rested on a show of hands that was annulled. It has to be held "
             "again."
         )
+    explanations = {
+        "no_quorum": t(
+            "The vote is void: fewer than %(share)s of the units took part. Nothing that was cast "
+            "has been opened.",
+            share=format_share(*result.terms.quorum),
+        ),
+        NO_WITNESS: t("The new vote is void: no other unit confirmed the votes that were entered."),
+        "key_lost": t(
+            "The vote is void: the key that the envelopes were sealed with is gone, so they cannot "
+            "be opened. The vote has to be held again."
+        ),
+        RESTORED: t(
+            "The vote is void: the bot's data were restored from a backup, which never holds the "
+            "keys of secret ballots. The vote has to be held again."
+        ),
+    }
+    if reason in explanations:
+        return explanations[reason]
     head_reason = reason.removeprefix(BY_HEAD)
     head = office_name(Office.HEAD, result.cluster_kind, t)
     return t("%(head)s declared the vote void. Reason: %(why)s", head=head, why=head_reason)

@@ -372,7 +372,9 @@ def _describe_attendance(unit: RollUnit, state: Minutes, t: Translator) -> str:
         if stay.span.until is None:
             continue
         left = format_hour(stay.span.until, roll, t)
-        if following is None:
+        if following is None and unit.left_at_closing:
+            remarks.append(t("present until the closing at %(when)s", when=left))
+        elif following is None:
             remarks.append(t("left early, at %(when)s", when=left))
         elif (back := format_hour(following.span.since, roll, t)) != left:
             remarks.append(t("away %(since)s–%(until)s", since=left, until=back))

@@ -314,7 +314,7 @@ def end_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) -> 
 
 
 def resume_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) -> None:
-    """Let a closed meeting go on with the attendance that it had; its minutes say so.
+    """Let a closed meeting go on, beginning with a new roll call; its minutes say so.
 
     Who: the cluster's head. When: on the day of its closing. What the closing published or
     recorded stays. Repeating it changes nothing. Refuses: NotForYou, NotYourCluster,
@@ -326,6 +326,8 @@ def resume_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) 
     if not can_reopen(meeting.closed_at, now):
         raise ReopeningTooLate
     log_meeting_change(session, me, meeting, REOPENED, now, old=meeting.closed_at.isoformat())
+    for stay in list_stays(session, meeting.id):
+        stay.left_at = stay.left_at or meeting.closed_at
     meeting.closed_at = None
     _mark_window(session, me, meeting)
     recheck_reminders(session, meeting.cluster_id, now)

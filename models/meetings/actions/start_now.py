@@ -6,6 +6,7 @@ from sqlmodel import Session
 
 from models.meetings.actions.meeting import create_draft, find_meeting_year, log_meeting_change
 from models.meetings.actions.rollcall import (
+    begin_stay,
     list_stays,
     lock_ongoing_meeting,
     mark_unit_present,
@@ -72,10 +73,13 @@ def mark_all_units_present(session: Session, me: Actor, meeting_id: int, now: da
     Who: the head, who opens the roll call with it; after that the secretary too. Refuses: what
     `open_roll` and `mark_unit_present` refuse.
     """
-    lock_ongoing_meeting(session, me, meeting_id, Right.REMIND)
+    meeting = lock_ongoing_meeting(session, me, meeting_id, Right.REMIND)
     attendance = load_roll_call(session, me, meeting_id, local_date(now))
     if attendance.opened_at is None:
         open_roll(session, me, meeting_id, None, now)
     for unit in attendance.units:
-        if unit.is_expected:
+        if unit.left_at_closing:
+            names = unit.stays[-1].name
+            begin_stay(session, me, meeting, unit.unit_id, len(unit.stays), names, now, own=False)
+        elif unit.is_expected:
             mark_unit_present(session, me, meeting_id, unit.unit_id, 0, now)

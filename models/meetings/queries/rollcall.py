@@ -1,15 +1,16 @@
 """Load a meeting's roll call: each unit's attendance, and the quorum."""
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime
 from functools import cached_property
 
 from sqlalchemy import ColumnElement, Date, bindparam
-from sqlmodel import Session, col
+from sqlmodel import Session, col, select
 
 from models.meetings.refusals import MeetingNotCalled
 from models.meetings.rules import (
+    REOPENED,
     Quorum,
     Span,
     is_among_guests,
@@ -23,6 +24,7 @@ from models.people.access import Actor, Right, has_right
 from models.people.queries.members import Speaker, list_representatives, unit_names
 from models.people.refusals import NotYourCluster
 from models.people.tables import Membership, Role, valid_on
+from models.shared.audit import Audit
 from models.shared.dates import local_date
 from models.shared.tables import fetch_prepared, same_fields, select_columns
 
@@ -60,11 +62,13 @@ class RollUnit:
     stays: tuple[Stay, ...]
     late: int
     """The whole minutes by which the unit's first arrival was late."""
+    left_at_closing: bool = False
+    """It stayed until the meeting was closed, and has not been noted since its reopening."""
 
     @property
     def is_expected(self) -> bool:
-        """Whether it has neither come yet nor excused itself."""
-        return not self.stays and self.reply is not Reply.EXCUSED
+        """Whether it has yet to come, or to come back after a reopening, and is not excused."""
+        return self.left_at_closing or (not self.stays and self.reply is not Reply.EXCUSED)
 
     @property
     def here(self) -> Stay | None:
@@ -244,7 +248,7 @@ def list_roll_units(session: Session, meeting: Meeting, today: date) -> tuple[Ro
     stays: dict[int, list[Presence]] = {}
     for row in session.scalars(_STAYS, {"meeting": meeting.id}).all() if called else ():
         stays.setdefault(row.unit_id, []).append(row)
-    return tuple(
+    units = tuple(
         _unit(
             invitee,
             names.get(invitee.unit_id, ("", "")),
@@ -255,6 +259,22 @@ def list_roll_units(session: Session, meeting: Meeting, today: date) -> tuple[Ro
         )
         for invitee in invited.values()
     )
+    if all(unit.here for unit in units if unit.stays):
+        return units
+    closings = {closed_at for closed_at, _ in list_reopenings(session, meeting.id)}
+    return tuple(
+        replace(unit, left_at_closing=unit.stays[-1].span.until in closings) if unit.stays else unit
+        for unit in units
+    )
+
+
+def list_reopenings(
+    session: Session, meeting_id: int, until: datetime = _END_OF_TIME
+) -> tuple[tuple[datetime, datetime], ...]:
+    """List when a meeting was closed and when it went on again, for each time that it did."""
+    query = select(Audit).filter_by(thing=f"meeting:{meeting_id}", verb=REOPENED)
+    entries = session.exec(query.where(Audit.at <= until).order_by(col(Audit.id)))
+    return tuple((datetime.fromisoformat(entry.old), entry.at) for entry in entries)
 
 
 def _by_unit(people: Iterable[Speaker]) -> Mapping[int | None, list[Speaker]]:

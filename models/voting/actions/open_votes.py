@@ -28,6 +28,7 @@ from models.shared.topic_names import (
     turnout_topic,
 )
 from models.voting.actions.vote_messages import (
+    keep_hand_messages,
     make_checkpoint_params,
     make_result_params,
     outdate_opening_letters,
@@ -231,6 +232,7 @@ def declare_void(
     Deletes the envelopes unopened, writes the record and tells everybody.
     """
     session.execute(delete(Envelope).where(col(Envelope.motion_id) == motion.id))
+    keep_hand_messages(session, motion, result_readers(session, motion, now))
     record_void(session, motion, why, now, me)
     announce_result(session, motion, now)
 

@@ -31,8 +31,9 @@ from models.shared.topic_names import (
     person_topic,
     turnout_topic,
 )
-from models.voting.actions.vote_messages import make_hands_params
+from models.voting.actions.vote_messages import keep_hand_messages, make_hands_params
 from models.voting.actions.witnessing import withdraw_request
+from models.voting.queries.corrections import HAND_ENTERED
 from models.voting.queries.motion import (
     check_open,
     find_units_that_voted,
@@ -90,6 +91,8 @@ def enter_hand(
     wanted = None if marks is None else list(marks)
     if wanted == (vote.marks if vote else None):
         return
+    if vote is not None:
+        _keep_earlier_message(session, motion, unit_id, now)
     if wanted is None:
         session.delete(vote)
     elif unit_id in _find_present(session, motion, now):
@@ -174,6 +177,7 @@ def _remove_hands_of_absent(
     for motion in session.exec(open_motions).all():
         vote = session.get(OpenVote, (motion.id, unit_id), populate_existing=True)
         if vote and vote.hand and unit_id not in _find_present(session, motion, now):
+            _keep_earlier_message(session, motion, unit_id, now)
             session.delete(vote)
             elector = session.get_one(Elector, (motion.id, unit_id))
             _log_change(session, me, motion, [elector], None, now)
@@ -253,12 +257,19 @@ def _log_change(
     """Log changed hands. The list needs a new request for its count, and the units need time."""
     facts = {"person_id": me.person_id, "cluster_id": motion.cluster_id, "new": marks}
     lines = [facts | {"unit_id": elector.unit_id} for elector in electors]
-    note_all(session, now, "hand-entered", f"motion:{motion.id}", lines)
+    note_all(session, now, HAND_ENTERED, f"motion:{motion.id}", lines)
     withdraw_request(session, motion.id)
     if marks is None:
         _tell_of_removal(session, me, motion, electors[0].unit_id, now)
     elif any(elector.person_id not in (None, me.person_id) for elector in electors):
         leave_time_to_replace(session, me, motion, now)
+
+
+def _keep_earlier_message(session: Session, motion: Motion, unit_id: int, now: datetime) -> None:
+    people = list_reachable_people(
+        session, motion.cluster_id, frozenset({unit_id}), local_date(now)
+    )
+    keep_hand_messages(session, motion, people)
 
 
 def _tell_of_removal(

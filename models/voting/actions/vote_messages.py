@@ -1,6 +1,6 @@
 """At a meeting, a member has one message about votes opened together; later letters edit it."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -112,6 +112,18 @@ def make_hands_params(session: Session, motion: Motion, *, warns: bool) -> dict[
     edits_within = timedelta() if leads_to_ballot else _WARNING_EDITS_WITHIN
     thread = _name_thread(session, motion, edits_within=edits_within)
     return thread and {**thread, "warns": warns}
+
+
+def keep_hand_messages(session: Session, motion: Motion, people: Collection[int]) -> None:
+    """Take these people's sent messages about their hands out of the thread, so that they stay."""
+    sent = select(Letter).where(
+        col(Letter.person_id).in_(people),
+        Letter.kind == "hands-entered",
+        col(Letter.message_id).is_not(None),
+        col(Letter.params)["agenda"].as_integer() == motion.session_id,
+    )
+    for letter in session.exec(sent).all():
+        letter.params = {key: value for key, value in letter.params.items() if key != "thread"}
 
 
 def make_result_params(session: Session, motion: Motion) -> dict[str, Any]:

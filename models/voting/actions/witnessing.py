@@ -25,6 +25,7 @@ from models.voting.actions.corrections.denied_hands import annul_denied_vote, ma
 from models.voting.actions.counting import close_early
 from models.voting.actions.open_votes import invalidate_motion_screens
 from models.voting.actions.vote_messages import (
+    keep_hand_messages,
     make_hands_params,
     outdate_result_letters,
     outdate_witness_requests,
@@ -45,6 +46,7 @@ from models.voting.queries.witnessing import (
     list_counted_lists,
     list_hand_lists,
     load_hand_list,
+    was_in_room,
 )
 from models.voting.refusals import (
     HandsChanged,
@@ -134,6 +136,7 @@ def _ask_for_witness(session: Session, me: Actor, motions: Sequence[Motion], now
     readers = {person for hand_list in lists for person in hand_list.witnesses.values()}
     if motions[0].state is MotionState.OPEN:
         readers.update(list_reachable_people(session, cluster_id, units, local_date(now)))
+        keep_hand_messages(session, motions[-1], readers)  # a settled request names no hand
         thread = make_hands_params(session, motions[-1], warns=False)
     else:  # the units' other people have had the results; an edit of those would make no sound
         rolls = (elector for motion in motions for elector in list_roll(session, motion.id))
@@ -292,7 +295,7 @@ def find_list_to_deny(
     """Return a counted vote's list if disputing this unit's hand would annul its result."""
     hand_list = load_hand_list(session, motion, now)
     can_deny = hand_list and unit_id in hand_list.provisional and may_deny(me, hand_list)
-    return hand_list if can_deny else None
+    return hand_list if can_deny and was_in_room(session, me, motion, unit_id) else None
 
 
 def dispute_hand(
@@ -300,7 +303,7 @@ def dispute_hand(
 ) -> None:
     """Put on record that a unit did not vote as it was entered.
 
-    A final result stands. A provisional one is annulled: the unit had no time to replace its hand.
+    A final result stands. A provisional one is annulled if the actor was in the room.
     `answer` is the key of what the unit says that it voted for, if it says so.
 
     Who: anybody who speaks for the unit. When: after the count, until its minutes are issued. Does:

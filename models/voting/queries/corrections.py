@@ -9,6 +9,7 @@ from models.elections.queries.election import OFFICE_OF, find_term_of_vote
 from models.honours.queries.honour_list import is_about_honour
 from models.honours.queries.honours import GONE, list_proposals, read_votes, votes_of_year
 from models.honours.tables import HonourProposal, HonourState
+from models.shared.audit import Audit
 from models.voting.queries.motion import find_units_that_voted, list_roll
 from models.voting.rules.conference import StepKind, classify_motion
 from models.voting.rules.corrections import can_be_foreseen
@@ -18,12 +19,13 @@ from models.voting.tables import (
     RESTORED,
     Motion,
     MotionState,
-    PaperCount,
     ReviewSession,
     is_revote_of,
     is_set_aside,
 )
 
+HAND_ENTERED, PAPER_COUNTED = "hand-entered", "paper-counted"
+"""The audit log's verbs for any change of a hand, and for a teller's count."""
 _REMINDED_FOR = timedelta(days=14)
 """How long a new vote that came to nothing stays the head's task."""
 
@@ -140,7 +142,10 @@ def is_outcome_foreseeable(session: Session, motion: Motion) -> bool:
     """Tell whether the head could know by now how an open vote will end."""
     if motion.void_why == RESTORED:  # it can never be counted
         return False
+    # The log also has the hands and counts that were removed, which the head has seen all the same.
+    logged = select(Audit.unit_id).filter_by(thing=f"motion:{motion.id}")
     if motion.form is VotingForm.PAPER:
-        return session.exec(select(PaperCount).filter_by(motion_id=motion.id)).first() is not None
-    cast = len(find_units_that_voted(session, [motion.id])[motion.id])
+        return bool(session.exec(logged.filter_by(verb=PAPER_COUNTED)).all())
+    entered = logged.filter_by(verb=HAND_ENTERED)
+    cast = len({*find_units_that_voted(session, [motion.id])[motion.id], *session.exec(entered)})
     return can_be_foreseen(read_terms(motion.terms), len(list_roll(session, motion.id)), cast)

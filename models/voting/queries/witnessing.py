@@ -2,7 +2,8 @@
 
 A hand that was entered for another unit that has a voter is *provisional*, and so is a written
 opinion of a unit that has one. A vote with such entries has a final result only after a witness
-has confirmed the list, or after a notice period.
+has confirmed the list, or after a notice period. A vote that replaces a result always needs the
+witness, also for units without a voter.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -12,6 +13,8 @@ from typing import NamedTuple
 
 from sqlmodel import Session, col, select
 
+from models.meetings.rules import is_among_guests
+from models.meetings.tables import Presence
 from models.people.access import Actor, list_own_unit_ids
 from models.people.queries.members import map_unit_codes
 from models.record.rules import hash_value
@@ -73,6 +76,8 @@ class HandList:
     """The vote has a provisional result, so the list can no longer change."""
     subjects: frozenset[int] = frozenset()
     """The units that the vote is about, or that stand in it."""
+    replaces_result: bool = False
+    """The vote puts a decided question again, so no notice period can stand in for a witness."""
 
     @property
     def awaits_witness(self) -> bool:
@@ -81,8 +86,8 @@ class HandList:
 
     @property
     def notice_ends_at(self) -> datetime | None:
-        """From when on the head may go on without a witness."""
-        return self.asked_at + NOTICE if self.asked_at else None
+        """From when on the head may go on without a witness, if she ever may."""
+        return self.asked_at + NOTICE if self.asked_at and not self.replaces_result else None
 
     def is_notice_over(self, now: datetime) -> bool:
         """Say whether the head may go on without a witness."""
@@ -127,6 +132,10 @@ def load_hand_list(session: Session, motion: Motion, now: datetime) -> HandList 
         ]
     list_hash = hash_value(listed)
     objectors = select(HandDispute.unit_id).filter_by(motion_id=motion.id, list_hash=list_hash)
+    earlier = session.get(Motion, motion.replaces_id) if motion.replaces_id else None
+    replaces_result = not is_counted and earlier is not None and earlier.state is MotionState.CLOSED
+    has_other_voters = any(codes[unit] not in entering_codes for unit in voters)
+    to_witness = {*codes} if replaces_result and has_other_voters else {*voters}
     return HandList(
         motion_id=motion.id,
         session_id=motion.session_id,
@@ -142,8 +151,8 @@ def load_hand_list(session: Session, motion: Motion, now: datetime) -> HandList 
         provisional=frozenset(
             vote.unit_id
             for vote, hand in hands
-            if vote.unit_id in voters and codes[vote.unit_id] != hand["unit"]
-        ).union(written.keys() & voters.keys()),
+            if vote.unit_id in to_witness and codes[vote.unit_id] != hand["unit"]
+        ).union(written.keys() & to_witness),
         entering_units=frozenset(unit for unit in codes if codes[unit] in entering_codes),
         witnesses={
             unit: person
@@ -157,6 +166,7 @@ def load_hand_list(session: Session, motion: Motion, now: datetime) -> HandList 
         objectors=tuple(sorted(session.exec(objectors))),
         is_counted=is_counted,
         subjects=list_unit_ids_on_ballot(motion),
+        replaces_result=replaces_result,
     )
 
 
@@ -169,6 +179,23 @@ def _find_voters_in_room(
     if agenda.meeting_id is None or not present:
         return frozenset()
     return present.difference(map_stays_of_others(session, agenda.meeting_id, voters, at))
+
+
+def was_in_room(session: Session, me: Actor, motion: Motion, unit_id: int) -> bool:
+    """Say whether somebody attended a counted vote for a unit: as its voter, or by name."""
+    meeting_id = session.get_one(ReviewSession, motion.session_id).meeting_id
+    stays = (
+        select(Presence)
+        .filter_by(meeting_id=meeting_id, unit_id=unit_id)
+        .where(col(Presence.came_at) <= motion.closed_at)
+        .where(col(Presence.left_at).is_(None) | (col(Presence.left_at) >= motion.opened_at))
+    )
+    is_voter = session.get_one(Elector, (motion.id, unit_id)).person_id == me.person_id
+    return any(
+        stay.person_id == me.person_id
+        or (is_among_guests(me.name, stay.name) if stay.name else is_voter)
+        for stay in session.exec(stays).all()
+    )
 
 
 def list_hand_lists(session: Session, session_id: int, now: datetime) -> list[HandList]:

@@ -264,7 +264,8 @@ def _is_undecided(motion: Motion, among: Sequence[Motion]) -> bool:
 
 
 def _had_quorum(_session: Session, conference: Conference, _step: Step) -> bool:
-    came = sum(bool(unit.stays) for unit in conference.units)
+    is_over = conference.meeting.closed_at is not None
+    came = sum(is_over or not unit.left_at_closing for unit in conference.units if unit.stays)
     return came >= max(conference.quorum.needed, 1)
 
 

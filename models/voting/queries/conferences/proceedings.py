@@ -4,15 +4,14 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from sqlmodel import Session, col, select
+from sqlmodel import Session, select
 
 from models.elections.queries.election import OFFICE_OF
 from models.honours.queries.honours import GONE, list_proposals
-from models.meetings.rules import REOPENED
+from models.meetings.queries.rollcall import list_reopenings
 from models.meetings.tables import Meeting
 from models.people.tables import Office
 from models.scoring.tables import TableVersion
-from models.shared.audit import Audit
 from models.voting.queries.conferences.conference import (
     Conference,
     find_won_elections,
@@ -73,16 +72,8 @@ def read_proceedings(session: Session, meeting_id: int, until: datetime) -> Proc
         len(units),
         *_divide_offices(session, conference, until),
         later_honours=_list_later_honours(session, meeting),
-        reopenings=_list_reopenings(session, meeting_id, until),
+        reopenings=list_reopenings(session, meeting_id, until),
     )
-
-
-def _list_reopenings(
-    session: Session, meeting_id: int, until: datetime
-) -> tuple[tuple[datetime, datetime], ...]:
-    query = select(Audit).filter_by(thing=f"meeting:{meeting_id}", verb=REOPENED)
-    entries = session.exec(query.where(Audit.at <= until).order_by(col(Audit.id)))
-    return tuple((datetime.fromisoformat(entry.old), entry.at) for entry in entries)
 
 
 def _list_later_honours(session: Session, meeting: Meeting) -> tuple[tuple[int, str], ...]:
