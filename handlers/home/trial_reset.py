@@ -34,7 +34,7 @@ def preview_restart(turn: Turn, cluster_id: int) -> Screen:
         consequences=(
             open_vote or None,
             t(
-                "All work goes to the archive. Sheets handed in: %(sheets)s, votes: %(votes)s, "
+                "All work goes to the archive. Sheets begun: %(sheets)s, votes: %(votes)s, "
                 "meetings: %(meetings)s.",
                 sheets=trial.sheets,
                 votes=trial.votes,

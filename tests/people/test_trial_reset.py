@@ -16,9 +16,10 @@ from models.people.queries.members import member_units
 from models.people.refusals import ConsentNeeded, NotForYou, NotYourCluster, NotYoursToConfirm
 from models.people.tables import Cluster, ConsentRequest, Office
 from models.record.tables import RecordEntry
-from models.scoring.tables import Period
+from models.scoring.tables import Entry, Period
 from models.voting.actions.units import trial_reset
 from models.voting.actions.units.consent import give_consent
+from models.voting.queries.units.trial_reset import load_trial
 from models.voting.refusals import NoLongerATrial, TrialIsVoting
 from models.voting.rules.motion import MotionKind
 from models.year.tables import CalendarStep
@@ -27,6 +28,7 @@ from tests.elections.election_helpers import Elections
 from tests.people.consents import actor, do_with_consent, invite, seat, use
 from tests.people.units_helpers import ADD, RENAME, Units
 from tests.record.record_helpers import add, exported
+from tests.scoring.way import PeriodDriver
 from tests.voting.sessions import SessionDriver
 
 NEXT = f"{CLUSTER}-2"
@@ -173,3 +175,20 @@ async def test_codes_names_and_the_guard_of_seats_go_on_and_the_archive_can_be_o
     stage.do(lambda session: set_archived(session, trial_id, stage.clock(), archived=False))
 
     assert {held_seat.cluster_id for held_seat in actor(head).seats} == {trial_id, units.cluster_id}
+
+
+async def test_another_units_unfinished_sheet_is_counted_and_needs_consent(either_stage):
+    stage, units = either_stage, Units(either_stage)
+    member, way = actor(await stage.joins("Kho bạc")), PeriodDriver(stage)
+
+    def count_work(session):
+        trial = load_trial(session, units.head(session), units.cluster_id, stage.clock())
+        return trial.sheets, len(trial.consenting_units)
+
+    assert stage.do(count_work) == (0, 0)
+    entry = Entry(
+        sheet_id=way.sheet_of("Kho bạc"), code="I.1.1", by=member.person_id, at=stage.clock()
+    )
+    stage.do(lambda session: session.add(entry))
+
+    assert stage.do(count_work) == (1, 1)

@@ -15,7 +15,7 @@ from models.people.queries.consent import list_past_holders
 from models.people.queries.members import member_units
 from models.pledges.tables import Agreement, AgreementWord
 from models.record.tables import RecordEntry
-from models.scoring.tables import Period, Sheet, SheetState
+from models.scoring.tables import Entry, Period, Sheet, SheetState
 from models.shared.dates import local_date
 from models.shared.issued_papers import PaperEdition
 from models.voting.refusals import NoLongerATrial
@@ -32,7 +32,7 @@ class Trial:
     """What starting again would put into the archive."""
 
     sheets: int
-    """The sheets that were handed in."""
+    """The sheets that were handed in or have an answer."""
     votes: int
     meetings: int
     is_dossier_sent: bool
@@ -46,10 +46,11 @@ def load_trial(session: Session, me: Actor, cluster_id: int, now: datetime) -> T
     """Count the cluster's work so far. Raises NotForYou, NotYourCluster, NoLongerATrial."""
     access.require(me, cluster_id, Right.RUN)
     _require_recent(session, cluster_id, now)
-    handed_in = session.exec(
+    has_answer = select(Entry.sheet_id).where(Entry.sheet_id == Sheet.id).exists()
+    begun = session.exec(
         select(Sheet.unit_id)
         .join(Period, col(Period.id) == Sheet.period_id)
-        .where(Period.cluster_id == cluster_id, Sheet.state != SheetState.DRAFT)
+        .where(Period.cluster_id == cluster_id, (col(Sheet.state) != SheetState.DRAFT) | has_answer)
     ).all()
     signed = session.exec(
         select(AgreementWord.unit_id)
@@ -65,10 +66,10 @@ def load_trial(session: Session, me: Actor, cluster_id: int, now: datetime) -> T
         or _count(session, PaperEdition, col(PaperEdition.subject).like(f"dossier:{cluster_id}:%"))
     )
     joined = _list_other_joined_units(session, me, cluster_id, now)
-    others_worked = bool(votes or {*handed_in, *signed} - access.list_own_unit_ids(me, cluster_id))
+    others_worked = bool(votes or {*begun, *signed} - access.list_own_unit_ids(me, cluster_id))
     needs_consent = is_dossier_sent or (bool(joined) and others_worked)
     return Trial(
-        sheets=len(handed_in),
+        sheets=len(begun),
         votes=len(votes),
         meetings=_count(session, Meeting, Meeting.cluster_id == cluster_id),
         is_dossier_sent=is_dossier_sent,
