@@ -44,7 +44,8 @@ def render_proposal(
     if may_run and proposal.state in LIVE:
         label = t("🏅 Record the decision")
         main = ((button(label, "honours.decision", proposal_id, style="primary"),),)
-        links.append(button(t("✖️ Not awarded"), "honours.refused", proposal_id))
+        if proposal.state is HonourState.FORWARDED:
+            links.append(button(t("✖️ Not awarded"), "honours.refused", proposal_id))
         links.append(button(t("↩️ Withdraw the proposal"), "honours.back", proposal_id))
     if may_run:
         links.append(

@@ -51,3 +51,7 @@ class DecisionNeeded(Refusal):
 
 class HonourSettled(Refusal):
     words = "What came of this proposal is recorded already and stays as it is."
+
+
+class ProposalNotSent(Refusal):
+    words = "The dossier with this proposal has not been sent, so it cannot have been refused."

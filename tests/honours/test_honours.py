@@ -12,7 +12,13 @@ from models.criteria.tables import CriteriaSet
 from models.honours.actions import honours as act
 from models.honours.queries.honours import unit_history, year_honours
 from models.honours.queries.proposed import voted_honours
-from models.honours.refusals import BallotNeeded, DecisionNeeded, HonourSettled, UnitIneligible
+from models.honours.refusals import (
+    BallotNeeded,
+    DecisionNeeded,
+    HonourSettled,
+    ProposalNotSent,
+    UnitIneligible,
+)
 from models.honours.rules.honours import Why
 from models.honours.tables import HonourProposal, HonourQuota, HonourState
 from models.people.refusals import NotForYou, NotYourCluster
@@ -139,6 +145,9 @@ async def test_a_proposal_ends_with_a_reason(stage):
     assert "Ghi quyết định" not in " ".join(head.buttons)
     await stage.settle()
     assert any("đã được rút" in text for text in other.texts)
+    await presses(head, f"honours.proposal:{honours.proposal('Ngân hàng').id}")
+    assert "✖️ Không được xét tặng" not in head.buttons
+    honours.by(act.forward_proposals, honours.cluster_id, 2026, date(2026, 11, 9))
     await presses(head, f"honours.proposal:{honours.proposal('Ngân hàng').id}")
     await head.tap("✖️ Không được xét tặng")
     await head.enter("Không đủ tiêu chuẩn")
@@ -493,6 +502,7 @@ def test_an_award_decision_is_recorded_once(flat):
                        (act.record_award_refusal, ("Nhầm đơn vị",))):  # fmt: skip
         with pytest.raises(HonourSettled):
             honours.by(verb, first, *args)
+    honours.by(act.forward_proposals, honours.cluster_id, 2026, date(2026, 11, 9))
     for verb in (act.withdraw_proposal, act.record_award_refusal):
         with pytest.raises(ReasonNeeded):
             honours.by(verb, second, " ")
@@ -501,7 +511,7 @@ def test_an_award_decision_is_recorded_once(flat):
         honours.by(act.record_award, second, DECISION)
 
     decided = [entry for entry in flat.rows(RecordEntry) if entry.kind == "honour-decided"]
-    assert len(decided) == 2
+    assert len(decided) == 4  # the award, two sendings and the refusal
     assert '"number":"231/QĐ-TTg"' in decided[0].body
     assert "nhật ký" in checked(flat).lower()
 
@@ -633,6 +643,7 @@ def test_a_units_history_over_the_years(flat):
 async def test_a_reason_that_is_none_is_asked_for_without_talk_of_mending(stage):
     honours = Honours(stage, TWO).all_voted()
     head = await stage.head()
+    honours.by(act.forward_proposals, honours.cluster_id, 2026, date(2026, 11, 9))
     await presses(head, f"honours.refused:{honours.proposal('Cục Thuế').id}")
     await head.send("-1")
 
@@ -655,3 +666,18 @@ async def test_a_typed_day_of_the_dossier_is_read_back_before_it_is_recorded(sta
     assert honours.proposal("Cục Thuế").decided_on == date(2026, 11, 8)
     await head.tap_data(f"honours.sent:{key}:20261108x")
     assert honours.proposal("Cục Thuế").decided_on == date(2026, 11, 8)
+
+
+def test_only_a_sent_proposal_is_refused_and_unsending_takes_that_back(flat):
+    honours = Honours(flat, TWO)
+    honours.voted("Cục Thuế", FLAG)
+    refusal = (act.record_award_refusal, honours.proposal("Cục Thuế").id, "Không đủ tiêu chuẩn")
+    with pytest.raises(ProposalNotSent):
+        honours.by(*refusal)
+    honours.by(act.forward_proposals, honours.cluster_id, 2026, date(2026, 11, 9))
+    honours.by(*refusal)
+    assert honours.proposal("Cục Thuế").state is HonourState.NOT_AWARDED
+
+    honours.by(act.undo_forwarding, honours.cluster_id, 2026)
+
+    assert honours.proposal("Cục Thuế").state is HonourState.PROPOSED

@@ -23,7 +23,13 @@ from models.honours.queries.honours import (
     read_votes,
     votes_of_year,
 )
-from models.honours.refusals import BallotNeeded, DecisionNeeded, HonourSettled, UnitIneligible
+from models.honours.refusals import (
+    BallotNeeded,
+    DecisionNeeded,
+    HonourSettled,
+    ProposalNotSent,
+    UnitIneligible,
+)
 from models.honours.rules.honours import BARRING, QUOTA_AT_MOST, judge_unit, strip_honour_prefix
 from models.honours.tables import HonourChoice, HonourProposal, HonourQuota, HonourState
 from models.people import access
@@ -332,6 +338,9 @@ def undo_forwarding(session: Session, me: Actor, cluster_id: int, year: int, now
         if row.state is HonourState.FORWARDED:
             row.decided_on = None
             _recorded(session, me, row, HonourState.PROPOSED, now)
+        elif row.state is HonourState.NOT_AWARDED:  # what was never sent was not refused either
+            row.why = ""
+            _decided(session, me, row, HonourState.PROPOSED, now)
 
 
 def record_award(
@@ -362,10 +371,12 @@ def record_award_refusal(
 ) -> None:
     """Record that the unit is not given the honour.
 
-    Who: the cluster's head. When: it is proposed or sent. Does: keeps the reason, tells the unit. A
+    Who: the cluster's head. When: it has been sent. Does: keeps the reason, tells the unit. A
     second time changes nothing. Refuses: NotForYou, NotYourCluster, HonourSettled, ReasonNeeded,
-    TextTooLong.
+    TextTooLong, ProposalNotSent.
     """
+    if proposal_for(session, me, proposal_id, Right.RUN, lock=True).state is HonourState.PROPOSED:
+        raise ProposalNotSent
     _end(session, me, proposal_id, why, HonourState.NOT_AWARDED, now)
 
 
