@@ -28,7 +28,7 @@ from handlers.dossier.cluster_report_scores import (
     write_scores_by_criteria_part,
 )
 from handlers.formatting import office_name
-from handlers.honours.honour_words import cite_vote, name_proposed_honour
+from handlers.honours.honour_words import cite_vote, name_proposed_honour, name_proposed_unit
 from handlers.i18n import Translator
 from handlers.year.report_names import format_report_subject
 from models.dossier.queries.cluster_report import ClusterReport, OfficeHolder
@@ -350,7 +350,8 @@ def format_proposal_lines(proposals: Sequence[ProposedHonour], t: Translator) ->
         units = []
         for proposal in group:
             votes = cite_vote(proposal.vote, t)
-            units.append(f"{proposal.unit_name} ({votes})" if votes else proposal.unit_name)
+            unit = name_proposed_unit(proposal, t)
+            units.append(f"{unit} ({votes})" if votes else unit)
         yield f"- {name}: {'; '.join(units)}."
 
 

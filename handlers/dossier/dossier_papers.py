@@ -21,7 +21,7 @@ from handlers.documents.paper.letterhead import (
 from handlers.documents.paper_content import Column, Official, to_paper_text
 from handlers.documents.stored_editions import cite_paper, describe_correction
 from handlers.dossier.cluster_report import format_proposal_lines
-from handlers.honours.honour_words import cite_vote, name_proposed_honour
+from handlers.honours.honour_words import cite_vote, name_proposed_honour, name_proposed_unit
 from handlers.i18n import Translator
 from handlers.scoring.papers import score_table_words
 from handlers.voting.papers.corrections import explain_withdrawal
@@ -120,7 +120,7 @@ def build_proposals_paper(
     rows = [
         [
             str(number),
-            proposal.unit_name,
+            name_proposed_unit(proposal, t),
             name_proposed_honour(proposal, t),
             str(ranks[proposal.unit_id] or score_table_words.NONE),
             score_table_words.format_points(points.get(proposal.unit_id), t),

@@ -101,3 +101,11 @@ def _explain_lost_vote(vote: Vote, t: Translator) -> Markup:
     if vote.votes >= vote.needed:
         return t("others had more votes")
     return t("the vote did not pass, %(needed)s votes were needed", needed=vote.needed)
+
+
+def name_proposed_unit(proposal: ProposedHonour, t: Translator) -> str:
+    """Name a proposed unit on paper, with the name under which it was voted on if that differs."""
+    if not proposal.voted_name:
+        return proposal.unit_name
+    names = {"unit": proposal.unit_name, "former": proposal.voted_name}
+    return t("%(unit)s, voted on as %(former)s", **names).unescape()

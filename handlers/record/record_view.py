@@ -45,6 +45,7 @@ def describe_milestone(entry: RecordEntryView, t: Translator) -> Markup:
         "table-published": t("Score table published, version %(n)s", n=number),
         "table-reopened": t("Score table reopened, version %(n)s", n=number),
         "voter-changed": t("Voter changed: %(unit)s", unit=title),
+        "unit-renamed": t("A unit was renamed: %(unit)s", unit=title),
         "unit-respelled": t("Spelling of a name corrected: %(unit)s", unit=title),
         "restarted": t("Started again after a trial, which is archived"),
         "voter-admitted": t("A unit joined during the vote: %(title)s", title=title),

@@ -9,16 +9,20 @@ from sqlalchemy import update
 
 from models.honours.tables import HonourProposal
 from models.meetings.actions import rollcall
+from models.people.rules.unit_change import ChangeKind, UnitRequest
 from models.people.tables import UnitName
 from models.scoring.actions import stage_changes as steps
+from models.shared.dates import local_date
 from models.shared.issued_papers import PaperEdition, PaperFile
 from models.voting.actions.score_table_votes import publish_table
+from models.voting.actions.units.membership import change_units
 from models.voting.tables import Motion
 from tests.documents.minutes.minutes_helpers import split_annex
 from tests.documents.papers import text_of
 from tests.documents.plain_papers_helpers import find_software_words
 from tests.honours.honours_helpers import FLAG
 from tests.late_starter.late_starter_helpers import read_word
+from tests.record.record_helpers import checked
 from tests.scoring.score_table.correcting_helpers import (
     DEPUTY,
     REASON,
@@ -186,3 +190,26 @@ async def test_a_corrected_submission_names_who_was_elected_again(stage):
 
     assert "Cục Hải quan Thanh Hóa được bầu làm Cụm trưởng. Lý do: Đưa nhầm" in submission
     assert "Kết luận: Các đơn vị bầu Cục Hải quan" in second_count
+
+
+async def test_the_dossier_gives_the_name_under_which_a_renamed_unit_was_voted_on(stage):
+    head, review = await stage.head(), Review(stage)
+    review.lock()
+    review.voted("Kho bạc", FLAG)
+    review.by(rollcall.end_meeting, review.meeting.id)
+    stage.clock.advance(timedelta(days=1))
+    request = UnitRequest(
+        ChangeKind.RENAME,
+        local_date(stage.clock()),
+        review.unit("Kho bạc"),
+        name=NAME,
+        short_name=NAME,
+    )
+    review.by(change_units, review.cluster_id, request)
+
+    await show(head, f"dossier.number:{review.cluster_id}:2026")
+    await show(head, f"honours.sent:{review.cluster_id}:2026")
+
+    submission = (await read_dossier(head, review, 1))[0]
+    assert f"{NAME}, tên khi bình xét là Kho bạc Nhà nước tỉnh" in submission
+    assert "unit-renamed" in checked(stage)

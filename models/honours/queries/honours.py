@@ -32,9 +32,10 @@ from models.people.refusals import NotYourCluster
 from models.people.tables import Cluster, Membership
 from models.scoring.queries.period import agreed_version, find_period
 from models.scoring.tables import PeriodCode
-from models.shared.dates import end_of_day
+from models.shared.dates import end_of_day, local_date
 from models.shared.refusals import UnknownButton
 from models.shared.tables import same_fields, select_columns
+from models.shared.text import fold_text
 from models.voting.refusals import NoAgreedTable
 from models.voting.rules.corrections import (
     CorrectionKind,
@@ -232,6 +233,8 @@ class ProposedHonour:
     decided_on: date | None
     decided_by: str
     why: str
+    voted_name: str = ""
+    """The name under which the unit was voted on, if it has been renamed since."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -342,7 +345,11 @@ def year_honours(
     unit_ids |= {contender.unit_id for contender in ground.contenders} if ground else set()
     names = {unit: name for unit, (name, _) in unit_names(session, [*unit_ids], today).items()}
     votes = votes_of_year(session, cluster_id, year) if ground is None else ground.votes
-    states = [convert_proposal_row(row, names, votes) for row in rows]
+    former = _map_former_names(session, rows, names, today)
+    states = [
+        replace(convert_proposal_row(row, names, votes), voted_name=former.get(row.id, ""))
+        for row in rows
+    ]
     seats = [
         seat
         for seat in access.extend_head_rights_to_year(me, year).seats
@@ -364,6 +371,24 @@ def year_honours(
             or find_period(session, cluster_id, other_year, PeriodCode.YEAR_END)
         ),
     )
+
+
+def _map_former_names(
+    session: Session, rows: Sequence[HonourProposal], names: Mapping[int, str], today: date
+) -> dict[int, str]:
+    """Map the proposals of units that were renamed after their vote to the name of that day."""
+    motion_ids = [row.motion_id for row in rows if row.motion_id]
+    if not motion_ids:
+        return {}
+    opened = select(Motion.id, Motion.opened_at).where(col(Motion.id).in_(motion_ids))
+    days = {motion_id: local_date(at) for motion_id, at in session.exec(opened) if at}
+    former = {}
+    for day in {day for day in days.values() if day < today}:
+        names_then = unit_names(session, [*names], day)
+        for row in (row for row in rows if days.get(row.motion_id or 0) == day):
+            if fold_text(names_then[row.unit_id][0]) != fold_text(names[row.unit_id]):
+                former[row.id] = names_then[row.unit_id][0]
+    return former
 
 
 def _ground(

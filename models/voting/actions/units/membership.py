@@ -1,6 +1,6 @@
 """The head adds, renames, merges and ends units, without disturbing any vote."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from itertools import product
 
@@ -16,19 +16,22 @@ from models.people.actions.seat_notices import Cause, announce_start
 from models.people.actions.units import revert_edits, write_change
 from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
 from models.people.queries.consent import list_past_holders
-from models.people.queries.members import list_other_people, member_units
+from models.people.queries.members import list_other_people, map_unit_codes, member_units
 from models.people.queries.unit_changes import list_changes
 from models.people.refusals import ChangeBuiltOn
 from models.people.rules.consent import ConsentKind, SeatChange
-from models.people.rules.unit_change import UnitRequest
+from models.people.rules.unit_change import ChangeKind, UnitRequest
 from models.people.tables import ConsentRequest, Mandate, Membership, UnitChange
 from models.pledges.actions.agreement import settle_agreement
+from models.record.actions import append_entry
+from models.record.tables import RecordEntry
 from models.scoring.actions.membership import align_sheets
 from models.scoring.actions.score_table.departures import set_unranked
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.topic_names import cluster_topic, group_topic
 from models.voting.queries.units.membership import check_change, is_built_on
+from models.year.queries.calendar import find_working_year
 
 
 def change_units(
@@ -147,6 +150,21 @@ def _invite(session: Session, meetings: Sequence[int], units: Sequence[int]) -> 
             session.add(Invitee(meeting_id=meeting_id, unit_id=unit_id))
 
 
+def record_name_change(
+    session: Session,
+    me: Actor,
+    cluster_id: int,
+    unit_id: int,
+    kind: str,
+    names: Mapping[str, object],
+    now: datetime,
+) -> RecordEntry:
+    """Write a unit's new name or spelling into the record. The caller has checked the right."""
+    year = find_working_year(session, cluster_id, local_date(now))
+    facts = {"unit": map_unit_codes(session, [unit_id])[unit_id], **names}
+    return append_entry(session, cluster_id, year, kind, facts, now, me)
+
+
 def _announce(
     session: Session, me: Actor, change: UnitChange, people: Sequence[int], now: datetime
 ) -> None:
@@ -168,6 +186,11 @@ def _announce(
     )
     settle_agreement(session, me, cluster_id, now)
     align_sheets(session, cluster_id, now)
+    request = UnitRequest.from_json(change.request)
+    if request.kind is ChangeKind.RENAME:
+        old, new = (request.name, change.names[0]) if undone else (change.names[0], request.name)
+        facts = {"old": {"name": old}, "new": {"name": new}, "from": request.day.isoformat()}
+        record_name_change(session, me, cluster_id, change.unit_id, "unit-renamed", facts, now)
     topics = cluster_topic(cluster_id), group_topic(cluster_id)
     invalidate_screens(session, *topics, but=me.chat)
     recheck_reminders(session, cluster_id, now)

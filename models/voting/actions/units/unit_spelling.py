@@ -8,17 +8,19 @@ from sqlmodel import Session, col, select
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import enqueue_daytime_letters, invalidate_screens
-from models.people.queries.members import list_other_people, map_unit_codes
+from models.people.queries.members import list_other_people
 from models.people.queries.unit_changes import list_changes
 from models.people.queries.unit_spelling import RESPELLED, Respelling, check_respelling
 from models.people.rules.unit_spelling import replace_name
 from models.people.tables import NAME_AT_MOST, Mandate, Membership, Person, UnitName
-from models.record.actions import append_entry
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.text import fold_text, is_placeholder_name
-from models.shared.topic_names import cluster_topic, group_topic
-from models.voting.actions.units.membership import lock_unit_changes
+from models.shared.topic_names import (
+    cluster_topic,
+    group_topic,
+)
+from models.voting.actions.units.membership import lock_unit_changes, record_name_change
 from models.voting.queries.motion import list_unit_ids_on_ballot
 from models.voting.rules.motion_edits import TITLE_LIMIT
 from models.voting.tables import Motion
@@ -126,8 +128,8 @@ def _announce(
     place = {"person_id": me.person_id, "unit_id": unit_id, "cluster_id": cluster_id}
     write_audit_entry(session, now, RESPELLED, f"unit:{unit_id}", old=old, new=new, **place)
     year = find_working_year(session, cluster_id, today)
-    facts = {"unit": map_unit_codes(session, [unit_id])[unit_id], "old": old, "new": new}
-    entry = append_entry(session, cluster_id, year, RESPELLED, facts, now, me)
+    names = {"old": old, "new": new}
+    entry = record_name_change(session, me, cluster_id, unit_id, RESPELLED, names, now)
     people, key = (
         list_other_people(session, me, cluster_id, today),
         f"{cluster_id}:{year}:{entry.seq}",
