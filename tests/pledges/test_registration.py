@@ -4,12 +4,15 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
+from handlers.i18n import translator
+from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Membership, Role, Unit
 from models.pledges.refusals import TooManyTargets
 from models.pledges.rules.registration import TARGETS_AT_MOST, read_targets, with_titles
 from models.pledges.tables import Registration
 from models.shared.dates import end_of_day
 from models.shared.messaging_tables import Letter
+from models.year.refusals import NotAMember
 from models.year.tables import StepDone
 from tests.databases import OTHER_CLUSTER
 from tests.documents.sample_files import picture
@@ -224,9 +227,13 @@ async def test_others_neither_read_nor_type_it(stage):
     await types(leader, year)
     await leader.tap("✅ Xác nhận đăng ký")
     row = stage.rows(Registration)[0]
-    for phone in (neighbour, stranger):
-        for name in ("show", "titles"):
-            await phone.tap_data(f"registration.{name}:{year.at(row.unit_id)}")
+    for phone, name, refusal in (
+        (neighbour, "show", NotForYou),
+        (neighbour, "titles", NotAMember),
+        (stranger, "show", NotYourCluster),
+        (stranger, "titles", NotYourCluster),
+    ):
+        await phone.tap_data(f"registration.{name}:{year.at(row.unit_id)}")
 
-            assert "Nông dân" not in phone.card
-            assert "Danh hiệu nào" not in phone.card
+        assert "Nông dân" not in phone.card
+        assert refusal().said(translator("vi")) in phone.toast

@@ -185,6 +185,7 @@ def test_thirty_voters_at_one_moment_are_thirty_votes(town, form):
     town.database.engine.dispose()
     receipts = at_once(UNITS, casts(town, motion_id, lambda number: number))
 
+    assert [error for error in receipts if isinstance(error, type)] == []
     if form is VotingForm.SECRET:
         kept = {fingerprint_envelope(envelope.sealed) for envelope in town.rows(Envelope)}
         assert kept == set(receipts)

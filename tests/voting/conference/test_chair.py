@@ -326,7 +326,7 @@ async def test_closing_hands_over_minutes_in_the_programmes_order(stage, electio
         for title in ("Biên bản họp", "Biên bản kiểm phiếu 1")
         for kind in ("Word", "PDF")
     ]
-    assert "Biểu quyết và kết quả" not in minutes
+    assert minutes.count("KẾT QUẢ BIỂU QUYẾT") == 1
     assert "muộn" not in minutes, "the roll call itself began ten minutes late"
 
 

@@ -5,6 +5,7 @@ from decimal import Decimal
 
 import pytest
 
+from handlers.i18n import translator
 from models.criteria.rules.answers import Answer
 from models.elections.refusals import SameUnitTwice
 from models.people.refusals import NotForYou, NotYourCluster
@@ -482,7 +483,7 @@ async def test_an_officer_of_the_unit_does_not_say_who_votes(stage):
     officer = await stage.joins("Cục Hải quan", Role.OFFICER)
     await presses(officer, f"agenda.voter:{sitting.id}:{customs}")
 
-    assert "Ai bỏ phiếu" not in officer.card
+    assert NotForYou().said(translator("vi")) in officer.toast
 
 
 async def test_units_without_a_voter_are_named(stage):
