@@ -164,6 +164,9 @@ class VoteRules(SeatRules, metaclass=_AbstractMachine):
                 self._name_proxy(data, chair, session_id)
             self.press(chair, f"voting.open:{session_id}")
             self.press_offered(chair, "voting.opened")
+            if self.read_card(chair).asks.startswith("revote.reason"):
+                self.run(chair.send("Lý do của một người"))
+                self.press_offered(chair, "voting.opened")
         self.press_offered(chair, "voting.opened")  # despite a warning
         for motion in self.list_open_votes():
             if motion.id not in {x.id for x in before}:

@@ -182,7 +182,11 @@ async def test_a_unit_hears_of_its_honour_once_the_result_is_final(stage):
     await witness_hands(stage)
     assert len(stage.rows(Letter, kind="honour")) == 1
 
-    again = count_by_hands(room, MotionKind.HONOUR, subject=about)
+    again = room.add(MotionKind.HONOUR, VotingForm.OPEN, subject=about)
+    room.declare_revote(again)
+    room.open(again)
+    room.by(enter_remaining_hands, again, ["yes"])
+    room.count_or_ask(again)
     assert list_states(room, again) == ["open"]  # it could overturn a final proposal
 
 

@@ -432,7 +432,7 @@ async def test_equal_votes_and_what_follows(stage):
 async def test_a_void_vote_says_why(stage):
     member = await stage.joins("Kho bạc")
     sitting = SessionDriver(stage)
-    short, given_up = honour(sitting), honour(sitting)
+    short, given_up = honour(sitting), sitting.add()
     result = await counted(sitting, short, "yes", "yes")
     assert words.describe_outcome(result, VI) == (
         "Cuộc bỏ phiếu không có giá trị do không đủ 2/3 số đơn vị tham gia. Phiếu đã gửi không "
