@@ -1,5 +1,6 @@
 """Which office, honour, score table or criteria a motion is about, and which votes decided them."""
 
+from datetime import date
 from typing import NamedTuple
 
 from sqlmodel import Session, col, select
@@ -68,17 +69,19 @@ def list_deciding_votes(session: Session, cluster_id: int, matters: set[Matter])
     return [
         motion
         for motion in session.exec(counted.filter_by(kind=kind)).all()
-        if list_matters(session, motion) & matters and _has_decided(session, motion, year)
+        if list_matters(session, motion) & matters and _has_decided(motion)
     ]
 
 
-def _has_decided(session: Session, motion: Motion, year: int) -> bool:
+def _has_decided(motion: Motion) -> bool:
     count = read_count(motion.result)
-    if is_set_aside(motion) or not (count.passed or count.further == TieStep.LOT):
-        return False
-    term = find_term_of_vote(session, motion.id)
-    # An election that only filled the rest of the year before leaves this year's office open.
-    return term is None or term.to_on.year >= year
+    return (count.passed or count.further == TieStep.LOT) and not is_set_aside(motion)
+
+
+def _was_by_election(session: Session, motion: Motion, today: date) -> bool:
+    """Tell whether a winner has taken office only for the rest of the year before the voted one."""
+    term = find_term_of_vote(session, motion.id) if motion.kind in OFFICE_OF else None
+    return bool(term and term.from_on <= today and term.to_on.year < motion.subject["year"])
 
 
 def find_vote_to_replace(session: Session, motion: Motion) -> Motion | None:
@@ -88,8 +91,9 @@ def find_vote_to_replace(session: Session, motion: Motion) -> Motion | None:
     return earlier if stands else None
 
 
-def list_challenged_votes(session: Session, draft: Motion) -> list[Motion]:
+def list_challenged_votes(session: Session, draft: Motion, today: date) -> list[Motion]:
     """List the standing votes that a draft could overturn; the one that it names comes last."""
     votes = list_deciding_votes(session, draft.cluster_id, list_matters(session, draft))
+    votes = [vote for vote in votes if not _was_by_election(session, vote, today)]
     named = find_vote_to_replace(session, draft)
     return [*(vote for vote in votes if vote is not named), named] if named else votes

@@ -36,9 +36,9 @@ from tests.voting.sessions import USUAL, SessionDriver
 RULES = replace(USUAL, source="Quy chế hoạt động của Cụm, Điều 9")
 
 
-async def voted(sitting, *choices, **given):
+async def voted(sitting, *choices, unit="Kho bạc", **given):
     """A proposal that was voted on."""
-    subject = {"unit": sitting.unit("Kho bạc"), "honour": "CTD_CP"}
+    subject = {"unit": sitting.unit(unit), "honour": "CTD_CP"}
     motion = sitting.add(MotionKind.HONOUR, subject=subject, terms=RULES,
                          title="Đề nghị tặng Cờ thi đua của Chính phủ", **given)  # fmt: skip
     sitting.open(motion)
@@ -291,8 +291,8 @@ async def test_a_member_reads_the_minutes_but_numbers_none(stage):
 
 async def test_the_series_goes_on_and_begins_anew_each_year(stage):
     first, second = SessionDriver(stage), SessionDriver(stage)
-    for sitting in (first, second):
-        await voted(sitting)
+    for sitting, unit in ((first, "Kho bạc"), (second, "Hải quan")):
+        await voted(sitting, unit=unit)
         numbered(sitting)
     numbered(first)
     january = datetime(2026, 12, 31, 17, tzinfo=UTC)

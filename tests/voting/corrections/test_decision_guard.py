@@ -1,7 +1,7 @@
 """What the units have decided changes only by a new vote, or with a second office."""
 
 from dataclasses import replace
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
 
@@ -19,6 +19,7 @@ from models.voting.rules.motion import Base, MotionKind, MotionTerms, Op, Thresh
 from models.voting.rules.motion_edits import MotionPart
 from models.voting.tables import Motion, MotionState
 from tests.criteria.rules.criteria_tables import sample_document
+from tests.elections.election_helpers import Elections
 from tests.honours.honours_helpers import DECISION, FLAG, TWO, Honours
 from tests.meetings.meetings import living
 from tests.record.record_helpers import checked
@@ -224,3 +225,18 @@ async def test_a_new_vote_outside_a_meeting_can_choose_its_end(stage):
 
     (revote,) = stage.rows(Motion, replaces_id=first)
     assert (revote.closes_at - revote.opened_at) // timedelta(minutes=1) == 15
+
+
+def test_a_short_term_frees_next_years_office_only_once_it_has_begun(stage):
+    sitting = Elections(stage)
+    first = hold_vote(sitting, draft_election(sitting, "Kho bạc"))
+    sitting.records(first, (date(2026, 12, 1), date(2026, 12, 31)), shorten=True)
+    second = draft_election(sitting, "Cục Thuế")
+    with refused(stage, AlreadyDecided):
+        sitting.open(second)
+
+    stage.clock.advance(timedelta(days=30))
+    sitting.head = "Kho bạc"
+    sitting.open(second)
+
+    assert sitting.motion(second).state is MotionState.OPEN

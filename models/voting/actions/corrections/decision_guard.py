@@ -40,7 +40,9 @@ from models.voting.rules.strictness import is_weaker
 from models.voting.tables import Motion, MotionState, ReviewSession
 
 
-def guard_decisions(session: Session, drafts: Sequence[Motion], entitled: int) -> None:
+def guard_decisions(
+    session: Session, drafts: Sequence[Motion], entitled: int, now: datetime
+) -> None:
     """Refuse to open drafts that would decide a matter twice, or again by a weaker vote.
 
     Who: `open_motions`. Refuses: AlreadyBeingVoted, AlreadyDecided, RevoteWeaker.
@@ -50,7 +52,7 @@ def guard_decisions(session: Session, drafts: Sequence[Motion], entitled: int) -
         return
     _refuse_parallel_votes(session, guarded)
     for draft in guarded:
-        challenged = list_challenged_votes(session, draft)
+        challenged = list_challenged_votes(session, draft, local_date(now))
         if challenged and find_vote_to_replace(session, draft) is None:
             raise AlreadyDecided(draft.id)
         for earlier in challenged:
@@ -104,7 +106,7 @@ def guard_voting_rule(
             is_weaker(terms, allowed, entitled)
             for allowed in _list_allowed_terms(session, agenda, now)
         ):
-            guard_decisions(session, drafts, entitled)  # so that nobody is asked in vain
+            guard_decisions(session, drafts, entitled, now)  # so that nobody is asked in vain
             details = {"session": session_id, **_describe_lowering(terms, rule, entitled)}
             require_second_office(session, me, agenda.cluster_id, ConsentKind.LOWER_RULE, details)
 

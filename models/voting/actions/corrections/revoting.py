@@ -113,7 +113,7 @@ def declare_revote(session: Session, me: Actor, motion_id: int, why: str, now: d
     motion_for(session, me, motion_id, Right.RUN)
     draft = lock_editable_draft(session, me, motion_id)
     reason = checked_reason(" ".join(why.split()), WHY_AT_MOST)
-    challenged = list_challenged_votes(session, draft)
+    challenged = list_challenged_votes(session, draft, local_date(now))
     if not challenged or any(is_award_decided(session, earlier) for earlier in challenged):
         raise NotRepeatable
     draft.replaces_id, draft.replaces_why = challenged[-1].id, reason
@@ -126,7 +126,7 @@ def _tighten_draft(session: Session, draft: Motion, now: datetime) -> None:
     """Raise a draft to the quorum, majority and secrecy of each vote that it could overturn."""
     entitled = len(member_units(session, draft.cluster_id, local_date(now)))
     content = read_motion_content(draft)
-    for earlier in list_challenged_votes(session, draft):
+    for earlier in list_challenged_votes(session, draft, local_date(now)):
         terms = tighten_terms(content.terms, read_terms(earlier.terms), entitled)
         content = replace(content, terms=terms)
         if content.form is VotingForm.OPEN and earlier.form is not VotingForm.OPEN:
