@@ -33,12 +33,18 @@ from handlers.home.tasks.unit_tasks import (
 from handlers.i18n import Translator
 from handlers.layout import Details, Layout, Status
 from handlers.paging import MENU_LIMIT
+from handlers.reminders.duty_view import QUESTION_SHOWN
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines, split_into_rows
+from handlers.voting.casting.ballot_call import fits_other_message, list_choice_buttons
+from handlers.voting.casting.vote_list_and_receipt_view import describe_voting_method
 from handlers.year.review_deadlines_view import make_edit_button
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import SheetState
+from models.shared.duties import DutyKind
 from models.shared.topic_names import cluster_topic
+from models.voting.queries.ballot import ballot_state
 from models.voting.queries.recent_decisions import RECENT
+from models.voting.rules.motion import VotingForm
 
 SEATS_LISTED = 1
 UNIT_SHORTCUTS = 2
@@ -88,16 +94,28 @@ def render_home_screen(here: Situation, seats: Mapping[int, str]) -> Screen:
             *contradicted,
         ),
     )
-    above = (
-        (replace(restyle_button(first.action, ""), style="primary"),),
-        *split_into_rows(links, 2),
-    )
+    action = replace(restyle_button(first.action, ""), style="primary")
+    choices = _list_quick_choices(here, first)
+    above = (*(choices or [(action,)]), *split_into_rows(links, 2))
     below, personal = split_into_rows(sections, 2), [*listed, *shortcuts]
     taken = len(above) + sum(bool(entry.to) for entry in layout.entries) + len(below)
     free_rows = max((HEAD_ROWS if here.is_head else UNIT_ROWS) - taken, 1)
     rows = (*above, *split_into_rows(personal, ceil(len(personal) / free_rows) or 1), *below)
+    if choices:
+        layout = replace(layout, footnote=describe_voting_method(VotingForm.OPEN, t))
     layout = _add_overview(here, layout, write_overview(here, first.layout, others))
     return compose(layout, rows, route="home.show", topic=cluster_topic(here.cluster_id))
+
+
+def _list_quick_choices(situation: Situation, task: Task) -> Rows:
+    """List a quick vote's choices for the page, where its call stands out of sight above home."""
+    turn, duty = situation.turn, task.duty
+    if not (turn.by_page and duty and duty.kind is DutyKind.BALLOT and duty.about["all"] == 1):
+        return ()
+    ballot = ballot_state(turn.session, turn.me, duty.about["motion"], turn.now)
+    # The card cuts a long question, and does not say which option a later round is about.
+    is_told = ballot.is_quick and ballot.round == 1 and len(ballot.title) <= QUESTION_SHOWN
+    return list_choice_buttons(turn, ballot) if is_told and fits_other_message(ballot) else ()
 
 
 def _has_lately_agreed(situation: Situation) -> bool:

@@ -29,6 +29,9 @@ from models.shared.duties import Duty, DutyKind
 from models.year.queries.calendar import MEETING_OF, PERIOD_OF
 from models.year.rules.steps import YearStep
 
+QUESTION_SHOWN = 120
+"""The characters of a vote's question that name its duty."""
+
 
 @dataclass(frozen=True, slots=True)
 class Names:
@@ -177,7 +180,8 @@ def _name_movement(duty: Duty, _names: Names, t: Translator) -> Markup:
 
 def _name_ballot(duty: Duty, _names: Names, t: Translator) -> Markup:
     if duty.about["all"] == 1:
-        return t("Voting: %(question)s", question=to_plain_text(duty.about["question"], 120))
+        question = to_plain_text(duty.about["question"], QUESTION_SHOWN)
+        return t("Voting: %(question)s", question=question)
     return t(
         "Voting: %(left)s/%(all)s contents to be voted on",
         left=duty.about["left"],

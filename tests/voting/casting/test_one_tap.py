@@ -6,10 +6,12 @@ from random import Random
 import pytest
 
 from models.shared.messaging_tables import Letter
+from models.voting.actions.conferences.voting_method import remember_manner
 from models.voting.rules.motion import MotionKind, Option, VotingForm
 from models.voting.rules.typed_choice import find_named_choice, read_opinion
+from models.voting.rules.voting_method import Manner
 from models.voting.tables import Envelope, MotionState, OpenVote, ReviewSession
-from tests.voting.casting.ballot_helpers import opened, ready
+from tests.voting.casting.ballot_helpers import VOTER, opened, ready
 from tests.voting.room import Room
 from tests.voting.sessions import SessionDriver
 
@@ -158,6 +160,7 @@ async def test_the_head_is_told_once_when_the_last_unit_has_voted(either_stage):
 @pytest.mark.by_page_too
 async def test_the_chair_votes_on_her_own_screen(stage):
     head, room = await stage.head(), Room(stage)
+    room.by(remember_manner, room.cluster_id, Manner.PHONES)
     await head.send("/bieuquyet Nghỉ giải lao?")
     await head.tap("công khai")
     await head.tap_data(f"chair.show:{stage.rows(ReviewSession, id=room.id)[0].meeting_id}")
@@ -165,4 +168,16 @@ async def test_the_chair_votes_on_her_own_screen(stage):
 
     assert head.card.startswith("Đã ghi phiếu của Cục Thuế Thanh Hóa: Không đồng ý.")
     assert "1/8 đã bỏ phiếu" in head.card
+    assert list_marks(stage) == [["no"]]
+
+
+async def test_home_holds_the_choices_of_a_quick_vote_on_the_page(stage):
+    stage.by_page = VOTER
+    phone, _, _ = await call_voter(stage, kind=MotionKind.QUICK)
+    await phone.send("/start")
+
+    assert phone.card.startswith("Biểu quyết: Nội dung 1")
+
+    await phone.tap("Không đồng ý", message_id=phone.card_id)
+
     assert list_marks(stage) == [["no"]]
