@@ -66,6 +66,13 @@ BINDING_READ_BACK = (
     "hands.dispute",
     "quick.open",
     "tellers.put",
+    "schedule.adopt",
+    "period.open",
+    "period.moved",
+    "agreeing.closed",
+    "meeting.call",
+    "explaining.send",
+    "objections.objected",
     "voting.opened",
 )
 """The binding actions that a plain yes confirms too. Elsewhere it may be a vote, or mere thanks."""

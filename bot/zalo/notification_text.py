@@ -114,9 +114,11 @@ def _read_letter(letter: Screen) -> News:
 
 def prepare_message(turn: Turn, card: Card, news: Sequence[News], *, can_reply: bool) -> Outgoing:
     """Compose the message, and make the card expect its answer. Raises NothingToSend."""
+    before = Prompt.from_stored(card.screen)
+    if _is_running_vote(card, before, turn.now):
+        news = [item for item in news if not item.question.startswith("ballot.")]
     if not news:
         raise NothingToSend
-    before = Prompt.from_stored(card.screen)
     called = [item.question for item in reversed(news) if item.question]
     secret = point_to_secret_ballots(turn, called)
     questions = _render_questions(turn, card, before, called) if can_reply else {}
@@ -161,7 +163,8 @@ def _render_questions(
         read_back = render_card_route(turn, card)
         if read_back.route == card.route:
             screens[name_question(card.route)] = read_back
-    asked = [name_question(route) for route in before.list_actions()]
+    actions = [] if card.route.startswith(CHAIR) else before.list_actions()
+    asked = [name_question(route) for route in actions]
     if card.asks.startswith("ballot."):
         asked.append(name_question(card.asks))
     questions = dict.fromkeys(filter(None, (*called, *asked, *before.waiting)))
@@ -170,6 +173,16 @@ def _render_questions(
         if screen and all(_name_matter(screen) != _name_matter(x) for x in screens.values()):
             screens[question] = screen
     return screens
+
+
+def _is_running_vote(card: Card, before: Prompt, now: datetime) -> bool:
+    """Say whether the chair is busy with a vote, so that her own call would only be in the way."""
+    main = before.options.get(WAY_ON, [""])[0]
+    counts_hands = card.route.startswith(CHAIR) and main.startswith(
+        ("chair.hands", "hands.show", "hands.all")
+    )
+    is_on_errand = "chair" in card.kept and card.route.startswith(("hands.show", "voting.voiding"))
+    return _is_recent(card, now) and (counts_hands or is_on_errand)
 
 
 def _render_chair_screen(turn: Turn, card: Card, news: Sequence[News]) -> Screen | None:

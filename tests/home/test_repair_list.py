@@ -192,7 +192,8 @@ async def test_zalo_lists_the_decisions_and_offers_their_repairs(stage):
     await chat.send("nhap nham roi")
 
     assert "Bảng nhập thay cho Bảo hiểm xã hội · 950 điểm" in chat.last
-    assert chat.key("Bảng nhập thay") == "A"
+    assert "Bảo hiểm xã hội" in await chat.choose("Bảng nhập thay")
+    assert "làm trên trang" not in chat.last
 
 
 async def test_a_conference_is_postponed_before_its_invitations(stage):

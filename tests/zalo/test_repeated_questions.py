@@ -65,6 +65,11 @@ async def test_a_lost_confirmation_of_a_vote_is_asked_for_again(stage):
     await delegate.choose("Xác nhận")
 
     assert [vote.marks for vote in stage.rows(OpenVote)] == [["no"]]
+    assert "Phiếu chưa được gửi" in await delegate.send("à tôi nhầm, đồng ý")
+
+    await delegate.choose("Xác nhận: Đồng ý")
+
+    assert "Lựa chọn hiện tại:\nĐồng ý" in delegate.last
 
 
 async def test_a_doubled_letter_takes_no_step_and_a_code_does(stage):
@@ -97,6 +102,10 @@ async def test_the_chairs_own_vote_sent_twice_raises_no_hands(stage):
     await chair.send("/bieuquyet Họp ngày 10/12?")
     await chair.send("A")
     await notified(stage)
+
+    assert "Mời biểu quyết" not in chair.last
+
+    await chair.choose("đơn vị mình")
     await chair.send("nhất trí")
 
     assert "A. 7 đơn vị còn lại giơ tay" in await chair.send("A")

@@ -16,6 +16,18 @@ async def choose_in_turn(chat, *labels):
     return chat.last
 
 
+async def test_a_plain_yes_sets_the_dates_and_opens_the_review(stage):
+    (head,) = await join_without_page(stage, "Cục Thuế")
+    await head.choose("Chọn ngày hội nghị")
+    await head.send("27/11/2026")
+
+    assert "Đã đặt các thời hạn" in await head.send("được rồi")
+
+    await head.send("mở đợt tự chấm")
+
+    assert "Đang báo cho các đơn vị" in await head.send("đồng ý")
+
+
 async def test_a_cut_is_explained_and_objected_to(stage):
     period = PeriodDriver(stage)
     period.submit_all()

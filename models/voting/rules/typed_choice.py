@@ -8,6 +8,10 @@ from models.shared.text import fold_text
 from models.voting.rules.motion import ABSTAIN, NO, YES
 
 _COURTESIES = re.compile(r"^(?:(?:dạ|vâng|tôi|toi|em)\b[\s,]*)+|(?:[\s,]+(?:ạ|nhé))+$")
+_CHANGE_OF_MIND = re.compile(
+    r"^(?:(?:a|xin loi|xin|cho|toi|em|muon)[ ,]+)*(?:nham(?: roi)?|(?:doi|sua)(?: y| lai)?)"
+    r"(?: sang| thanh| la)?[ ,:]+(?:toi )?"
+)
 _AGREE = "(?:dong y|nhat tri|tan thanh)"
 _OPINIONS = {
     YES: f"{_AGREE}|agree",
@@ -34,7 +38,7 @@ def find_named_choice(text: str, labels: Mapping[str, str]) -> str | None:
 
 def read_opinion(text: str) -> str | None:
     """Return yes, no or abstain for a message that says only that, in any of the usual words."""
-    words = fold_text(_COURTESIES.sub("", _normalize(text)))
+    words = _CHANGE_OF_MIND.sub("", fold_text(_COURTESIES.sub("", _normalize(text))))
     return next((key for key, usual in _OPINIONS.items() if re.fullmatch(usual, words)), None)
 
 
