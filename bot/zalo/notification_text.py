@@ -31,7 +31,7 @@ from handlers.reminders.notification_text import Alert, is_told_in_full
 from handlers.reminders.public_duties_view import format_link
 from handlers.route import get_route_name, pack, unpack
 from handlers.routing_tables import LETTERS, ROUTES
-from handlers.screen import Screen, join_lines, join_paragraphs, to_plain_text
+from handlers.screen import Rows, Screen, join_lines, join_paragraphs, to_plain_text
 from handlers.turn import Turn
 from models.shared.messaging_tables import Card, Letter
 from models.shared.refusals import Refusal
@@ -248,7 +248,7 @@ def _offer_letter(turn: Turn, news: Sequence[News]) -> Screen | None:
         return None
     rows = (
         tuple(b for b in row if allowed_routes.is_offered(turn.session, b.to))
-        for row in last.letter.rows
+        for row in (*last.letter.rows, *_list_disputes(earlier))
     )
     screen = replace(last.letter, rows=tuple(filter(None, rows)), route=last.route)
     if measure_markup(last.text) > NEWS_ROOM:
@@ -258,6 +258,12 @@ def _offer_letter(turn: Turn, news: Sequence[News]) -> Screen | None:
             screen, text=join_lines(screen.text, format_link(turn.page, last.route, turn.t))
         )
     return screen.with_notice(_join_news(turn, earlier)) if earlier else screen
+
+
+def _list_disputes(news: Sequence[News]) -> Rows:
+    """Return the buttons by which a unit denies the hand that was entered for it."""
+    rows = (row for item in news if item.letter for row in item.letter.rows)
+    return tuple(row for row in rows if row[0].to.startswith(("hands.counted", "hands.disputing")))
 
 
 def _ask(turn: Turn, card: Card, before: Prompt, screen: Screen) -> Outgoing:

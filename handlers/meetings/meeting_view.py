@@ -312,7 +312,8 @@ def render_called_meeting(
         section=t("Meetings"),
     )
     answers = button(t("List of answers"), "meeting.answers", meeting_id, role="link")
-    chair = button(t("Chair the meeting"), "chair.show", meeting_id, role="link")
+    label = t("The meeting's minutes") if state.closed_at else t("Chair the meeting")
+    chair = button(label, "chair.show", meeting_id, role="link")
     main, other = (answers, chair) if is_ahead else (chair, answers)
     rows = make_rows(
         replace(main, style="primary", role=""),

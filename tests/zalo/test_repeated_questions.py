@@ -65,6 +65,7 @@ async def test_a_lost_confirmation_of_a_vote_is_asked_for_again(stage):
     await delegate.choose("Xác nhận")
 
     assert [vote.marks for vote in stage.rows(OpenVote)] == [["no"]]
+    assert "chưa làm đổi phiếu" in await delegate.send("tôi muốn bỏ phiếu đồng ý cơ")
     assert "Phiếu chưa được gửi" in await delegate.send("à tôi nhầm, đồng ý")
 
     await delegate.choose("Xác nhận: Đồng ý")

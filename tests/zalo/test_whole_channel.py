@@ -24,6 +24,7 @@ async def test_a_plain_yes_sets_the_dates_and_opens_the_review(stage):
     assert "Đã đặt các thời hạn" in await head.send("được rồi")
 
     await head.send("mở đợt tự chấm")
+    await choose_in_turn(head, "Tổng kết", "16/11")
 
     assert "Đang báo cho các đơn vị" in await head.send("đồng ý")
 
@@ -32,7 +33,10 @@ async def test_a_cut_is_explained_and_objected_to(stage):
     period = PeriodDriver(stage)
     period.submit_all()
     period.close()
-    head, member = await join_without_page(stage, "Cục Thuế", "Kho bạc")
+    head, member, deputy = await join_without_page(stage, "Cục Thuế", "Kho bạc", "thị trường")
+
+    assert "0/8 đơn vị đã có kết quả" in await deputy.send("thẩm định")
+
     await head.send("thẩm định")
     await head.choose("Kho bạc")
     await head.send("1=90 vì thiếu minh chứng")
@@ -104,3 +108,7 @@ async def test_the_chair_gives_a_code_cancels_a_vote_and_closes(stage):
     assert meeting.row.closed_at is not None
     assert "mở trang tại máy tính chạy chương trình" in chair.last
     assert ". Tải biên bản" not in chair.last
+
+    await stage.later(minutes=10)
+
+    assert "A. Biên bản" in await chair.send("cho tôi xin biên bản")

@@ -19,7 +19,7 @@ from handlers.intents.commands.scoring import describe_reason
 from handlers.intents.facts import Facts
 from handlers.meetings.meeting import call_and_attend
 from handlers.meetings.meeting_letters_view import propose_title
-from handlers.screen import Button, button
+from handlers.screen import Button, button, join_lines
 from models.meetings.actions import invitation_reply, meeting
 from models.meetings.queries.meeting import (
     find_start_time,
@@ -265,6 +265,14 @@ class SendSubstitute(Attend):
 
     def _ask(self, facts: Facts) -> Markup:
         return facts.turn.t("Send a substitute to the meeting?")
+
+    def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
+        receipt, link = super().run(facts, command)
+        hint = facts.turn.t(
+            "A substitute who has not joined needs a code to vote. The leader gets it in the "
+            "invitation."
+        )
+        return join_lines(receipt, hint), link
 
     def complete(self, facts: Facts, command: Command) -> Command:
         """Complete “chị Hạnh” to the one colleague of that name."""
