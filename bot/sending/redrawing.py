@@ -22,7 +22,8 @@ from models.shared.topic_names import ballot_topic, cluster_topic, group_topic, 
 
 def is_dialog(screen: Screen) -> bool:
     """Say whether a screen awaits an answer or gives one, and does not ask to follow everything."""
-    if any(read_topic_id(screen.topic, topic) for topic in (cluster_topic, group_topic)):
+    is_chairs = screen.route.startswith("chair.") and read_topic_id(screen.topic, group_topic)
+    if is_chairs or read_topic_id(screen.topic, cluster_topic):
         return False
     layout = screen.layout
     if layout is None or layout.question or layout.kind != "card":

@@ -116,7 +116,9 @@ def render_card_route(turn: Turn, card: Card) -> Screen:
     try:
         name, args = unpack(card.route)
         shown = replace(turn, args=args, kept=card.kept)
-        screen = ROUTES.get(name, home.show_home)(strip_return_route(shown))
+        screen = ROUTES.get(name, home.show_home)(
+            hide_conversation(strip_return_route(shown), name)
+        )
         return keep_way_back(shown, keep_conversation(strip_return_route(shown), screen))
     except Refusal:
         return home.show_home(turn)

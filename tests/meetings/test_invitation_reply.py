@@ -109,6 +109,7 @@ async def test_hesitating_at_the_substitutes_title_loses_nothing(stage):
     await phone.tap("Cử người thay")
     await phone.send("Nguyễn Văn An")
     await phone.send("khoan, để tôi xem lại đã")
+    await phone.tap_data("no.such.button")  # a refusal draws the question again
     await phone.send("Phó Giám đốc")
 
     assert "Người dự thay: đồng chí Nguyễn Văn An, Phó Giám đốc" in phone.card

@@ -158,7 +158,7 @@ def confirm_denial(
         (button(t("Wrong: vote again"), "hands.deny", *args, style="danger"),),
         (button(t("◀️ Back"), "hands.check", reader.session_id, role="link"),),
     )
-    return _compose_screen(layout, rows, "hands.check", reader, t)
+    return replace(_compose_screen(layout, rows, "hands.check", reader, t), is_dialog=True)
 
 
 def _explain_denial(dependents: Sequence[str], t: Translator) -> Markup:
@@ -203,7 +203,8 @@ def ask_which_list(lists: Sequence[HandList], reader: WitnessReader, t: Translat
     ]
     back = button(t("◀️ Back"), "hands.check", reader.session_id, role="link")
     layout = Layout(t("Which vote was entered wrongly?"), section=name_witness_request(lists, t))
-    return _compose_screen(layout, split_into_rows([*wrong, back], 1), "hands.check", reader, t)
+    screen = _compose_screen(layout, split_into_rows([*wrong, back], 1), "hands.check", reader, t)
+    return replace(screen, is_dialog=True)
 
 
 def _lay_out_lists(lists: Sequence[HandList], reader: WitnessReader, t: Translator) -> Layout:
