@@ -16,6 +16,7 @@ from models.voting.rules.motion import MotionKind, VotingForm
 from models.voting.tables import Motion
 from tests.late_starter.late_starter_helpers import read_word
 from tests.page.tab import Tab
+from tests.people.consents import confirm_latest
 from tests.scoring.way import PeriodDriver
 from tests.stage import EVERYBODY
 from tests.voting.conference.chairing import BACK, Hall
@@ -181,6 +182,8 @@ async def test_a_tie_that_needs_a_lot_leads_to_it(stage, election):
         await election.phone.tap_data(payload, election.card.message_id)
     await election.tap(BACK)
     await election.follow("Mở bầu")
+    await confirm_latest(stage)  # one half is below the cluster's rule
+    await election.follow("Tiếp tục mở", "Mở bỏ phiếu")
     await election.vote(*[0, 1] * 4)
     await election.follow("Bốc thăm")
     assert election.card.route == f"lots.show:{draft.id}"
