@@ -40,5 +40,6 @@ def play_criteria(play):
     head.press(f"outline.edit:{row}:binary", "outline.undo:*", "rules.one:2:ballot_defaults")
     head.type("rules.typed:*", "80%", keep=False)
     head.fill("rules.typed:*", {"text": "80%"}, keep=False)
-    head.press("rules.set:*", "rules.one:2:honours", "rules.remove:*", "rules.undo:*")
+    head.press("rules.set:*", keep=False)  # adopting this lower rule would need a second office
+    head.press("rules.one:2:honours", "rules.remove:*", "rules.undo:*")
     head.press("criteria.adopting:2", "criteria.adopt:*")
