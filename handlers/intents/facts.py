@@ -378,6 +378,11 @@ class Facts:
         return self.votes[0].motion_id if self.votes else None
 
     @property
+    def vote_to_run(self) -> int | None:
+        """The id of an open vote in which all have voted, or else of the one that closes first."""
+        return next((vote.motion_id for vote in self.votes if not vote.waiting), self.vote)
+
+    @property
     def voting(self) -> int | None:
         """The id of the session of the open vote that closes first."""
         return self.votes[0].session_id if self.votes else None

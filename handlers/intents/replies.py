@@ -196,7 +196,7 @@ def _explain_lack(turn: Turn, what: str, lack: str) -> Markup:
     return {
         "named_item": t("I did not find that item in the criteria table."),
         "ahead": t("No meeting has been called."),
-        "vote": t("No vote is open now."),
+        **dict.fromkeys(("vote", "vote_to_run"), t("No vote is open now.")),
         "review": t(
             "Objections are taken while the score table is open for review; it is not now."
         ),

@@ -10,7 +10,8 @@ from handlers.turn import Turn
 from handlers.voting.casting.choice import BallotPaper, map_choice_labels
 from models.voting.queries.asked_votes import find_unanswered_letter_kind, list_asked_votes
 from models.voting.queries.ballot import BallotState, ballot_state
-from models.voting.rules.typed_choice import find_named_choice, read_opinion
+from models.voting.rules.motion import Method
+from models.voting.rules.typed_choice import find_named_choice, guess_option, read_opinion
 
 _LONGEST = 120
 _CALLS = ("ballot-open", "ballot-remind")
@@ -25,22 +26,25 @@ def serve_typed_vote(turn: Turn, place: TypingPlace) -> TypedPress | None:
     if place.asks and not opinion:
         return None
     asked = list_asked_votes(turn.session, turn.me, turn.now)
-    state = _choose_ballot(turn, place, asked)
-    if state is None:
+    if not asked:
         return None
-    named = find_named_choice(turn.text, map_choice_labels(state, turn.t))
-    choice = opinion if named is None and opinion in state.keys else named
-    line = state.mine[0]
     # In Zalo a call becomes the screen, and its answers are timed before they get here.
     letter = (
         ""
         if turn.by_zalo
         else find_unanswered_letter_kind(turn.session, turn.me, turn.chat_id, turn.now)
     )
+    state = _choose_ballot(turn, place, asked, is_below_call=letter in _CALLS)
+    if state is None:
+        return None
+    named = find_named_choice(turn.text, map_choice_labels(state, turn.t))
+    choice = _guess_choice(turn, state) if named is None else named
+    line = state.mine[0]
     is_called = letter in _CALLS and not line.voted
     is_shown = _shows_vote(place, state)
     is_busy = bool(place.asks) or any(action.style == "primary" for action in place.actions)
-    if choice is None or not (is_called or is_shown or (opinion and not is_busy)):
+    is_plausible = bool(opinion) or not (line.voted or turn.text.strip().isdecimal())
+    if choice is None or not (is_called or is_shown or (is_plausible and not is_busy)):
         return None
     is_last = is_called or (is_shown and not letter and not line.voted)
     is_certain = is_last and named is not None and len(asked) == 1
@@ -49,14 +53,28 @@ def serve_typed_vote(turn: Turn, place: TypingPlace) -> TypedPress | None:
     return TypedPress(pack(route, state.motion_id, line.unit_id, token))
 
 
-def _choose_ballot(turn: Turn, place: TypingPlace, asked: list[int]) -> BallotState | None:
-    """Choose the vote on screen, or else the newest uncast one, if words can answer it."""
+def _guess_choice(turn: Turn, state: BallotState) -> str | None:
+    """Return the choice that other words than its own, or an option's number, stand for."""
+    if state.method is Method.APPROVE:
+        return read_opinion(turn.text)
+    by_number = {str(number): key for number, key in enumerate(state.keys, 1)}
+    return by_number.get(turn.text.strip()) or guess_option(
+        turn.text, map_choice_labels(state, turn.t)
+    )
+
+
+def _choose_ballot(
+    turn: Turn, place: TypingPlace, asked: list[int], *, is_below_call: bool
+) -> BallotState | None:
+    """Choose the vote that stands last in the chat, or else the newest, if words can answer it."""
     states = (ballot_state(turn.session, turn.me, motion_id, turn.now) for motion_id in asked)
     running = [state for state in states if state.takes(turn.now) and state.mine]
     # Beside a secret ballot the text may be a secret choice, which must not be stored.
     if not running or any(state.secret for state in running):
         return None
-    state = min(running, key=lambda vote: (vote.mine[0].voted, not _shows_vote(place, vote)))
+    shown = [vote for vote in running if _shows_vote(place, vote)]
+    uncast = [vote for vote in running if not vote.mine[0].voted]
+    state = [*(uncast if is_below_call else ()), *shown, *uncast, *running][0]
     return state if state.is_one_tap and len(state.mine) == 1 else None
 
 

@@ -125,13 +125,13 @@ def _find_missing(kind: CommandKind, command: Command) -> CommandSlot | None:
 
 
 def _preview_quick_vote(turn: Turn, command: Command) -> Screen:
-    screen = preview_question(turn, command.cluster, command.text, command.minutes)
+    screen = preview_question(
+        turn, command.cluster, command.text, command.minutes, is_secret=bool(command.title)
+    )
     t, remarks = turn.t, [*command.remarks]
     if command.minutes and not screen.route.endswith(f":{command.minutes}"):
         span = describe_voting_duration(command.minutes, t)
         remarks.append(t("%(span)s is not on offer: please choose a time below.", span=span))
-    if command.title:
-        remarks.append(t("For a secret ballot, press its button below."))
     if command.then:
         remarks.append(t("Please type “%(text)s” again afterwards.", text=command.then))
     return screen.with_notice(join_lines(*remarks)) if remarks else screen

@@ -24,6 +24,7 @@ _SHORTEST_PAIR = 5
 _JOINING = r"^(?:(?:,|;|và|rồi|với lại|với|xong|à|mà|tiện thể|đồng thời|sau đó|nhân tiện) )+"
 _BETWEEN_QUESTIONS = r"[,;?]|và|với lại"
 _SHORTEST_QUESTION = 3
+_VOTE_ORDER = r"^(?:mở |tạo )?(?:biểu quyết|bỏ phiếu|bình chọn)(?: kín| nhanh)? :"
 _SAME_MATTER = (
     {"excuse", "substitute"},
     {"points", "unit"},
@@ -53,7 +54,11 @@ def _read_vote_with_options(facts: Facts, text: str, last: LastQuestion) -> Requ
         order = f"{order} {options.pop(0)}"
     if not options or len(order) > LONGEST or len(text) > LONGEST_DICTATED:
         return None
-    request = read_as_request(facts.renew(), mark_slots(facts, order), last)
+    sentence = mark_slots(facts, order)
+    if sentence.find(_VOTE_ORDER):
+        request = read_as_intent(facts.renew(), sentence, last, "quick_vote")
+    else:
+        request = read_as_request(facts.renew(), sentence, last)
     if request.command is None or request.command.verb is not Verb.QUICK_VOTE:
         return None
     question = request.command.text.partition("\n")[0]

@@ -310,6 +310,12 @@ def confirm_choice(
         state.method is Method.APPROVE and ask_for_one(state, t),
         chosen,
         t("Not sent yet. Press “Confirm” to send it."),
+        state.is_one_tap
+        and line.voted
+        and t(
+            "Until then, this still counts: %(choice)s.",
+            choice=format_ballot_choice(state, line.marks or (), t),
+        ),
     )
     choose_again = button(
         t("Choose again"), "ballot.vote", state.motion_id, line.unit_id, role="link"

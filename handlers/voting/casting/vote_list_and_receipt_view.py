@@ -199,7 +199,10 @@ def _explain_voting_again(state: BallotState, t: Translator) -> Markup:
     if state.closes_at is None:
         return Markup("")
     when = t.moment(state.closes_at)
-    return t("The unit may vote again until %(when)s; the last ballot counts.", when=when)
+    return t(
+        "The unit may vote again until the count, %(when)s at the latest; the last ballot counts.",
+        when=when,
+    )
 
 
 def find_next_vote(state: BallotState, line: RollLine, votes: Sequence[Vote]) -> Vote | None:

@@ -27,10 +27,11 @@ from models.voting.queries.secret_ballot_access import must_use_paper
 from models.voting.refusals import HeadOpensVotes, NothingToVoteOn
 from models.voting.rules.motion import VotingForm
 from models.voting.rules.motion_edits import MotionContent, MotionPart, edit_content
+from models.voting.rules.quick_vote import amend_question
 from models.year.rules.steps import review_year
 
 
-@on.slash_command("bieuquyet", "poll", "vote")
+@on.slash_command("bieuquyet", "binhchon", "poll", "vote")
 def begin_quick_vote(turn: Turn) -> Screen:
     """Preview the question behind `/bieuquyet`; without one, show a waiting ballot or ask."""
     cluster_id, turn = turn.seat.cluster_id, replace(turn, kept={})
@@ -69,17 +70,29 @@ def _read_question(turn: Turn, cluster_id: int) -> str:
 @on.text("quick.typed", kind=OwnDraft(_read_question, takes_questions=True))
 def preview_typed_question(turn: Turn, cluster_id: int, minutes: int = 0) -> Screen:
     """Read back a typed question."""
-    earlier = _find_question(turn, cluster_id)
-    return preview_question(turn, cluster_id, turn.text, minutes, earlier.quorum if earlier else "")
+    earlier = _find_question(turn, cluster_id) or QuickQuestion(cluster_id, "", "")
+    text = amend_question(earlier.text, turn.text)
+    if text is None:
+        notice = turn.t("Nothing was changed. Please send the whole question again.")
+        return ask_question(turn, cluster_id, minutes).with_notice(notice)
+    return preview_question(
+        turn, cluster_id, text, minutes, earlier.quorum, is_secret=earlier.is_secret
+    )
 
 
 def preview_question(
-    turn: Turn, cluster_id: int, text: str, minutes: int, quorum: str = ""
+    turn: Turn,
+    cluster_id: int,
+    text: str,
+    minutes: int,
+    quorum: str = "",
+    *,
+    is_secret: bool = False,
 ) -> Screen:
     """Read back a question, with the buttons that open its vote."""
     access.require(turn.me, cluster_id, Right.RUN)
     stamp = f"{turn.rng.getrandbits(48):x}"
-    return _render_preview(turn, QuickQuestion(cluster_id, text, stamp, quorum), minutes)
+    return _render_preview(turn, QuickQuestion(cluster_id, text, stamp, quorum, is_secret), minutes)
 
 
 def _find_question(turn: Turn, cluster_id: int) -> QuickQuestion | None:

@@ -1,6 +1,7 @@
 """The two screens of a quick vote."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import NamedTuple
 
 from handlers.i18n import Translator
@@ -32,6 +33,8 @@ class QuickQuestion(NamedTuple):
     stamp: str
     quorum: str = ""
     """A share such as `1-2` in place of the cluster's usual one."""
+    is_secret: bool = False
+    """A secret ballot was asked for, so the main button opens one."""
 
 
 def render_question_prompt(cluster_id: int, t: Translator) -> Screen:
@@ -77,12 +80,18 @@ def render_question_preview(
             *warnings,
             *(Entry(f"{number}. {label}") for number, label in enumerate(labels, 1)),
         ),
+        footnote=t("To vote among options, send the question again with them: Where? Huế / Vinh")
+        if " hay " in content.title and not labels
+        else "",
         details=Details(t("Voting rules"), rules),
         section=t("Quick vote"),
         placeholder=t("Type again to correct it"),
     )
     args = (cluster_id, question.stamp, minutes)
     in_secret = t("Hold a secret ballot on paper") if needs_paper else t("Open a secret ballot")
+    by_name = button(t("Open a named vote"), "quick.open", *args, 0)
+    secretly = button(in_secret, "quick.open", *args, 1)
+    main, other = (secretly, by_name) if question.is_secret else (by_name, secretly)
     rows = (
         tuple(
             make_choice_button(
@@ -94,8 +103,8 @@ def render_question_preview(
             )
             for span in spans
         ),
-        (button(t("Open a named vote"), "quick.open", *args, 0, style="primary"),),
-        (button(in_secret, "quick.open", *args, 1),),
+        (replace(main, style="primary"),),
+        (other,),
         *as_links(
             button(
                 t("Quorum: %(share)s", share=format_share(*terms.quorum)),

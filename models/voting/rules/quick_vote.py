@@ -11,6 +11,12 @@ from models.voting.rules.motion_edits import MotionContent, MotionPart, edit_con
 
 _BULLET = re.compile(r"^\s*(?:[-–+*•]|[0-9]{1,2}[.)])\s+(?=\S)")
 _BETWEEN_OPTIONS = re.compile(r"[;|]| / ")
+_BETWEEN_NAMES = re.compile(r", | hay | hoặc ")
+_ENUMERATOR = re.compile(r"(?:^| )[A-Ha-h1-9][.)] ")
+_CORRECTION = re.compile(
+    r"(?:[àa][ ,]+)?nh[ầa]m(?: r[ồo]i)?[ ,:]+(?P<words>.+?)(?: ch[ứu]| nh[ée])?", re.IGNORECASE
+)
+_FIGURE = r"(?<![\d.,/])\d++(?:[.,/]\d++)*+"
 _YES = r"(?:dong y|nhat tri|tan thanh|thong qua|co|yes|agree)"
 _USUAL_ANSWER = re.compile(
     rf"\W*(?:(?P<yes>{_YES})|(?P<no>khong(?: {_YES})?|phan doi|no|disagree)"
@@ -47,12 +53,41 @@ def parse_question(
     return with_lines(content, "\n".join(options)) if options else content
 
 
+def amend_question(earlier: str, text: str) -> str | None:
+    """Return the question after a further text, which replaces it or corrects one of its figures.
+
+    None is for a correction, as in “à nhầm, 3 triệu chứ”, that fits no single place.
+    """
+    correction = _CORRECTION.fullmatch(text.strip())
+    if correction is None or not earlier:
+        return text
+    words = correction["words"]
+    if "?" in words:
+        return words
+    with_any_figure = _FIGURE.join(map(re.escape, re.split(_FIGURE, words)))
+    amended, places = re.subn(with_any_figure, lambda _: words, earlier)
+    return amended if places == 1 else None
+
+
 def split_vote_lines(text: str) -> list[str]:
     """Split a text into lines. In a single one, options may follow the question mark: `A / B`."""
     lines = [line for line in text.splitlines() if line.strip()]
     question, mark, rest = text.partition("?")
-    options = [option.strip() for option in _BETWEEN_OPTIONS.split(rest) if option.strip()]
+    options = _split_options(rest.strip())
     return [question + mark, *options] if len(lines) == 1 and len(options) > 1 else lines
+
+
+def _split_options(text: str) -> list[str]:
+    """Split `A. x B. y` or `x / y`; at commas only if each part begins like a name or a number."""
+    if _ENUMERATOR.match(text):
+        parts = _ENUMERATOR.split(text)
+    elif _BETWEEN_OPTIONS.search(text):
+        parts = _BETWEEN_OPTIONS.split(text)
+    else:
+        parts = _BETWEEN_NAMES.split(text)
+        if any(part[:1].islower() for part in parts):
+            return []
+    return [option for part in parts if (option := part.strip(" ,;?"))]
 
 
 def _split_question(lines: list[str]) -> tuple[str, list[str]]:

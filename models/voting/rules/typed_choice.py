@@ -9,7 +9,8 @@ from models.voting.rules.motion import ABSTAIN, NO, YES
 
 _COURTESIES = re.compile(r"^(?:(?:dạ|vâng|tôi|toi|em)\b[\s,]*)+|(?:[\s,]+(?:ạ|nhé))+$")
 _CHANGE_OF_MIND = re.compile(
-    r"^(?:(?:a|xin loi|xin|cho|toi|em|muon)[ ,]+)*(?:nham(?: roi)?|(?:doi|sua)(?: y| lai)?)"
+    r"^(?:(?:a|thoi|xin loi|xin|cho|toi|em|muon)[ ,]+)*"
+    r"(?:chon|nham(?: roi)?|(?:doi|sua)(?: y| lai)?)"
     r"(?: sang| thanh| la)?[ ,:]+(?:toi )?"
 )
 _AGREE = "(?:dong y|nhat tri|tan thanh)"
@@ -38,8 +39,17 @@ def find_named_choice(text: str, labels: Mapping[str, str]) -> str | None:
 
 def read_opinion(text: str) -> str | None:
     """Return yes, no or abstain for a message that says only that, in any of the usual words."""
-    words = _CHANGE_OF_MIND.sub("", fold_text(_COURTESIES.sub("", _normalize(text))))
+    words = _strip_lead_in(text)
     return next((key for key, usual in _OPINIONS.items() if re.fullmatch(usual, words)), None)
+
+
+def guess_option(text: str, labels: Mapping[str, str]) -> str | None:
+    """Return the key of the option that a message such as “tôi chọn Huế” probably means."""
+    return find_named_choice(_strip_lead_in(text), labels)
+
+
+def _strip_lead_in(text: str) -> str:
+    return _CHANGE_OF_MIND.sub("", fold_text(_COURTESIES.sub("", _normalize(text))))
 
 
 def _normalize(text: str) -> str:

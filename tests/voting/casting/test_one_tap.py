@@ -93,7 +93,8 @@ async def test_the_choices_own_words_answer_the_call_and_a_change_is_read_back(e
 
 
 async def test_words_that_fit_two_votes_are_read_back(stage):
-    phone, sitting, _ = await call_voter(stage)
+    phone, sitting, first = await call_voter(stage)
+    await phone.tap_data(f"ballot.show:{first}")
     sitting.add(form=VotingForm.OPEN)
     await opened(stage, phone, sitting)
     await phone.send("đồng ý")
@@ -103,12 +104,14 @@ async def test_words_that_fit_two_votes_are_read_back(stage):
     assert list_marks(stage) == []
 
 
-async def test_an_options_name_is_a_vote_only_at_its_ballot(stage):
+async def test_an_options_name_casts_it_only_at_its_ballot(stage):
     options = [Option("a", "Kho bạc"), Option("b", "Thống kê")]
     phone, _, _ = await call_voter(stage, kind=MotionKind.QUICK, options=options)
     stage.clock.advance(timedelta(seconds=1))
     await phone.send("/start")
-    await phone.send("Kho bạc")
+    for text, label in (("Kho bạc", "Kho bạc"), ("2", "Thống kê"), ("tôi chọn kho bạc", "Kho bạc")):
+        await phone.send(text)
+        assert f"Xác nhận: {label}" in phone.buttons
 
     assert list_marks(stage) == []
 

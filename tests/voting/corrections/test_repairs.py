@@ -393,6 +393,9 @@ async def test_a_reminder_of_a_new_vote_is_no_main_button_while_it_would_be_refu
     await close(hall)
     await hall.phone.tap_data("results.show:1")
     await hall.tap("Bầu lại", "Nhầm đơn vị", "Hải quan", "Mở bầu lại")
+    turnout = hall.card.route
+    await hall.tap("Bỏ phiếu", "Đồng ý", "Xác nhận")
+    await hall.phone.tap_data(turnout)
 
     await hall.follow("Nhắc đơn vị")
 

@@ -8,7 +8,7 @@ import pytest
 from models.shared.refusals import NothingTyped, Refusal, TextTooLong
 from models.voting.refusals import OptionsNeeded, OptionTwice, SingleOption
 from models.voting.rules.motion import USUAL_BALLOT, MotionKind, VotingForm, check_motion
-from models.voting.rules.quick_vote import parse_question
+from models.voting.rules.quick_vote import amend_question, parse_question
 from models.voting.tables import Motion, MotionState, ReviewSession
 from tests.documents.minutes.count_minutes_helpers import numbered, said_in
 from tests.meetings.meetings import living
@@ -180,7 +180,8 @@ def test_options_may_follow_the_question_on_its_line():
     rng = Random(65)  # noqa: S311 - seeded
     for _ in range(50):
         options = rng.sample(["Huế", "18/12", "2,5 triệu", "Sầm Sơn"], rng.randint(2, 4))
-        line = rng.choice([" / ", "; ", "|"]).join(options)
+        line = rng.choice([" / ", "; ", "|", ", ", " hay "]).join(options)
+        line = rng.choice([line, " ".join(map("{}. {}".format, "ABCD", options))])
 
         assert parse(f"Chọn gì? {line}") == parse("\n".join(["Chọn gì?", *options])), line
     assert parse("Họp 18/12? Hạn 10/12, gấp").options == ()
@@ -208,3 +209,52 @@ async def test_a_member_is_told_who_opens_votes(stage, text):
     await member.send(text)
 
     assert "Cục Thuế" in member.card.partition("\n\n")[0]
+
+
+async def test_who_asks_for_a_secret_ballot_gets_it_as_the_main_button(stage):
+    head = await stage.head()
+    await head.send("bỏ phiếu kín: Họp ở đâu?\nHuế\nVinh")
+
+    assert head.card.startswith("Họp ở đâu?\n\n1. Huế\n2. Vinh")
+    assert head.buttons[3:5] == ["Mở bỏ phiếu kín", "Mở biểu quyết công khai"]
+
+
+async def test_one_is_counted_and_has_its_minutes_while_another_is_open(stage):
+    head, sitting = await stage.head(), SessionDriver(stage)
+    for question in ("Họp sáng?", "Họp chiều?"):
+        await head.send(f"/bieuquyet {question}")
+        await head.tap("công khai")
+    sitting.cast_all(stage.rows(Motion)[1].id, *["yes"] * 8)
+    await stage.later(seconds=2)
+    await head.send("kiểm phiếu")
+    await head.tap("Kiểm phiếu", message_id=head.card_id)
+    await head.tap("Biên bản kiểm phiếu")
+
+    assert head.files[0][0].endswith(".docx")
+    assert [motion.state for motion in stage.rows(Motion)] == [MotionState.OPEN, MotionState.CLOSED]
+    assert "ĐẠT" in checked(stage)
+
+
+def test_a_corrected_figure_changes_only_that_figure():
+    rng, question = Random(65), "Góp {} triệu trước ngày {}?"  # noqa: S311 - seeded
+    earlier = question.format(2, "18/12")
+    for _ in range(50):
+        amount, day = rng.choice(["3", "1,5", "10"]), f"{rng.randint(1, 28)}/11"
+        remark = rng.choice(["à nhầm, {} chứ", "Nhầm: {}", "a nham {} nhe"])
+
+        assert amend_question(earlier, remark.format(f"{amount} triệu")) == question.format(
+            amount, "18/12"
+        )
+        assert amend_question(earlier, remark.format(f"ngày {day}")) == question.format(2, day)
+    assert amend_question(earlier, "à nhầm, 3 chứ") is None
+    assert amend_question(earlier, "Góp 3 triệu?") == "Góp 3 triệu?"
+
+
+async def test_a_correction_never_becomes_the_question(stage):
+    head = await stage.head()
+    await head.send("/bieuquyet Góp 2 triệu?")
+    for remark in ("à nhầm, 3 triệu chứ", "à nhầm, quỹ khác chứ"):
+        await head.send(remark)
+
+    assert "cả câu hỏi" in head.card
+    assert "Góp 3 triệu?" in head.card
