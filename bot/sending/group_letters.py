@@ -48,6 +48,21 @@ def _is_superseded(session: Session, letter: Letter, now: datetime) -> bool:
     )
 
 
+def replace_pointer(session: Session, letter: Letter) -> None:
+    """Let a group's new post delete the earlier one that only points to a private chat."""
+    if letter.message_id or "replaces" in letter.params:
+        return
+    pointers = select(Letter).where(
+        col(Letter.person_id).is_(None),
+        Letter.cluster_id == letter.cluster_id,
+        col(Letter.params)["forwarded"].as_boolean(),
+        col(Letter.message_id).is_not(None),
+    )
+    if pointer := session.exec(pointers.limit(1)).first():
+        letter.params = {**letter.params, "replaces": [pointer.chat_id, pointer.message_id]}
+        pointer.message_id = None
+
+
 def requeue_vote_cards(session: Session, topics: Iterable[str], now: datetime) -> set[str]:
     """Queue the cards of invalidated votes again; a letter that has a message is sent as an edit.
 

@@ -13,7 +13,7 @@ from sqlmodel.sql.expression import SelectOfScalar
 from bot.database import TRANSIENT
 from bot.logs import log_error
 from bot.sending.cards import SKEW, mark_cards_buried
-from bot.sending.group_letters import hold_back_news
+from bot.sending.group_letters import hold_back_news, replace_pointer
 from bot.sending.letter_threads import Thread, get_replaced_message, lock_thread, take_over_message
 from bot.sending.screen_json import serialize_screen
 from handlers.i18n import translator
@@ -196,6 +196,8 @@ def _hold_letter(
     stored, page = serialize_screen(screen), _find_page_chat(chats)
     if thread:
         take_over_message(turn.session, letter, thread, turn.now)
+    if not turn.private:
+        replace_pointer(turn.session, letter)
     messages = _find_sent_messages(turn.session, letter) if letter.message_id else {}
     return OutgoingLetter(
         letter.id,

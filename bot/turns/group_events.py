@@ -56,23 +56,29 @@ def answer_presser(event: Event, update_id: int, text: str, *, is_alert: bool = 
     )
 
 
-def forward_vote_request(session: Session, event: Event, bot_name: str, now: datetime) -> Event:
-    """Move the head's request for a vote to her private chat; leave any other event as it is."""
-    if _read_event(event, bot_name) is not GroupQuestion.NEW_VOTE:
+def forward_request(session: Session, event: Event, bot_name: str, now: datetime) -> Event:
+    """Move a personal request, or the head's for a vote, to the private chat, and say so."""
+    question = _read_event(event, bot_name)
+    if question not in (GroupQuestion.NEW_VOTE, GroupQuestion.PERSONAL):
         return event
     cluster = cluster_of_group(session, event.chat_id)
     writer = access.find_actor(session, event.user_id, local_date(now))
     if cluster is None or writer is None or not writer.reachable:
         return event
-    if not switch_to_head_seat(session, writer, cluster.id):
+    is_head = switch_to_head_seat(session, writer, cluster.id)
+    is_seated = writer.seat is not None and writer.seat.cluster_id == cluster.id
+    if not (is_head or (is_seated and question is GroupQuestion.PERSONAL)):
         return event
+    key = f"forwarded:{writer.person_id}:{question}:{now:%F %R}"
+    enqueue_telegram_news(
+        session, now, "answer", key, cluster.id, question=question, forwarded=True
+    )
     return replace(
         event,
         chat_id=event.user_id,
         private=True,
         from_group=True,
         message_id=0,
-        command=event.command and "bieuquyet",
         text=_drop_mention(event.text, bot_name),
     )
 

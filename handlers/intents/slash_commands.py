@@ -16,10 +16,13 @@ from models.shared.text import fold_text
 def serve_unknown_command(turn: Turn, name: str, place: TypingPlace) -> Reply:
     """Serve a command's name and the text after it. Neither ever answers an open question."""
     words = load_matcher().separate_words(fold_text(name).replace("_", ""))
+    facts = Facts(turn)
+    if name == "huy" and place.route == "home.show" and facts.cluster and facts.votes:
+        words = ("huy", "bieu", "quyet")  # the home screen has nothing else to cancel
     control = grammar.match_control_phrase(words)
     if control and not turn.text and (obeyed := handle_control_word(turn, place, control)):
         return obeyed
-    request = _spell_out(Facts(turn), " ".join(words))
+    request = _spell_out(facts, " ".join(words))
     turn = replace(turn, text=f"{request} {turn.text}".strip(), kept={})
     return serve_requests(turn, read_message(turn, turn.text, LastQuestion()))
 
@@ -33,6 +36,8 @@ def _spell_out(facts: Facts, words: str) -> str:
             if not facts.look_up("remind"):
                 return "việc cần làm"
             return "nhắc các đơn vị bỏ phiếu" if facts.votes else "nhắc các đơn vị"
+        case "chot" if facts.votes and not facts.turn.text:
+            return "kiểm phiếu"
         case "result" | "results" | "ket qua" if not facts.turn.text:
             return "kết quả biểu quyết" if facts.voted else "bảng xếp hạng"
     return words

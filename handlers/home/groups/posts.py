@@ -45,7 +45,8 @@ def write_news_letter(turn: Turn, params: Params) -> Screen | None:
     if kind == "ballot-opened":
         return write_call(turn, news)
     text = write_post(turn, cluster_id, kind, news)
-    return Screen(text, ((bot_button(turn.bot_name, turn.t),),)) if text else None
+    rows = ((bot_button(turn.bot_name, turn.t),),)
+    return Screen(text, rows, silent=bool(params.get("forwarded"))) if text else None
 
 
 def write_post(turn: Turn, cluster_id: int, kind: str, params: Params) -> Markup:
@@ -116,12 +117,14 @@ def _write_cancellation(turn: Turn, _cluster_id: int, params: Params) -> Markup:
 
 def _write_answer(turn: Turn, cluster_id: int, params: Params) -> Markup:
     question, t = GroupQuestion(params["question"]), turn.t
+    # What is not understood may be the name of an option.
+    warning = question is GroupQuestion.UNKNOWN and _warn_of_typed_choice(turn, cluster_id)
     if params.get("forwarded"):
-        return view.say_answered_privately(t)
+        return join_paragraphs(warning, view.say_answered_privately(t))
     if question is GroupQuestion.PERSONAL:
         return view.refer_personal_matter(turn.page, t)
     if question in (GroupQuestion.UNKNOWN, GroupQuestion.HELP):
-        return view.explain_questions(turn.page, t)
+        return join_paragraphs(warning, view.explain_questions(turn.page, t))
     if question is GroupQuestion.NEW_VOTE:
         units = member_units(turn.session, cluster_id, turn.today)
         return view.say_who_opens_votes(
@@ -135,9 +138,12 @@ def _write_answer(turn: Turn, cluster_id: int, params: Params) -> Markup:
 
 def _warn_of_typed_choice(turn: Turn, cluster_id: int) -> Markup:
     votes = list_open_vote_progress(turn.session, cluster_id, turn.now)
-    if all(vote.form is VotingForm.PAPER for vote in votes):
+    if not votes:
         return Markup()
-    return view.say_message_is_no_vote(turn.t, has_card=is_in_telegram(turn))
+    is_on_paper = all(vote.form is VotingForm.PAPER for vote in votes)
+    return view.say_message_is_no_vote(
+        turn.t, has_card=is_in_telegram(turn), is_on_paper=is_on_paper
+    )
 
 
 def describe_topic(turn: Turn, cluster_id: int, topic: PostTopic) -> Markup:

@@ -109,6 +109,7 @@ def explain_questions(page: str, t: Translator) -> Markup:
     """Say what can be asked in the group."""
     return join_lines(
         t("To open a vote, the head writes /bieuquyet and the question. /ketqua shows results."),
+        t("The head gets the vote's preview in a private message."),
         t("To ask about deadlines or meetings, type @ and choose the bot."),
         t("Here you can ask: “what is due”, “when is the meeting”, “votes” or “results”."),
         format_link(page, "", t),
@@ -123,14 +124,15 @@ def say_who_opens_votes(head_units: Sequence[str], t: Translator) -> Markup:
     )
 
 
-def say_message_is_no_vote(t: Translator, *, has_card: bool) -> Markup:
+def say_message_is_no_vote(t: Translator, *, has_card: bool, is_on_paper: bool) -> Markup:
     """Warn whoever has written a choice in the group."""
-    return join_lines(
-        t("A message in the group does not count as a vote."),
-        t("To vote, press a button below the question.")
-        if has_card
-        else t("To vote, answer the bot's private message."),
-    )
+    if is_on_paper:
+        way = t("Get a ballot from the unit that chairs, mark it, and hand it to the tellers.")
+    elif has_card:
+        way = t("To vote, press a button below the question.")
+    else:
+        way = t("To vote, answer the bot's private message.")
+    return join_lines(t("A message in the group does not count as a vote."), way)
 
 
 def explain_linking(t: Translator) -> Markup:

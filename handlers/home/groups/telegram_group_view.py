@@ -7,7 +7,7 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.formatting import bold, bot_button, small
-from handlers.home.groups.vote_posts_view import name_missing_units
+from handlers.home.groups.vote_posts_view import UNITS_ROOM, name_missing_units
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
 from handlers.scoring.periods.progress_board_view import format_progress
@@ -75,15 +75,22 @@ def render_voting_status(
     """Render the open votes, their turnout and who has not voted, but never any choice."""
     more = len(votes) - VOTES_SHOWN
     is_detailed = len(votes) <= MAX_DETAILED_VOTES
+    missing = sum(len(name_missing_units([vote], t)) for vote in votes)
+    is_each_named = is_detailed and missing <= UNITS_ROOM
     text = join_paragraphs(
         bold(Markup("🗳 {}").format(cluster_name)),
         *(
-            [_describe_vote(vote, now, t) for vote in votes]
+            [
+                join_lines(
+                    _describe_vote(vote, now, t), is_each_named and name_missing_units([vote], t)
+                )
+                for vote in votes
+            ]
             if is_detailed
             else [_list_votes_briefly(votes, t)]
         ),
         more > 0 and t.n("… and %(count)s more motion", "… and %(count)s more motions", more),
-        name_missing_units(votes, t),
+        not is_each_named and name_missing_units(votes, t),
     )
     return Screen(
         text, ((bot_button(bot_name, t),),), route="group.status", topic=group_topic(cluster_id)

@@ -76,7 +76,7 @@ def describe_call(votes: Sequence[VoteProgress], size: PostSize, t: Translator) 
         VotingForm.PAPER: t("Paper ballots at the meeting."),
     }
     majorities = [
-        describe_required_majority(vote.method, vote.terms, len(vote.roll), t)
+        _describe_majority(vote, t)
         for vote in votes
         if vote.method in (Method.APPROVE, Method.CHOOSE)
     ]
@@ -86,9 +86,16 @@ def describe_call(votes: Sequence[VoteProgress], size: PostSize, t: Translator) 
         _count_others(votes, size, t),
         _list_options(votes[0], t) if len(votes) == 1 else "",
         *dict.fromkeys(forms[vote.form] for vote in votes),
-        _join_notes([t("Passes with %(majority)s", majority=majority) for majority in majorities]),
+        _join_notes(majorities),
         t("Votes are taken until %(when)s.", when=t.moment(min(ends))) if ends else "",
     )
+
+
+def _describe_majority(vote: VoteProgress, t: Translator) -> Markup:
+    if vote.method is Method.CHOOSE and vote.terms.seats > 1:
+        return describe_required_majority(vote.method, vote.terms, len(vote.roll), t).capitalize()
+    majority = describe_required_majority(Method.APPROVE, vote.terms, len(vote.roll), t)
+    return majority and t("Passes with %(majority)s", majority=majority)
 
 
 def _list_options(vote: VoteProgress, t: Translator) -> Markup:
@@ -114,6 +121,8 @@ def name_missing_units(votes: Sequence[VoteProgress], t: Translator) -> Markup:
     if not units:
         return Markup()
     names = t.joined(shorten_names([unit.short_name for unit in units], UNITS_ROOM))
+    if sum(vote.form is not VotingForm.PAPER for vote in votes) > 1:
+        return t("Not voted on everything (%(count)s): %(units)s", count=len(units), units=names)
     return t("Not voted yet (%(count)s): %(units)s", count=len(units), units=names)
 
 

@@ -114,16 +114,24 @@ _PATTERNS = {
 }
 _ASKS = re.compile(r"\?|\b(?:nao|bao gio|o dau|may gio|ai|gi|hoi (?!nghi))\b")
 _VOTE = "(?:bieu quyet|binh chon|bo phieu)"
+_AGREE = "(?:dong y|nhat tri|tan thanh)"
 _REQUESTS = {
     GroupQuestion.NEW_VOTE: (
-        r"/(?:bieuquyet|poll|vote)\b"
+        r"/(?:bieuquyet|binhchon|bophieukin|poll|vote)\b"
         rf"|(?:(?:{_ME}|xin|hay|muon|de nghi) ){{0,3}}(?:mo|tao|lay) (?:mot )?(?:cuoc )?{_VOTE}\b"
         rf"|(?:{_VOTE}|lay y kien)(?: nhanh)? ?:.*\?|(?:open|start|create) a (?:vote|poll)\b"
     ),
     GroupQuestion.RESULTS: r"/(?:ketqua|results?)\b",
     GroupQuestion.HELP: r"/help\b",
-    GroupQuestion.CHOICE: rf"(?:{_ME} )?(?:khong )?(?:dong y|nhat tri|tan thanh)(?: a)?\W*$",
+    GroupQuestion.PERSONAL: r"/(?:huy|chot|kiemphieu|bophieu|giahan|nop|tucham|nhacviec)\b",
+    GroupQuestion.CHOICE: rf"(?:(?!ai |chua |nhung )\w+ ){{0,6}}{_AGREE}(?: a| nhe)?[^\w?]*$",
 }
+_CALLS_FOR_VOTE = re.compile(
+    rf"(?:cho|moi|de nghi) (?:anh (?:chi )?em|moi nguoi|cac don vi|ca cum|ca khoi) {_VOTE} \w"
+)
+_CHOOSES = re.compile(
+    rf"\b(?:{_AGREE}|(?<!binh )chon|{_ME} bau|(?:bau|bo phieu) cho|phuong an)\b|^\d\d?\W*$"
+)
 
 
 def read_request(text: str) -> GroupQuestion | None:
@@ -137,6 +145,10 @@ def read_question(text: str, *, is_mention: bool) -> GroupQuestion | None:
     if request := read_request(text):
         return request
     folded = fold_text(text)
+    if _CALLS_FOR_VOTE.match(folded):
+        return GroupQuestion.NEW_VOTE
+    if _CHOOSES.search(folded) and not _ASKS.search(folded):
+        return GroupQuestion.CHOICE
     if not is_mention and not _ASKS.search(folded):
         return None
     for question, pattern in _PATTERNS.items():

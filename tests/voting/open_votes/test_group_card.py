@@ -6,12 +6,12 @@ import pytest
 
 from bot.playground.telegram.user_actions import press_button
 from bot.sending.group_letters import requeue_vote_cards
-from models.people.rules.zalo_posts import GroupQuestion, read_request
+from models.people.rules.zalo_posts import GroupQuestion, read_question, read_request
 from models.people.tables import Role
 from models.shared.messaging_tables import Letter, LetterState
 from models.shared.topic_names import turnout_topic
 from models.voting.rules.motion import VotingForm
-from models.voting.tables import Elector, Envelope, Motion, OpenVote
+from models.voting.tables import Elector, Envelope, Motion, MotionState, OpenVote
 from tests.bot.group_helpers import Group, linked, list_buttons
 from tests.databases import OTHER_CLUSTER
 from tests.secrecy import town
@@ -19,6 +19,7 @@ from tests.voting.sessions import SessionDriver
 
 QUESTION = "Họp tổng kết ngày 18/12?"
 MARKS = {"Đồng ý": ["yes"], "Không đồng ý": ["no"], "Không có ý kiến": ["abstain"]}
+BOT = "@thidua_playground_bot"
 OPEN = "Mở biểu quyết"
 NOT_COUNTED = "Lần bấm này không được tính."
 
@@ -253,3 +254,58 @@ def test_only_the_beginning_of_a_message_makes_it_a_request(opening, meaning):
     texts = (" ".join([opening, *rng.choices(words, k=4)]) for _ in range(50))
 
     assert {read_request(text) for text in texts} == {meaning}
+
+
+@pytest.mark.parametrize("text", ["Xây dựng nhất trí", "tôi chọn Sầm Sơn", "em bầu Sở Y tế", "2"])
+def test_a_choice_is_told_from_a_question_about_it(text):
+    assert read_question(text, is_mention=True) is GroupQuestion.CHOICE
+    assert read_question(f"{text}?", is_mention=True) is not GroupQuestion.CHOICE
+
+
+async def test_the_pointer_to_the_preview_gives_way_to_the_call(either_stage):
+    head, group = await linked(either_stage)
+    SessionDriver(either_stage)
+    await group.says(head, f"{BOT} cho anh em biểu quyết họp ở đâu: Hạ Long, Sầm Sơn hay Cửa Lò")
+
+    assert "nhắn riêng" in group.last
+
+    await head.tap(OPEN)
+
+    assert len(group.posts) == 2
+    assert "3. Cửa Lò" in group.last
+    assert "Thông qua khi đạt trên 1/2" in group.last
+
+    await group.says(head, f"{BOT} Sầm Sơn")
+
+    assert "không tính là phiếu" in group.last
+
+
+async def test_guessed_commands_are_served_privately_but_not_to_a_stranger(stage):
+    stranger = stage.stranger()
+    head, group = await linked(stage, stranger)
+    await open_named_vote(stage)
+    for command in (
+        "/huy",
+        "/chot",
+        "/kiemphieu",
+        f"/bophieukin {QUESTION}",
+        f"/binhchon {QUESTION}",
+    ):
+        await group.says(head, command)
+        print(command, head.card, head.buttons)
+    await group.says(stranger, "/huy")
+
+    assert stranger.texts == []
+    assert [motion.state for motion in stage.rows(Motion)] == [MotionState.OPEN]
+
+
+async def test_each_open_vote_names_its_own_missing_units(stage):
+    head, group = await linked(stage)
+    sitting, motion = await open_named_vote(stage)
+    sitting.open(sitting.add())
+    sitting.cast(motion, "Kho bạc", "yes")
+    await stage.settle()
+    await group.says(head, "/ketqua")
+
+    assert "1/8 đơn vị\nChưa bỏ phiếu (7)" in group.last
+    assert "0/8 đơn vị\nChưa bỏ phiếu (8)" in group.last

@@ -64,12 +64,12 @@ async def test_several_motions_are_one_notice_and_a_void_one_leaves_the_card(sta
     sitting.cast(table, "Kho bạc", "yes")
     await stage.later(seconds=5)
 
-    assert "Chưa bỏ phiếu (8)" in group.posts[1].data["text"], "not on everything yet"
+    assert "Chưa bỏ đủ phiếu (8)" in group.posts[1].data["text"], "not on everything yet"
 
     sitting.cast(secret, "Kho bạc", "yes")
     await stage.later(seconds=5)
 
-    assert "Chưa bỏ phiếu (7)" in group.posts[1].data["text"]
+    assert "Chưa bỏ đủ phiếu (7)" in group.posts[1].data["text"]
 
     sitting.by(void_vote, secret, "Nhầm danh sách đề cử")
     await stage.later(seconds=5)
