@@ -5,6 +5,7 @@ from functools import cache
 from handlers.i18n import N_, Translator, translator
 
 REWORDED = {
+    "Invite the rest by QR code": N_("Get codes for the rest"),
     "Whoever represents %(unit)s is asked to press the button when there.": N_(
         "Whoever represents %(unit)s is asked to check in when there."
     ),

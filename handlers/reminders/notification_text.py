@@ -158,6 +158,8 @@ ABOUT = {
     "hands-counted": _VOTING,
     "hand-disputed": _VOTING,
     "tellers-called": _VOTING,
+    "paper-opened": _VOTING,
+    "counts-agreed": _VOTING,
     "ballot-results": _VOTING,
     "ballot-complete": _VOTING,
     "lot-drawn": _VOTING,
@@ -204,6 +206,8 @@ _ANNOUNCED = N_("An announcement waits to be read")
 EVENTS = {
     "roll-open": N_("Roll call is open: please check in"),
     "tellers-called": N_("Ballots wait for the tellers to count them"),
+    "paper-opened": N_("A vote on paper has been opened"),
+    "counts-agreed": N_("The tellers' counts agree"),
     "approval": N_("The unit's self-score sheet waits for approval"),
     "time-asked": N_("A unit asks for more time"),
     "meeting-cancelled": _CANCELLED,

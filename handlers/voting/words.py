@@ -142,7 +142,7 @@ def name_voting_form(form: VotingForm, t: Translator) -> Markup:
     return {
         VotingForm.OPEN: t("Open vote, by name"),
         VotingForm.SECRET: t("Secret ballot"),
-        VotingForm.PAPER: t("Paper ballots at the meeting"),
+        VotingForm.PAPER: t("Paper ballots"),
     }[form]
 
 
@@ -205,7 +205,7 @@ def name_form_in_sentence(form: VotingForm, t: Translator) -> Markup:
     return {
         VotingForm.OPEN: t("open vote, by name"),
         VotingForm.SECRET: t("secret ballot"),
-        VotingForm.PAPER: t("paper ballots at the meeting"),
+        VotingForm.PAPER: t("voting on paper"),
     }[form]
 
 

@@ -342,7 +342,7 @@ class VoteRestored(Refusal):
 
 
 class PaperOnly(Refusal):
-    words = "This motion is voted on with paper ballots at the meeting, not in the chat."
+    words = "This motion is voted on with paper ballots, not in the chat."
 
 
 # -- running and closing ---------------------------------------------------------------------------

@@ -7,7 +7,7 @@ from models.voting.tables import Motion, MotionState
 from tests.notifications.mail_helpers import opens_a_period
 from tests.voting.conference.chairing import Hall
 from tests.voting.room import SparseSitting
-from tests.zalo.zalo_chat_helpers import start
+from tests.zalo.zalo_chat_helpers import join_without_page, notified, start
 
 
 async def join_in_zalo(stage):
@@ -130,6 +130,29 @@ async def test_a_head_in_zalo_is_warned_of_paper_and_led_to_the_page_at_the_mach
 
     assert "bằng phiếu giấy" in await head.choose("kín")
     assert [motion.state for motion in stage.rows(Motion)] == [MotionState.DRAFT]
+    assert "QR" not in head.last
     assert "mở trang trên máy tính để in" in await head.send("A")
     assert [motion.form for motion in stage.rows(Motion)] == [VotingForm.PAPER]
     assert "trên máy tính đang chạy bot" in await head.send("đăng nhập")
+
+
+async def test_a_paper_vote_outside_a_meeting_calls_voters_tellers_and_then_the_head(stage):
+    units = ("Cục Thuế", "Kho bạc", "Hải quan", "Thống kê")
+    head, candidate, *tellers = await join_without_page(stage, *units)
+    sitting = SparseSitting(stage)
+    motion = sitting.add(form=VotingForm.PAPER, title="Tặng cờ cho Kho bạc Nhà nước?")
+    sitting.open()
+    await notified(stage)
+
+    assert "nộp cho tổ kiểm phiếu" in candidate.last
+    assert "Kiểm phiếu giấy" not in candidate.last
+
+    for teller in tellers:
+        assert "khớp nhau" not in head.last
+        await teller.choose("Kiểm phiếu giấy")
+        await teller.send("8 8 0 8 0 0")
+        await teller.choose("Xác nhận")
+        await notified(stage)
+    await head.choose("Chốt kết quả kiểm phiếu")
+
+    assert sitting.motion(motion).state is MotionState.CLOSED

@@ -73,7 +73,7 @@ def describe_call(votes: Sequence[VoteProgress], size: PostSize, t: Translator) 
     forms = {
         VotingForm.OPEN: t("A named vote, one for each unit."),
         VotingForm.SECRET: t("A secret ballot, one for each unit."),
-        VotingForm.PAPER: t("Paper ballots at the meeting."),
+        VotingForm.PAPER: t("The vote is on paper."),
     }
     majorities = [
         _describe_majority(vote, t)

@@ -44,7 +44,7 @@ def describe_voting_method(form: VotingForm, t: Translator) -> Markup:
     return {
         VotingForm.OPEN: t("Named vote: each unit's choice is recorded with its name"),
         VotingForm.SECRET: t("Secret ballot"),
-        VotingForm.PAPER: t("Paper ballots, at the meeting"),
+        VotingForm.PAPER: t("Voting on paper"),
     }[form]
 
 

@@ -8,12 +8,13 @@ from typing import Any
 from handlers import on
 from handlers.documents.stored_editions import in_cluster_language
 from handlers.layout import Layout
-from handlers.screen import File, Screen, button, compose
+from handlers.screen import File, Screen, button, compose, join_lines
 from handlers.turn import Turn
 from handlers.voting.next_screen import follow_session
 from handlers.voting.open_votes import opening
 from handlers.voting.open_votes.opening_plan import get_vote_opening_plan
 from handlers.voting.papers.printed_ballots import print_ballots
+from handlers.voting.words import format_title
 from models.people.access import Right
 from models.voting.actions.voters.missing_voters import move_drafts_to_paper
 from models.voting.queries.agenda import load_agenda
@@ -86,3 +87,39 @@ def write_count_request(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
             )
             return compose(Layout(turn.t("Count of paper ballots"), body=body), ((count,),))
     return None
+
+
+@on.letter("paper-opened")
+def write_paper_call(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
+    """Tell a voter outside a meeting that a vote is on paper, and how to cast it."""
+    t = turn.t
+    agenda = session_for(turn.session, turn.me, params["agenda"])
+    opened = opened_together(turn.session, agenda.id, params["opening"], turn.now)
+    votes = [vote for vote in opened if vote.is_open and vote.form is VotingForm.PAPER]
+    if not votes:
+        return None
+    title = agenda.title if votes[1:] else format_title(votes[0].title, votes[0].round, t)
+    body = join_lines(
+        t("This motion is voted on with paper ballots, not in the chat."),
+        t("Get a ballot from the unit that chairs, mark it, and hand it to the tellers."),
+    )
+    link = button(t("More about this vote"), "ballot.list", agenda.id, role="link")
+    return compose(Layout(title, body=body), ((link,),))
+
+
+@on.letter("counts-agreed")
+def write_agreement_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
+    """Offer the head to end a paper vote, if its tellers still agree."""
+    state, t = paper_counts(turn.session, turn.me, params["motion"], turn.now), turn.t
+    if not (state.state is MotionState.OPEN and state.agreed and state.may_run):
+        return None
+    body = join_lines(t("The tellers' counts agree"), state.lacks_quorum and t("Too few votes"))
+    rows = (
+        (
+            button(
+                t("⏹ End the vote by this count"), "tellers.close", state.motion_id, style="primary"
+            ),
+        ),
+        (button(t("More about this vote"), "tellers.show", state.motion_id, role="link"),),
+    )
+    return compose(Layout(format_title(state.title, state.round, t), body=body), rows)

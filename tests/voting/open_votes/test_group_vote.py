@@ -58,7 +58,7 @@ async def test_several_motions_are_one_notice_and_a_void_one_leaves_the_card(sta
 
     assert group.last.endswith(f"3:{stage.rows(RecordEntry)[-1].hash[:32]}")
     assert "Biểu quyết có ghi tên" in group.last
-    assert "Bỏ phiếu giấy tại hội nghị" in group.last
+    assert "Bỏ phiếu giấy." in group.last
     assert list_buttons(call)[0]["url"].endswith(f"?start=vote_{table}")
 
     sitting.cast(table, "Kho bạc", "yes")
