@@ -41,6 +41,7 @@ from handlers.screen import Button, Screen
 from handlers.turn import Turn
 from handlers.voting.conference.back_to_chair import keep_way_back, strip_return_route
 from handlers.voting.conference.chair import return_to_chair_screen
+from models.people.rules.zalo_posts import reword_call_for_vote
 from models.shared.messaging_tables import Card
 from models.shared.refusals import (
     FileKindUnknown,
@@ -158,7 +159,8 @@ def _handle_typed_request(turn: Turn, event: Event, card: Card) -> HandlerResult
         )
     if not card.asks and home.looks_like_invitation_code(event.text):
         return None
-    reply = interpret_text(replace(turn, text=event.text), _describe_place(turn, card))
+    text = reword_call_for_vote(event.text) if event.from_group else event.text
+    reply = interpret_text(replace(turn, text=text), _describe_place(turn, card))
     return None if reply is None else _serve_reply(turn, event, card, reply)
 
 

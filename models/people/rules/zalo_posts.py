@@ -127,7 +127,7 @@ _REQUESTS = {
     GroupQuestion.CHOICE: rf"(?:(?!ai |chua |nhung )\w+ ){{0,6}}{_AGREE}(?: a| nhe)?[^\w?]*$",
 }
 _CALLS_FOR_VOTE = re.compile(
-    rf"(?:cho|moi|de nghi) (?:anh (?:chi )?em|moi nguoi|cac don vi|ca cum|ca khoi) {_VOTE} \w"
+    rf"cho (?:anh (?:chi )?em|moi nguoi|cac don vi|ca cum|ca khoi) {_VOTE}:?(?= \w)"
 )
 _CHOOSES = re.compile(
     rf"\b(?:{_AGREE}|(?<!binh )chon|{_ME} bau|(?:bau|bo phieu) cho|phuong an)\b|^\d\d?\W*$"
@@ -138,6 +138,12 @@ def read_request(text: str) -> GroupQuestion | None:
     """Classify a command or a sentence that concerns the bot even without a mention."""
     folded = fold_text(text)
     return next((kind for kind, pattern in _REQUESTS.items() if re.match(pattern, folded)), None)
+
+
+def reword_call_for_vote(text: str) -> str:
+    """Turn “cho anh em biểu quyết …” into the plain order; leave any other text as it is."""
+    call = _CALLS_FOR_VOTE.match(fold_text(text))
+    return f"mở biểu quyết: {text.split(maxsplit=len(call[0].split()))[-1]}" if call else text
 
 
 def read_question(text: str, *, is_mention: bool) -> GroupQuestion | None:

@@ -284,15 +284,9 @@ async def test_guessed_commands_are_served_privately_but_not_to_a_stranger(stage
     stranger = stage.stranger()
     head, group = await linked(stage, stranger)
     await open_named_vote(stage)
-    for command in (
-        "/huy",
-        "/chot",
-        "/kiemphieu",
-        f"/bophieukin {QUESTION}",
-        f"/binhchon {QUESTION}",
-    ):
+    for command in ("/huy", "/bophieukin Góp quỹ?", "/chot", "/binhchon Góp quỹ?", "/kiemphieu"):
         await group.says(head, command)
-        print(command, head.card, head.buttons)
+        assert (command.partition(" ")[2] or QUESTION) in head.card
     await group.says(stranger, "/huy")
 
     assert stranger.texts == []
