@@ -25,9 +25,7 @@ _STEPS = {
 }
 _REMEDIES = {
     "mail": N_("If no mail comes, look among the unwanted mail, and check SPF and DKIM."),
-    "zalo-bot": N_(
-        "If it does not, set ZALO_BOT_POLLING=true, and check that no other program uses the token."
-    ),
+    "zalo-bot": N_("If it does not, check that no other program uses the token."),
     "zalo-oa": N_("If it does not, check the app's webhook, its events and ZALO_OA_SECRET_KEY."),
     "telegram": N_("If it does not, check that no other program uses the token."),
     "push": N_("If none appears, check that the server reaches the Internet, and PUSH_CONTACT."),

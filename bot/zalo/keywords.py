@@ -26,7 +26,7 @@ class PlainAnswer(StrEnum):
 # Without its accents “đúng” may be “đừng”, and “vâng” may be “vắng”: those two need them.
 _ANSWERS = {
     PlainAnswer.YES: "(đúng|phải|được|chuẩn|chính xác)( rồi| vậy| thế)?|dung (roi|vay)|chinh xac"
-    "|xác nhận|xac nhan|ok|oke|okay|ừ|gửi đi|confirm|right",
+    "|xác nhận|xac nhan|(ok|oke|okay|ừ)( anh| chị| (gửi|nộp) (đi|luôn))?|gửi đi|confirm|right",
     PlainAnswer.ASSENT: "có|co|đồng ý|dong y|nhất trí|nhat tri|tán thành|tan thanh|yes|agree",
     PlainAnswer.NO: "(không|khong|ko)( có| co| phải| phai| đúng| dung)?|chưa đúng|chua dung"
     "|sai( rồi| roi)?|no|none",

@@ -19,6 +19,7 @@ from handlers.route import pack, url_of
 from handlers.screen import to_plain_text
 from handlers.turn import Turn
 from handlers.voting.outcome.headline import sum_up_results
+from handlers.year.calendar_view import find_next_step
 from handlers.year.calendar_words import name_calendar_step
 from models.people.access import Actor
 from models.reminders.queries import load_snapshots, own_duties
@@ -26,6 +27,7 @@ from models.scoring.tables import PeriodCode
 from models.shared.dates import local_date
 from models.shared.duties import Duty, DutyKind
 from models.voting.queries.record import find_head_for_letter
+from models.year.queries.calendar import year_calendar
 from models.year.queries.review_deadlines import load_current_schedule
 from models.year.rules.steps import YearStep
 
@@ -319,6 +321,10 @@ def _name_date(turn: Turn, kind: str, params: Mapping[str, Any]) -> str:
             (datetime.fromisoformat(at), name_calendar_step(code, t))
             for code, at in params["steps"]
         ]
+    elif kind == "plan-made" and "year" in params:
+        calendar = year_calendar(turn.session, params["cluster"], params["year"], turn.now)
+        state = find_next_step(calendar, None, turn.now)
+        dates = [(state.at, name_calendar_step(state.step, t))] if state else []
     elif kind == "schedule" and "code" in params:
         code = PeriodCode(params["code"])
         schedule = load_current_schedule(turn.session, params["cluster"], params["year"], code)

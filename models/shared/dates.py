@@ -104,11 +104,12 @@ def _within_reach(moment: datetime, now: datetime) -> datetime:
 
 _LEAD_IN = re.compile(
     r"^(?:(?:da|vang|thi|la|vay|thoi|khoang|tam(?= [0-9])|(?:cham|muon) nhat|han (?:chot|cuoi|nop)"
+    r"|a|(?:toi )?nham(?: roi)?|xin loi|sua (?:lai|thanh)"
     r"|(?:thoi )?han|(?:doi|chuyen|lui) (?:sang|thanh|lai|den|toi)|toi(?= het| ngay| [0-9]+/))"
     r"[ ,:]+)+"
 )
 _COURTESY = re.compile(
-    r"(?:[ ,]+(?:nhe|nha|nhen|a|di|thoi|vay|dong chi|(?:xin )?cam on|please))*[ .!]*$"
+    r"(?:[ ,]+(?:nhe|nha|nhen|a|chu|di|thoi|vay|dong chi|(?:xin )?cam on|please))*[ .!]*$"
 )
 _SMALL = fold_text(SMALL_NUMBER)
 _IN_WORDS = re.compile(

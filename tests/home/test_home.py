@@ -16,6 +16,7 @@ from tests.home.home_helpers import JANUARY, begins
 from tests.home.walking import draw, list_buttons
 from tests.scoring.score_table.agreeing_helpers import MINUS_10
 from tests.scoring.way import PeriodDriver
+from tests.voting.room import SparseSitting
 from tests.year.calendar_helpers import Year
 
 UNIT_ROWS, HEAD_ROWS = 4, 7
@@ -301,3 +302,12 @@ async def test_a_member_is_asked_to_check_in_while_the_roll_call_is_open(stage):
     stage.clock.advance(timedelta(minutes=30))
     await home(stage, late)
     assert "Đang điểm danh" not in late.card
+
+
+async def test_the_ticked_step_says_that_codes_are_made_while_few_have_joined(stage):
+    stage.clock.advance(JANUARY - stage.clock())
+    for _, name in SparseSitting(stage).units():
+        stage.code_for(name)
+    head = await stage.head()
+
+    assert "Tạo mã mời (1/8 đơn vị đã vào)" in head.card

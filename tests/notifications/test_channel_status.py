@@ -220,6 +220,7 @@ async def test_the_doctor_says_that_a_bot_has_fallen_back_or_silent(stage, docto
     assert not findings["Zalo bot, incoming"].good
     assert "webhook.err.tls" in findings["Zalo bot, incoming"].said
     assert "ZALO_BOT_POLLING" in findings["Zalo bot, incoming"].mend
+    assert "ZALO_BOT_POLLING" not in findings["Zalo bot, out and back"].mend
     assert "none has come back" in findings["Zalo bot, out and back"].mend
 
 

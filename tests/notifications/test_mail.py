@@ -240,6 +240,7 @@ async def test_a_server_that_wants_to_wait_is_asked_later(stage, url, post):
         ("stage", {"step": "published"}, "Đã công bố điểm và xếp hạng"),
         ("stage", {"step": "reopened", "until": "2026-11-30T10:00+00:00"}, "ý kiến, hạn 17:00"),
         ("roll-open", {"until": "2026-11-30T02:00+00:00"}, "báo có mặt, hạn 09:00"),
+        ("plan-made", {"cluster": 1, "year": 2026}, "/11/2026"),
         ("new-way", {}, "Có thiết bị mới đăng nhập"),
     ],
 )

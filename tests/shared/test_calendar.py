@@ -330,6 +330,7 @@ def test_a_moment_without_its_zone_is_a_mistake():
         ),
         ("năm rưỡi chiều mùng 8 tháng giêng", at(8, 1, 2027, 17, 30, 0)),
         ("đến hết ngày 15/11 ạ", at(15, 11)),
+        ("à nhầm, ngày 15/11 chứ", at(15, 11)),
         ("hạn chót là 15/11 nhé đồng chí", at(15, 11)),
         ("đổi sang 3h chiều nay đi", at(6, 11, 2026, 15, 0, 0)),
         ("tối mai 7h nha", at(7, 11, 2026, 19, 0, 0)),

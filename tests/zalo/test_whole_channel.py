@@ -1,12 +1,15 @@
 """The head and a member do their work in Zalo, where neither can open the page."""
 
 import re
-from datetime import timedelta
+from datetime import date, timedelta
 
+from bot.zalo.keywords import PlainAnswer, read_answer
+from models.people.tables import Office, OfficeTerm
 from models.pledges.tables import AgreementWord
 from tests.documents.sample_files import picture
 from tests.meetings.meetings import Gathering
 from tests.scoring.way import PeriodDriver
+from tests.voting.room import SparseSitting
 from tests.zalo.zalo_chat_helpers import join_without_page, notified
 
 
@@ -19,8 +22,9 @@ async def choose_in_turn(chat, *labels):
 async def test_a_plain_yes_sets_the_dates_and_opens_the_review(stage):
     (head,) = await join_without_page(stage, "Cục Thuế")
     await head.choose("Chọn ngày hội nghị")
-    await head.send("27/11/2026")
+    await head.send("26/11/2026")
 
+    assert "14:00 thứ Sáu 27/11" in await head.send("à nhầm, ngày 27/11 lúc 2 giờ chiều")
     assert "Đã đặt các thời hạn" in await head.send("được rồi")
 
     await head.send("mở đợt tự chấm")
@@ -112,3 +116,33 @@ async def test_the_chair_gives_a_code_cancels_a_vote_and_closes(stage):
     await stage.later(minutes=10)
 
     assert "A. Biên bản" in await chair.send("cho tôi xin biên bản")
+
+
+def test_an_order_to_submit_confirms_only_after_a_yes():
+    assert read_answer("Ừ, nộp đi") is PlainAnswer.YES
+    assert read_answer("nộp đi") is None
+
+
+async def test_naming_a_substitute_leads_to_her_code(stage):
+    Gathering(stage)
+    (leader,) = await join_without_page(stage, "Kho bạc")
+    await leader.send("hôm đó tôi bận, cử chị Đỗ Thị Mai phó giám đốc đi thay")
+    await leader.send("A")
+
+    assert re.search(r"\w{5}-\w{5}", await leader.choose("Lấy mã"))
+
+
+async def test_the_next_head_is_named_beside_the_present_one(either_stage):
+    (member,) = await join_without_page(either_stage, "Kho bạc")
+    term = OfficeTerm(
+        cluster_id=1,
+        unit_id=SparseSitting(either_stage).unit("Hải quan"),
+        office=Office.HEAD,
+        from_on=date(2027, 1, 1),
+        to_on=date(2027, 12, 31),
+    )
+    either_stage.do(lambda session: session.add(term))
+    answer = await member.send("ai làm trưởng khối năm sau")
+
+    assert "Cụm trưởng: Cục Thuế" in answer
+    assert "Cụm trưởng từ 01/01/2027: Cục Hải quan" in answer

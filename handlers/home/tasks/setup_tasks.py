@@ -127,9 +127,12 @@ def _check_invitations(situation: Situation) -> Check:
     turn, t, units = situation.turn, situation.t, len(situation.calendar.units)
     absent = list_unrepresented_units(turn.session, situation.cluster_id, turn.now, turn.today)
     joined = units - len(absent)
+    are_invited = all(unit.invited for unit in absent)
     return (
-        2 * joined >= units or all(unit.invited for unit in absent),
-        t("Representatives: %(done)s/%(all)s units have joined", done=joined, all=units),
+        2 * joined >= units or are_invited,
+        t("Codes made for all units (%(done)s/%(all)s have joined)", done=joined, all=units)
+        if absent and are_invited
+        else t("Representatives: %(done)s/%(all)s units have joined", done=joined, all=units),
         button(t("👥 Invite representatives"), "people.inviting", situation.cluster_id),
     )
 

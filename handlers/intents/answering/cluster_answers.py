@@ -11,6 +11,7 @@ from handlers.i18n import Translator
 from handlers.intents.commands.command import name_units
 from handlers.intents.facts import Facts
 from handlers.screen import Button, button, join_lines, to_plain_text
+from models.elections.queries.election import list_coming_terms
 from models.meetings.queries.meeting import meeting_for
 from models.people.queries.members import list_representatives
 from models.people.tables import Office, Role
@@ -105,7 +106,24 @@ def tell_offices(facts: Facts) -> Answer:
     members = t(
         "Units (%(count)s): %(names)s.", count=len(facts.units), names=to_plain_text(names, 900)
     )
-    return join_lines(*holders, members), button(t("The cluster"), "menu.cluster", facts.cluster)
+    link = button(t("The cluster"), "menu.cluster", facts.cluster)
+    return join_lines(*holders, *_name_successors(facts), members), link
+
+
+def _name_successors(facts: Facts) -> list[Markup]:
+    """Name the units whose term of office is decided but has not begun."""
+    turn = facts.turn
+    return [
+        turn.t(
+            "%(office)s from %(day)s: <b>%(unit)s</b>",
+            office=office_name(term.office, turn.seat.cluster_kind, turn.t),
+            day=turn.t.date(term.from_on),
+            unit=unit.name,
+        )
+        for term in list_coming_terms(turn.session, facts.cluster, turn.today)
+        for unit in facts.units
+        if unit.unit_id == term.unit_id
+    ]
 
 
 def tell_contacts(facts: Facts) -> Answer:

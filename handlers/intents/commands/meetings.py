@@ -17,6 +17,7 @@ from handlers.intents.commands.command import (
 )
 from handlers.intents.commands.scoring import describe_reason
 from handlers.intents.facts import Facts
+from handlers.meetings.invitation_reply import show_invitation
 from handlers.meetings.meeting import call_and_attend
 from handlers.meetings.meeting_letters_view import propose_title
 from handlers.screen import Button, button, join_lines
@@ -268,6 +269,11 @@ class SendSubstitute(Attend):
 
     def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
         receipt, link = super().run(facts, command)
+        invitation = show_invitation(facts.turn, command.subject, unit_id=facts.unit)
+        for offer, *_ in invitation.rows:
+            if offer.to.startswith("invited.code"):
+                need = facts.turn.t("To vote on a phone, the substitute has to join by a code.")
+                return join_lines(receipt, need), offer
         hint = facts.turn.t(
             "A substitute who has not joined needs a code to vote. The leader gets it in the "
             "invitation."

@@ -36,7 +36,11 @@ def write_results_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
     if not (organises or is_kept):
         return screen
     head = find_chain_head(turn.session, results.cluster_id, results.year)
-    return extend_letter(screen, footnote=describe_checkpoint(head, turn.t))
+    note = turn.t(
+        "Keep this to check the result later. %(checkpoint)s",
+        checkpoint=describe_checkpoint(head, turn.t),
+    )
+    return extend_letter(screen, footnote=note) if head else screen
 
 
 @on.follow_up("ballot-results")

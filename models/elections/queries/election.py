@@ -112,6 +112,15 @@ def find_office_holder(
     ).first()
 
 
+def list_coming_terms(session: Session, cluster_id: int, today: date) -> Sequence[OfficeTerm]:
+    """List the terms of office that begin after today, the nearest first."""
+    return session.exec(
+        select(OfficeTerm)
+        .where(OfficeTerm.cluster_id == cluster_id, OfficeTerm.from_on > today)
+        .order_by(col(OfficeTerm.from_on), col(OfficeTerm.id))
+    ).all()
+
+
 def list_conflicting_terms(
     session: Session, cluster_id: int, office: Office, unit_id: int, days: tuple[date, date]
 ) -> list[OfficeTerm]:
