@@ -37,9 +37,9 @@ def _spell_out(facts: Facts, words: str) -> str:
                 return "việc cần làm"
             return "nhắc các đơn vị bỏ phiếu" if facts.votes else "nhắc các đơn vị"
         case "binh chon" if facts.turn.text:
-            return "mở biểu quyết:"
+            words = "mở biểu quyết:"
         case "chot" if facts.votes and not facts.turn.text:
-            return "kiểm phiếu"
+            words = "kiểm phiếu"
         case "result" | "results" | "ket qua" if not facts.turn.text:
             return "kết quả biểu quyết" if facts.voted else "bảng xếp hạng"
     return words

@@ -153,6 +153,6 @@ async def test_a_paper_vote_outside_a_meeting_calls_voters_tellers_and_then_the_
         await teller.send("8 8 0 8 0 0")
         await teller.choose("Xác nhận")
         await notified(stage)
-    await head.choose("Chốt kết quả kiểm phiếu")
+    await head.send("chốt kết quả kiểm phiếu")
 
     assert sitting.motion(motion).state is MotionState.CLOSED

@@ -63,6 +63,9 @@ class Wording:
         parts = find_parts(sentence, intent)
         if not parts and (because := sentence.find(_BECAUSE)):
             parts = {FreeTextKind.TEXT: [range(*sentence.locate(because, "reason"))]}
+        if (texts := parts.get(FreeTextKind.TEXT)) and (order := sentence.find("^mở biểu quyết :")):
+            # The model would begin the question after a second colon.
+            parts = {**parts, FreeTextKind.TEXT: [range(sentence.locate(order)[1], texts[-1].stop)]}
         if runs := parts.get(FreeTextKind.PLACE):
             # The unit in “tại hội trường Lê Lợi” is where they meet, not who is invited.
             host = sentence.cut(runs[-1].stop).find(f"^(?:của )?{UNIT}")

@@ -103,7 +103,7 @@ def write_paper_call(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
         t("This motion is voted on with paper ballots, not in the chat."),
         t("Get a ballot from the unit that chairs, mark it, and hand it to the tellers."),
     )
-    link = button(t("More about this vote"), "ballot.list", agenda.id, role="link")
+    link = button(t("Details"), "ballot.list", agenda.id, role="link")
     return compose(Layout(title, body=body), ((link,),))
 
 
@@ -120,6 +120,6 @@ def write_agreement_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | No
                 t("⏹ End the vote by this count"), "tellers.close", state.motion_id, style="primary"
             ),
         ),
-        (button(t("More about this vote"), "tellers.show", state.motion_id, role="link"),),
+        (button(t("Details"), "tellers.show", state.motion_id, role="link"),),
     )
     return compose(Layout(format_title(state.title, state.round, t), body=body), rows)
