@@ -129,9 +129,7 @@ _REQUESTS = {
 _CALLS_FOR_VOTE = re.compile(
     rf"cho (?:anh (?:chi )?em|moi nguoi|cac don vi|ca cum|ca khoi) {_VOTE}:?(?= \w)"
 )
-_CHOOSES = re.compile(
-    rf"\b(?:{_AGREE}|(?<!binh )chon|{_ME} bau|(?:bau|bo phieu) cho|phuong an)\b|^\d\d?\W*$"
-)
+_CHOOSES = re.compile(rf"\b(?:{_AGREE}|{_ME} (?:chon|bau)|(?:bau|bo phieu) cho)\b")
 
 
 def read_request(text: str) -> GroupQuestion | None:

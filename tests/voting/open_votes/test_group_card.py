@@ -256,7 +256,7 @@ def test_only_the_beginning_of_a_message_makes_it_a_request(opening, meaning):
     assert {read_request(text) for text in texts} == {meaning}
 
 
-@pytest.mark.parametrize("text", ["Xây dựng nhất trí", "tôi chọn Sầm Sơn", "em bầu Sở Y tế", "2"])
+@pytest.mark.parametrize("text", ["Xây dựng nhất trí", "tôi chọn Sầm Sơn", "em bầu Sở Y tế"])
 def test_a_choice_is_told_from_a_question_about_it(text):
     assert read_question(text, is_mention=True) is GroupQuestion.CHOICE
     assert read_question(f"{text}?", is_mention=True) is not GroupQuestion.CHOICE
