@@ -117,7 +117,7 @@ def write_agreement_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | No
     rows = (
         (
             button(
-                t("⏹ End the vote by this count"), "tellers.close", state.motion_id, style="primary"
+                t("⏹ End the vote by this count"), "voting.count", state.motion_id, style="primary"
             ),
         ),
         (button(t("Details"), "tellers.show", state.motion_id, role="link"),),
