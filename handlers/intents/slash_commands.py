@@ -36,8 +36,6 @@ def _spell_out(facts: Facts, words: str) -> str:
             if not facts.look_up("remind"):
                 return "việc cần làm"
             return "nhắc các đơn vị bỏ phiếu" if facts.votes else "nhắc các đơn vị"
-        case "binh chon" if facts.turn.text:
-            words = "mở biểu quyết:"
         case "chot" if facts.votes and not facts.turn.text:
             words = "kiểm phiếu"
         case "result" | "results" | "ket qua" if not facts.turn.text:
