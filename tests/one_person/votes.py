@@ -165,7 +165,7 @@ class VoteRules(SeatRules, metaclass=_AbstractMachine):
             self.press(chair, f"voting.open:{session_id}")
             self.press_offered(chair, "voting.opened")
             if self.read_card(chair).asks.startswith("revote.reason"):
-                self.run(chair.send("Lý do của một người"))
+                self.run(chair.enter("Lý do của một người"))
                 self.press_offered(chair, "voting.opened")
         self.press_offered(chair, "voting.opened")  # despite a warning
         for motion in self.list_open_votes():

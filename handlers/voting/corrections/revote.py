@@ -8,7 +8,7 @@ from typing import Any
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.correction_preview import Correction, preview_correction
-from handlers.field_kinds import ForOthers, OwnDraft
+from handlers.field_kinds import ForOthers
 from handlers.honours.honour_plan_view import abbreviate_code
 from handlers.honours.honour_words import format_honour_name
 from handlers.i18n import Translator, translator
@@ -295,7 +295,7 @@ def ask_draft_reason(turn: Turn, motion_id: int) -> Screen:
     return render_reason_question(turn, motion_id)
 
 
-@on.text("revote.reason", kind=OwnDraft(is_stored=True))
+@on.text("revote.reason")
 def take_draft_reason(turn: Turn, motion_id: int) -> Screen:
     """Make the draft a new vote with the typed reason, and show what would be opened."""
     declare_revote(turn.session, turn.me, motion_id, turn.text, turn.now)

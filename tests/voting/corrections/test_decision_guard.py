@@ -67,7 +67,7 @@ async def test_the_heads_single_ballot_does_not_replace_an_election(stage):
 
     await press_open(head, remote)
     assert "Các đơn vị đã quyết định việc này" in living(head)
-    await head.send("Đơn vị trúng cử xin rút")
+    await head.enter("Đơn vị trúng cử xin rút")
     await hall.follow("Mở bỏ phiếu")
     remote.cast(second, "Cục Thuế", "yes")
     await remote.run_out(second)
