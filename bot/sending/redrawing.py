@@ -55,9 +55,16 @@ def merge_redrawn_screen(
     is_of_today = card.drawn_at is not None and local_date(card.drawn_at) == local_date(now)
     if is_of_today and _is_same_step(card, fresh):
         fresh = _carry_notice(card, fresh)
-    if card.screen.get("dialog") and not has_own_change and not _takes_same_answers(card, fresh):
-        return None
-    return fresh
+    if not card.screen.get("dialog") or has_own_change:
+        return fresh
+    return fresh if _takes_same_answers(card, fresh) or _frees_draft(card, fresh) else None
+
+
+def _frees_draft(card: Card, fresh: Screen) -> bool:
+    """Say whether a draft that could only be left, as after a deadline, is in the new drawing."""
+    is_blocked = all(button.get("role") == "back" for button in _list_buttons(card.screen))
+    is_same = (fresh.route, fresh.kept) == (card.route, card.kept)
+    return bool(card.kept) and is_blocked and is_same and card.asks in ("", fresh.asks)
 
 
 def _is_same_step(card: Card, fresh: Screen) -> bool:
