@@ -104,7 +104,7 @@ async def test_an_english_reader_does_what_each_sentence_says_and_gets_the_minut
         [agree] = await read_bold_words(page, "vote")
         for pane in (head.locator("#card"), hall, zalo, telegram):
             await expect(pane.get_by_text("Meet again in March?").last).to_be_in_viewport(ratio=1)
-        await send_in_zalo(page, agree, "Recorded")
+        await send_in_zalo(page, agree, "has been recorded")
         await press(telegram, "Disagree")
         await expect(hall.locator("li.good")).to_have_count(5)
         await clicks(head.locator("#card").get_by_role("button", name=re.compile("^Agree")))
