@@ -113,7 +113,7 @@ async def test_the_head_opens_everything_by_one_press_and_follows_it(either_stag
     assert "Bỏ phiếu kín" in living(head)
     assert "0/8 đơn vị đã bỏ phiếu" in living(head)
     assert "Chưa bỏ phiếu (8)" in living(head)
-    assert "Chưa đủ điều kiện kiểm phiếu (tối thiểu 2/3 = 6 đơn vị)" in living(head)
+    assert "Chưa đủ số đơn vị biểu quyết (tối thiểu 2/3 = 6 đơn vị)" in living(head)
     assert "đến 09:00 hôm nay" in living(head)
 
     sitting.cast_all(honour, "yes", "no", "abstain", None, "yes", "no")
