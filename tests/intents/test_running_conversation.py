@@ -247,7 +247,7 @@ async def test_appraising_too_early_offers_to_close_self_scoring(stage):
     await stage.settle()
     await head.send("đủ 3 trường rồi, bắt đầu thẩm định thôi")
 
-    assert "Điều hành lượt bỏ phiếu" not in head.buttons
+    assert not any("Theo dõi bỏ phiếu" in label for label in head.buttons)
 
 
 async def test_a_command_that_is_not_available_says_why(stage):

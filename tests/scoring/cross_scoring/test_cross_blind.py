@@ -11,6 +11,7 @@ from tests.scoring.cross_scoring.rounds import Round
 from tests.scoring.visibility_helpers import words_of
 
 POINTS, WHY, RATER = "31,37", "dấu riêng của người chấm", "Kho bạc Nhà nước: 31,37"
+SCORED = "Cục Hải quan"
 MEAN = "37,12"
 """Of 31.37, 40 and 40."""
 SURFACES = ("board.show:{p}", "board.unit:{s}", "board.sheet:{s}:0", "sheet.show:{s}",
@@ -87,7 +88,7 @@ async def test_nobody_learns_of_peers_scores_before_or_beyond_what_is_theirs(sta
             assert (MEAN in seen) == ("A" in may), (step, role)
             if role not in ("head", "rater"):
                 assert RATER not in seen, (step, role)
-                assert "chấm Cục Hải quan" not in seen, (step, role)
+                assert f"chấm {SCORED}" not in seen, (step, role)
 
     around.score(2, 4, {"I.2.2": POINTS}, WHY, submit=False)
     await look("open")
