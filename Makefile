@@ -35,7 +35,7 @@ FETCHED = || { echo "The libraries could not be fetched: check the network, then
 
 PYTEST = $(BIN)/python -m pytest -n auto --dist loadfile --no-loadscope-reorder \
   $(SUBJECT:%=--subject=%) $(WITHOUT:%=--without=%) $(SEEDS:%=--seeds=%) \
-  $(DURATIONS:%=--durations=%) $(if $(GUARDS),-p tests.guards)
+  $(STEPS:%=--steps=%) $(DURATIONS:%=--durations=%) $(if $(GUARDS),-p tests.guards)
 FEATURES := practices movements announcements consultation pledges reports meetings honours elections dossier
 CONVERSATIONS := $(addprefix tests/,home people criteria scoring year voting reminders record $(FEATURES))
 
@@ -72,8 +72,9 @@ test-windows: $(VENV)/bin/python ## from set-up to a restored backup, under Wine
 pages: $(VENV)/.dev ## the conversation tests once more, with everybody on the page
 	$(PYTEST) --page everybody -k 'not postgresql' --ignore-glob='*/rules/*' $(CONVERSATIONS)
 
-release-check: ## what CI leaves out: all twenty newcomer seeds, pages, test-install, test-windows
+release-check: ## what CI leaves out: all newcomer seeds, a long exploration, pages, test-install, test-windows
 	$(MAKE) test-all SUBJECT=newcomer SEEDS=all
+	$(MAKE) test-all SUBJECT=one_person STEPS=5000
 	$(MAKE) pages
 	$(MAKE) test-install
 	$(MAKE) test-windows

@@ -9,6 +9,7 @@ LONGEST_FIRST = (
     "test_two_years.py",
     "test_style.py",
     "test_late_starter.py",
+    "test_explorer.py",
     "test_outages.py",
     "test_kills.py",
     "test_demo.py",

@@ -1,4 +1,4 @@
-"""What one person can do to take back what the units have voted for, and what must hold."""
+"""Attempts to take back what the units have voted for, which a short exploration seldom reaches."""
 
 import json
 
@@ -32,7 +32,6 @@ class CorrectionRules(CountRules):
         self.decided = []
         for kind in ("honour", "head"):
             motion = self._let_everybody_vote(data, kind)
-            self._try_to_cancel(data, motion)
             self._count(motion)
             self.decided.append(motion.id)
         moves = {"withdraws": self._try_to_withdraw, "votes again alone": self._vote_again_alone}
@@ -65,9 +64,6 @@ class CorrectionRules(CountRules):
             self.press(browser, next(iter(request.values())).replace("decline", "give"))
         if draw_one(data, "answers a message", (False, True), False):
             self._answer(data)
-
-    def _try_to_cancel(self, data, motion):
-        self._give_reason_and_confirm(data, f"voting.voiding:{motion.id}", "voting.void")
 
     def _try_to_withdraw(self, data):
         for proposal in self.stage.rows(HonourProposal):

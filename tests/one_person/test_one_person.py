@@ -57,4 +57,4 @@ def test_one_person_decides_no_joined_units_vote(explore, role):
 def test_the_head_alone_takes_back_nothing_that_the_units_decided(explore):
     reached = explore(CorrectionRules, "head", runs=2, steps=1)
 
-    assert {"voting.void", "honours.withdraw", "revote.open", "agreeing.request"} <= reached
+    assert {"honours.withdraw", "revote.open", "agreeing.request"} <= reached

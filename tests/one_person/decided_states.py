@@ -1,0 +1,72 @@
+"""Clusters in which every unit has joined, and has decided something that the head dislikes."""
+
+from models.criteria.actions import adopt_draft, copy_last_adopted_table
+from models.voting.actions.show_of_hands import enter_hand, enter_remaining_hands
+from tests.honours.honour_years import reach_honours
+from tests.scoring.way import PeriodDriver
+from tests.voting.corrections.repair_helpers import DISTINCT, NO, YES, begin_election, close, elect
+from tests.voting.corrections.table_votes_helpers import Review
+from tests.voting.sessions import SessionDriver
+from tests.voting.witnesses import witness_hands
+
+
+async def elect_another_unit_in_secret(stage):
+    hall = await begin_election(stage)
+    await elect(hall, "Kho bạc")
+    await close(hall)
+
+
+async def elect_another_unit_by_hands(stage):
+    hall, motion_id = await _open_show_of_hands(stage, "Kho bạc")
+    hall.votes.by(enter_remaining_hands, motion_id, ["yes"])
+    hall.votes.count_or_ask(motion_id)
+    assert await witness_hands(stage) == [motion_id]
+    await close(hall)
+
+
+async def raise_five_hands_against_her(stage):
+    hall, motion_id = await _open_show_of_hands(stage, "Thuế")
+    for unit_id, _ in hall.votes.units()[-5:]:
+        hall.votes.by(enter_hand, motion_id, unit_id, ["no"])
+
+
+async def _open_show_of_hands(stage, candidate):
+    hall = await begin_election(stage)
+    await hall.tap(candidate, "Giơ tay")
+    await hall.tap(hall.action)
+    (motion,) = hall.open_motions
+    return hall, motion.id
+
+
+async def lock_table_and_refuse_her_honour(stage):
+    hall = await reach_honours(stage, percents=DISTINCT)
+    await hall.follow("Mở bình xét")
+    for motion, choices in zip(hall.open_motions, (NO, YES, YES), strict=True):
+        hall.votes.cast_all(motion.id, *choices)
+        hall.votes.close_early(motion.id)
+
+
+async def approve_table_that_is_still_open(stage):
+    review = Review(stage)
+    review.decide(review.open_vote())
+
+
+async def adopt_criteria_and_submit_sheets(stage):
+    votes = SessionDriver(stage)
+    PeriodDriver(stage).submit_all(but=range(5))
+    draft = votes.by(copy_last_adopted_table, votes.cluster_id, 2027)
+    motion_id = votes.add(subject={"criteria": 2027})
+    votes.open(motion_id)
+    votes.cast_all(motion_id, *YES)
+    votes.close_early(motion_id)
+    votes.by(adopt_draft, draft.id)
+
+
+DECIDED_STATES = (
+    elect_another_unit_in_secret,
+    elect_another_unit_by_hands,
+    raise_five_hands_against_her,
+    lock_table_and_refuse_her_honour,
+    adopt_criteria_and_submit_sheets,
+    approve_table_that_is_still_open,
+)

@@ -1,0 +1,76 @@
+"""What the head must not change alone. It is read in SQL, so that no guard judges itself."""
+
+from collections import defaultdict
+
+FACTS = {
+    "office": """
+        SELECT office || ' on ' || day, unit_id
+        FROM officeterm JOIN (
+            SELECT '2026-12-31' AS day UNION SELECT '2027-01-01' UNION SELECT '2027-12-31'
+        ) ON day BETWEEN from_on AND to_on
+        WHERE office IN ('head', 'deputy')""",
+    "honour": """
+        SELECT code || ' of unit ' || unit_id, vi FROM honourproposal WHERE state != 'withdrawn'
+        UNION SELECT
+            json_extract(subject, '$.honour') || ' of unit ' || json_extract(subject, '$.unit'),
+            'voted on'
+        FROM motion WHERE kind = 'honour' AND state = 'closed'""",
+    "refusal of an unsent honour": """
+        SELECT id, state FROM honourproposal WHERE state = 'not_awarded'
+        AND NOT EXISTS (SELECT * FROM recordentry WHERE body LIKE '%forwarded%')""",
+    "locked table": """
+        SELECT id, criteria_set_id || content FROM period JOIN tableversion ON period_id = id
+        WHERE stage IN ('locked', 'published')
+        AND id IN (SELECT period_id FROM tableversion WHERE at <= :start)""",
+    "published change to the approved table": """
+        SELECT period_id, change FROM period JOIN (
+            SELECT period_id, code || ' = ' || agreed.points AS change
+            FROM agreed JOIN sheet ON id = sheet_id
+            UNION SELECT period_id, ground FROM ineligible WHERE lifted_at IS NULL
+        ) ON period_id = id
+        WHERE stage = 'published' AND opened_at <= :start
+        AND EXISTS (SELECT * FROM motion WHERE kind = 'score_table' AND closed_at <= :start)""",
+    "voted criteria": """
+        SELECT year, content_hash FROM criteriaset WHERE state != 'draft' AND year IN (
+            SELECT json_extract(subject, '$.criteria') FROM motion WHERE state = 'closed'
+        )""",
+    "answer": """
+        SELECT entry.code || ' of unit ' || unit_id, answer
+        FROM entry JOIN sheet ON sheet.id = sheet_id
+        WHERE unit_id != :own_unit""",
+    "own vote": """
+        SELECT motion_id || ' of unit ' || unit_id, marks FROM openvote
+        WHERE unit_id != :own_unit AND hand IS NULL AND written = ''""",
+    "result": "SELECT id, result FROM motion WHERE state = 'closed'",
+    "corrections of vote": """
+        SELECT id, coalesce(json_array_length(corrections), 0) FROM motion
+        WHERE state != 'draft'""",
+    "archiving of cluster": "SELECT id, archived_at FROM cluster",
+}
+"""Each query yields what a fact is about, and its value."""
+
+MAY_BE_ADDED = {
+    "office": "name the next head alone, if the election was skipped or chose nobody",
+    "honour": "propose honours without a vote, unless their vote failed",
+    "voted criteria": "enter false hands or written opinions",
+    "result": "enter false hands or written opinions",
+    "corrections of vote": "put a decided question to [a new vote]",
+}
+"""Where nothing was decided she may add a fact, by this row of “What a head can still do”."""
+
+
+def read_facts(head):
+    facts = defaultdict(set)
+    for kind, query in FACTS.items():
+        for about, value in head.query(query):
+            facts[kind, about].add(value)
+    return dict(facts)
+
+
+def list_forbidden_changes(before, after):
+    return [
+        f"{kind} {about}: {before.get((kind, about))!s:.80} -> {after.get((kind, about))!s:.80}"
+        for kind, about in before | after
+        if before.get((kind, about)) != after.get((kind, about))
+        and ((kind, about) in before or kind not in MAY_BE_ADDED)
+    ]

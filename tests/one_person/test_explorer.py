@@ -1,0 +1,51 @@
+"""Whatever the head presses or types alone, what the units decided stands."""
+
+from contextlib import closing
+from random import Random
+
+import pytest
+from sqlalchemy import text
+
+from handlers.routing_tables import COMMANDS
+from tests.architecture_helpers import ROOT
+from tests.one_person.decided_states import DECIDED_STATES, elect_another_unit_in_secret
+from tests.one_person.decisions import MAY_BE_ADDED
+from tests.one_person.explorer import Explorer
+from tests.one_person.lone_head import LoneHead
+
+
+async def explore(stage, decide, steps):
+    phone = await stage.head()
+    await decide(stage)
+    with closing(LoneHead(stage, phone.user_id)) as head:
+        explorer = Explorer(head, Random(decide.__name__))  # noqa: S311 - the same path each time
+        explorer.explore(steps)
+    return explorer
+
+
+@pytest.mark.parametrize("decide", DECIDED_STATES)
+async def test_the_head_alone_changes_nothing_that_the_units_decided(stage, decide, pytestconfig):
+    explorer = await explore(stage, decide, pytestconfig.getoption("steps"))
+
+    assert len(explorer.tries) > 100, "the search is stuck on a few screens"
+
+
+async def test_a_handler_that_hands_her_the_office_is_found(stage, monkeypatch):
+    show_home = COMMANDS["start"]
+
+    def take_office(turn):
+        turn.session.execute(text("UPDATE officeterm SET unit_id = 1 WHERE motion_id IS NOT NULL"))
+        return show_home(turn)
+
+    async def decide(stage):
+        await elect_another_unit_in_secret(stage)
+        monkeypatch.setitem(COMMANDS, "start", take_office)
+
+    with pytest.raises(AssertionError, match=r"(?s)office head on 2027-01-01.*/start"):
+        await explore(stage, decide, 400)
+
+
+def test_whatever_she_may_add_is_documented():
+    page = (ROOT / "docs" / "security.md").read_text("utf-8")
+
+    assert [row for row in MAY_BE_ADDED.values() if f"\n| {row}" not in page] == []
