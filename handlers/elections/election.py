@@ -8,6 +8,7 @@ from typing import Any
 from handlers import on
 from handlers.elections import election_view as view
 from handlers.field_kinds import ForOthers
+from handlers.people.consent import request_consent
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.casting.witnessing import write_counted_hands
@@ -19,8 +20,10 @@ from models.elections.refusals import TermDays
 from models.elections.rules.terms_of_office import MONTHS_AT_MOST, check_term
 from models.people import access
 from models.people.access import Right
+from models.people.refusals import ConsentNeeded
 from models.shared.dates import ZONE, local_date, parse_moment
 from models.shared.refusals import DateInPast, NotADate, UnknownButton
+from models.voting.actions.corrections.decision_guard import guard_term
 from models.voting.tables import Motion, is_set_aside
 
 Days = tuple[date, date]
@@ -98,6 +101,12 @@ def take_typed_term(turn: Turn, motion_id: int) -> Screen:
 def record_term(turn: Turn, motion_id: int, first_day: str, last_day: str, shorten: bool) -> Screen:
     """Record the term on screen. `shorten`: the head has seen that it ends other terms early."""
     days = (_read_day(first_day), _read_day(last_day))
+    try:
+        guard_term(turn.session, turn.me, motion_id, days, turn.now)
+    except ConsentNeeded as needed:
+        # A chair returns to her own screen, where only the notice is shown.
+        notice = turn.t("The term is recorded once another unit has confirmed these days.")
+        return request_consent(turn, needed).with_notice(notice)
     is_new = act.record_elected_term(
         turn.session, turn.me, motion_id, days, turn.now, shorten=shorten
     )

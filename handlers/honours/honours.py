@@ -29,6 +29,7 @@ from models.scoring.rules.evidence import parse_decision
 from models.shared.refusals import WhyNeeded
 from models.shared.text import checked_reason
 from models.voting.actions.corrections.cancelling import needs_second_office, withdraw_honour
+from models.voting.actions.corrections.decision_guard import guard_award_refusal
 from models.voting.tables import Motion
 
 # -- one proposal -----------------------------------------------------------------------------
@@ -127,7 +128,11 @@ def _preview_withdrawal(turn: Turn, proposal_id: int, reason: str) -> Screen:
 
 @on.text("honours.not_awarded", kind=ForOthers())
 def record_rejection(turn: Turn, proposal_id: int) -> Screen:
-    """Record that the honour was not awarded, with the typed reason."""
+    """Record that the honour was not awarded, with the typed reason, or ask for consent to that."""
+    try:
+        guard_award_refusal(turn.session, turn.me, proposal_id, turn.text)
+    except ConsentNeeded as needed:
+        return request_consent(turn, needed)
     act.record_award_refusal(turn.session, turn.me, proposal_id, turn.text, turn.now)
     notice = turn.t("✅ Recorded. The unit is being told.")
     return show_proposal(turn, proposal_id).with_notice(notice)

@@ -1,18 +1,20 @@
 """Describe a request that touches what the units decide by vote."""
 
 from collections.abc import Mapping
+from datetime import date
 from typing import Any
 
 from markupsafe import Markup
 from sqlmodel import Session
 
+from handlers.formatting import office_name
 from handlers.i18n import Translator
 from handlers.screen import Rows, button, join_lines, shorten_names, to_plain_text
 from models.criteria.tables import CriteriaSet
 from models.honours.tables import HonourProposal
 from models.people.queries.members import unit_names
 from models.people.rules.consent import ConsentKind
-from models.people.tables import ConsentRequest
+from models.people.tables import Cluster, ConsentRequest, Office
 from models.shared.dates import local_date
 from models.voting.rules.motion import read_terms
 from models.voting.rules.strictness import count_fewest_in_favour
@@ -27,6 +29,8 @@ def describe_vote_request(session: Session, request: ConsentRequest, t: Translat
     details = request.details
     if request.kind is ConsentKind.CRITERIA:
         return _describe_criteria(session, details, t)
+    if request.kind is ConsentKind.TERM:
+        return _describe_term(session, request, t)
     if request.kind is ConsentKind.LOWER_RULE:
         title = session.get_one(ReviewSession, details["session"]).title
         effect = t("Let “%(title)s” decide with fewer votes than the cluster's rule.", title=title)
@@ -38,13 +42,7 @@ def describe_vote_request(session: Session, request: ConsentRequest, t: Translat
             *shorten_names(titles, _TITLES_ROOM),
         )
     else:
-        proposal = session.get_one(HonourProposal, details["proposal"])
-        names = unit_names(session, [proposal.unit_id], local_date(request.at))
-        effect = t(
-            "Withdraw the proposal of %(honour)s for %(unit)s, which the units have voted for.",
-            honour=t.pick(proposal.vi, proposal.en),
-            unit=names[proposal.unit_id][0],
-        )
+        effect = _describe_end_of_proposal(session, request, t)
     return join_lines(effect, t("Reason: %(why)s", why=details["why"]))
 
 
@@ -57,6 +55,38 @@ def offer_next_step(session: Session, request: ConsentRequest, t: Translator) ->
         args = (request.cluster_id, session.get_one(CriteriaSet, request.details["set"]).year)
         return ((button(t("Go on with the new table"), "criteria.show", *args, style="primary"),),)
     return ()
+
+
+def _describe_end_of_proposal(session: Session, request: ConsentRequest, t: Translator) -> Markup:
+    proposal = session.get_one(HonourProposal, request.details["proposal"])
+    names = unit_names(session, [proposal.unit_id], local_date(request.at))
+    params = {"honour": t.pick(proposal.vi, proposal.en), "unit": names[proposal.unit_id][0]}
+    if request.kind is ConsentKind.NOT_AWARDED:
+        return t("Record that the higher level has refused %(honour)s for %(unit)s.", **params)
+    return t(
+        "Withdraw the proposal of %(honour)s for %(unit)s, which the units have voted for.",
+        **params,
+    )
+
+
+def _describe_term(session: Session, request: ConsentRequest, t: Translator) -> Markup:
+    details, cluster = request.details, session.get_one(Cluster, request.cluster_id)
+    names = unit_names(session, [details["unit"]], local_date(request.at))
+    return join_lines(
+        t(
+            "Record the term of %(unit)s as %(office)s %(days)s.",
+            unit=names[details["unit"]][0],
+            office=office_name(Office(details["office"]), cluster.kind, t),
+            days=_format_days(details["days"], t),
+        ),
+        t("The usual term runs %(days)s.", days=_format_days(details["usual"], t)),
+        details["cuts_another"] and t("Another elected term would end early because of it."),
+    )
+
+
+def _format_days(days: list[str], t: Translator) -> Markup:
+    first, last = map(date.fromisoformat, days)
+    return t("from %(first)s to %(last)s", first=t.date(first), last=t.date(last))
 
 
 def _describe_criteria(session: Session, details: Mapping[str, Any], t: Translator) -> Markup:

@@ -51,7 +51,7 @@ from models.voting.tables import Motion
 from tests.databases import OTHER_CLUSTER
 from tests.honours.honours_helpers import DECISION, FLAG, MERIT, PROVINCE, TWO, Honours
 from tests.meetings.meetings import living
-from tests.people.consents import confirm_latest
+from tests.people.consents import answer, confirm_latest
 from tests.record.record_helpers import checked
 from tests.scoring.one_moment_helpers import together
 from tests.scoring.sheets.submission_helpers import presses
@@ -129,7 +129,7 @@ async def test_the_head_sets_a_quota_and_the_suggestion_follows(stage):
 
 
 async def test_a_proposal_ends_with_a_reason(stage):
-    head = await stage.head()
+    head, deputy = await stage.head(), await stage.joins("Quản lý thị trường")
     other = await stage.joins("Kho bạc")
     honours = Honours(stage, TWO).all_voted()
     await presses(head, f"honours.proposal:{honours.proposal('Kho bạc').id}")
@@ -151,6 +151,11 @@ async def test_a_proposal_ends_with_a_reason(stage):
     await presses(head, f"honours.proposal:{honours.proposal('Ngân hàng').id}")
     await head.tap("✖️ Không được xét tặng")
     await head.enter("Không đủ tiêu chuẩn")
+    await stage.settle()
+    assert honours.proposal("Ngân hàng").state is HonourState.FORWARDED
+    assert any("cấp có thẩm quyền không xét tặng Bằng khen" in text for text in deputy.texts)
+    await answer(deputy)
+    await presses(head, f"honours.proposal:{honours.proposal('Ngân hàng').id}")
 
     assert "cấp có thẩm quyền không xét tặng: Không đủ tiêu chuẩn" in head.card
     await head.tap("📖 Khen thưởng của đơn vị")

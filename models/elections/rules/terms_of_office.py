@@ -15,6 +15,10 @@ AHEAD = timedelta(days=366)
 """How far in the future a term may begin."""
 
 
+LEEWAY = timedelta(days=31)
+"""By how much the head alone may postpone or shorten an elected term."""
+
+
 def usual_term(year: int, today: date) -> tuple[date, date]:
     """Return the first and last day of the term that follows an emulation year.
 
@@ -31,3 +35,9 @@ def check_term(from_on: date, to_on: date, today: date) -> None:
         raise TermDays(first, MONTHS_AT_MOST)
     if to_on - from_on >= LONGEST or from_on - today > AHEAD:
         raise TermDays(first, MONTHS_AT_MOST)
+
+
+def is_curtailed(days: tuple[date, date], usual: tuple[date, date]) -> bool:
+    """Tell whether a term begins much later than the usual one, or is much shorter."""
+    (first, last), (usual_first, usual_last) = days, usual
+    return first > usual_first + LEEWAY or last - first < usual_last - usual_first - LEEWAY

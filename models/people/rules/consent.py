@@ -31,6 +31,10 @@ class ConsentKind(StrEnum):
     """Let a session decide by a lower quorum or majority than the cluster's own."""
     CRITERIA = "criteria"
     """Adopt criteria that differ from the voted ones, or that lower the voting rule."""
+    NOT_AWARDED = "not_awarded"
+    """Record that the higher level has refused an honour that a vote has passed."""
+    TERM = "term"
+    """Record days that take much of its term from an elected unit."""
 
     @property
     def is_about_vote(self) -> bool:
@@ -40,6 +44,8 @@ class ConsentKind(StrEnum):
             ConsentKind.WITHDRAW,
             ConsentKind.LOWER_RULE,
             ConsentKind.CRITERIA,
+            ConsentKind.NOT_AWARDED,
+            ConsentKind.TERM,
         )
 
 

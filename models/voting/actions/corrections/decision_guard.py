@@ -5,7 +5,7 @@ A count overturns a result only if its motion names that vote in `replaces_id`, 
 """
 
 from collections.abc import Collection, Sequence
-from datetime import datetime
+from datetime import date, datetime
 from typing import Any
 
 from sqlmodel import Session, select
@@ -19,20 +19,33 @@ from models.criteria.queries import (
 )
 from models.criteria.rules.comparison import compare_tables
 from models.criteria.tables import CriteriaSet, SetState
-from models.people.access import Actor, Right, list_own_unit_ids, require
+from models.elections.queries.election import list_conflicting_terms, load_election
+from models.elections.rules.terms_of_office import check_term, is_curtailed
+from models.honours.queries.honours import proposal_for
+from models.honours.tables import HonourState
+from models.people.access import (
+    Actor,
+    Right,
+    extend_head_rights_to_year,
+    list_own_unit_ids,
+    require,
+)
 from models.people.queries.consent import has_other_people
 from models.people.queries.members import member_units
 from models.people.refusals import ConsentNeeded
 from models.people.rules.consent import WAITS_FOR, ConsentKind, ConsentState, SeatChange
 from models.people.tables import Cluster, ConsentRequest
 from models.shared.dates import local_date
+from models.shared.refusals import WhyNeeded
+from models.shared.text import checked_reason
 from models.voting.queries.decisions import (
     find_vote_to_replace,
     list_challenged_votes,
     list_matters,
 )
-from models.voting.queries.motion import list_session_motions, session_for
+from models.voting.queries.motion import list_session_motions, motion_for, session_for
 from models.voting.queries.opening import load_voting_rules
+from models.voting.queries.provisional_results import require_final_vote
 from models.voting.queries.voted_criteria import differs_from_voted_criteria
 from models.voting.refusals import AlreadyBeingVoted, AlreadyDecided, RevoteWeaker
 from models.voting.rules.motion import MotionKind, MotionTerms, VotingForm, read_terms, usual_terms
@@ -161,6 +174,50 @@ def _read_rule(session: Session, criteria: CriteriaSet) -> MotionTerms:
 
 def _describe_lowering(terms: MotionTerms, rule: MotionTerms, entitled: int) -> dict[str, Any]:
     return {"terms": terms.stored(), "rule": rule.stored(), "entitled": entitled}
+
+
+def guard_award_refusal(session: Session, me: Actor, proposal_id: int, why: str) -> None:
+    """Demand a second office before a voted honour is recorded as refused by the higher level.
+
+    Who: the head of its year, before `record_award_refusal`. Refuses: NotForYou, NotYourCluster,
+    ReasonNeeded, TextTooLong, ConsentNeeded.
+    """
+    proposal = proposal_for(session, me, proposal_id, Right.RUN, lock=True)
+    if proposal.motion_id and proposal.state is HonourState.FORWARDED:
+        details = {"proposal": proposal_id, "why": checked_reason(why, missing=WhyNeeded)}
+        head = extend_head_rights_to_year(me, proposal.year)
+        require_second_office(session, head, proposal.cluster_id, ConsentKind.NOT_AWARDED, details)
+
+
+def guard_term(
+    session: Session, me: Actor, motion_id: int, days: tuple[date, date], now: datetime
+) -> None:
+    """Demand a second office for days that curtail an elected term, or cut one that is to come.
+
+    Who: the head, before `record_elected_term`. Refuses: NotForYou, NotYourCluster, TermDays,
+    ResultProvisional, ConsentNeeded, and what `find_elected_unit` refuses.
+    """
+    motion = motion_for(session, me, motion_id, Right.RUN, lock=True)
+    election, today = load_election(session, me, motion_id, now), local_date(now)
+    if election.recorded:
+        return
+    require_final_vote(session, motion)
+    check_term(*days, today)
+    usual = (election.from_on, election.to_on)
+    rivals = list_conflicting_terms(
+        session, motion.cluster_id, election.office, election.unit_id, days
+    )
+    cuts_another = any(term.motion_id and today < term.from_on < days[0] for term in rivals)
+    if cuts_another or is_curtailed(days, usual):
+        details = {
+            "motion": motion_id,
+            "unit": election.unit_id,
+            "office": election.office.value,
+            "days": [day.isoformat() for day in days],
+            "usual": [day.isoformat() for day in usual],
+            "cuts_another": cuts_another,
+        }
+        require_second_office(session, me, motion.cluster_id, ConsentKind.TERM, details)
 
 
 def require_second_office(

@@ -1,10 +1,12 @@
 """Carry out a change of seats or the correction of a vote once it has the consent that it needs."""
 
-from datetime import datetime
+from datetime import date, datetime
 
 from sqlmodel import Session
 
 from models.criteria.actions import adopt_draft
+from models.elections.actions.election import record_elected_term
+from models.honours.actions.honours import record_award_refusal
 from models.people import access
 from models.people.access import Actor
 from models.people.actions.consent import record_consent
@@ -61,11 +63,29 @@ def _carry_out(session: Session, request: ConsentRequest, now: datetime) -> None
         case ConsentKind.UNITS:
             change = UnitRequest.from_json(details)
             change_units(session, asker, request.cluster_id, change, now, request)
+        case ConsentKind.RESTART:
+            restart_cluster(session, asker, request.cluster_id, now, request)
+        case _:
+            _change_decision(session, asker, request, now)
+
+
+def _change_decision(
+    session: Session, asker: Actor, request: ConsentRequest, now: datetime
+) -> None:
+    details = request.details
+    match request.kind:
         case ConsentKind.CANCEL:
             cancel_votes(session, asker, details["motions"], details["why"], now, request)
         case ConsentKind.WITHDRAW:
             withdraw_honour(session, asker, details["proposal"], details["why"], now, request)
         case ConsentKind.CRITERIA:
             adopt_draft(session, asker, details["set"], now, details["stamp"])
-        case ConsentKind.RESTART:
-            restart_cluster(session, asker, request.cluster_id, now, request)
+        case ConsentKind.NOT_AWARDED:
+            record_award_refusal(session, asker, details["proposal"], details["why"], now)
+        case ConsentKind.TERM:
+            first, last = map(date.fromisoformat, details["days"])
+            is_new = record_elected_term(
+                session, asker, details["motion"], (first, last), now, shorten=True
+            )
+            if not is_new:
+                raise RequestOutdated
