@@ -293,7 +293,8 @@ def update_witness_request(
 ) -> Screen:
     """Rewrite a sent request for a witness after its lists were withdrawn or counted."""
     reader = _load_reader(turn, params["agenda"])
-    return write_witness_request(turn, params) or view.render_settled_request(reader, turn.t)
+    message = write_witness_request(turn, params) or view.render_settled_request(reader, turn.t)
+    return view.add_void_hands(message, _list_own_hands(turn, reader, MotionState.VOID), turn.t)
 
 
 @on.letter("hands-entered")
@@ -332,8 +333,11 @@ def write_counted_hands(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
 
 @on.follow_up("hands-counted")
 def update_counted_hands(turn: Turn, params: Mapping[str, Any], _told: object) -> Screen | None:
-    """Rewrite sent results that are no longer provisional."""
-    return write_counted_hands(turn, params)
+    """Rewrite sent results that are no longer provisional; an annulled one still names the hand."""
+    hands = _list_own_hands(turn, _load_reader(turn, params["agenda"]), MotionState.VOID)
+    hands = [hand for hand in hands if hand.motion.opening == params["opening"]]
+    message = write_counted_hands(turn, params)
+    return view.add_void_hands(message, hands, turn.t) if message else None
 
 
 @on.letter("hand-disputed")

@@ -31,7 +31,7 @@ from handlers.voting.casting.show_of_hands_view import (
     describe_raised_hand_choice,
     map_answers_to_labels,
 )
-from handlers.voting.words import format_title
+from handlers.voting.words import extend_letter, format_title
 from models.shared.topic_names import group_topic
 from models.voting.queries.results import Result
 from models.voting.queries.show_of_hands import OwnHand, list_other_answers
@@ -423,6 +423,18 @@ def add_own_hands(
     if len(hands) == 1:
         dispute = button(dispute.label, "hands.disputing", hands[0].motion.id, hands[0].unit_id)
     return compose(layout, (*message.rows, (dispute,)))
+
+
+def add_void_hands(message: Screen, hands: Sequence[OwnHand], t: Translator) -> Screen:
+    """End a rewritten message with what was entered for the reader in votes that are void."""
+    if not hands:
+        return message
+    lines = (
+        Entry(to_plain_text(hand.motion.title, _ANSWER_SHOWN), _describe_hand(hand, t)).to_text()
+        for hand in hands[-_HANDS_IN_MESSAGE:]
+    )
+    heading = t("Entered for your unit before the vote became void:")
+    return extend_letter(message, footnote=join_lines(heading, *lines))
 
 
 def _add_entry_time(entry: Entry, hand: OwnHand, t: Translator) -> Entry:

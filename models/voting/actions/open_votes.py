@@ -232,7 +232,9 @@ def declare_void(
     Deletes the envelopes unopened, writes the record and tells everybody.
     """
     session.execute(delete(Envelope).where(col(Envelope.motion_id) == motion.id))
-    keep_hand_messages(session, motion, result_readers(session, motion, now))
+    readers = result_readers(session, motion, now)
+    for kind in ("hands-entered", "witness-asked"):
+        keep_hand_messages(session, motion, readers, kind)
     record_void(session, motion, why, now, me)
     announce_result(session, motion, now)
 

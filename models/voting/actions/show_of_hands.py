@@ -31,7 +31,11 @@ from models.shared.topic_names import (
     person_topic,
     turnout_topic,
 )
-from models.voting.actions.vote_messages import keep_hand_messages, make_hands_params
+from models.voting.actions.vote_messages import (
+    freeze_witness_requests,
+    keep_hand_messages,
+    make_hands_params,
+)
 from models.voting.actions.witnessing import withdraw_request
 from models.voting.queries.corrections import HAND_ENTERED
 from models.voting.queries.motion import (
@@ -92,7 +96,7 @@ def enter_hand(
     if wanted == (vote.marks if vote else None):
         return
     if vote is not None:
-        _keep_earlier_message(session, motion, unit_id, now)
+        _keep_earlier_message(session, motion, vote, now)
     if wanted is None:
         session.delete(vote)
     elif unit_id in _find_present(session, motion, now):
@@ -177,7 +181,7 @@ def _remove_hands_of_absent(
     for motion in session.exec(open_motions).all():
         vote = session.get(OpenVote, (motion.id, unit_id), populate_existing=True)
         if vote and vote.hand and unit_id not in _find_present(session, motion, now):
-            _keep_earlier_message(session, motion, unit_id, now)
+            _keep_earlier_message(session, motion, vote, now)
             session.delete(vote)
             elector = session.get_one(Elector, (motion.id, unit_id))
             _log_change(session, me, motion, [elector], None, now)
@@ -265,11 +269,12 @@ def _log_change(
         leave_time_to_replace(session, me, motion, now)
 
 
-def _keep_earlier_message(session: Session, motion: Motion, unit_id: int, now: datetime) -> None:
+def _keep_earlier_message(session: Session, motion: Motion, vote: OpenVote, now: datetime) -> None:
     people = list_reachable_people(
-        session, motion.cluster_id, frozenset({unit_id}), local_date(now)
+        session, motion.cluster_id, frozenset({vote.unit_id}), local_date(now)
     )
     keep_hand_messages(session, motion, people)
+    freeze_witness_requests(session, motion, people, vote.at)
 
 
 def _tell_of_removal(

@@ -114,16 +114,33 @@ def make_hands_params(session: Session, motion: Motion, *, warns: bool) -> dict[
     return thread and {**thread, "warns": warns}
 
 
-def keep_hand_messages(session: Session, motion: Motion, people: Collection[int]) -> None:
+def keep_hand_messages(
+    session: Session, motion: Motion, people: Collection[int], kind: str = "hands-entered"
+) -> None:
     """Take these people's sent messages about their hands out of the thread, so that they stay."""
+    for letter in _list_sent(session, motion, people, kind):
+        letter.params = {key: value for key, value in letter.params.items() if key != "thread"}
+
+
+def freeze_witness_requests(
+    session: Session, motion: Motion, people: Collection[int], entered_at: datetime
+) -> None:
+    """Stop rewriting the requests that may be these people's only notice of a hand entered then."""
+    for letter in _list_sent(session, motion, people, "witness-asked"):
+        if letter.made_at >= entered_at:
+            letter.message_id, letter.stale = None, False
+
+
+def _list_sent(
+    session: Session, motion: Motion, people: Collection[int], kind: str
+) -> Sequence[Letter]:
     sent = select(Letter).where(
         col(Letter.person_id).in_(people),
-        Letter.kind == "hands-entered",
+        Letter.kind == kind,
         col(Letter.message_id).is_not(None),
         col(Letter.params)["agenda"].as_integer() == motion.session_id,
     )
-    for letter in session.exec(sent).all():
-        letter.params = {key: value for key, value in letter.params.items() if key != "thread"}
+    return session.exec(sent).all()
 
 
 def make_result_params(session: Session, motion: Motion) -> dict[str, Any]:

@@ -6,6 +6,7 @@ from models.meetings.actions.rollcall import mark_unit_present, name_guest
 from models.meetings.tables import Presence
 from models.people.refusals import ConsentNeeded
 from models.voting.actions.corrections.cancelling import cancel_votes
+from models.voting.actions.open_votes import void_vote
 from models.voting.actions.show_of_hands import enter_hand, enter_remaining_hands
 from models.voting.actions.tellers import delete_own_count, put_count
 from models.voting.actions.witnessing import dispute_hand
@@ -85,6 +86,41 @@ async def test_a_unit_keeps_the_message_about_its_hand(either_stage, later_hand)
 
     assert "Mở nhầm" in member.texts[-1]
     assert sum("Không đồng ý" in text for text in member.texts) == 1
+
+
+async def test_a_unit_still_reads_its_hand_after_a_member_annuls_the_vote(stage):
+    await stage.joins("Hải quan")
+    room, member = await open_room(stage)
+    motion = count_hands(room, open_election(room, "Cục Thuế"))
+    await stage.later(seconds=40)
+
+    room.by(dispute_hand, motion, room.unit("Hải quan"), who="Hải quan")
+    await stage.later(seconds=40)
+
+    assert room.motion(motion).state is MotionState.VOID
+    (message,) = (text for text in member.texts if "Trước khi hủy" in text)
+    assert "Đồng ý" in message.partition("Trước khi hủy")[2]
+
+
+@pytest.mark.parametrize("is_changed", [False, True])
+async def test_a_unit_keeps_a_hand_of_which_only_the_request_for_a_witness_told(stage, is_changed):
+    room, member = await open_room(stage)
+    count_hands(room, open_election(room, "Kho bạc"))
+    confirm_waiting_hands(stage)
+    await stage.later(seconds=40)
+    earlier = len(member.texts)
+    motion = open_election(room, "Cục Thuế", again=True)
+    room.by(enter_hand, motion, room.unit("Kho bạc"), ["no"])
+    count_hands(room, motion)
+    await stage.later(seconds=40)
+
+    if is_changed:
+        room.by(enter_hand, motion, room.unit("Kho bạc"), ["yes"])
+    else:
+        room.by(void_vote, motion, "Mở nhầm")
+    await stage.later(seconds=40)
+
+    assert sum("Không đồng ý" in text for text in member.texts[earlier:]) == 1
 
 
 async def test_an_absent_leaders_dispute_is_noted_and_annuls_nothing(either_stage):
