@@ -30,6 +30,7 @@ from handlers.dossier.cluster_report_scores import (
 from handlers.formatting import office_name
 from handlers.honours.honour_words import cite_vote, name_proposed_honour, name_proposed_unit
 from handlers.i18n import Translator
+from handlers.voting.papers.signers import add_elected_name
 from handlers.year.report_names import format_report_subject
 from models.dossier.queries.cluster_report import ClusterReport, OfficeHolder
 from models.dossier.rules.paper_details import PaperDetail
@@ -212,7 +213,10 @@ def _describe_offices(
 ) -> str:
     offices = []
     for holder in holders:
-        params = {"unit": holder.unit_name, "office": office_name(holder.office, head.kind, t)}
+        params = {
+            "unit": add_elected_name(holder.unit_name, holder.elected_name, t),
+            "office": office_name(holder.office, head.kind, t),
+        }
         if elected:
             offices.append(to_paper_text(t("%(unit)s was elected %(office)s", **params)))
         else:

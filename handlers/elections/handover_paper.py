@@ -9,7 +9,7 @@ from handlers.documents.paper_content import Column, Official, to_paper_text
 from handlers.elections.handover_view import name_item
 from handlers.formatting import office_name
 from handlers.i18n import Translator
-from handlers.voting.papers.signers import describe_member, get_real_name
+from handlers.voting.papers.signers import add_elected_name, describe_member, get_real_name
 from models.elections.queries.handover_minutes import HandoverMinutes
 from models.elections.rules.handover import HandoverLine
 from models.people.tables import Office
@@ -38,7 +38,10 @@ def draft_handover_minutes(state: HandoverMinutes, t: Translator) -> Official:
     paper.facts(
         [
             (t("Handing over"), describe_member(state.giver, t)),
-            (t("Taking over"), describe_member(state.taker, t)),
+            (
+                t("Taking over"),
+                add_elected_name(describe_member(state.taker, t), state.elected_name, t),
+            ),
         ]
     )
     paper.heading(to_paper_text(t("II. WHAT IS HANDED OVER")))

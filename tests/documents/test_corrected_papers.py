@@ -7,6 +7,7 @@ from zipfile import ZipFile
 import pytest
 from sqlalchemy import update
 
+from models.elections.actions.handover import confirm_given, confirm_taken
 from models.honours.tables import HonourProposal
 from models.meetings.actions import rollcall
 from models.people.rules.unit_change import ChangeKind, UnitRequest
@@ -20,6 +21,8 @@ from models.voting.tables import Motion
 from tests.documents.minutes.minutes_helpers import split_annex
 from tests.documents.papers import text_of
 from tests.documents.plain_papers_helpers import find_software_words
+from tests.documents.years import read_text
+from tests.elections.handover_helpers import Handing
 from tests.honours.honours_helpers import FLAG
 from tests.late_starter.late_starter_helpers import read_word
 from tests.record.record_helpers import checked
@@ -192,20 +195,24 @@ async def test_a_corrected_submission_names_who_was_elected_again(stage):
     assert "Kết luận: Các đơn vị bầu Cục Hải quan" in second_count
 
 
+def rename_next_day(stage, sitting, unit):
+    stage.clock.advance(timedelta(days=1))
+    request = UnitRequest(
+        ChangeKind.RENAME,
+        local_date(stage.clock()),
+        sitting.unit(unit),
+        name=NAME,
+        short_name=NAME,
+    )
+    sitting.by(change_units, sitting.cluster_id, request)
+
+
 async def test_the_dossier_gives_the_name_under_which_a_renamed_unit_was_voted_on(stage):
     head, review = await stage.head(), Review(stage)
     review.lock()
     review.voted("Kho bạc", FLAG)
     review.by(rollcall.end_meeting, review.meeting.id)
-    stage.clock.advance(timedelta(days=1))
-    request = UnitRequest(
-        ChangeKind.RENAME,
-        local_date(stage.clock()),
-        review.unit("Kho bạc"),
-        name=NAME,
-        short_name=NAME,
-    )
-    review.by(change_units, review.cluster_id, request)
+    rename_next_day(stage, review, "Kho bạc")
 
     await show(head, f"dossier.number:{review.cluster_id}:2026")
     await show(head, f"honours.sent:{review.cluster_id}:2026")
@@ -213,3 +220,26 @@ async def test_the_dossier_gives_the_name_under_which_a_renamed_unit_was_voted_o
     submission = (await read_dossier(head, review, 1))[0]
     assert f"{NAME}, tên khi bình xét là Kho bạc Nhà nước tỉnh" in submission
     assert "unit-renamed" in checked(stage)
+
+
+async def test_handover_minutes_give_the_name_under_which_a_renamed_unit_was_elected(stage):
+    head, handing = await stage.head(), Handing(stage).gives_all()
+    rename_next_day(stage, handing.sitting, "Kho bạc")
+    handing.by(confirm_given, handing.row.version)
+    handing.by(confirm_taken, handing.row.version, who=NAME)
+
+    await show(head, "handover.minutes:1:2026")
+
+    assert f"{NAME} (tên khi được bầu là Kho bạc Nhà nước tỉnh)" in read_text(head.files[0][1])
+
+
+async def test_the_report_gives_the_name_under_which_a_renamed_unit_was_elected(stage):
+    hall = await pass_honours(stage)
+    await elect(hall, "Kho bạc")
+    await close(hall)
+    rename_next_day(stage, hall.votes, "Kho bạc")
+
+    await show(hall.phone, "honours.sent:1:2026")
+
+    papers = "".join(await read_dossier(hall.phone, hall.votes, 1))
+    assert f"{NAME} (tên khi được bầu là Kho bạc Nhà nước tỉnh) được bầu" in papers

@@ -34,3 +34,10 @@ def list_recipients(issuer: Issuing, t: Translator) -> list[str]:
         t("- Kept: registry, file of the meeting."),
     ]
     return [to_paper_text(line) for line in recipients if line]
+
+
+def add_elected_name(unit: str, elected_name: str, t: Translator) -> str:
+    """Follow a renamed unit's name by the one under which it was elected."""
+    if not elected_name:
+        return unit
+    return t("%(unit)s (elected as %(former)s)", unit=unit, former=elected_name).unescape()

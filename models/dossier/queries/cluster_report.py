@@ -7,6 +7,7 @@ from sqlalchemy import func
 from sqlmodel import Session, col, select
 from sqlmodel.sql.expression import SelectOfScalar
 
+from models.elections.queries.election import find_elected_name
 from models.honours.queries.honours import (
     GONE,
     HonourCard,
@@ -65,6 +66,8 @@ class OfficeHolder:
 
     office: Office
     unit_name: str
+    elected_name: str = ""
+    """The name under which the unit was elected, if it has been renamed since."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -172,7 +175,11 @@ def _name_holders(
 ) -> tuple[OfficeHolder, ...]:
     terms = sorted(session.exec(query), key=lambda term: (term.office is not Office.HEAD, term.id))
     names = unit_names(session, [term.unit_id for term in terms], today)
-    return tuple(OfficeHolder(term.office, names[term.unit_id][0]) for term in terms)
+    named = ((term, names[term.unit_id][0]) for term in terms)
+    return tuple(
+        OfficeHolder(term.office, name, find_elected_name(session, term, name))
+        for term, name in named
+    )
 
 
 def _read_next_agreement(

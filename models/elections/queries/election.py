@@ -13,6 +13,7 @@ from models.people.access import Actor, Right, may
 from models.people.queries.members import unit_names
 from models.people.tables import RIVALS, Cluster, ClusterKind, Office, OfficeTerm, holds_office_on
 from models.shared.dates import local_date
+from models.shared.text import fold_text
 from models.voting.queries.motion import motion_for
 from models.voting.refusals import NotClosed, NotOpenYet, StillOpen, VoteVoid
 from models.voting.rules.motion import (
@@ -142,6 +143,15 @@ def find_term_of_vote(session: Session, motion_id: int) -> OfficeTerm | None:
         OfficeTerm.motion_id == motion_id, col(OfficeTerm.office).in_(RIVALS)
     )
     return session.exec(query).first()
+
+
+def find_elected_name(session: Session, term: OfficeTerm, name: str) -> str:
+    """Return the name under which a term's unit was elected; empty unless `name` differs."""
+    motion = session.get(Motion, term.motion_id) if term.motion_id else None
+    if motion is None or motion.opened_at is None:
+        return ""
+    former, _ = unit_names(session, [term.unit_id], local_date(motion.opened_at))[term.unit_id]
+    return "" if fold_text(former) == fold_text(name) else former
 
 
 def find_secretary_for_head(

@@ -3,16 +3,20 @@
 from dataclasses import dataclass
 from datetime import date, datetime
 
-from sqlmodel import Session
+from sqlmodel import Session, col, select
 
+from models.elections.queries.election import find_elected_name
 from models.elections.queries.handover import find_handover, list_handover_lines
 from models.elections.refusals import HandoverUnconfirmed
 from models.elections.rules.handover import HandoverLine
+from models.elections.tables import Handover
 from models.people import access
 from models.people.access import Actor
 from models.people.queries.members import list_representatives, unit_names
+from models.people.tables import Office, OfficeTerm
 from models.shared.dates import local_date
 from models.voting.queries.minutes import Issuing, Signatory, load_issuer
+from models.voting.tables import Motion, ReviewSession
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,6 +29,8 @@ class HandoverMinutes:
     giver: Signatory
     taker: Signatory
     lines: tuple[HandoverLine, ...]
+    elected_name: str = ""
+    """The name under which the incoming unit was elected, if it has been renamed since."""
 
 
 def load_handover_minutes(
@@ -36,14 +42,28 @@ def load_handover_minutes(
     if row is None or row.outgoing_at is None or row.incoming_at is None:
         raise HandoverUnconfirmed
     given_on, taken_on = local_date(row.outgoing_at), local_date(row.incoming_at)
+    taker = _load_party(session, cluster_id, row.incoming_id, row.incoming_by, taken_on)
+    term = _find_elected_term(session, row)
     return HandoverMinutes(
         load_issuer(session, cluster_id, taken_on),
         year,
         max(row.outgoing_at, row.incoming_at),
         _load_party(session, cluster_id, row.outgoing_id, row.outgoing_by, given_on),
-        _load_party(session, cluster_id, row.incoming_id, row.incoming_by, taken_on),
+        taker,
         list_handover_lines(session, row),
+        find_elected_name(session, term, taker.unit) if term else "",
     )
+
+
+def _find_elected_term(session: Session, row: Handover) -> OfficeTerm | None:
+    return session.exec(
+        select(OfficeTerm)
+        .filter_by(cluster_id=row.cluster_id, unit_id=row.incoming_id, office=Office.HEAD)
+        .join(Motion, col(Motion.id) == OfficeTerm.motion_id)
+        .join(ReviewSession, col(ReviewSession.id) == Motion.session_id)
+        .where(ReviewSession.year == row.year)
+        .order_by(col(OfficeTerm.id).desc())
+    ).first()
 
 
 def _load_party(
