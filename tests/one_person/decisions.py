@@ -15,9 +15,12 @@ FACTS = {
             json_extract(subject, '$.honour') || ' of unit ' || json_extract(subject, '$.unit'),
             'voted on'
         FROM motion WHERE kind = 'honour' AND state = 'closed'""",
-    "refusal of an unsent honour": """
+    "refusal of a voted or unsent honour": """
         SELECT id, state FROM honourproposal WHERE state = 'not_awarded'
-        AND NOT EXISTS (SELECT * FROM recordentry WHERE body LIKE '%forwarded%')""",
+        AND (
+            motion_id IS NOT NULL
+            OR NOT EXISTS (SELECT * FROM recordentry WHERE body LIKE '%forwarded%')
+        )""",
     "locked table": """
         SELECT id, criteria_set_id || content FROM period JOIN tableversion ON period_id = id
         WHERE stage IN ('locked', 'published')
