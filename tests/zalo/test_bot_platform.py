@@ -40,6 +40,20 @@ async def test_without_a_queue_only_the_first_message_of_an_open_poll_arrives():
     assert [event["message"]["text"] for event in platform.dropped] == ["early", "second"]
 
 
+async def test_a_poll_whose_client_has_hung_up_takes_no_message():
+    platform, incoming, outgoing = BotPlatform(system_clock, "1"), asyncio.Queue(), asyncio.Queue()
+    scope = {"type": "http", "method": "POST", "path": "/bot1/getUpdates"}
+    scope |= {"headers": [], "query_string": b""}
+    incoming.put_nowait({"type": "http.request"})
+    abandoned = asyncio.create_task(platform.app(scope, incoming.get, outgoing.put))
+    await sees(lambda: platform.open_polls)
+    incoming.put_nowait({"type": "http.disconnect"})
+    await sees(abandoned.done)
+    platform.write("lan", "first")
+
+    assert (await call(platform, "getUpdates"))["result"]["message"]["text"] == "first"
+
+
 def test_a_seed_decides_which_messages_are_lost():
     def list_lost(seed):
         platform = BotPlatform(system_clock, "1")

@@ -4,6 +4,7 @@ import asyncio
 import itertools
 import json
 from collections import Counter, deque
+from collections.abc import Awaitable, Callable
 from email.utils import formatdate
 from random import Random
 from typing import Any
@@ -24,6 +25,7 @@ SECRET_LENGTHS = range(8, 257)
 BOT_ID = "1783045120994512345"
 BOT_NAME = "Bot Thi đua"
 WEBHOOK_OK = "webhook.ok"
+_Method = Callable[[dict[str, Any]], Awaitable[Any]]
 
 
 class BotError(Exception):
@@ -179,13 +181,28 @@ class BotPlatform:
             if self.failures:
                 self.failures -= 1
                 raise BotError(403, "Internal server error")  # noqa: TRY301
-            result = await method(await _read_parameters(request))
+            result = await self._serve(method, request)
         except BotError as error:
             reply = {"ok": False, "error_code": error.code, "description": error.description}
             return self._answer(reply)
         if result is None:
             return Response("", 502)
         return self._answer({"ok": True, "result": result})
+
+    async def _serve(self, method: _Method, request: Request) -> Any:
+        """Run a method. A poll ends when its client hangs up, so that it takes no later update."""
+        parameters = await _read_parameters(request)
+        if method != self._get_updates:
+            return await method(parameters)
+        poll = asyncio.ensure_future(method(parameters))
+        hang_up = asyncio.ensure_future(request.receive())  # all that can follow the body
+        try:
+            await asyncio.wait((poll, hang_up), return_when=asyncio.FIRST_COMPLETED)
+            return poll.result() if poll.done() else None
+        finally:
+            poll.cancel()
+            hang_up.cancel()
+            await asyncio.gather(poll, hang_up, return_exceptions=True)
 
     def _answer(self, body: dict[str, Any]) -> Response:
         date = formatdate(self._clock().timestamp(), usegmt=True)
