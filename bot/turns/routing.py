@@ -25,6 +25,7 @@ from handlers.intents.replies import ScreenOpening, point_to_screen
 from handlers.intents.reply_view import render_reply
 from handlers.intents.slash_commands import serve_unknown_command
 from handlers.intents.typed_confirmations import TypedPress
+from handlers.intents.unchanged_screens import explain_unchanged_screen
 from handlers.route import get_route_name, unpack
 from handlers.routing_tables import (
     ACTS,
@@ -47,6 +48,7 @@ from models.shared.refusals import (
     FileKindUnknown,
     FileNotExpected,
     FileTooLarge,
+    NotUnderstood,
     PrivateOnly,
     Refusal,
     StaleCard,
@@ -160,8 +162,19 @@ def _handle_typed_request(turn: Turn, event: Event, card: Card) -> HandlerResult
     if not card.asks and home.looks_like_invitation_code(event.text):
         return None
     text = reword_call_for_vote(event.text) if event.from_group else event.text
-    reply = interpret_text(replace(turn, text=text), _describe_place(turn, card))
-    return None if reply is None else _serve_reply(turn, event, card, reply)
+    typed, place = replace(turn, text=text), _describe_place(turn, card)
+    try:
+        reply = interpret_text(typed, place)
+    except NotUnderstood:
+        if not place.is_receipt:
+            raise
+        reply = place.redraw()
+    if reply is None:
+        return None
+    result = _serve_reply(turn, event, card, reply)
+    if isinstance(reply, TypedPress):
+        return result
+    return replace(result, screen=explain_unchanged_screen(typed, place, result.screen))
 
 
 def _handle_unknown_command(turn: Turn, event: Event, card: Card) -> HandlerResult | None:

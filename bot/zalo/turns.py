@@ -87,11 +87,7 @@ def handle_message(
         if not card.asks or card.asks.startswith(SHEET):
             event = replace(event, text=split_answers(event.text))
         _route_text(turn, event, card, prompt)
-    screen = handle_event(turn, event, card).screen
-    is_same_receipt = screen.route.startswith("ballot.show") and screen.route == card.route
-    if is_same_receipt and Word.CHANGE in prompt.options and not screen.notice:
-        return screen.with_notice(view.say_vote_unchanged(turn.t))
-    return screen
+    return handle_event(turn, event, card).screen
 
 
 def _decline_message(turn: Turn, event: Event, card: Card, reading: timedelta) -> Screen | None:

@@ -166,11 +166,6 @@ def acknowledge_choice(label: str, t: Translator) -> Markup:
     return t("You chose: %(label)s", label=label)
 
 
-def say_vote_unchanged(t: Translator) -> Markup:
-    """Head a vote's old receipt, which would otherwise seem to confirm the last message."""
-    return t("⚠️ That message has not changed your vote. To change it, send <b>change</b>.")
-
-
 def ask_for_letter(t: Translator) -> Markup:
     """Answer a yes to “is there any of these?”."""
     return t("Which one? Please send its letter.")

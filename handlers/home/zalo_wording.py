@@ -27,6 +27,12 @@ REWORDED = {
     ),
     "Nothing is saved yet. If this is right, press the button.": N_("Nothing is saved yet."),
     "To confirm, please press “%(label)s”.": N_("To confirm, please choose “%(label)s”."),
+    "Nothing is done yet. To go ahead, press “%(label)s”.": N_(
+        "Nothing is done yet. To go ahead, send the letter or code before “%(label)s”."
+    ),
+    "⚠️ That message has not changed your vote. To change it, press “Vote again”.": N_(
+        "⚠️ That message has not changed your vote. To change it, send <b>change</b>."
+    ),
     "That is under “%(place)s”.": N_("Please choose “%(place)s” below."),
     "Nothing was changed. To change it, press “Change”.": N_(
         "Nothing was changed. To change it, send “change”."

@@ -54,6 +54,12 @@ class TypingPlace:
         return self.route.startswith("ballot.")
 
     @property
+    def is_receipt(self) -> bool:
+        """Whether it shows a cast vote that can still be changed."""
+        can_change = any(b.to.startswith("ballot.vote") for b in (*self.buttons, *self.actions))
+        return can_change and self.route.startswith("ballot.show")
+
+    @property
     def is_confirmation(self) -> bool:
         """Whether the main button carries out what the screen shows; a command's card is none."""
         is_other = self.route.startswith((HOME, "ask.", "ballot."))

@@ -6,6 +6,8 @@ anything else it points to the button, or in Zalo to the one word that confirms.
 
 from typing import NamedTuple
 
+from markupsafe import Markup
+
 from handlers.field_kinds import ForOthers
 from handlers.intents.conversation_keys import PROPOSAL
 from handlers.intents.current_screen import TypingPlace
@@ -115,10 +117,10 @@ def _press_or_point(turn: Turn, place: TypingPlace, action: Button) -> TypedPres
 
 
 def point_to_button(turn: Turn, place: TypingPlace, action: Button) -> Screen:
+    """Redraw the screen with a notice that names the button to press."""
+    return place.redraw().with_notice(say_nothing_done(turn, action))
+
+
+def say_nothing_done(turn: Turn, action: Button) -> Markup:
     """Say that nothing is done before this button is pressed."""
-    sentence = (
-        turn.t("Nothing is done yet. To go ahead, reply as written below.")
-        if turn.by_zalo
-        else turn.t("Nothing is done yet. To go ahead, press “%(label)s”.", label=action.label)
-    )
-    return place.redraw().with_notice(sentence)
+    return turn.t("Nothing is done yet. To go ahead, press “%(label)s”.", label=action.label)

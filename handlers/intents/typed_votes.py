@@ -11,7 +11,13 @@ from handlers.voting.casting.choice import BallotPaper, map_choice_labels
 from models.voting.queries.asked_votes import find_unanswered_letter_kind, list_asked_votes
 from models.voting.queries.ballot import BallotState, ballot_state
 from models.voting.rules.motion import Method
-from models.voting.rules.typed_choice import find_named_choice, guess_option, read_opinion
+from models.voting.rules.typed_choice import (
+    find_mentioned_opinion,
+    find_mentioned_option,
+    find_named_choice,
+    guess_option,
+    read_opinion,
+)
 
 _LONGEST = 120
 _CALLS = ("ballot-open", "ballot-remind")
@@ -42,6 +48,8 @@ def serve_typed_vote(turn: Turn, place: TypingPlace) -> TypedPress | None:
     line = state.mine[0]
     is_called = letter in _CALLS and not line.voted
     is_shown = _shows_vote(place, state)
+    if choice is None and is_shown and place.is_ballot:
+        choice = _find_mentioned_choice(turn, state)
     is_busy = bool(place.asks) or any(action.style == "primary" for action in place.actions)
     is_plausible = bool(opinion) or not (line.voted or turn.text.strip().isdecimal())
     if choice is None or not (is_called or is_shown or (is_plausible and not is_busy)):
@@ -61,6 +69,12 @@ def _guess_choice(turn: Turn, state: BallotState) -> str | None:
     return by_number.get(turn.text.strip()) or guess_option(
         turn.text, map_choice_labels(state, turn.t)
     )
+
+
+def _find_mentioned_choice(turn: Turn, state: BallotState) -> str | None:
+    if state.method is Method.APPROVE:
+        return find_mentioned_opinion(turn.text)
+    return find_mentioned_option(turn.text, map_choice_labels(state, turn.t))
 
 
 def _choose_ballot(

@@ -65,8 +65,8 @@ async def test_a_lost_confirmation_of_a_vote_is_asked_for_again(stage):
     await delegate.choose("Xác nhận")
 
     assert [vote.marks for vote in stage.rows(OpenVote)] == [["no"]]
-    assert "chưa làm đổi phiếu" in await delegate.send("tôi muốn bỏ phiếu đồng ý cơ")
-    assert "Phiếu chưa được gửi" in await delegate.send("à tôi nhầm, đồng ý")
+    assert "chưa làm đổi phiếu" in await delegate.send("khoan, cho tôi rút lại phiếu")
+    assert "Phiếu chưa được gửi" in await delegate.send("à thôi, tôi nghĩ lại rồi, tôi đồng ý")
 
     await delegate.choose("Xác nhận: Đồng ý")
 

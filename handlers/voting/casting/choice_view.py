@@ -286,7 +286,8 @@ def mark_choice(
     rows = list_picks(state, line, words, state.keys, t, marks or (NONE,))
     ballot = describe_ballot(state, line, t)
     unsent = bold(t("Not sent yet. Press “Confirm” to send it."))
-    layout = replace(ballot, question=ask_for_one(state, t), footnote=unsent)
+    footnote = join_lines(unsent, _mention_standing_vote(state, line, t))
+    layout = replace(ballot, question=ask_for_one(state, t), footnote=footnote)
     return compose(
         layout,
         (
@@ -310,12 +311,7 @@ def confirm_choice(
         state.method is Method.APPROVE and ask_for_one(state, t),
         chosen,
         t("Not sent yet. Press “Confirm” to send it."),
-        state.is_one_tap
-        and line.voted
-        and t(
-            "Until then, this still counts: %(choice)s.",
-            choice=format_ballot_choice(state, line.marks or (), t),
-        ),
+        _mention_standing_vote(state, line, t),
     )
     choose_again = button(
         t("Choose again"), "ballot.vote", state.motion_id, line.unit_id, role="link"
@@ -323,6 +319,13 @@ def confirm_choice(
     return _compose_ballot(
         state, line, question, ((_make_confirm(state, line, marks, word, t),), (choose_again,)), t
     )
+
+
+def _mention_standing_vote(state: BallotState, line: RollLine, t: Translator) -> Markup:
+    if not (state.is_one_tap and line.voted):
+        return Markup()
+    choice = format_ballot_choice(state, line.marks or (), t)
+    return t("Until then, this still counts: %(choice)s.", choice=choice)
 
 
 def _make_confirm(

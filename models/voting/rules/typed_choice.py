@@ -19,6 +19,8 @@ _OPINIONS = {
     NO: f"(?:khong|ko) {_AGREE}|disagree",
     ABSTAIN: "(?:khong|ko)(?: co)? y kien|no opinion",
 }
+_NO_STATEMENT = re.compile(r"[?:=]|\b(?:bao nhieu|don vi nao|the nao|la gi|(?:tai|vi) sao)\b|^ai ")
+_DOUBT = re.compile(r"\b(?:khong|ko|k|hong|chua|chang|cha|neu|huy|rut|not|don.t|if)\b")
 
 
 def find_named_choice(text: str, labels: Mapping[str, str]) -> str | None:
@@ -46,6 +48,38 @@ def read_opinion(text: str) -> str | None:
 def guess_option(text: str, labels: Mapping[str, str]) -> str | None:
     """Return the key of the option that a message such as “tôi chọn Huế” probably means."""
     return find_named_choice(_strip_lead_in(text), labels)
+
+
+def find_mentioned_opinion(text: str) -> str | None:
+    """Return yes, no or abstain for a statement that holds exactly one of them."""
+    return _find_only_mention(text, _OPINIONS)
+
+
+def find_mentioned_option(text: str, labels: Mapping[str, str]) -> str | None:
+    """Return the key of the only option that a statement names."""
+    names = {key: re.escape(fold_text(_normalize(label))) for key, label in labels.items()}
+    return _find_only_mention(text, names)
+
+
+def _find_only_mention(text: str, patterns: Mapping[str, str]) -> str | None:
+    """Return the key of the only pattern in a text, unless its clause asks or denies it."""
+    words = fold_text(_normalize(text))
+    mentions = [
+        (key, match)
+        for key, pattern in patterns.items()
+        for match in re.finditer(rf"(?<!\w)(?:{pattern})(?!\w)", words)
+    ]
+    if not mentions or _NO_STATEMENT.search(words):
+        return None
+    key, longest = max(mentions, key=lambda mention: len(mention[1][0]))
+    start, end = longest.span()
+    for other, match in mentions:
+        # “Đồng ý” within “không đồng ý” is no second choice.
+        is_part = start <= match.start() and match.end() <= end and match[0] != longest[0]
+        if other != key and not is_part:
+            return None
+    clause = re.split("[,.;!]", words[:start])[-1] + re.split("[,.;!]", words[end:])[0]
+    return None if _DOUBT.search(clause) else key
 
 
 def _strip_lead_in(text: str) -> str:

@@ -8,7 +8,12 @@ import pytest
 from models.shared.messaging_tables import Letter
 from models.voting.actions.conferences.voting_method import remember_manner
 from models.voting.rules.motion import MotionKind, Option, VotingForm
-from models.voting.rules.typed_choice import find_named_choice, read_opinion
+from models.voting.rules.typed_choice import (
+    find_mentioned_opinion,
+    find_mentioned_option,
+    find_named_choice,
+    read_opinion,
+)
 from models.voting.rules.voting_method import Manner
 from models.voting.tables import Envelope, MotionState, OpenVote, ReviewSession
 from tests.voting.casting.ballot_helpers import VOTER, opened, ready
@@ -46,6 +51,34 @@ def test_only_a_choices_whole_words_name_it():
 )
 def test_accents_may_be_left_out_where_no_doubt_remains(text, key):
     assert find_named_choice(text, LABELS) == key
+
+
+def test_a_statement_mentions_a_choice_unless_it_asks_denies_or_names_two():
+    rng = Random(65)  # noqa: S311 - seeded
+    statements = ["à không, tôi {} cơ", "nghĩ lại rồi, {} anh ạ", "cho tôi đổi thành {}"]
+    others = ["tôi chưa {}", "không thể {}", "ai {}", "có {} không", "{}?", "đồng ý hay không {}"]
+    for _ in range(100):
+        key = rng.choice(["yes", "no"])
+        statement, other = (rng.choice(x).format(LABELS[key]) for x in (statements, others))
+
+        assert find_mentioned_opinion(statement) == find_mentioned_option(statement, LABELS) == key
+        assert find_mentioned_opinion(other) is find_mentioned_option(other, LABELS) is None, other
+    assert find_mentioned_option("tôi thích ha nam hơn", LABELS) is None
+
+
+@pytest.mark.by_page_too
+async def test_a_text_at_the_receipt_is_read_back_or_said_to_change_nothing(stage):
+    phone, _, _ = await call_voter(stage)
+    await phone.send("đồng ý")
+    for text in ("khoan, cho tôi rút lại phiếu", "vâng"):
+        await phone.send(text)
+        assert "chưa làm đổi phiếu" in phone.card
+
+    await phone.send("xin lỗi anh, cho tôi đổi thành không đồng ý")
+
+    assert "Xác nhận: Không đồng ý" in phone.buttons
+    assert "vẫn tính phiếu cũ: Đồng ý" in phone.card
+    assert list_marks(stage) == [["yes"]]
 
 
 async def test_a_held_button_that_led_to_a_confirmation_still_does(stage):
@@ -172,6 +205,18 @@ async def test_the_chair_votes_on_her_own_screen(stage):
     assert head.card.startswith("Đã ghi phiếu của Cục Thuế Thanh Hóa: Không đồng ý.")
     assert "1/8 đã bỏ phiếu" in head.card
     assert list_marks(stage) == [["no"]]
+
+
+async def test_words_of_the_next_step_point_to_its_button(stage):
+    head, sitting = await stage.head(), SessionDriver(stage)
+    motion = sitting.add(form=VotingForm.OPEN)
+    sitting.open()
+    sitting.cast_all(motion, *["yes"] * 8)
+    for _ in range(2):
+        await head.send("kiểm phiếu")
+
+    assert "bấm “⏹ Kết thúc và kiểm phiếu”" in head.card
+    assert sitting.motion(motion).state is MotionState.OPEN
 
 
 async def test_home_holds_the_choices_of_a_quick_vote_on_the_page(stage):

@@ -1,0 +1,27 @@
+"""Say that a text has done nothing, where the same screen again would seem to confirm it."""
+
+from handlers.intents.current_screen import TypingPlace
+from handlers.intents.parsing.grammar import ControlWord, match_control_phrase
+from handlers.intents.request import extract_meaningful_words
+from handlers.intents.typed_confirmations import say_nothing_done
+from handlers.screen import Screen
+from handlers.turn import Turn
+
+_STEP_SCREENS = ("chair.show", "voting.show")
+
+
+def explain_unchanged_screen(turn: Turn, place: TypingPlace, screen: Screen) -> Screen:
+    """Add a notice if a text has only redrawn a vote's receipt, or the step that it names."""
+    if screen.route != place.route:
+        return screen
+    words = extract_meaningful_words(turn.text)
+    if place.is_receipt and match_control_phrase(words) is not ControlWord.THANKS:
+        return screen.with_notice(
+            turn.t("⚠️ That message has not changed your vote. To change it, press “Vote again”.")
+        )
+    if screen.notice or not words or not place.route.startswith(_STEP_SCREENS):
+        return screen
+    for button in (button for row in screen.rows for button in row):
+        if button.style == "primary" and {*words} <= {*extract_meaningful_words(button.label)}:
+            return screen.with_notice(say_nothing_done(turn, button))
+    return screen
