@@ -41,6 +41,8 @@ AT_WORK = timedelta(minutes=10)
 NEWS_ROOM, SHORTEST_NEWS = 800, 250
 """The characters that a message's letters share, and the least that one of them gets."""
 _BLANK = Screen(Markup())
+_RESTING = (allowed_routes.HOME, CHAIR, "ballot.", "hands.", "results.", "rollcall.", "voting.")
+"""On these screens people wait for news, which may outdate their choices."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -136,7 +138,8 @@ def prepare_message(turn: Turn, card: Card, news: Sequence[News], *, can_reply: 
         return _offer(turn, card, before, text, route, is_offered=False)
     if can_reply and (step := _render_chair_screen(turn, card, news)):
         return _ask(turn, card, before, step.with_notice(text))
-    if _is_at_work(card, before, news[-1], turn.now):
+    is_aside = all(map(_asks_nothing, news)) and _awaits_file_or_choice(card, before, turn.now)
+    if is_aside or _is_at_work(card, before, news[-1], turn.now):
         card.screen = before.interrupt().store_in(card.screen)
         has_task = news[-1].letter is None or _find_main_route(news[-1].letter)
         text = join_lines(text, has_task and not turn.page and view.postpone_news(turn.t))
@@ -211,6 +214,19 @@ def _is_at_work(card: Card, before: Prompt, last: News, now: datetime) -> bool:
     is_confirming = before.awaits_confirmation or any(map(is_code, before.options))
     is_open = is_confirming if last.letter else bool(before.options)
     return _is_recent(card, now) and (bool(card.asks) or is_open)
+
+
+def _asks_nothing(item: News) -> bool:
+    """Say whether a letter leads to no screen, or only to the results that it tells."""
+    if item.letter is None or _list_disputes([item]):
+        return False
+    return not item.route or _find_main_route(item.letter).startswith("results.")
+
+
+def _awaits_file_or_choice(card: Card, before: Prompt, now: datetime) -> bool:
+    if card.takes:  # fetching a paper takes longer than choosing
+        return is_drawn_today(card, now)
+    return bool(before.options) and _is_recent(card, now) and not card.route.startswith(_RESTING)
 
 
 def _join_news(turn: Turn, news: Sequence[News]) -> Markup:

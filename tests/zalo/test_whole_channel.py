@@ -6,10 +6,12 @@ from datetime import date, timedelta
 from bot.zalo.keywords import PlainAnswer, read_answer
 from models.people.tables import Office, OfficeTerm
 from models.pledges.tables import AgreementWord
+from models.voting.rules.motion import VotingForm
 from tests.documents.sample_files import picture
 from tests.meetings.meetings import Gathering
 from tests.scoring.way import PeriodDriver
 from tests.voting.room import SparseSitting
+from tests.voting.sessions import SessionDriver
 from tests.zalo.zalo_chat_helpers import join_without_page, notified
 
 
@@ -17,6 +19,41 @@ async def choose_in_turn(chat, *labels):
     for label in labels:
         await chat.choose(label)
     return chat.last
+
+
+async def announce_result(sitting):
+    motion = sitting.add(form=VotingForm.OPEN)
+    sitting.open()
+    sitting.cast_all(motion, *["yes"] * 8)
+    sitting.close_early(motion)
+    await notified(sitting.stage)
+
+
+async def start_sitting(stage):
+    """Return a session whose head has already been told which members cannot be reached."""
+    sitting = SessionDriver(stage)
+    await announce_result(sitting)
+    await stage.later(minutes=15)
+    return sitting
+
+
+async def test_a_result_leaves_the_letters_of_an_open_menu_valid(stage):
+    (head,) = await join_without_page(stage, "Cục Thuế")
+    sitting = await start_sitting(stage)
+    await head.send("giao ước")
+    key = head.key("Soạn giao ước")
+    await announce_result(sitting)
+
+    assert "Kết quả biểu quyết" in head.last
+    assert "giao ước" in (await head.send(key)).lower()
+
+
+async def test_words_that_do_nothing_are_told_the_way(stage):
+    head, member = await join_without_page(stage, "Cục Thuế", "Kho bạc")
+    await head.send("/bieuquyet Họp ngày 10/12?")
+
+    assert "đứng trước “Mở biểu quyết công khai”" in await head.send("được rồi, mở đi")
+    assert "không gửi được biên bản" in await member.send("cho tôi xin biên bản")
 
 
 async def test_a_plain_yes_sets_the_dates_and_opens_the_review(stage):
@@ -74,6 +111,7 @@ async def test_a_cut_is_explained_and_objected_to(stage):
 async def test_the_agreement_is_signed_by_a_letter_or_on_a_photo(stage):
     head, member = await join_without_page(stage, "Cục Thuế", "Kho bạc")
     stage.open_period()
+    sitting = await start_sitting(stage)
     await head.send("giao ước")
     await head.choose("Soạn giao ước")
     await head.send("1. Hoàn thành nhiệm vụ được giao")
@@ -85,6 +123,10 @@ async def test_the_agreement_is_signed_by_a_letter_or_on_a_photo(stage):
     assert "Tại máy tính chạy chương trình: Tải bản PDF" in head.last
 
     await choose_in_turn(head, "Đơn vị đã ký", "Hải quan")
+    await announce_result(sitting)
+
+    assert "Kết quả biểu quyết" in head.last
+
     await head.send("bản ký", picture())
 
     assert [bool(word.sha256) for word in stage.rows(AgreementWord)] == [False, True]
