@@ -24,6 +24,7 @@ from bot.disk_space import is_full
 from bot.files.store import Store
 from bot.jobs.clock_steps import PAUSE_AFTER_STEP, ClockRepair
 from bot.jobs.dead_processes import find_jobs_with_work
+from bot.jobs.elected_terms import record_due_terms
 from bot.jobs.issued_papers import PaperKeeper
 from bot.jobs.lost_replies import CHECK_REPLIES_EVERY, LossyChannel, ask_again
 from bot.jobs.maintenance import HEARTBEAT_EVERY, Upkeep
@@ -228,6 +229,8 @@ class App:
         self.jobs.add_job(
             "retention", self.upkeep.delete_old_rows, CronTrigger(minute=30, timezone="UTC")
         )
+        record_terms = partial(record_due_terms, self.database, self.clock)
+        self.jobs.add_job("terms", record_terms, CronTrigger(minute=10, timezone="UTC"))
         self.jobs.start()
 
     def _add_watched_job(self, name: str, job: Job, trigger: BaseTrigger | None = None) -> None:

@@ -17,10 +17,15 @@ from models.elections.queries.election import (
     list_conflicting_terms,
 )
 from models.elections.refusals import SameUnitTwice, TermTaken, WinnerLeft
-from models.elections.rules.terms_of_office import check_term
-from models.people.access import Actor, Right
+from models.elections.rules.terms_of_office import check_term, usual_term
+from models.people.access import Actor, Right, load_actor
 from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
-from models.people.queries.members import list_other_people, map_unit_codes, member_units
+from models.people.queries.members import (
+    joined_people,
+    list_other_people,
+    map_unit_codes,
+    member_units,
+)
 from models.people.tables import Cluster, Office, OfficeTerm
 from models.record.actions import append_entry
 from models.shared.audit import write_audit_entry
@@ -59,13 +64,49 @@ def record_elected_term(
     if find_term_of_vote(session, motion_id) is not None:
         return False
     require_final_vote(session, motion)
-    today = local_date(now)
-    check_term(*days, today)
-    members = member_units(session, motion.cluster_id, days[0])
-    if all(member.unit_id != unit_id for member in members):
+    check_term(*days, local_date(now))
+    if not _is_member(session, motion.cluster_id, unit_id, days[0]):
         raise WinnerLeft
     year = session.get_one(ReviewSession, motion.session_id).year
     remove_terms_blocking_election(session, me, motion.cluster_id, year, office, now)
+    _give_term(session, me, motion, days, now, shorten=shorten)
+    return True
+
+
+def record_due_term(session: Session, motion_id: int, now: datetime) -> bool:
+    """Give the usual term to an election that the head has left unrecorded; return whether it did.
+
+    Who: the scheduler, in any process. Nothing happens if the winner has left, or if a term that
+    begins after the election is in the way. Refuses: ResultProvisional, TermDays, and what
+    `find_elected_unit` refuses.
+    """
+    motion = session.get_one(Motion, motion_id, with_for_update=True, populate_existing=True)
+    unit_id, office = find_elected_unit(motion), OFFICE_OF[motion.kind]
+    session.get_one(Cluster, motion.cluster_id, with_for_update={"key_share": True})
+    require_final_vote(session, motion)
+    days = usual_term(session.get_one(ReviewSession, motion.session_id).year, local_date(now))
+    check_term(*days, local_date(now))
+    rivals = list_conflicting_terms(session, motion.cluster_id, office, unit_id, days)
+    if (
+        find_term_of_vote(session, motion_id) is not None
+        or any(term.from_on > local_date(motion.closed_at or now) for term in rivals)
+        or not _is_member(session, motion.cluster_id, unit_id, days[0])
+    ):
+        return False
+    _give_term(session, None, motion, days, now, shorten=True)
+    return True
+
+
+def _is_member(session: Session, cluster_id: int, unit_id: int, day: date) -> bool:
+    return any(member.unit_id == unit_id for member in member_units(session, cluster_id, day))
+
+
+def _give_term(
+    session: Session, me: Actor | None, motion: Motion, days: Days, now: datetime, *, shorten: bool
+) -> None:
+    """Add the winner's term and its secretary's, begin the handover, and tell everybody."""
+    unit_id, office, today = find_elected_unit(motion), OFFICE_OF[motion.kind], local_date(now)
+    year = session.get_one(ReviewSession, motion.session_id).year
     secretary = (
         find_secretary_for_head(session, motion.cluster_id, unit_id, today)
         if office is Office.HEAD
@@ -79,9 +120,9 @@ def record_elected_term(
     if secretary is not None:
         _take_along(session, motion, secretary, days, shorten=shorten)
     if office is Office.HEAD and outgoing is not None:
-        begin_handover(session, me, (motion.cluster_id, year), outgoing, unit_id, now)
+        chair = me or load_actor(session, motion.made_by, today)
+        begin_handover(session, chair, (motion.cluster_id, year), outgoing, unit_id, now)
     _tell(session, me, motion, unit_id, days, now)
-    return True
 
 
 def _make_room(rows: Sequence[OfficeTerm], office: Office, days: Days, *, shorten: bool) -> None:
@@ -126,7 +167,7 @@ def _take_along(
 
 
 def _tell(
-    session: Session, me: Actor, motion: Motion, unit_id: int, days: Days, now: datetime
+    session: Session, me: Actor | None, motion: Motion, unit_id: int, days: Days, now: datetime
 ) -> None:
     """Record and log the election, tell the members, and invalidate the screens."""
     cluster_id, office = motion.cluster_id, OFFICE_OF[motion.kind]
@@ -144,14 +185,19 @@ def _tell(
         now,
         "elected",
         f"motion:{motion.id}",
-        person_id=me.person_id,
+        person_id=me.person_id if me else None,
         unit_id=unit_id,
         cluster_id=cluster_id,
         new=facts,
     )
-    people = list_other_people(session, me, cluster_id, local_date(now))
+    today = local_date(now)
+    people = (
+        list_other_people(session, me, cluster_id, today)
+        if me
+        else joined_people(session, cluster_id, today)
+    )
     thread = make_term_params(session, motion, now)
     enqueue_letters(session, now, "elected", str(motion.id), people, motion=motion.id, **thread)
     topics = (cluster_topic(cluster_id), group_topic(cluster_id))
-    invalidate_screens(session, *topics, but=me.chat)
+    invalidate_screens(session, *topics, but=me.chat if me else None)
     recheck_reminders(session, cluster_id, now)

@@ -19,6 +19,10 @@ LEEWAY = timedelta(days=31)
 """By how much the head alone may postpone or shorten an elected term."""
 
 
+DUE_FOR = timedelta(days=14)
+"""How long a due term is recorded by itself: past a holiday, but never for a forgotten election."""
+
+
 def usual_term(year: int, today: date) -> tuple[date, date]:
     """Return the first and last day of the term that follows an emulation year.
 
@@ -26,6 +30,12 @@ def usual_term(year: int, today: date) -> tuple[date, date]:
     the term begins the next day.
     """
     return max(date(year + 1, 1, 1), today + timedelta(days=1)), date(year + 1, 12, 31)
+
+
+def is_term_due(year: int, elected_on: date, today: date) -> bool:
+    """Tell whether an election of this emulation year can wait no longer for its term."""
+    due_on = max(date(year, 12, 31), elected_on + timedelta(days=1))
+    return due_on <= today <= due_on + DUE_FOR
 
 
 def check_term(from_on: date, to_on: date, today: date) -> None:

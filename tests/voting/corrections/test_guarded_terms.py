@@ -1,18 +1,22 @@
-"""The head alone cannot undo an election by the days that she gives its term."""
+"""The head alone cannot undo an election by the days of its term, or by recording none."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 
-from models.elections.rules.terms_of_office import is_curtailed
+from bot.jobs.elected_terms import record_due_terms
+from models.elections.rules.terms_of_office import is_curtailed, is_term_due
+from models.meetings.tables import Meeting, MeetingKind
 from models.people.refusals import ConsentNeeded, RequestOutdated
 from models.people.tables import ConsentRequest, OfficeTerm
+from models.shared.audit import Audit
 from models.voting.actions.corrections.decision_guard import guard_term
 from models.voting.actions.units.consent import give_consent
 from models.voting.rules.motion import MotionKind
 from tests.elections.election_helpers import USUAL, Elections
 from tests.people.consents import answer, sees
 from tests.scoring.sheets.submission_helpers import presses
+from tests.voting.corrections.repair_helpers import begin_election, close, list_elected_heads
 from tests.voting.refusing import refused
 
 
@@ -71,3 +75,75 @@ def test_a_later_term_does_not_cut_the_elected_one_to_a_day(stage):
 
     with refused(stage, ConsentNeeded):
         sitting.by(guard_term, later, (date(2027, 1, 2), USUAL[1]))
+
+
+def test_an_early_start_does_not_end_the_elected_deputys_term(stage):
+    sitting = Elections(stage)
+    first = sitting.elected(MotionKind.DEPUTY, "Kho bạc")
+    sitting.records(first, (date(2026, 11, 10), date(2026, 12, 31)), shorten=True)
+    stage.clock.advance(timedelta(days=2))
+    later = sitting.elected(MotionKind.DEPUTY, "Quản lý thị trường")
+
+    sitting.by(guard_term, later, USUAL)
+    with refused(stage, ConsentNeeded):
+        sitting.by(guard_term, later, (date(2026, 11, 12), USUAL[1]))
+
+
+@pytest.mark.parametrize(
+    ("elected_on", "today", "expected"),
+    [
+        ("2026-11-09", "2026-12-30", False),
+        ("2026-11-09", "2026-12-31", True),
+        ("2026-11-09", "2027-01-14", True),
+        ("2026-11-09", "2027-01-15", False),
+        ("2027-01-20", "2027-01-20", False),
+        ("2027-01-20", "2027-01-21", True),
+    ],
+)
+def test_a_term_is_due_for_two_weeks_from_its_eve(elected_on, today, expected):
+    assert is_term_due(2026, date.fromisoformat(elected_on), date.fromisoformat(today)) is expected
+
+
+async def record_terms_after(stage, days):
+    stage.clock.advance(timedelta(days=days))
+    await record_due_terms(stage.app.database, stage.clock)
+
+
+async def test_a_term_that_the_head_never_records_begins_all_the_same(stage):
+    sitting = Elections(stage)
+    motion = sitting.elected(MotionKind.HEAD, "Kho bạc")
+    await record_terms_after(stage, days=51)
+    assert not stage.rows(OfficeTerm, motion_id=motion)
+
+    await record_terms_after(stage, days=1)
+    await record_terms_after(stage, days=1)
+
+    assert sitting.runs("Kho bạc")
+    assert not sitting.runs("Cục Thuế")
+    assert [line.person_id for line in stage.rows(Audit, verb="elected")] == [None]
+
+
+async def test_a_due_term_leaves_an_office_that_was_filled_after_the_election(stage):
+    sitting = Elections(stage)
+    motion = sitting.elected(MotionKind.HEAD, "Kho bạc")
+    (present,) = stage.rows(OfficeTerm, office="head", cluster_id=sitting.cluster_id)
+    holder = present.model_dump(include={"cluster_id", "unit_id", "office"})
+    stage.do(lambda s: s.add(OfficeTerm(**holder, from_on=USUAL[0], to_on=USUAL[1])))
+
+    await record_terms_after(stage, days=55)
+
+    assert not stage.rows(OfficeTerm, motion_id=motion)
+
+
+async def test_closing_an_ordinary_meeting_records_its_election(stage):
+    hall = await begin_election(stage)
+
+    def make_ordinary(session):
+        session.get_one(Meeting, hall.meeting.id).kind = MeetingKind.MID_YEAR
+
+    stage.do(make_ordinary)
+    Elections(stage, meeting_id=hall.meeting.id).elected(MotionKind.HEAD, "Kho bạc")
+
+    await close(hall)
+
+    assert list_elected_heads(stage) == [hall.votes.unit("Kho bạc")]

@@ -140,5 +140,8 @@ def close_meeting(session: Session, me: Actor, conference: Conference, now: date
     is_locked = period is not None and period.stage is Stage.LOCKED
     if period and is_locked and find_approval(session, period) is TableApproval.APPROVED:
         publish_table(session, me, period.id, now, at_meeting=True)
-    if conference.find_step(StepKind.ELECTION):
+    has_election = any(
+        motion.kind in OFFICE_OF and motion.closed_at for motion in conference.motions
+    )
+    if has_election or conference.find_step(StepKind.ELECTION):
         record_terms(session, me, conference, now)

@@ -34,7 +34,7 @@ from models.people.queries.consent import has_other_people
 from models.people.queries.members import member_units
 from models.people.refusals import ConsentNeeded
 from models.people.rules.consent import WAITS_FOR, ConsentKind, ConsentState, SeatChange
-from models.people.tables import Cluster, ConsentRequest
+from models.people.tables import Cluster, ConsentRequest, OfficeTerm
 from models.shared.dates import local_date
 from models.shared.refusals import WhyNeeded
 from models.shared.text import checked_reason
@@ -50,7 +50,7 @@ from models.voting.queries.voted_criteria import differs_from_voted_criteria
 from models.voting.refusals import AlreadyBeingVoted, AlreadyDecided, RevoteWeaker
 from models.voting.rules.motion import MotionKind, MotionTerms, VotingForm, read_terms, usual_terms
 from models.voting.rules.strictness import is_weaker
-from models.voting.tables import Motion, MotionState, ReviewSession
+from models.voting.tables import Motion, MotionState, ReviewSession, is_set_aside
 
 
 def guard_decisions(
@@ -192,7 +192,7 @@ def guard_award_refusal(session: Session, me: Actor, proposal_id: int, why: str)
 def guard_term(
     session: Session, me: Actor, motion_id: int, days: tuple[date, date], now: datetime
 ) -> None:
-    """Demand a second office for days that curtail an elected term, or cut one that is to come.
+    """Demand a second office for days that curtail an elected term, or cut another unit's.
 
     Who: the head, before `record_elected_term`. Refuses: NotForYou, NotYourCluster, TermDays,
     ResultProvisional, ConsentNeeded, and what `find_elected_unit` refuses.
@@ -208,6 +208,12 @@ def guard_term(
         session, motion.cluster_id, election.office, election.unit_id, days
     )
     cuts_another = any(term.motion_id and today < term.from_on < days[0] for term in rivals)
+    if days[0] < usual[0]:  # the head may give up her own term, and the winner may move up
+        willing = {election.unit_id, *list_own_unit_ids(me, motion.cluster_id)}
+        cuts_another |= any(
+            term.from_on <= today and term.unit_id not in willing and _rests_on_vote(session, term)
+            for term in rivals
+        )
     if cuts_another or is_curtailed(days, usual):
         details = {
             "motion": motion_id,
@@ -218,6 +224,11 @@ def guard_term(
             "cuts_another": cuts_another,
         }
         require_second_office(session, me, motion.cluster_id, ConsentKind.TERM, details)
+
+
+def _rests_on_vote(session: Session, term: OfficeTerm) -> bool:
+    """Tell whether a term was given by an election that still stands."""
+    return term.motion_id is not None and not is_set_aside(session.get_one(Motion, term.motion_id))
 
 
 def require_second_office(

@@ -5,18 +5,19 @@ Nothing here checks rights, and the motions include drafts, which only the offic
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import datetime
+from datetime import date, datetime
 
-from sqlmodel import Session, select
+from sqlmodel import Session, col, select
 
 from models.criteria.rules.settings import BallotRules
 from models.elections.queries.election import OFFICE_OF, find_elected_unit, find_term_of_vote
+from models.elections.rules.terms_of_office import is_term_due
 from models.honours.queries.honour_plan import load_plan, read_choices
 from models.honours.queries.honours import list_proposals, votes_of_year
 from models.meetings.queries.rollcall import RollUnit, list_roll_units
 from models.meetings.rules import Quorum
 from models.meetings.tables import Meeting, MeetingKind
-from models.people.tables import Cluster, Office
+from models.people.tables import Cluster, Office, OfficeTerm
 from models.pledges.queries.agreement import (
     AgreementState,
     agreement_state,
@@ -41,7 +42,7 @@ from models.voting.rules.conference import StepKind, StepProgress, order_steps
 from models.voting.rules.motion import USUAL_BALLOT, MotionKind, VotingForm
 from models.voting.rules.tally import read_count
 from models.voting.rules.voting_method import Manner
-from models.voting.tables import Motion, MotionState, is_set_aside
+from models.voting.tables import Motion, MotionState, ReviewSession, is_set_aside
 
 
 @dataclass(frozen=True, slots=True)
@@ -201,6 +202,29 @@ def find_unrecorded_election(session: Session, cluster_id: int, year: int) -> Mo
     """Return a vote of the year that filled an office and has no term yet, the head's first."""
     won = _find_winners(session, cluster_id, year).values()
     return next((motion for motion in won if not find_term_of_vote(session, motion.id)), None)
+
+
+def list_due_elections(session: Session, today: date) -> list[int]:
+    """List the ids of all clusters' won elections whose term is due and not recorded."""
+    recorded = select(OfficeTerm.id).where(OfficeTerm.motion_id == Motion.id).exists()
+    query = (
+        select(Motion.cluster_id, ReviewSession.year, Motion.id, Motion.closed_at)
+        .join(ReviewSession, col(ReviewSession.id) == Motion.session_id)
+        .where(
+            col(Motion.kind).in_(list(OFFICE_OF)), ReviewSession.year >= today.year - 1, ~recorded
+        )
+    )
+    due = {
+        motion_id: (cluster_id, year)
+        for cluster_id, year, motion_id, closed_at in session.exec(query)
+        if closed_at and is_term_due(year, local_date(closed_at), today)
+    }
+    return [
+        motion.id
+        for cluster_id, year in sorted(set(due.values()))
+        for motion in _find_winners(session, cluster_id, year).values()
+        if motion.id in due
+    ]
 
 
 def find_other_winners(session: Session, cluster_id: int, year: int, kind: MotionKind) -> set[int]:
