@@ -16,13 +16,13 @@ from handlers.voting.corrections.revote_buttons import offer_revote
 from handlers.voting.words import extend_letter
 from models.elections.actions import election as act
 from models.elections.queries.election import Election, load_election
-from models.elections.refusals import TermDays
+from models.elections.refusals import TermDays, TwoDaysNeeded
 from models.elections.rules.terms_of_office import MONTHS_AT_MOST, check_term
 from models.people import access
 from models.people.access import Right
 from models.people.refusals import ConsentNeeded
 from models.shared.dates import ZONE, local_date, parse_moment
-from models.shared.refusals import DateInPast, NotADate, UnknownButton
+from models.shared.refusals import DateInPast, UnknownButton
 from models.voting.actions.corrections.decision_guard import guard_term
 from models.voting.tables import Motion, is_set_aside
 
@@ -81,12 +81,12 @@ def ask_term(turn: Turn, motion_id: int) -> Screen:
 @on.text("election.typed", kind=ForOthers())
 def take_typed_term(turn: Turn, motion_id: int) -> Screen:
     """Read the two typed days back; the next press records them."""
-    _load_for_head(turn, motion_id)
+    usual = _load_for_head(turn, motion_id)
     text = turn.text.strip()[:MAX_TYPED_LENGTH]
     dates = _FULL_DATE.findall(text)
     parts = dates if len(dates) > 1 else [part for part in _BETWEEN.split(text) if part.strip()]
     if len(parts) != len(("first", "last")):
-        raise NotADate(text)
+        raise TwoDaysNeeded(usual.from_on, usual.to_on)
     first = parse_moment(parts[0], turn.now)
     try:
         last = parse_moment(parts[1], first)

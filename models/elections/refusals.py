@@ -28,6 +28,13 @@ class TermDays(Refusal):
     )
 
 
+@dataclass(eq=False)
+class TwoDaysNeeded(Refusal):
+    first: date
+    last: date
+    words = "Please type both the first and the last day, for example: %(first)s - %(last)s"
+
+
 class SameUnitTwice(Refusal):
     words = "One unit cannot be head and deputy head in the same term. Please choose another unit."
 

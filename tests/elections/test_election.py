@@ -154,8 +154,8 @@ async def test_typed_days_are_read_back_or_refused(stage):
     motion = sitting.elected(MotionKind.HEAD, "Kho bạc")
     await presses(head, f"election.other:{motion}")
     for typed, message in (
-        ("32/13", "32/13"),
-        ("01/01/2027", "01/01/2027"),
+        ("32/13 - 31/12", "32/13"),
+        ("01/02/2027", "cả ngày bắt đầu và ngày kết thúc, ví dụ: 01/01/2027 - 31/12/2027"),
         ("09/11/2026 - 31/12/2026", "sớm nhất từ ngày 10/11/2026"),
         ("01/01/2027 - 31/12/2028", "không quá 15 tháng"),
         ("31/12/2027 - 01/01/2027", "không quá 15 tháng"),

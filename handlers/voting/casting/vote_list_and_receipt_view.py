@@ -20,6 +20,7 @@ from handlers.screen import (
     join_paragraphs,
     to_plain_text,
 )
+from handlers.voting.corrections.correction_words import state_reason
 from handlers.voting.words import as_links, format_numbered_title, format_title
 from models.shared.topic_names import ballot_topic
 from models.voting.queries.ballot import BallotState, RollLine, Vote
@@ -31,6 +32,7 @@ LABEL = 30
 """Characters of a label that a small phone with a large font shows in full."""
 NAMES_LENGTH = 2400
 """Characters that the names of a choice share, so that the text after them is never cut off."""
+_CITED_LENGTH = 120
 Rows = tuple[tuple[Button, ...], ...]
 
 
@@ -69,9 +71,22 @@ def describe_ballot(state: BallotState, line: RollLine, t: Translator) -> Layout
         kind="ballot",
         context=t("Ballot of %(unit)s", unit=line.name),
         due=until or "",
+        body=_describe_repeat(state, t),
         footnote=privacy,
         ends_at=state.closes_at,
     )
+
+
+def _describe_repeat(state: BallotState, t: Translator) -> Markup:
+    """Say which result a repeated vote may replace, and why; empty for any other vote."""
+    if state.replaced_at is None:
+        return Markup()
+    repeat = t(
+        "A repeated vote: it may replace the result of %(day)s on “%(title)s”.",
+        day=t.date(state.replaced_at),
+        title=to_plain_text(state.replaced_title, _CITED_LENGTH),
+    )
+    return join_lines(repeat, state.replaces_why and state_reason(state.replaces_why, t))
 
 
 def name_option(state: BallotState, key: str, t: Translator) -> Markup:
@@ -469,6 +484,7 @@ def render_opening_letter(
     entries = [
         Entry(
             format_numbered_title(ballot, ballot.title, ballot.round, t, 300),
+            status=Status(t("Repeated vote")) if ballot.replaced_at else None,
             note=describe_voting_method(ballot.form, t) if ballot.secret else "",
         )
         for ballot in states[:PER_PAGE]

@@ -122,7 +122,7 @@ def list_vote_warnings(state: VoteBoard, now: datetime, t: Translator) -> tuple[
     """Warn of a late count or of an objection; the screen's main button repairs either."""
     vote, hand_list = state.progress, state.hand_list
     if is_count_overdue(vote, now):
-        return list_warnings([_explain_late_count(t)])
+        return list_warnings([_explain_late_count(vote, t)])
     if not hand_list or state.awaits_witness or not vote.takes_votes(now):
         return ()
     objectors = [unit for unit in vote.roll if unit.unit_id in hand_list.objectors]
@@ -251,7 +251,9 @@ def is_count_overdue(progress: VoteProgress, now: datetime) -> bool:
     )
 
 
-def _explain_late_count(t: Translator) -> Markup:
+def _explain_late_count(vote: VoteProgress, t: Translator) -> Markup:
+    if vote.form is not VotingForm.SECRET:
+        return t("⚠️ The count is late. All votes are kept.")
     return t(
         "⚠️ It could not be counted yet, as the place of the keys cannot be reached. All envelopes "
         "are kept and nothing is lost. Please inform the administrator."

@@ -101,6 +101,10 @@ class BallotState:
     programme_no: str = ""
     is_quick: bool = False
     """It is a question put on the spot, so its screens lead to no list of motions."""
+    replaces_why: str = ""
+    replaced_title: str = ""
+    replaced_at: datetime | None = None
+    """When the vote that this one repeats was counted; None if it repeats none."""
 
     def takes(self, now: datetime) -> bool:
         """Return whether the vote is open and its closing time has not passed."""
@@ -149,6 +153,7 @@ Vote = tuple[BallotState, RollLine]
 """A motion and the unit for which the reader votes on it."""
 
 
+_REPLACED = aliased(Motion)
 _MOTIONS = (
     select_columns(
         Motion.id,
@@ -171,8 +176,13 @@ _MOTIONS = (
         Motion.seal,
         Motion.sha256,
         Motion.file_name,
+        Motion.replaces_why,
+        col(_REPLACED.title).label("replaced_title"),
+        col(_REPLACED.closed_at).label("replaced_at"),
     )
+    .select_from(Motion)
     .join(ReviewSession, col(ReviewSession.id) == Motion.session_id)
+    .outerjoin(_REPLACED, col(_REPLACED.id) == Motion.replaces_id)
     .order_by(col(Motion.place), col(Motion.id))
 )
 _BY_ID = _MOTIONS.where(col(Motion.id) == bindparam("motion"))
@@ -329,4 +339,7 @@ def _read_state(motion: Row[Any], terms: MotionTerms, lines: Sequence[RollLine])
         comment_id=motion.subject.get("comment", 0),
         lines=tuple(lines),
         is_quick=motion.kind is MotionKind.QUICK,
+        replaces_why=motion.replaces_why,
+        replaced_title=motion.replaced_title or "",
+        replaced_at=motion.replaced_at,
     )

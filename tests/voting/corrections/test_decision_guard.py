@@ -13,6 +13,7 @@ from models.honours.rules.honour_plan import make_honour
 from models.honours.tables import HonourState
 from models.people.refusals import ConsentNeeded
 from models.voting.actions.corrections.decision_guard import guard_criteria, guard_voting_rule
+from models.voting.actions.corrections.revoting import declare_revote
 from models.voting.actions.motion import change_motion
 from models.voting.refusals import AlreadyBeingVoted, AlreadyDecided, NotRepeatable, RevoteWeaker
 from models.voting.rules.motion import Base, MotionKind, MotionTerms, Op, Threshold, VotingForm
@@ -22,7 +23,9 @@ from tests.criteria.rules.criteria_tables import sample_document
 from tests.elections.election_helpers import Elections
 from tests.honours.honours_helpers import DECISION, FLAG, TWO, Honours
 from tests.meetings.meetings import living
+from tests.people.consents import sees
 from tests.record.record_helpers import checked
+from tests.scoring.sheets.submission_helpers import presses
 from tests.voting.corrections.repair_helpers import (
     NO,
     YES,
@@ -240,3 +243,18 @@ def test_a_short_term_frees_next_years_office_only_once_it_has_begun(stage):
     sitting.open(second)
 
     assert sitting.motion(second).state is MotionState.OPEN
+
+
+async def test_the_call_and_the_ballot_say_what_is_repeated_and_why(stage):
+    member = await stage.joins("Kho bạc")
+    sitting = Elections(stage)
+    hold_vote(sitting, draft_election(sitting, "Kho bạc"))
+    second = draft_election(sitting, "Cục Thuế")
+    sitting.by(declare_revote, second, "Đơn vị trúng cử xin rút")
+    sitting.open(second)
+    await stage.later(minutes=1)
+    said = "thay kết quả ngày 09/11/2026 về “Nội dung 1”.\nLý do: Đơn vị trúng cử xin rút."
+
+    assert sees(member, said)
+    await presses(member, f"ballot.show:{second}")
+    assert said in living(member)

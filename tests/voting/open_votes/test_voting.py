@@ -992,3 +992,16 @@ async def test_thirty_motions_are_paged_and_fit(stage):
 
     assert len(living(head)) < 4096
     assert sum(motion.state is MotionState.OPEN for motion in motions(stage)) == 30
+
+
+async def test_the_late_count_of_a_named_vote_does_not_blame_the_keys(stage, monkeypatch):
+    head, sitting = await stage.head(), SessionDriver(stage)
+    motion = sitting.add(form=VotingForm.OPEN)
+    sitting.open(minutes=10)
+    monkeypatch.setattr("bot.jobs.vote_counting.due_motions", lambda *_: [])
+    stage.clock.advance(timedelta(minutes=13))
+
+    await head.tap_data(f"voting.show:{motion}")
+
+    assert "kiểm phiếu đang bị chậm" in living(head)
+    assert "nơi giữ khóa" not in living(head)
