@@ -133,7 +133,7 @@ async def test_a_failed_vote_is_put_again_only_if_the_head_chooses_it_again(stag
     await tap_rank(hall, 1)
     await hall.tap(PROVINCIAL, "Về điều hành")
     await hall.follow("Mở bình xét 1 đề nghị")
-    await hall.phone.send("Đơn vị đã bổ sung minh chứng")
+    await hall.phone.enter("Đơn vị đã bổ sung minh chứng")
     await hall.follow("Mở bỏ phiếu")
     await hall.vote(*["yes"] * 8)
 

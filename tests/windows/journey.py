@@ -103,8 +103,7 @@ async def hold_secret_vote(members, keys):
         assert f"Đã ghi nhận phiếu của {unit}" in member.text, member.text
     await head.go_home()
     await head.press(head.main_button)
-    await head.tap("Kết thúc và kiểm phiếu")
-    await head.tap("Kết thúc và kiểm phiếu")  # it asks back
+    await head.tap("Kiểm phiếu")
     wait_until(lambda: not list(keys.glob("*.key")), "the count has destroyed the key")
 
 
