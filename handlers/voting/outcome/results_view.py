@@ -209,6 +209,7 @@ def summarize_result(result: Result, t: Translator) -> Layout:
     outcome = (state_result_and_sequel if is_plain else results_words.describe_outcome)(result, t)
     return Layout(
         results_words.format_result_title(result, t),
+        context=result.cluster_name if is_plain else "",
         status=name_verdict(result, t),
         due=results_words.name_voting_form(result.form, t),
         body=join_paragraphs(
