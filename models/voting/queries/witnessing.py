@@ -184,17 +184,19 @@ def _find_voters_in_room(
 def was_in_room(session: Session, me: Actor, motion: Motion, unit_id: int) -> bool:
     """Say whether somebody attended a counted vote for a unit: as its voter, or by name."""
     meeting_id = session.get_one(ReviewSession, motion.session_id).meeting_id
-    stays = (
+    stays = session.exec(
         select(Presence)
         .filter_by(meeting_id=meeting_id, unit_id=unit_id)
         .where(col(Presence.came_at) <= motion.closed_at)
         .where(col(Presence.left_at).is_(None) | (col(Presence.left_at) >= motion.opened_at))
-    )
+    ).all()
     is_voter = session.get_one(Elector, (motion.id, unit_id)).person_id == me.person_id
+    if not stays:  # the head must not silence a unit by striking it from the roll afterwards
+        return is_voter
     return any(
         stay.person_id == me.person_id
         or (is_among_guests(me.name, stay.name) if stay.name else is_voter)
-        for stay in session.exec(stays).all()
+        for stay in stays
     )
 
 
