@@ -124,7 +124,7 @@ async def test_a_withdrawn_request_for_a_witness_leaves_the_chat(stage):
 
 
 @checked_first
-async def test_each_entry_alerts_its_unit_once_and_replaces_the_message(either_stage):
+async def test_each_entry_alerts_its_unit_once_and_leaves_the_earlier_notice(either_stage):
     member, room, motion = await open_named_vote(either_stage)
     messages, called = len(member.posts), member.card_id
     await ask_for_witness(room, motion)
@@ -139,7 +139,8 @@ async def test_each_entry_alerts_its_unit_once_and_replaces_the_message(either_s
     await either_stage.later(seconds=40)
     assert member.card_id > warned
     assert "Không đồng ý" in " ".join([member.card, *member.buttons])
-    assert len(member.posts) == messages
+    assert len(member.posts) == messages + 1
+    assert warned in [post.id for post in member.posts]
 
 
 @checked_first
