@@ -265,7 +265,7 @@ class LetterSender:
         except ChannelUnavailable:
             return self._handle_no_answer(letter, channel_works=channel_works)
         self._answered_at[channel] = asyncio.get_running_loop().time()
-        if letter.replaces:
+        if letter.replaces and not letter.message_id:  # an edit finds it deleted already
             with suppress(ChannelError):  # at worst both messages stand in the chat
                 await self._channel.delete_message(letter.chat_id, letter.replaces)
         is_edit = message_id == letter.message_id
