@@ -67,6 +67,10 @@ def render_help(
 ) -> Screen:
     """Explain how to use the bot, for this person's role and for a chat or the page."""
     tips = join_paragraphs(
+        t("Every answer is saved at once. It is safe to stop and to go on later, on any device."),
+        t("“Home page” in the menu ☰ always leads home.")
+        if by_page
+        else t("/start always shows the present screen again."),
         t("Numbers may be written with a comma or a point: 92,5 or 92.5."),
         t(
             "In the list of a section several answers may be typed at once, a line for each: "
@@ -86,13 +90,6 @@ def render_help(
             t("Press a button, or ask in your own words: “when is the deadline”, “our points”.")
             if seat is not None
             else t("Press a button, or type the answer when a question is asked."),
-            t(
-                "Every answer is saved at once. It is safe to stop and to go on later, on any "
-                "device."
-            ),
-            t("“Home page” in the menu ☰ always leads home.")
-            if by_page
-            else t("/start always shows the present screen again."),
         ),
         details=Details(t("More tips"), tips),
         footnote="" if by_page else link_guides(seat, page, t),
