@@ -64,7 +64,7 @@ async def test_home_shows_a_vote_before_the_cards_are_redrawn(stage):
         sitting.open()
         await voter.look()
 
-    assert "Bỏ phiếu" in voter.card
+    assert "Biểu quyết: Nội dung 1" in voter.card
 
 
 async def test_a_stored_screen_follows_its_topic_before_it_is_redrawn(either_stage):

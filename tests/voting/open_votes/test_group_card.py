@@ -99,8 +99,7 @@ async def test_thirty_units_count_once_with_their_last_choice_whatever_arrives(e
     assert [len(phone.person.toasts) for phone in phones[1:]] == [2] * 29
     assert any("đến chậm" in phone.toast for phone in phones)
     assert "30/30" in group.last
-    other_calls = [row["method"] for row in to_group if row["method"] != "editMessageText"]
-    assert other_calls == ["deleteMessage"], "only the pointer to the head's preview goes"
+    assert {row["method"] for row in to_group} == {"editMessageText"}
     assert len(to_group) <= 17 * 20 // 60, "twenty a minute"
 
 
