@@ -273,10 +273,8 @@ async def the_provinces_end_a_vote(stage):
     await deadline.click()
     await expect(deadline).to_contain_text("12/11")
     for column in (member, head):
-        await expect(column).to_contain_text(
-            "Hội nghị bầu Thành phố Hải Phòng làm Cụm trưởng năm 2027."
-        )
-        await expect(column).to_contain_text("Không đạt tỷ lệ quy định")
+        await expect(column).to_contain_text("Chọn Hải Phòng: 7/9 phiếu")
+        await expect(column).to_contain_text("Không thông qua: 6/9 đồng ý")
     await press(head, "Xem kết quả")
     await expect(card(head)).to_contain_text("4.1. Bầu Cụm trưởng năm 2027 · Hải Phòng")
     assert stage.errors == []
