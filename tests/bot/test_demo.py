@@ -178,8 +178,8 @@ async def a_cluster_is_played_to_the_deadline(stage, tmp_path):
     await expect(card(head)).to_contain_text("4/8 đơn vị đã nộp")
 
     await head.get_by_test_id("chat-tab").nth(1).click()
-    await expect(card(head)).to_contain_text("4/8 đơn vị đã nộp")
     await expect(head.get_by_test_id("pinned")).to_be_visible()
+    await expect(head).to_contain_text("4/8 đơn vị đã nộp")  # a reminder stands below that card
     await head.get_by_test_id("chat-tab").nth(0).click()
 
     deadline = stage.page.get_by_test_id("next-deadline")
