@@ -11,17 +11,19 @@ from dataclasses import dataclass, field
 from datetime import date, datetime, time, tzinfo
 from decimal import Decimal
 from functools import cache, lru_cache
-from gettext import NullTranslations
+from gettext import GNUTranslations, NullTranslations
+from io import BytesIO
 from pathlib import Path
 from typing import BinaryIO
 
 from babel import Locale
 from babel.dates import format_date, format_time
 from babel.lists import format_list
+from babel.messages.mofile import write_mo
+from babel.messages.pofile import read_po
 from babel.numbers import format_decimal
 from markupsafe import Markup, escape
 
-from handlers.po_catalogue import Catalogue
 from models.shared.dates import local_date, to_local_time
 from models.shared.points import round_points
 from models.shared.text import is_placeholder_name
@@ -66,7 +68,7 @@ class Translator:
 
     def __call__(self, message: str, /, **params: object) -> Markup:
         """Translate a message, and fill its `%(name)s` with the escaped `params`."""
-        text = self._translations.gettext(message)
+        text = message and self._translations.gettext(message)  # "" is the id of the header
         if not params:
             return _format_constant(text)
         return Markup(_drop_titles(text, params)) % params  # noqa: S704 - ids are our own
@@ -215,9 +217,11 @@ def _translator(locale: str) -> Translator:
         return Translator(locale, compile_catalogue(file))
 
 
-def compile_catalogue(file: BinaryIO) -> Catalogue:
-    """Read the translations of a `.po` file."""
-    return Catalogue(file.read().decode())
+def compile_catalogue(file: BinaryIO) -> GNUTranslations:
+    """Compile a `.po` file in memory, so that no build step or stale `.mo` file is involved."""
+    compiled = BytesIO()
+    write_mo(compiled, read_po(file))
+    return GNUTranslations(BytesIO(compiled.getvalue()))
 
 
 def _day_of(moment: When) -> date:

@@ -291,7 +291,7 @@ def test_new_ids_are_added_and_old_words_kept():
 
 
 @pytest.mark.parametrize("locale", words.TRANSLATED)
-def test_the_program_reads_a_catalogue_as_babel_does(locale):
+def test_the_program_has_every_translation_of_a_catalogue(locale):
     messages = [message for message in words.catalogue(locale) if message.id]
     with words.path_of(locale).open("rb") as file:
         catalogue = compile_catalogue(file)
@@ -305,36 +305,6 @@ def test_the_program_reads_a_catalogue_as_babel_does(locale):
     assert translated == [message.string for message in messages]
 
 
-@pytest.mark.parametrize("newline", ["\n", "\r\n"])
-def test_a_catalogue_may_have_escapes_wrapped_lines_and_several_plural_forms(newline):
-    text = r"""msgid ""
-msgstr "Plural-Forms: nplurals=2; plural=n > 1;\n"
-
-msgid ""
-"Say \"yes\""
-"\nnow"
-msgstr "Dites \"oui\"\n"
-"à l'instant \\"
-
-#~ msgid "old"
-#~ msgstr "vieux"
-
-msgid "open"
-msgstr ""
-
-msgid "day"
-msgid_plural "days"
-msgstr[0] "jour"
-msgstr[1] "jours"
-"""
-    catalogue = compile_catalogue(BytesIO(text.replace("\n", newline).encode()))
-
-    assert catalogue.gettext('Say "yes"\nnow') == 'Dites "oui"\nà l\'instant \\'
-    assert [catalogue.gettext(text) for text in ("old", "open", "")] == ["old", "open", ""]
-    assert [catalogue.ngettext("day", "days", count) for count in (0, 2)] == ["jour", "jours"]
-    assert [catalogue.ngettext("hour", "hours", count) for count in (1, 2)] == ["hour", "hours"]
-
-
 def test_only_finished_messages_without_a_context_are_shown():
     text = (
         '#, fuzzy\nmsgid "draft"\nmsgstr "nháp"\n\n'
@@ -345,4 +315,4 @@ def test_only_finished_messages_without_a_context_are_shown():
 
     assert read_translations(BytesIO(text.encode())) == {"open": ["mở"], "last": ["cuối"]}
     t = Translator("vi", compile_catalogue(BytesIO(text.encode())))
-    assert [t("draft"), t("open"), t("last")] == ["draft", "mở", "cuối"]
+    assert [t("draft"), t("open"), t("last"), t("")] == ["draft", "mở", "cuối", ""]
