@@ -4,7 +4,7 @@ import re
 import shutil
 import subprocess
 import sys
-import tomllib
+from configparser import ConfigParser
 from importlib.util import find_spec
 from itertools import pairwise
 from pathlib import Path
@@ -195,15 +195,12 @@ def test_the_reading_path_is_as_short_as_it_says():
 
 def test_the_rooms_are_drawn_in_the_order_of_the_contracts():
     drawing = (ROOT / "docs/design.md").read_text("utf-8").split("```text")[1].split("```")[0]
-    rules = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["tool"]["importlinter"]
-    layers = {
-        rule["containers"][0]: [re.findall(r"\w+", layer) for layer in rule["layers"]]
-        for rule in rules["contracts"]
-        if rule.get("exhaustive") and len(rule["containers"]) == 1
-    }
+    contracts = ConfigParser()
+    contracts.read(ROOT / ".importlinter", "utf-8")
     for line in drawing.strip().splitlines():
         floor, rooms = line.split(maxsplit=1)
-        places = {name: place for place, names in enumerate(layers[floor]) for name in names}
+        layers = contracts[f"importlinter:contract:{floor}"]["layers"].splitlines()
+        places = {name: n for n, layer in enumerate(layers) for name in re.findall(r"\w+", layer)}
         drawn = [[places[name] for name in part.split(" · ")] for part in rooms.split(" → ")]
 
         assert all(max(upper) < min(lower) for upper, lower in pairwise(drawn)), line

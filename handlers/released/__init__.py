@@ -1,1 +1,1 @@
-"""What only the scripts of released versions call. `models/released.py` leads old names here."""
+"""What only the scripts of released versions call. `models/released` leads old names here."""

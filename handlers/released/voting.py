@@ -17,7 +17,7 @@ from handlers.voting.words import format_title, name_form_in_sentence
 from models.dossier.queries.cluster_report import ClusterReport
 from models.honours.queries.honours import votes_of_year, year_honours
 from models.people.access import Right, extend_head_rights_to_year, may
-from models.released_calls import list_proposable
+from models.released.calls import list_proposable
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.voting.queries.open_votes import VoteBoard
 from models.voting.queries.results import Result

@@ -1,6 +1,6 @@
 """Keep the modules and names of released versions importable for scripts.
 
-Our own code uses no old name, so `released_aliases.txt` is read only when an import or an attribute
+Our own code uses no old name, so `aliases.txt` is read only when an import or an attribute
 is missing. After moving or renaming something that was released, add a row there, in sorted order:
 
     old.module -> new.module other.module    where the module's missing names are looked for
@@ -10,14 +10,14 @@ is missing. After moving or renaming something that was released, add a row ther
     module:old -> new before=now             also takes a renamed keyword, or several
 
 Python cannot report a missing keyword or class member to us, so these have a table of their own,
-`released_members.txt`, which is applied when a module is imported. Its rows name today's module and
+`members.txt`, which is applied when a module is imported. Its rows name today's module and
 class:
 
     module:Class.old -> new                  a renamed method or field; keywords may follow
     module:function -> function before=now   a renamed keyword alone; also of `Class.__init__`
     module:Class -> other.module:function    a function that adapts the class in any other way
 
-Code that only scripts need stands in `bot/released`, `handlers/released` and `released_calls.py`.
+Code that only scripts need stands in `bot/released`, `handlers/released` and `calls.py`.
 
 Give no row to a protocol that `isinstance` checks: the old name would become a required member.
 """
@@ -36,9 +36,9 @@ from pkgutil import resolve_name
 from types import ModuleType
 from typing import Any
 
-ALIASES = Path(__file__).with_name("released_aliases.txt")
-MEMBERS = Path(__file__).with_name("released_members.txt")
-NAMES = Path(__file__).with_name("released_names.txt")
+ALIASES = Path(__file__).with_name("aliases.txt")
+MEMBERS = Path(__file__).with_name("members.txt")
+NAMES = Path(__file__).with_name("names.txt")
 """Every public name of the first release; functions with their parameters."""
 
 NEVER_RAISED: dict[str, list[str]] = {
