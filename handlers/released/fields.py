@@ -7,9 +7,10 @@ from enum import Enum, auto
 
 from handlers.intents.definitions import load_matcher
 from handlers.intents.parsing import grammar
-from handlers.intents.parsing.normalization import Words, is_syllable
+from handlers.intents.parsing.normalization import Words
 from handlers.route import unpack
 from models.shared.name_parsing import strip_name_courtesies
+from models.shared.text import is_syllable
 
 
 class FieldKind(Enum):

@@ -114,6 +114,9 @@ def fold_text(text: str) -> str:
 # -- alphabet -------------------------------------------------------------------------------------
 
 
+_SYLLABLE = re.compile(
+    r"(ngh|ng|nh|ch|gh|kh|ph|th|tr|[bcdghklmnpqrstvx])?[aeiouy]{1,3}(ng|nh|ch|[cmnpt])?"
+)
 _LETTERS = "aăâbcdđeêfghijklmnoôơpqrstuưvwxyz"
 _RANKS = {letter: rank for rank, letter in enumerate(unicodedata.normalize("NFC", _LETTERS))}
 _TONES = {"\u0300": 1, "\u0309": 2, "\u0303": 3, "\u0301": 4, "\u0323": 5}
@@ -157,3 +160,8 @@ def _letter(character: str) -> tuple[Letter, int]:
 def is_placeholder_name(name: str) -> bool:
     """Return whether a name is the placeholder for a unit's unnamed representative."""
     return name.startswith(("Đại diện ", "Representative of "))
+
+
+def is_syllable(word: str) -> bool:
+    """Say whether a word without marks has the shape of a Vietnamese syllable."""
+    return bool(_SYLLABLE.fullmatch(word))

@@ -5,9 +5,9 @@ from functools import lru_cache
 from itertools import pairwise
 
 from handlers.intents.definitions import load_matcher
-from handlers.intents.parsing.normalization import Words, is_syllable
+from handlers.intents.parsing.normalization import Words
 from handlers.intents.parsing.sentence import BREAKS, Sentence
-from models.shared.text import fold_text
+from models.shared.text import fold_text, is_syllable
 
 ELLIPTIC = 7
 """The most words in a sentence whose meaning depends on the last exchange."""

@@ -11,7 +11,8 @@ from functools import cached_property
 from itertools import combinations, pairwise
 from typing import NamedTuple
 
-from handlers.intents.parsing.normalization import Words, drop_courtesies, is_syllable, split_words
+from handlers.intents.parsing.normalization import Words, drop_courtesies, split_words
+from models.shared.text import is_syllable
 
 Vector = dict[str, float]
 Postings = dict[str, list[tuple[int, float]]]

@@ -8,10 +8,10 @@ from itertools import pairwise
 
 from handlers.intents.definitions import UNIT
 from handlers.intents.parsing.name_parts import NamePart, Names, map_name_parts
-from handlers.intents.parsing.normalization import Words, is_syllable, split_words
+from handlers.intents.parsing.normalization import Words, split_words
 from handlers.intents.parsing.sentence import Sentence
 from models.people.queries.members import MemberUnit
-from models.shared.text import fold_text
+from models.shared.text import fold_text, is_syllable
 
 STRANGER = "xstranger"
 """The word that stands for the name of a body that is not in the cluster, or fits several."""

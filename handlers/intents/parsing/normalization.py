@@ -3,14 +3,11 @@
 import re
 from collections.abc import Container, Iterable
 
-from models.shared.text import fold_text
+from models.shared.text import fold_text, is_syllable
 
 Words = tuple[str, ...]
 
 _WORD = re.compile(r"[a-z0-9]+")
-_SYLLABLE = re.compile(
-    r"(ngh|ng|nh|ch|gh|kh|ph|th|tr|[bcdghklmnpqrstvx])?[aeiouy]{1,3}(ng|nh|ch|[cmnpt])?"
-)
 _KEYS = (
     (re.compile(r"[0-9]"), ""),  # VNI: ha5n
     (re.compile(r"^d(?:d(.+)|(.+)d)$"), r"d\1\2"),  # ddieemr, diemd
@@ -97,11 +94,6 @@ def strip_telex_vni_keys(word: str) -> str:
     for pattern, replacement in _KEYS:
         bare = pattern.sub(replacement, bare)
     return bare if word[0].isalpha() and is_syllable(bare) else word
-
-
-def is_syllable(word: str) -> bool:
-    """Say whether a word without marks has the shape of a Vietnamese syllable."""
-    return bool(_SYLLABLE.fullmatch(word))
 
 
 def drop_courtesies(words: Iterable[str]) -> Words:

@@ -94,7 +94,11 @@ _FILLER = _any_of(
     "à không|à|ờ|ừ|dạ|vâng|ok|nhầm|đúng|thì|là|tôi|mình|xin|chỉ|lại|sẽ|nên|và|điểm|ý kiến"
     "|giải trình|đơn vị|của|này|mục|một phần|i"
 )
-_BECAUSE = "(?<!don )(?<!thay )" + _any_of("bởi vì|vì|do|bởi|lý do|because|since")
+_BECAUSE = (
+    "(?<!don )(?<!thay )" + _any_of("bởi vì|vì|do|bởi|lý do|because|since") + "(?!(?<=vi) ph[ạa]m)"
+)
+BECAUSE = _compile(_BECAUSE)
+"""The word that begins a reason."""
 _WORD = _any_of(NUMBER_WORDS)
 _UNIT = r"(?:điểm|diem|đ|d|points?|pts?)(?!\w)"
 _AMOUNT = _compile(

@@ -1,0 +1,162 @@
+"""Find the items that a text names in words: “giải ngân”, “xanh sạch đẹp”, “CCHC”.
+
+Most Vietnamese terms are pairs of words, and a pair weighs the more, the fewer names have it.
+"""
+
+import math
+import re
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from functools import lru_cache
+from itertools import pairwise
+from typing import NamedTuple
+
+from models.criteria.rules.table import Item
+from models.shared.text import fold_text, is_syllable
+
+HINTED, MENTIONED, BY_INITIALS = 0.35, 0.8, 1.6
+"""The least score where there must be a subject, and where there may be; that of “CCHC”."""
+LEAD = 1.25
+"""How many times the next one's score the best must have to be the only one."""
+SHORTEST_INITIALS = 3
+_OFFERED = 3
+_HEAD_WORDS = 5
+"""Two words alone are a clear name only if they stand this early: “Tỷ lệ giải ngân …”."""
+_WORD_WEIGHT, _DETAIL_WEIGHT, _HALF_GENERIC = 0.25, 0.7, 0.35
+_GENERIC = frozenset(
+    fold_text(
+        "điểm mục tiêu chí được bao nhiêu thì tối đa tính chấm của có không là gì bị trừ và "
+        "các cho đơn vị cụm thế nào phải nộp mấy tôi em mình này đó về sao nếu bên với ở "
+        "một xin hỏi muốn lại sửa gửi minh chứng nhập giúp ạ đã trong khi mà như những"
+    ).split()
+)
+_GAP = re.compile(r",?(?: [^\W\d]+){0,2} ")
+"""What may stand between two pieces of one name."""
+
+Names = tuple[tuple[str, str], ...]
+"""Names, each with details that weigh less."""
+
+
+class ItemName(NamedTuple):
+    """A stretch of a text, and the item that it names, or the few that it fits equally."""
+
+    start: int
+    stop: int
+    items: tuple[Item, ...]
+    is_clear: bool
+    """It is more than two words from the end of a long name."""
+
+
+def _list_words(text: str) -> list[str]:
+    return re.findall(r"[^\W\d]+", fold_text(text))
+
+
+def _list_terms(text: str) -> dict[str, float]:
+    words = _list_words(text)
+    return {
+        **{word: _WORD_WEIGHT for word in words if word not in _GENERIC},
+        **{
+            " ".join(pair): 1 if _GENERIC.isdisjoint(pair) else _HALF_GENERIC
+            for pair in pairwise(words)
+            if not _GENERIC.issuperset(pair)
+        },
+    }
+
+
+@lru_cache(maxsize=32)
+def _index_names(names: Names) -> list[dict[str, float]]:
+    """Weigh the terms of each name and of its details by how few of the names have them."""
+    terms = [
+        {**{x: w * _DETAIL_WEIGHT for x, w in _list_terms(details).items()}, **_list_terms(name)}
+        for name, details in names
+    ]
+    spread = Counter(term for held in terms for term in held)
+    most = math.log(1 + len(names))
+    return [
+        {x: weight * math.log(1 + len(names) / spread[x]) / most for x, weight in held.items()}
+        for held in terms
+    ]
+
+
+@lru_cache(maxsize=4096)
+def _write_initials(name: str) -> str:
+    """Return a name's initials, followed by the abbreviations that it has itself."""
+    words = _list_words(name)
+    initials = "".join(word[0] for word in words if word != "va")
+    return " ".join([initials, *(word for word in words if _may_be_initials(word))])
+
+
+def _may_be_initials(word: str) -> bool:
+    return len(word) >= SHORTEST_INITIALS and not is_syllable(word)
+
+
+def rank_names(text: str, names: Names) -> list[tuple[float, int]]:
+    """Score names against a text; return the best first, each with its index."""
+    terms, short = _list_terms(text), [*filter(_may_be_initials, _list_words(text))]
+    scores = [
+        sum(held.get(term, 0) for term in terms)
+        + BY_INITIALS * any(word in _write_initials(name) for word in short)
+        for (name, _), held in zip(names, _index_names(names), strict=True)
+    ]
+    return sorted(((score, n) for n, score in enumerate(scores)), key=lambda pair: -pair[0])
+
+
+def choose_among(ranked: Sequence[tuple[float, int]], least: float) -> list[int]:
+    """Return the one that leads, or the few that come close to each other; none below `least`."""
+    close = [n for score, n in ranked if score >= least and score * LEAD > ranked[0][0]]
+    return close[:_OFFERED]
+
+
+def find_item_names(text: str, items: Sequence[Item]) -> list[ItemName]:
+    """Return the stretches of a text that name items, in their order."""
+    # A rule may follow the name in brackets.
+    names = tuple((item.name_vi.partition(" (")[0], item.name_en) for item in items)
+    stretches: list[tuple[int, int, list[int]]] = []
+    for start, stop in _list_known_phrases(text, names):
+        fitting = choose_among(rank_names(text[start:stop], names), HINTED)
+        if stretches and _GAP.fullmatch(text, stretches[-1][1], start):
+            first, _, earlier = stretches[-1]
+            if shared := [index for index in earlier if index in fitting]:
+                stretches[-1] = (first, stop, shared)
+                continue
+        if fitting:
+            stretches.append((start, stop, fitting))
+    return [
+        ItemName(
+            start,
+            stop,
+            tuple(items[index] for index in fitting),
+            any(_is_clear(text[start:stop], names[index][0]) for index in fitting),
+        )
+        for start, stop, fitting in stretches
+    ]
+
+
+def _is_clear(phrase: str, name: str) -> bool:
+    words = tuple(_list_words(phrase))
+    is_pair = words in pairwise(words)
+    return not is_pair or words in pairwise(_list_words(name)[:_HEAD_WORDS])
+
+
+def _list_known_phrases(text: str, names: Names) -> Iterator[tuple[int, int]]:
+    """Yield the start and the end of each unbroken run of the names' pairs and initials."""
+    known, tokens = set[str]().union(*_index_names(names)), [*re.finditer(r"\w+", text)]
+    initials = " ".join(_write_initials(name) for name, _ in names)
+    spans = [
+        (first.start(), second.end())
+        for first, second in pairwise(tokens)
+        if fold_text(f"{first[0]} {second[0]}") in known
+    ]
+    spans += [
+        token.span()
+        for token in tokens
+        if _may_be_initials(word := fold_text(token[0])) and word in initials
+    ]
+    run: tuple[int, int] | None = None
+    for start, stop in sorted(spans):
+        if run and text[run[1] : start].strip(" "):
+            yield run
+            run = None
+        run = (run[0], max(run[1], stop)) if run else (start, stop)
+    if run:
+        yield run

@@ -1,0 +1,238 @@
+"""Cut a message at the codes and names of items: “giải ngân 5, I.7 cho 4 vì thiếu hồ sơ”.
+
+The sheet, the appraisal and the scoring session all read messages with this. What a clause's words
+are worth is left to the field of its item.
+"""
+
+import re
+from collections.abc import Callable, Collection, Iterator, Mapping
+from dataclasses import dataclass, replace
+from itertools import pairwise
+from typing import NamedTuple, Protocol
+from unicodedata import normalize
+
+from models.criteria.rules.item_codes import list_item_codes
+from models.criteria.rules.item_names import ItemName, find_item_names
+from models.criteria.rules.sentence_answers.answers import USUAL_WORDS
+from models.criteria.rules.sentence_answers.sentences import NEGATION
+from models.criteria.rules.table import Item
+from models.scoring.rules.appraiser_replies import (
+    BECAUSE,
+    names_points,
+    only_agrees,
+    only_keeps,
+    split_off_difference,
+    strip_because,
+)
+from models.shared.text import WORDS_AT_MOST, fold_text
+
+_JOINT = re.compile(
+    r"(?<![0-9]),|,(?![0-9])|[;\n]|[.!](?=\s)"
+    r"|(?<!\S)(?:v[àa]|v[ớo]i|c[òo]n(?! [0-9])|nh[ưu]ng|ri[êe]ng)(?=\s)",
+    re.IGNORECASE,
+)
+_LABEL = re.compile(r"\b(?:m[ụu]c|ti[êe]u ch[íi])\s+$", re.IGNORECASE)
+_SHORT_CODE = re.compile(
+    r"(?<![\w.,/])(?:([ivx]{1,4})([0-9]{1,2})\b|[0-9]{1,2}(?:\.[0-9]{1,2})+(?=:? ))", re.IGNORECASE
+)
+"""“II3”, and “2.1” without a label, which may also be a figure."""
+_ENDS_IN_FIGURE = re.compile(r"[0-9]%?(?: ?[^\W\d]+)?\s+$")
+_LIKEWISE = re.compile(r"^(?:[đd][ềe]u|c[ũu]ng|m[ỗo]i m[ụu]c)\b(?: v[ậa]y| th[ếe])?\s*")
+_EDGE = " \n,;.:=!"
+_LEAD_WORDS = 2
+"""So many words of their own may stand before a clause's topic: “còn cái …”."""
+
+
+class ItemIndex(Protocol):
+    """The items of a table, as `Loaded` has them."""
+
+    @property
+    def items(self) -> Mapping[str, Item]:
+        """The items by their codes."""
+
+    def find(self, key: str) -> Item | None:
+        """Return the item with this number or code."""
+
+
+@dataclass(frozen=True, slots=True)
+class Clause:
+    """What a message says of one item."""
+
+    items: tuple[Item, ...]
+    """The item, or the few that its name fits equally; none if the table has no such item."""
+    words: str
+    """The clause without the item's name: “cho 4 vì thiếu hồ sơ”."""
+    text: str
+    """The clause as it was typed."""
+    code: str = ""
+    """The item's code as it was typed, if it was."""
+    name: str = ""
+    """The item's name as it was typed, if it was."""
+
+    @property
+    def item(self) -> Item | None:
+        """The one item that the clause is about."""
+        return self.items[0] if len(self.items) == 1 else None
+
+    @property
+    def value(self) -> str:
+        """The words before “vì”."""
+        return BECAUSE.split(self.words, maxsplit=1)[0].strip(_EDGE)
+
+    @property
+    def reason(self) -> str:
+        """The words after “vì”."""
+        because = BECAUSE.search(self.words)
+        return strip_because(self.words[because.start() :]) if because else ""
+
+
+class _Mention(NamedTuple):
+    """A code or a name in a message, and the place at which its clause would begin."""
+
+    cut: int
+    name: ItemName
+    code: str
+
+
+def decides_points(clause: Clause) -> bool:
+    """Say whether a clause gives points, changes them or leaves them as they are."""
+    words = clause.words
+    return bool(words) and (names_points(words) or only_keeps(words) or only_agrees(words))
+
+
+def read_clauses(
+    message: str,
+    table: ItemIndex,
+    *,
+    shown: Item | None = None,
+    nearby: Collection[str] = (),
+    has_value: Callable[[Clause], bool] = decides_points,
+) -> list[Clause]:
+    """Return a message's clauses in their order; at least one.
+
+    Words that name no item are about the `shown` one. A name that fits several items means the one
+    whose code is `nearby`. A further item begins a clause only if that `has_value`, so a reason may
+    speak of any item.
+    """
+    text = normalize("NFC", message).strip()
+    mentions = _list_mentions(text, table, shown, nearby) if len(text) <= WORDS_AT_MOST else []
+    clauses, stop = list[Clause](), len(text)
+    for mention in reversed(mentions):
+        clause, before = _cut_clause(text, mention, stop), text[: mention.cut]
+        is_first = mention is mentions[0] and not any(map(str.isdigit, before))
+        is_in_reason = BECAUSE.search(text, 0, mention.name.start)
+        is_listed = mention.code or (clauses and not clause.words)
+        if ((is_first or is_listed) and not is_in_reason) or has_value(clause):
+            # In “A và B đều 5”, A shares the words of B.
+            words = clause.words or (clauses[0].words if clauses else "")
+            clauses.insert(0, replace(clause, words=words))
+            stop = mention.cut
+    opening = text[:stop].strip(_EDGE) if clauses else text
+    unnamed = Clause((shown,) if shown else (), opening, opening)
+    if not clauses or (any(map(str.isdigit, opening)) and (not shown or has_value(unnamed))):
+        clauses.insert(0, unnamed)
+    return _join_repeated(clauses)
+
+
+def _cut_clause(text: str, mention: _Mention, stop: int) -> Clause:
+    start, end, items, _ = mention.name
+    lead = _JOINT.sub(" ", text[mention.cut : start]).lstrip()
+    typed = (lead + text[start:stop]).strip(_EDGE)
+    lead, words = _LABEL.sub("", lead).strip(), _LIKEWISE.sub("", text[end:stop].strip(_EDGE))
+    # “sửa giúp tôi” says nothing of the value, unlike “trừ”, “không có” or “có 2”.
+    is_difference = split_off_difference(f"{lead} 1 điểm")[0] and words[:1].isdigit()
+    if is_difference or any(map(str.isdigit, lead)) or NEGATION.search(fold_text(lead)):
+        words = f"{lead} {words}" if is_difference else lead + text[end:stop].rstrip(_EDGE)
+    return Clause(items, words, typed, mention.code, "" if mention.code else text[start:end])
+
+
+def _join_repeated(clauses: list[Clause]) -> list[Clause]:
+    """Join a clause to the one before it if it only names the same item again."""
+    joined = clauses[:1]
+    for clause in clauses[1:]:
+        last = joined[-1]
+        if clause.name and last.item in clause.items:
+            words, text = (f"{part}, {clause.text}" for part in (last.words, last.text))
+            joined[-1] = replace(last, words=words, text=text)
+        else:
+            joined.append(clause)
+    return joined
+
+
+def _list_mentions(
+    text: str, table: ItemIndex, shown: Item | None, nearby: Collection[str]
+) -> list[_Mention]:
+    """Return all codes, and the names that stand where a clause has its topic."""
+    codes = [*_list_codes(text, table, shown, nearby)]
+    blanked = text
+    for (start, stop, *_), _code in codes:
+        blanked = blanked[:start] + "0" * (stop - start) + blanked[stop:]
+    names = [(name, "") for name in find_item_names(blanked, [*table.items.values()])]
+    mentions = list[_Mention]()
+    for name, code in sorted([*codes, *names], key=lambda pair: pair[0].start):
+        last = mentions[-1] if mentions else None
+        begin = last.name.stop if last else 0
+        between = text[begin : name.start]
+        if last and not between.strip(" (:-") and bool(code) != bool(last.code):
+            # “I.3 giải ngân” names one item twice.
+            items = name.items if code else last.name.items
+            if code or any(item in name.items for item in items):
+                both = last.name._replace(stop=name.stop, items=items)
+                mentions[-1] = _Mention(last.cut, both, code or last.code)
+            continue
+        joints = [joint.start() for joint in _JOINT.finditer(text, begin, name.start)]
+        cut = joints[-1] if joints else name.start if last else 0
+        runs_on = last and not joints and not _ENDS_IN_FIGURE.search(_LABEL.sub("", between))
+        if code or (not runs_on and _is_topic(text, cut, name, shown)):
+            close = tuple(item for item in name.items if item.code in nearby)
+            items = (shown,) if shown and shown in name.items else close or name.items
+            mentions.append(_Mention(cut, name._replace(items=items), code))
+    return mentions
+
+
+def _list_codes(
+    text: str, table: ItemIndex, shown: Item | None, nearby: Collection[str]
+) -> Iterator[tuple[ItemName, str]]:
+    labelled = list_item_codes(text)
+    for match in labelled:
+        code = match[match.lastindex or 0]
+        yield ItemName(*match.span(), _find_by_code(table, code, nearby), is_clear=True), code
+    for match in _SHORT_CODE.finditer(text):
+        code = f"{match[1]}.{match[2]}" if match[1] else match[0]
+        lead = _JOINT.split(text[: match.start()])[-1]
+        value = BECAUSE.split(_JOINT.split(text[match.end() :])[0])[0]
+        is_figure = lead.strip() or (shown and not any(map(str.isdigit, value)))
+        if (match[1] or not is_figure) and (items := _find_by_code(table, code, nearby)):
+            yield ItemName(*match.span(), items, is_clear=True), code
+
+
+def _find_by_code(table: ItemIndex, code: str, nearby: Collection[str]) -> tuple[Item, ...]:
+    """Return the item with this code or number, or those whose codes end so."""
+    item = table.find(code)
+    ending = tuple(x for x in table.items.values() if x.code.partition(".")[2] == code)
+    close = tuple(x for x in ending if x.code in nearby)
+    return (item,) if item and (item.code in nearby or not close) else close or ending
+
+
+def _is_topic(text: str, cut: int, name: ItemName, shown: Item | None) -> bool:
+    """Say whether a name begins its clause, follows “mục” or is counted.
+
+    Elsewhere it is likelier a part of a remark: “95% theo phòng tài chính”.
+    """
+    lead = _JOINT.sub(" ", text[cut : name.start])
+    if _LABEL.search(lead):
+        return True
+    words, named = fold_text(lead).split(), fold_text(text[name.start : name.stop]).split()
+    if BECAUSE.search(lead) or (shown and USUAL_WORDS.issuperset(named)):
+        return False
+    if shown and shown not in name.items:
+        clause = _JOINT.split(text[name.start :])[0]
+        pairs = set(pairwise(re.findall(r"\w+", fold_text(clause))))
+        own = pairs.intersection(pairwise(re.findall(r"\w+", fold_text(shown.name_vi))))
+        if any(not USUAL_WORDS.issuperset(pair) for pair in own - {*pairwise(named)}):
+            return False
+    if any(map(str.isdigit, lead)):
+        return words[-1].isdecimal() or (not shown and bool(_ENDS_IN_FIGURE.search(lead)))
+    if shown:
+        return name.is_clear and len(words) <= _LEAD_WORDS
+    return len({*words} - USUAL_WORDS) <= _LEAD_WORDS

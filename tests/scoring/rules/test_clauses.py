@@ -1,0 +1,93 @@
+"""A message is cut at its items, and each keeps its own value and reason."""
+
+import json
+import random
+
+import pytest
+
+from models.criteria.queries import parse_stored_table
+from models.criteria.rules.transcript.structure.tables import find_criteria_tables
+from models.scoring.rules.clauses import read_clauses
+from models.shared.text import fold_text
+from tests.criteria.rules.own_rows import make_rows, write_document
+
+TABLE = """
+TT | Nội dung tiêu chí | Điểm chuẩn
+I | Chuyên môn | 40
+1 | Tỷ lệ giải ngân vốn đầu tư công | 10
+2 | Tỷ lệ tiêm chủng đầy đủ cho trẻ em | 10
+3 | Triển khai bệnh án điện tử | 10
+4 | Giải quyết hồ sơ đúng hạn | 10
+II | Phong trào | 30
+1 | Phong trào xanh, sạch, đẹp | 10
+2 | Cải cách hành chính | 10
+3 | Lưu trữ hồ sơ | 10
+"""
+NAMES = {
+    "I.1": ("giải ngân", "tỷ lệ giải ngân", "vốn đầu tư"),
+    "I.2": ("tiêm chủng", "mục tiêm chủng"),
+    "I.3": ("bệnh án điện tử", "I.3 bệnh án"),
+    "II.1": ("xanh sạch đẹp", "xanh, sạch, đẹp"),
+    "II.2": ("CCHC", "cải cách hành chính", "ii2"),
+}
+VALUES = ("5", "7,5", "cho 4", "còn 9", "trừ 2 điểm", "đạt 93,4%", "thành 8.5")
+REASONS = ("", "", "thiếu hồ sơ", "giải ngân chậm 2 tháng", "trùng với I.4", "sai, thiếu 2 bản")
+
+
+@pytest.fixture(scope="module")
+def table():
+    document = write_document(*find_criteria_tables(make_rows(TABLE)))[0] | {"year": 2026}
+    return parse_stored_table(json.dumps(document, default=str))
+
+
+def read(text, table, **context):
+    return [
+        (" ".join(item.code for item in clause.items), clause.value, clause.reason)
+        for clause in read_clauses(text, table, **context)
+    ]
+
+
+@pytest.mark.parametrize("seed", range(4))
+def test_any_list_of_clauses_is_read_back_as_it_was_meant(table, seed):
+    pick = random.Random(seed)  # noqa: S311
+    for _ in range(60):
+        spell = pick.choice((str, fold_text))
+        codes = pick.sample(sorted(NAMES), pick.randint(1, 4))
+        meant = [(code, spell(pick.choice(VALUES)), spell(pick.choice(REASONS))) for code in codes]
+        text = pick.choice((", ", "; ", "\n", " và ", ", còn ", ". ")).join(
+            spell(f"{pick.choice((code, f'mục {code}', *NAMES[code]))} {value}")
+            + (reason and f" {spell('vì')} {reason}")
+            for code, value, reason in meant
+        )
+
+        assert read(text, table) == meant, text
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("sửa điểm Sở X mục I.3 thành 9 vì giải ngân chậm", [("I.3", "thành 9", "giải ngân chậm")]),
+        ("giai ngan 5 tiem chung 7", [("I.1", "5", ""), ("I.2", "7", "")]),
+        ("giải ngân và I.3 đều 5", [("I.1", "5", ""), ("I.3", "5", "")]),
+        ("trừ 2 điểm mục I.3", [("I.3", "trừ 2 điểm", "")]),
+        ("trừ tiêm chủng 2 điểm", [("I.2", "trừ 2 điểm", "")]),
+        ("I.3 cho 5, giải ngân chậm 2 lần", [("I.3", "cho 5, giải ngân chậm 2 lần", "")]),
+        ("hồ sơ 5", [("I.4 II.3", "5", "")]),
+        ("IX.9 cho 5", [("", "cho 5", "")]),
+        ("", [("", "", "")]),
+    ],
+)
+def test_a_message_is_cut_at_its_items(table, text, expected):
+    assert read(text, table) == expected
+
+
+def test_the_screen_decides_what_is_left_open(table):
+    shown = table.items["I.3"]
+
+    assert read("hồ sơ 5", table, nearby={"II.3"}) == [("II.3", "5", "")]
+    assert read("mục 3 cho 5", table, nearby={"II.3"}) == [("II.3", "cho 5", "")]
+    assert read("cho 7, giải ngân 5", table, shown=shown) == [
+        ("I.3", "cho 7", ""),
+        ("I.1", "5", ""),
+    ]
+    assert read("7 vì giải ngân chậm", table, shown=shown) == [("I.3", "7", "giải ngân chậm")]
