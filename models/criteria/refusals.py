@@ -190,3 +190,7 @@ class HonourCountNeeded(Refusal):
 
 class MajorityNeeded(Refusal):
     words = "Please enter a share of a half or more, such as 2/3 or 60%%."
+
+
+class ResultNeeded(Refusal):
+    words = "This item is compared across the cluster. Please enter its result, not points."

@@ -141,10 +141,6 @@ class NoSelfScores(Refusal):
     words = "No points for this period's criteria were found in a column “Tự chấm” of this file."
 
 
-class ResultNeeded(Refusal):
-    words = "This item is compared across the cluster. Please enter its result, not points."
-
-
 @dataclass(eq=False)
 class SheetFilesFull(Refusal):
     most: int

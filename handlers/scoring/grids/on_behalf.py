@@ -10,11 +10,11 @@ from handlers.scoring.grids.base import SheetGrid, make_key
 from handlers.scoring.grids.cells import format_answer_for_cell
 from handlers.scoring.sheets.item_view import format_answer
 from handlers.scoring.sheets.on_behalf.proxy import is_saved, open_draft, preview_draft
-from handlers.scoring.sheets.on_behalf.proxy_draft import parse_points_or_result
 from handlers.screen import button
 from handlers.turn import Turn
 from models.criteria.rules.answers import NOTE_LIMIT
 from models.criteria.rules.items import compute_item_points
+from models.criteria.rules.readings import parse_points_or_result
 from models.criteria.rules.table import CriteriaTable, Item
 from models.scoring.queries.sheets.sheet import load_sheet_table
 from models.scoring.rules.totals_only import WHOLE, list_scorable

@@ -12,6 +12,7 @@ from handlers.layout import Layout
 from handlers.scoring.sheets.on_behalf.proxy_words import format_who_entered_sheet
 from handlers.screen import NO_WORDS, InputField, join_lines, to_plain_text
 from models.criteria.rules.answers import Answer
+from models.criteria.rules.items import compute_item_points
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.kinds.rule import Compared, Working
 from models.criteria.rules.table import Item
@@ -41,6 +42,25 @@ def format_answer(item: Item, answer: Answer, t: Translator) -> Markup:
     if answer.actual is not None or answer.points is not None:
         return _format_result(item, answer, t)
     return _format_counts(item, answer, t)
+
+
+def is_in_points(item: Item, answer: Answer) -> bool:
+    """Say whether an answer is its points, which a screen therefore must not repeat."""
+    return (item.is_given and not answer.not_assigned) or answer.points is not None
+
+
+def format_scored_answer(
+    item: Item, answer: Answer, target: Decimal | None, t: Translator
+) -> Markup:
+    """Format an unsaved answer with the points that it gives: “6 sáng kiến → 10 điểm”."""
+    working = compute_item_points(item, answer, assigned_target=target)
+    text = format_answer(item, answer, t)
+    if working.points is None or working.not_assigned or not working.answered:
+        return text
+    points = t("%(points)s points", points=t.points(working.points))
+    if item.kind is RuleKind.DEDUCTION:
+        points = t("minus %(points)s", points=points)
+    return points if is_in_points(item, answer) else text + " → " + points
 
 
 def format_stated_answer(state: ItemState, t: Translator) -> Markup:

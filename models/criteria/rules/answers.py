@@ -40,7 +40,7 @@ class Answer:
     counts: Mapping[str, int] = field(default_factory=dict)
     not_assigned: bool = False
     points: Decimal | None = None
-    """Points copied from a filled table that does not say which result they come from."""
+    """Points that the unit states, without the result that they come from."""
 
     @property
     def said(self) -> tuple[Any, ...]:
@@ -114,6 +114,9 @@ def check_times(times: int, every: int = 1) -> None:
 LINE_LIMIT = 200  # characters; the longest level of a table still fits
 NOTE_LIMIT = 1000  # characters of the note to an item
 
+IN_POINTS = "pts"
+"""Follows a number in a button to say that it is points, whatever the item is measured in."""
+
 _NOT_ASSIGNED = frozenset({"khong giao", "khong giao chi tieu", "khong duoc giao", "kgct", "na"})
 _FIGURE = re.compile(r"[0-9０-９.,，．\s]+")
 _TIMES = re.compile(
@@ -135,6 +138,11 @@ def with_target(declared: Answer | None, typed: str) -> str:
 def says_not_assigned(line: str) -> bool:
     """Tell whether `line` says that the task was not assigned: "không giao", "kgct", "n/a"."""
     return fold_text(line).replace("/", "") in _NOT_ASSIGNED
+
+
+def is_measured_in_points(item: Terms) -> bool:
+    """Tell whether “85 điểm” may be the item's result, as that of an index is."""
+    return fold_text(item.unit).startswith(("diem", "point"))
 
 
 def read_amount(item: Terms, typed: str, beside: str = "") -> Decimal:

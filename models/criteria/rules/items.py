@@ -1,39 +1,76 @@
 """Parse, check and score a unit's answer to an item, by the rule of the item's kind."""
 
+import re
 from collections.abc import Mapping
 from contextlib import suppress
 from decimal import Decimal
 
-from models.criteria.refusals import NotAssignable
-from models.criteria.rules.answers import LINE_LIMIT, Answer, says_not_assigned
-from models.criteria.rules.kinds.rule import Working, cap_points
+from models.criteria.refusals import NotAssignable, ResultNeeded
+from models.criteria.rules.answers import (
+    IN_POINTS,
+    LINE_LIMIT,
+    Answer,
+    is_measured_in_points,
+    says_not_assigned,
+)
+from models.criteria.rules.kinds import RuleKind
+from models.criteria.rules.kinds.rule import DEDUCTIONS, Compared, Working, cap_points
 from models.criteria.rules.kinds.violations import list_violation_costs
 from models.criteria.rules.sentence_answers.answers import is_asked, read_worded_answer
-from models.criteria.rules.spoken_answers import read_spoken
+from models.criteria.rules.spoken_answers import read_spoken, strip_wording
 from models.criteria.rules.table import Item
 from models.shared.points import MINUS, ZERO, parse_points, round_points
 from models.shared.refusals import OutOfRange, Refusal, TooLow
-from models.shared.text import one_line
+from models.shared.text import fold_text, one_line
 
 NOTHING: Mapping[str, int] = {}
 NOT_ASSIGNED = Working(ZERO, not_assigned=True)
 UNANSWERED = Working(ZERO, answered=False)
+_STATED = re.compile(rf"([-−–+]?[0-9][0-9.,/]*) ?(diem|d|points?|{IN_POINTS})")
 
 
 def parse_answer(item: Item, text: str, assigned_target: Decimal | None = None) -> Answer:
-    """Parse what was typed for `item`; each kind's `read` defines what it accepts.
+    """Parse a button's answer or one of `list_readings`; each kind's `read` says what it accepts.
 
-    "không giao", "kgct" or "na" mark the item as not assigned, whatever its kind.
+    For any kind, "8,5 điểm" states the points, and "không giao", "kgct" or "na" mark the item as
+    not assigned.
 
     Raises what check_answer raises, and NothingTyped, TextTooLong, HiddenCharacters, NotANumber,
-    NumberTooLarge, WholeNumberNeeded, TargetNeeded, WrongUnit, YesOrNoNeeded, CountsNeeded.
+    NumberTooLarge, WholeNumberNeeded, TargetNeeded, WrongUnit, YesOrNoNeeded, CountsNeeded,
+    ResultNeeded.
     """
     line = one_line(text, LINE_LIMIT)
     if says_not_assigned(line):
         answer = Answer(not_assigned=True)
+    elif figure := _find_stated_points(item, line):
+        answer = _state_points(item, figure)
     else:
         answer = _read(item, line, assigned_target)
     check_answer(item, answer, assigned_target)
+    return answer
+
+
+def _find_stated_points(item: Item, line: str) -> str:
+    """Return the figure of a line that only states the item's points; else an empty text."""
+    match = _STATED.fullmatch(strip_wording(line))
+    # “Bị 2 điểm” are points that were lost.
+    if match is None or is_asked(line) or re.search(r"\b(bi|vi pham)\b", fold_text(line)):
+        return ""
+    is_money = match[2] == "d" and re.search(r"\b(d|dong|vnd)\b", fold_text(item.unit))
+    is_read_by_rule = item.is_given or is_money or is_measured_in_points(item)
+    return match[1] if match[2] == IN_POINTS or not is_read_by_rule else ""
+
+
+def _state_points(item: Item, figure: str) -> Answer:
+    """Return the level, the yes or the no that gives these points, or else the points alone."""
+    if isinstance(item.rule, Compared):
+        raise ResultNeeded
+    answer = read_points(item, figure)
+    for level, tier in enumerate(item.tiers, 1):
+        if tier.points == answer.points:
+            return Answer(tier=level)
+    if item.kind is RuleKind.BINARY and answer.points in (ZERO, item.max):
+        return Answer(met=bool(answer.points))
     return answer
 
 
@@ -65,6 +102,30 @@ def check_answer(item: Item, answer: Answer, assigned_target: Decimal | None = N
         item.rule.check(item, answer, assigned_target)
     elif not item.na_allowed:
         raise NotAssignable(item.code)
+
+
+def read_points(item: Item, text: str) -> Answer:
+    """Read `7,5`, `7,5 điểm`, `7,5/10` or `không giao` as points, whatever the item's rule.
+
+    Raises what `parse_given_points` and `check_answer` raise.
+    """
+    if says_not_assigned(text):
+        check_answer(item, Answer(not_assigned=True))
+        return Answer(not_assigned=True)
+    figure = strip_points_unit(text, item.max)
+    if item.rule.part == DEDUCTIONS:
+        figure = figure.lstrip("".join(MINUS))
+    elif item.lowest < item.highest == 0 and re.search("[1-9]", figure):
+        figure = "-" + figure.lstrip("".join(MINUS))  # a deduction, with or without its sign
+    points = parse_given_points(item, figure)
+    return Answer(actual=points) if item.is_given else Answer(points=points)
+
+
+def strip_points_unit(text: str, most: Decimal) -> str:
+    """Return the figure of `+7,5`, `7,5 điểm`, or `7,5/10` where 10 is the `most`."""
+    figure = fold_text(text).removeprefix("+").removesuffix("diem").removesuffix("d").strip()
+    points, slash, out_of = figure.partition("/")
+    return points.strip() if slash and parse_points(out_of.strip()) == most else figure
 
 
 def parse_given_points(item: Item, typed: str) -> Decimal:

@@ -5,13 +5,13 @@ from contextlib import suppress
 from dataclasses import replace
 from decimal import Decimal
 
-from models.criteria.rules.answers import Answer
+from models.criteria.rules.answers import IN_POINTS, Answer
 from models.criteria.rules.items import parse_answer
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.kinds.measured import Measured
 from models.criteria.rules.table import Item
 from models.criteria.rules.terms import Violation
-from models.shared.refusals import Refusal
+from models.shared.refusals import Refusal, WholeNumberNeeded
 
 _ANY_TARGET = Decimal("987654.32")
 """Stands in for the target that is still to be asked for; nobody types this one."""
@@ -40,7 +40,10 @@ def read_lone_amount(item: Item, text: str, assigned: Decimal | None) -> str | N
 def read_count(item: Item, violation: Violation, text: str) -> int:
     """Parse how often one of an item's violations occurred. Raises what `parse_answer` does."""
     alone = replace(item, kind=RuleKind.SUBTRACT, violations=(violation,), na_allowed=False)
-    return parse_answer(alone, text).counts[violation.code]
+    answer = parse_answer(alone, text)
+    if answer.points is not None:
+        raise WholeNumberNeeded(text)
+    return answer.counts[violation.code]
 
 
 def read_lone_count(item: Item, text: str) -> int:
@@ -71,6 +74,8 @@ def write_answer(item: Item, answer: Answer) -> str:
     """Write a typed answer in its shortest form, as `parse_answer` reads it."""
     if answer.not_assigned:
         return "na"
+    if answer.points is not None:
+        return write_amount(answer.points) + IN_POINTS
     if answer.counts:
         return write_with_counts(item, answer, {})
     amounts = [write_amount(value) for value in (answer.actual, answer.target) if value is not None]

@@ -12,10 +12,13 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 from itertools import islice
 
-from models.criteria.rules.answers import Answer, says_not_assigned
-from models.criteria.rules.items import check_answer, parse_given_points
+from models.criteria.rules.answers import Answer
+from models.criteria.rules.items import (
+    read_points,
+    strip_points_unit,
+)
 from models.criteria.rules.kinds import ADDED
-from models.criteria.rules.kinds.rule import DEDUCTIONS, Compared
+from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.table import CriteriaTable, Group, Item
 from models.criteria.rules.transcript.structure.tables import FileRow
 from models.scoring.refusals import NoSelfScores
@@ -69,32 +72,9 @@ class FilledTable:
     """The choice of a column in a file without such a heading, as a correction."""
 
 
-def read_points(item: Item, text: str) -> Answer:
-    """Read `7,5`, `7,5 điểm`, `7,5/10` or `không giao` as points, whatever the item's rule.
-
-    Raises what `parse_given_points` and `check_answer` raise.
-    """
-    if says_not_assigned(text):
-        check_answer(item, Answer(not_assigned=True))
-        return Answer(not_assigned=True)
-    figure = _strip_figure(text, item.max)
-    if item.rule.part == DEDUCTIONS:
-        figure = figure.lstrip("".join(MINUS))
-    elif item.lowest < item.highest == 0 and _read_figure(figure):
-        figure = "-" + figure.lstrip("".join(MINUS))  # a deduction, with or without its sign
-    points = parse_given_points(item, figure)
-    return Answer(actual=points) if item.is_given else Answer(points=points)
-
-
 def needs_result(item: Item, answer: Answer) -> bool:
     """Return whether the answer claims points that only the comparison of all units can give."""
     return answer.points is not None and isinstance(item.rule, Compared)
-
-
-def _strip_figure(text: str, most: Decimal) -> str:
-    figure = fold_text(text).removeprefix("+").removesuffix("diem").removesuffix("d").strip()
-    points, slash, out_of = figure.partition("/")
-    return points.strip() if slash and parse_points(out_of.strip()) == most else figure
 
 
 def read_self_scores(
@@ -151,7 +131,7 @@ def _begin_alike(one: Words, other: Words) -> bool:
 def _read_figure(cell: str) -> Decimal | None:
     """Return a cell's number without its sign; None if it holds anything else."""
     try:
-        return parse_points(_strip_figure(cell, ZERO).lstrip("".join(MINUS)).strip())
+        return parse_points(strip_points_unit(cell, ZERO).lstrip("".join(MINUS)).strip())
     except Refusal:
         return None
 

@@ -8,6 +8,7 @@ import pytest
 
 from bot.files.import_export import import_criteria
 from handlers.criteria.sheetbook.layout import compute_sheet_stamp
+from models.criteria.refusals import ResultNeeded
 from models.criteria.rules.answers import Answer, from_json
 from models.people import access
 from models.people.tables import Role
@@ -22,7 +23,6 @@ from models.scoring.refusals import (
     EvidenceGone,
     NoRound,
     ProxyChanged,
-    ResultNeeded,
     SheetEmpty,
     SheetFilesFull,
     SheetHandedIn,

@@ -14,12 +14,13 @@ from handlers.scoring.sheets.importing.filled_table_view import (
     describe_unmatched,
 )
 from handlers.turn import Turn, Upload
+from models.criteria.refusals import ResultNeeded
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.items import compute_item_points
 from models.criteria.rules.points import sum_sheet
 from models.criteria.rules.table import CriteriaTable
 from models.scoring.queries.sheets.sheet import SheetView
-from models.scoring.refusals import NotOurWorkbook, ResultNeeded
+from models.scoring.refusals import NotOurWorkbook
 from models.scoring.rules.filled_table import FilledTable, needs_result, read_self_scores
 from models.scoring.rules.totals_only import collapse_parts
 

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
 from datetime import date
 from decimal import Decimal
 from hashlib import sha256
@@ -17,14 +16,13 @@ from handlers.scoring.sheets.importing.filled_table_view import (
 )
 from handlers.screen import to_plain_text
 from models.criteria.rules.answers import Answer
-from models.criteria.rules.items import parse_answer
-from models.criteria.rules.kinds.measured import Measured
-from models.criteria.rules.table import CriteriaTable, Item
+from models.criteria.rules.readings import parse_points_or_result
+from models.criteria.rules.table import CriteriaTable
 from models.scoring.refusals import NotTypedPoints
-from models.scoring.rules.filled_table import FilledTable, read_points
+from models.scoring.rules.filled_table import FilledTable
 from models.scoring.rules.totals_only import WHOLE, list_scorable
 from models.shared.points import ZERO
-from models.shared.refusals import NotANumber, Refusal
+from models.shared.refusals import Refusal
 from models.shared.text import fold_text
 
 MAX_WARNING_LENGTH = 180
@@ -113,15 +111,6 @@ class ProxyDraft(BaseModel):
         self.warnings |= {
             label: to_plain_text(reason, MAX_WARNING_LENGTH) for label, reason in warnings.items()
         }
-
-
-def parse_points_or_result(item: Item, text: str, target: Decimal | None) -> Answer:
-    """Read a plain number as points, and anything else (`120/100`, `95%`, `đạt`) as a result."""
-    is_result = isinstance(item.rule, Measured) and ("/" in text or "%" in text)
-    if not is_result:
-        with suppress(NotANumber):
-            return read_points(item, text)
-    return parse_answer(item, text, target)
 
 
 def split_typed_points(table: CriteriaTable, text: str) -> list[tuple[str, str]]:

@@ -7,7 +7,13 @@ itself. Anything else that holds a likely answer is only a proposal, which someb
 import re
 from decimal import Decimal
 
-from models.criteria.rules.answers import LINE_LIMIT, PERCENT, says_not_assigned
+from models.criteria.rules.answers import (
+    IN_POINTS,
+    LINE_LIMIT,
+    PERCENT,
+    is_measured_in_points,
+    says_not_assigned,
+)
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.kinds.measured import Measured
 from models.criteria.rules.sentence_answers.counts import (
@@ -121,7 +127,7 @@ def read_worded_answer(item: Item, text: str, *, is_supposed: bool = False) -> R
     is_question = is_asked(text) and not is_supposed
     if not list_amounts(line) and (_UNKNOWN.search(line) or (is_question and not item.tiers)):
         return None
-    reading = _read_by_kind(item, line)
+    reading = _read_stated_points(item, line) or _read_by_kind(item, line)
     if reading is None or _denies_something_else(item, line, reading):
         return None
     is_doubtful = is_asked(text) or THOUSANDS.search(text) or _RETORT.search(fold_text(text))
@@ -220,6 +226,24 @@ def is_bare_answer(item: Item, text: str) -> bool:
 def says_unknown(text: str) -> bool:
     """Say whether a text only tells that the answer is not known yet."""
     return bool(_UNKNOWN.search(fold_text(text))) and not any(map(str.isdigit, text))
+
+
+def _read_stated_points(item: Item, line: str) -> Reading | None:
+    """Read the points that a sentence states for an item whose points are usually computed."""
+    amounts = list_amounts(line)
+    if item.is_given or is_measured_in_points(item) or len(amounts) != 1:
+        return None
+    unit, *rest = amounts[0].after.split() or [""]
+    if unit != "diem" or not USUAL_WORDS.issuperset(rest[:1]) or NEGATION.search(line):
+        return None
+    # A penalty's points are those that are taken; elsewhere those that are left.
+    line = re.sub(r"\b(bi|tru)\b", "" if item.kind is RuleKind.DEDUCTION else "tru", line)
+    reading = read_points(item, line)
+    if reading is None or amounts[0].value > item.highest:
+        return None
+    if reading.is_sure and any(tier.points == amounts[0].value for tier in item.tiers):
+        return None
+    return Reading(reading.figures + IN_POINTS, False)
 
 
 def _read_by_kind(item: Item, line: str) -> Reading | None:

@@ -10,6 +10,7 @@ from sqlalchemy import bindparam
 from sqlmodel import Session, select
 
 from models.criteria.queries import Loaded, get_cached_table
+from models.criteria.refusals import ResultNeeded
 from models.criteria.rules.answers import NOTE_LIMIT, Answer, from_json, to_json
 from models.criteria.rules.items import check_answer, compute_item_points, parse_answer
 from models.criteria.rules.plausibility import find_doubt
@@ -37,7 +38,6 @@ from models.scoring.refusals import (
     EnteredByProxy,
     NothingToUndo,
     PeriodOver,
-    ResultNeeded,
     SheetHandedIn,
     UnknownItem,
     WorkbookAgain,
