@@ -1,6 +1,6 @@
 """Screens of the criteria table: its overview, the faults of an upload, and a draft's changes."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -74,9 +74,11 @@ class CriteriaScreenState:
     outdated: tuple[tuple[int, PeriodCode], ...] = ()
     """The running periods that are scored by another version than the one in force."""
     contradictions: tuple[RuleProposal, ...] = ()
+    """The rules of the table in force that do not do what their words say."""
     codes: tuple[str, ...] = ()
     """The codes of the adopted table's items, by which a contradicted one is found."""
-    """The rules of the table in force that do not do what their words say."""
+    unvoted: frozenset[int] = frozenset()
+    """The ids of the versions that came into force after a vote that did not pass them."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,7 +110,7 @@ def render_table(state: CriteriaScreenState, t: Translator) -> Screen:
         t("Criteria table %(year)s", year=state.year),
         body=warn_of_contradictions(state.contradictions, t),
         entries=(*outdated, *_offer_rule_repairs(state, t)),
-        details=Details(t("Versions"), _list_versions(state.versions, t)),
+        details=Details(t("Versions"), _list_versions(state, t)),
         footnote=t(
             "Send the cluster's table for %(year)s here as it is (Word, Excel or PDF), or paste "
             "its text. Nothing changes until it is adopted.",
@@ -178,25 +180,27 @@ def _explain_missing_table(state: CriteriaScreenState, t: Translator) -> Markup:
     )
 
 
-def _list_versions(versions: Sequence[Version], t: Translator) -> Markup:
+def _list_versions(state: CriteriaScreenState, t: Translator) -> Markup:
     return join_lines(
         *(
             t(
                 "Version %(number)s: %(state)s",
                 number=version.version,
-                state=_describe_state(version, t),
+                state=_describe_state(version, t, lacks_vote=version.set_id in state.unvoted),
             )
-            for version in versions[-MOST_ITEMS:]
+            for version in state.versions[-MOST_ITEMS:]
         )
     )
 
 
-def _describe_state(version: Version, t: Translator) -> Markup:
+def _describe_state(version: Version, t: Translator, *, lacks_vote: bool) -> Markup:
     if version.state == SetState.DRAFT:
         return t("draft, not adopted")
     if version.state == SetState.RETIRED:
         return t("no longer in force")
     when = t.date(version.adopted_at) if version.adopted_at else ""
+    if lacks_vote:
+        return t("in force since %(day)s, not passed by a vote", day=when)
     if version.state == SetState.FROZEN:
         return t("adopted on %(day)s, sheets are scored by it", day=when)
     return t("adopted on %(day)s", day=when)

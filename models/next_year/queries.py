@@ -81,6 +81,6 @@ def _find_table(
     if current := find_current(session, cluster_id, year):
         return TableSource.IN_FORCE, current
     newest = newest_version(session, cluster_id, year)
-    if newest is not None and newest.state == SetState.DRAFT:
+    if newest is not None and newest.state == SetState.DRAFT and not newest.put_to_vote_at:
         return TableSource.DRAFT, newest
     return TableSource.EARLIER, find_previous_adopted_table(session, cluster_id, year)

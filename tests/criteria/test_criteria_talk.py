@@ -266,7 +266,7 @@ async def test_the_adoption_is_confirmed_first_and_told_to_the_members(stage):
     await head.tap("Đồng ý, thông qua")
     await stage.later(minutes=1)
 
-    assert sum("Đã thông qua bảng tiêu chí năm 2026 (bản 2)" in text for text in officer.texts) == 1
+    assert sum("Đã ban hành bảng tiêu chí năm 2026 (bản 2)" in text for text in officer.texts) == 1
 
     await officer.tap("Đọc bảng tiêu chí")
 

@@ -137,7 +137,7 @@ async def test_nine_provinces_settle_the_year_and_new_criteria_beforehand(empty_
         name="Cụm thi đua đồng bằng sông Hồng", conference="29/01/2027",
     )  # fmt: skip
     async with open_cluster(plan, empty_url, tmp_path) as cluster:
-        head, member = cluster.users
+        head, _ = cluster.users
         await cluster.live_until(date(2027, 1, 11))
         await head.go_home()
         await head.tap("Hội nghị, bình xét", "Cuộc họp", "Chuẩn bị cuộc họp", "Họp trù bị")
@@ -145,13 +145,10 @@ async def test_nine_provinces_settle_the_year_and_new_criteria_beforehand(empty_
         await head.follow()
         await head.go_home()
         await head.tap("Hội nghị, bình xét", "Cuộc họp", "Họp trù bị", "Điều hành hội nghị")
-        await head.tap(
-            "Cả chương trình", "Tiêu chí, quy chế", "Tiêu chí thi đua", "Gửi các đơn vị góp ý"
-        )
-        await member.go_home()
-        await member.tap("Góp ý", "II.1")
-        await member.send(wording)
-        await member.tap("Đề nghị sửa")
+        await head.tap("Cả chương trình", "Tiêu chí năm sau", "Sửa bảng tiêu chí")
+        await head.send("II.1")
+        await head.tap("Sửa nội dung")
+        await head.send(wording)
 
         await cluster.live_until(date(2027, 1, 18))
 

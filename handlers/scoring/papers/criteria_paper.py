@@ -23,14 +23,25 @@ Changes = tuple[int, Comparison] | None
 
 
 def build_criteria_pdf(
-    table: CriteriaTable, head: Letterhead, changes: Changes, t: Translator, now: datetime
+    table: CriteriaTable,
+    head: Letterhead,
+    changes: Changes,
+    t: Translator,
+    now: datetime,
+    *,
+    lacks_vote: bool = False,
 ) -> bytes:
     """Build the criteria table's paper as a PDF."""
-    return render_pdf(build_criteria_paper(table, head, changes, t), t, now)
+    return render_pdf(build_criteria_paper(table, head, changes, t, lacks_vote=lacks_vote), t, now)
 
 
 def build_criteria_paper(
-    table: CriteriaTable, head: Letterhead, changes: Changes, t: Translator
+    table: CriteriaTable,
+    head: Letterhead,
+    changes: Changes,
+    t: Translator,
+    *,
+    lacks_vote: bool = False,
 ) -> Official:
     """Build the paper: each part's items and scoring, the changes since last time, the signers."""
     paper = Official(t.pick(table.title_vi, table.title_en), head.issuer)
@@ -60,6 +71,8 @@ def build_criteria_paper(
     closing = t(
         "The members of the cluster have agreed to this table for %(year)s.", year=table.year
     )
+    if lacks_vote:
+        closing = t("The units have not passed this version by a vote.")
     paper.say(to_paper_text(closing), before_signing=True)
     paper.signatures(list_signers(head, t))
     return paper

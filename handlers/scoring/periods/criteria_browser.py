@@ -1,11 +1,11 @@
-"""Reading a criteria table: every member once it is adopted, before that only the head."""
+"""Reading a criteria table: every member once it is adopted or put to the vote."""
 
 from collections.abc import Mapping
 from functools import partial
 from typing import Any
 
 from handlers import on
-from handlers.criteria.criteria import find_default_year
+from handlers.criteria.criteria import find_default_year, lacks_vote
 from handlers.documents.file_names import build_file_name
 from handlers.documents.paper.letterhead import load_letterhead
 from handlers.scoring.papers.criteria_paper import build_criteria_pdf
@@ -33,7 +33,7 @@ def _load_version(turn: Turn, set_id: int) -> CriteriaSet:
     version = turn.session.get(CriteriaSet, set_id)
     if version is None:
         raise NotYourCluster
-    if version.state == SetState.DRAFT:
+    if version.state == SetState.DRAFT and not version.put_to_vote_at:
         access.require(turn.me, version.cluster_id, Right.RUN)
     else:
         access.seat_in(turn.me, version.cluster_id)
@@ -78,7 +78,15 @@ def export_criteria(turn: Turn, set_id: int) -> Screen:
     table = get_cached_table(turn.session, version.id, version.content_hash).table
     head = load_letterhead(turn.session, version.cluster_id, turn.today, year=version.year)
     changes = _compare_with_previous(turn, version)
-    make = partial(build_criteria_pdf, table, head, changes, turn.t, turn.now)
+    make = partial(
+        build_criteria_pdf,
+        table,
+        head,
+        changes,
+        turn.t,
+        turn.now,
+        lacks_vote=lacks_vote(turn, version),
+    )
     cluster_name = access.seat_in(turn.me, version.cluster_id).cluster_name
     name = build_file_name("bang-tieu-chi", cluster_name, str(version.year), "pdf")
     return _render_part(turn, version, 0, 0).with_files(File(name, make))
@@ -103,5 +111,8 @@ def write_adopted_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
         return None
     cluster_name = access.seat_in(turn.me, version.cluster_id).cluster_name
     return view.render_adopted_letter(
-        summarize_version(turn.session, version), cluster_name, turn.t
+        summarize_version(turn.session, version),
+        cluster_name,
+        turn.t,
+        lacks_vote=lacks_vote(turn, version),
     )

@@ -119,16 +119,21 @@ def describe_scoring(item: Item, code: str, t: Translator) -> Markup:
     )
 
 
-def render_adopted_letter(state: Outline, cluster: str, t: Translator) -> Screen:
-    """Tell the members that a criteria table has been adopted."""
+def render_adopted_letter(
+    state: Outline, cluster: str, t: Translator, *, lacks_vote: bool = False
+) -> Screen:
+    """Tell the members that a criteria table is in force; a vote tells them by its result."""
     layout = Layout(
         t(
-            "The criteria table of %(year)s is adopted (version %(number)s)",
+            "The criteria table of %(year)s is issued (version %(number)s)",
             year=state.year,
             number=state.version.version,
         ),
         context=cluster,
-        body=t("Periods opened from now on are scored by it."),
+        body=join_lines(
+            lacks_vote and t("The units have not passed this version by a vote."),
+            t("Periods opened from now on are scored by it."),
+        ),
     )
     to_table = button(t("📑 Read the table"), "criteria.read", state.version.set_id, 0, 0)
     return compose(layout, ((to_table,),), silent=True)

@@ -21,6 +21,7 @@ from handlers.screen import (
     to_plain_text,
 )
 from handlers.voting.corrections.correction_words import state_reason
+from handlers.voting.criteria_changes import summarize_criteria_changes
 from handlers.voting.words import as_links, format_numbered_title, format_title
 from models.shared.topic_names import ballot_topic
 from models.voting.queries.ballot import BallotState, RollLine, Vote
@@ -71,7 +72,10 @@ def describe_ballot(state: BallotState, line: RollLine, t: Translator) -> Layout
         kind="ballot",
         context=t("Ballot of %(unit)s", unit=line.name),
         due=until or "",
-        body=_describe_repeat(state, t),
+        body=join_lines(
+            state.criteria and summarize_criteria_changes(state.criteria, t),
+            _describe_repeat(state, t),
+        ),
         footnote=privacy,
         ends_at=state.closes_at,
     )
@@ -127,6 +131,8 @@ def list_subject_links(state: BallotState, t: Translator, line: RollLine | None)
     links = []
     if state.comment_id:
         links.append(button(t("💬 Read the comment"), "consult.comment", state.comment_id))
+    if state.criteria:
+        links.append(button(t("See the criteria"), "criteria.changes", state.motion_id))
     if state.sha256:
         links.append(button(t("📎 See the paper"), "ballot.paper", *args))
     if state.secret and line is not None:

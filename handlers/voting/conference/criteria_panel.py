@@ -1,53 +1,102 @@
-"""The step of a preparatory meeting about next year's criteria and regulation."""
+"""The step of a preparatory meeting about next year's criteria."""
 
 from dataclasses import replace
 
+from handlers import on
 from handlers.consultation.words import name_document
-from handlers.i18n import Translator
+from handlers.criteria.criteria import show_criteria_table
+from handlers.criteria.outline import show_row_list
 from handlers.layout import Entry, Layout, Status
 from handlers.route import pack
+from handlers.screen import Button, Screen
+from handlers.turn import Turn
 from handlers.voting.conference.panel import Panel, StepContext
 from handlers.voting.conference.vote_panels import offer_rules
 from handlers.voting.conference.voting_method import offer_voting_methods
+from handlers.voting.criteria_changes import summarize_criteria_changes
+from models.consultation.actions.consulted_table import ensure_table
 from models.consultation.queries import ConsultationState, find_consultation
 from models.consultation.rules.consultation import ConsultedKind
+from models.criteria.queries import find_previous_adopted_table, newest_version
+from models.meetings.queries.meeting import meeting_for
 from models.people.access import Right
+from models.voting.queries.criteria_changes import compare_versions, find_voted_changes
+from models.voting.queries.voted_criteria import find_base_version
 
 
 def render_criteria_step_panel(context: StepContext) -> Panel:
-    """Lead through the comments on both documents, if there are any, to the vote on them."""
-    turn, t, cluster_id = context.turn, context.turn.t, context.conference.cluster.id
-    year = context.conference.meeting.year + 1
-    entries, running, may_consult = [], [], context.may(Right.RUN)
-    for kind in (ConsultedKind.CRITERIA, ConsultedKind.REGULATION):
-        state = find_consultation(turn.session, cluster_id, year, kind, turn.today)
-        name = name_document(kind, year, t)
-        to = pack("consult.open", cluster_id, year, kind) if may_consult else ""
-        short = t("Comments: %(document)s", document=name)
-        entries.append(Entry(name, status=_describe_state(state, t), to=to, short=short))
-        running += [state] if state and state.drafts and state.ended_at is None else []
-    panel = Panel(Layout(context.title, entries=tuple(entries)))
+    """Show what next year's table changes, and offer to edit it and to vote on it."""
+    t, changes = context.turn.t, _describe_table(context)
+    consultations = _list_consultations(context)
+    entries = tuple(_make_entry(context, *pair) for pair in consultations.items())
+    panel = Panel(Layout(context.title, body=changes, entries=entries))
     if not context.next_votes.can_open:
         return panel
-    if running:
-        consultation_id, waiting = running[0].consultation_id, len(running[0].unanswered)
-        label, route = t("🏁 End the consultation"), "consult.ending"
-        if waiting:
-            label, route = t("⚖️ Answer comments (%(count)s)", count=waiting), "consult.waiting"
-        return replace(panel, action=context.offer(label, route, consultation_id))
-    hint = t("To change either of them, open it and take the units' comments first.")
+    edit = context.offer(t("Edit the criteria"), "chair.criteria", context.conference.meeting_id)
+    if not changes:
+        return Panel(replace(panel.layout, body=t("There is no adopted table yet.")), edit)
+    for state in consultations.values():
+        if state.ended_at is None:
+            return replace(panel, action=_offer_to_finish(context, state), links=(edit,))
     return replace(
         panel,
-        layout=replace(panel.layout, footnote=hint if may_consult else ""),
         action=context.offer_act(t("Vote on adopting them"), "chair.open"),
-        links=(offer_rules(context),),
+        links=(edit, offer_rules(context)),
         choices=offer_voting_methods(context),
     )
 
 
-def _describe_state(state: ConsultationState | None, t: Translator) -> Status:
-    if state is None or not state.drafts:
-        return Status(t("No comments asked for"))
+@on.act("chair.criteria")
+def edit_criteria(turn: Turn, meeting_id: int) -> Screen:
+    """Open next year's table in the row editor; it begins as a copy of the last one."""
+    meeting = meeting_for(turn.session, turn.me, meeting_id, Right.RUN, lock=True)
+    key = meeting.cluster_id, meeting.year + 1
+    ensure_table(turn.session, turn.me, *key, turn.now)
+    version = newest_version(turn.session, *key)
+    return show_row_list(turn, version.id) if version else show_criteria_table(turn, *key)
+
+
+def _describe_table(context: StepContext) -> str:
+    """Say what was passed, or else what would be voted on; nothing without any table."""
+    session, t, meeting = context.turn.session, context.turn.t, context.conference.meeting
+    key = meeting.cluster_id, meeting.year + 1
+    if not context.next_votes.can_open:
+        counted = [motion for motion in context.step.motions if motion.result]
+        changes = find_voted_changes(session, counted[-1].subject) if counted else None
+        return summarize_criteria_changes(changes, t) if changes else ""
+    if version := newest_version(session, *key):
+        changes = compare_versions(version, find_base_version(session, version))
+        return summarize_criteria_changes(changes, t)
+    earlier = find_previous_adopted_table(session, *key)
+    return t("The table of %(year)s is kept unchanged.", year=earlier.year) if earlier else ""
+
+
+def _list_consultations(context: StepContext) -> dict[ConsultedKind, ConsultationState]:
+    """Return the consultations that the head has held for next year; the step begins none."""
+    turn, meeting = context.turn, context.conference.meeting
+    states = {
+        kind: find_consultation(
+            turn.session, meeting.cluster_id, meeting.year + 1, kind, turn.today
+        )
+        for kind in (ConsultedKind.CRITERIA, ConsultedKind.REGULATION)
+    }
+    return {kind: state for kind, state in states.items() if state and state.drafts}
+
+
+def _make_entry(context: StepContext, kind: ConsultedKind, state: ConsultationState) -> Entry:
+    t, meeting = context.turn.t, context.conference.meeting
+    name = name_document(kind, meeting.year + 1, t)
+    status = Status(t("Comments settled"), "good")
     if state.ended_at is None:
-        return Status(t("Comments: %(count)s", count=len(state.comments)), "waiting")
-    return Status(t("Comments settled"), "good")
+        status = Status(t("Comments: %(count)s", count=len(state.comments)), "waiting")
+    to = pack("consult.open", meeting.cluster_id, meeting.year + 1, kind)
+    short = t("Comments: %(document)s", document=name)
+    return Entry(name, status=status, to=to if context.may(Right.RUN) else "", short=short)
+
+
+def _offer_to_finish(context: StepContext, state: ConsultationState) -> Button | None:
+    t = context.turn.t
+    if waiting := len(state.unanswered):
+        label = t("⚖️ Answer comments (%(count)s)", count=waiting)
+        return context.offer(label, "consult.waiting", state.consultation_id)
+    return context.offer(t("🏁 End the consultation"), "consult.ending", state.consultation_id)

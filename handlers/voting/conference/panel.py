@@ -11,6 +11,8 @@ from handlers.screen import Button, Rows, WideTable, button, join_lines, split_i
 from handlers.turn import Turn
 from handlers.voting.conference.words import name_step
 from handlers.voting.words import make_motion_wording
+from models.consultation.queries import find_consultation
+from models.consultation.rules.consultation import ConsultedKind
 from models.meetings.tables import MeetingKind
 from models.people.access import Right, may
 from models.voting.queries.conferences.conference import Conference, Step
@@ -76,6 +78,10 @@ class StepContext:
         cluster, meeting = self.conference.cluster, self.conference.meeting
         t = translator(cluster.locale)
         if year := draft.subject.get("criteria"):
+            key = cluster.id, meeting.year + 1, ConsultedKind.REGULATION
+            regulation = find_consultation(self.turn.session, *key, self.turn.today)
+            if regulation is None or not regulation.drafts:
+                return t("Adoption of the criteria table of %(year)s", year=year).unescape()
             return t("Adoption of the criteria and regulation of %(year)s", year=year).unescape()
         if meeting.kind is MeetingKind.MID_YEAR:
             return t("Approve the mid-year scores of %(year)s", year=meeting.year).unescape()

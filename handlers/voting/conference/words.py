@@ -22,7 +22,7 @@ def list_step_names(
         StepKind.ROLL: t("Roll call"),
         StepKind.TABLE: t("The scores"),
         StepKind.APPROVAL: t("Approval of the scores"),
-        StepKind.CRITERIA: t("Next year's criteria and regulation"),
+        StepKind.CRITERIA: t("Next year's criteria"),
         StepKind.HONOURS: t("Choice of honours"),
         StepKind.ELECTION: t(
             "Election of %(head)s and %(deputy)s",

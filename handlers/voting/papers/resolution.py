@@ -7,6 +7,7 @@ from types import MappingProxyType
 
 from handlers.documents.paper_content import Official, to_paper_text
 from handlers.i18n import Translator
+from handlers.voting.criteria_changes import list_criteria_changes
 from handlers.voting.outcome import results_words
 from handlers.voting.outcome.hands_words import describe_who_witnessed, list_reservations
 from handlers.voting.papers.corrections import add_corrections
@@ -114,10 +115,20 @@ def add_resolutions(
             paper.point(heading)
             for index, text in enumerate(texts):
                 paper.say(f"- {name_round(votes, index, t)}: {text}")
+                _add_criteria_changes(paper, votes[index], t)
                 add_corrections(paper, t, votes[index])
         else:
             paper.point(f"{number}." if _names_its_subject(votes[0]) else heading, texts[0])
+            _add_criteria_changes(paper, votes[0], t)
             add_corrections(paper, t, votes[0])
+
+
+def _add_criteria_changes(paper: Official, result: Result, t: Translator) -> None:
+    if result.criteria and result.count:
+        heading, *changes = map(to_paper_text, list_criteria_changes(result.criteria, t))
+        paper.say(heading)
+        for change in changes:
+            paper.say(f"- {change}")
 
 
 def _names_its_subject(result: Result) -> bool:

@@ -31,6 +31,8 @@ class Comparison:
     """The groups differ in code, name, maximum or nesting."""
     resettled: bool
     """The scale, grades, honours or any other setting differs."""
+    settings: frozenset[str] = frozenset()
+    """The document's keys of those settings."""
 
     @property
     def nothing(self) -> bool:
@@ -43,13 +45,18 @@ def compare_tables(old: Data, new: Data) -> Comparison:
     """Compare two valid table documents."""
     before, after = read_table(old), read_table(new)
     both = [(before.by_code[code], after.by_code[code]) for code in _shared(before, after)]
+    old_settings, new_settings = _beside(old), _beside(new)
+    settings = frozenset(
+        key for key in old_settings | new_settings if old_settings.get(key) != new_settings.get(key)
+    )
     return Comparison(
         added=tuple(item for item in after.items if item.code not in before.by_code),
         removed=tuple(item for item in before.items if item.code not in after.by_code),
         revalued=tuple(pair for pair in both if pair[0].max != pair[1].max),
         reworded=tuple(new for old, new in both if old != new and old.max == new.max),
         regrouped=_headings(before) != _headings(after),
-        resettled=_beside(old) != _beside(new),
+        resettled=bool(settings),
+        settings=settings,
     )
 
 

@@ -23,6 +23,7 @@ from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.voting.actions.corrections.denied_hands import annul_denied_vote, may_deny
 from models.voting.actions.counting import close_early
+from models.voting.actions.criteria_votes import adopt_passed_criteria
 from models.voting.actions.open_votes import invalidate_motion_screens
 from models.voting.actions.vote_messages import (
     keep_hand_messages,
@@ -190,6 +191,7 @@ def _finalize(
         check = session.get_one(HandCheck, motion.id)
         check.is_pending = check.is_notice_running = False
         check.witness_id, check.witness_unit_id = witness and me.person_id, witness
+        adopt_passed_criteria(session, motion, now)
         _log(session, me, motion, "hands-witnessed" if witness else "hands-unwitnessed", now)
         notify_proposed_units(session, motion, now)
     facts = {

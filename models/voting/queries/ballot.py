@@ -16,6 +16,7 @@ from models.people.tables import UnitName
 from models.shared.dates import local_date
 from models.shared.tables import TODAY, fetch_prepared, select_columns
 from models.voting.ballot_sealing import fingerprint_envelope
+from models.voting.queries.criteria_changes import CriteriaChanges, find_voted_changes
 from models.voting.queries.motion import list_units_present_now, session_for
 from models.voting.refusals import NotAnElector, NotOpenYet
 from models.voting.rules.motion import (
@@ -105,6 +106,7 @@ class BallotState:
     replaced_title: str = ""
     replaced_at: datetime | None = None
     """When the vote that this one repeats was counted; None if it repeats none."""
+    criteria: CriteriaChanges | None = None
 
     def takes(self, now: datetime) -> bool:
         """Return whether the vote is open and its closing time has not passed."""
@@ -295,7 +297,9 @@ def _load_states(
         admitted = is_present or terms[row.motion_id].absent is Absent.CAST
         mine = row.person_id == me.person_id and not row.excluded and admitted
         lines[row.motion_id].append(_read_line(row, mine=mine))
-    return tuple(_read_state(motion, terms[motion.id], lines[motion.id]) for motion in motions)
+    return tuple(
+        _read_state(session, motion, terms[motion.id], lines[motion.id]) for motion in motions
+    )
 
 
 def _read_line(row: Row[Any], *, mine: bool) -> RollLine:
@@ -313,7 +317,9 @@ def _read_line(row: Row[Any], *, mine: bool) -> RollLine:
     )
 
 
-def _read_state(motion: Row[Any], terms: MotionTerms, lines: Sequence[RollLine]) -> BallotState:
+def _read_state(
+    session: Session, motion: Row[Any], terms: MotionTerms, lines: Sequence[RollLine]
+) -> BallotState:
     options = read_options(motion.options)
     return BallotState(
         motion_id=motion.id,
@@ -336,6 +342,7 @@ def _read_state(motion: Row[Any], terms: MotionTerms, lines: Sequence[RollLine])
         seal=motion.seal,
         sha256=motion.sha256,
         file_name=motion.file_name,
+        criteria=find_voted_changes(session, motion.subject),
         comment_id=motion.subject.get("comment", 0),
         lines=tuple(lines),
         is_quick=motion.kind is MotionKind.QUICK,

@@ -1,37 +1,104 @@
 """Whether a criteria table is the one that the units have voted for."""
 
+from datetime import datetime
+from enum import Enum, auto
+
 from sqlmodel import Session, col, select
 
 from models.criteria.queries import find_previous_adopted_table, read_table_document
 from models.criteria.rules.comparison import normalize_value
 from models.criteria.rules.editing.settings import move_to_year
 from models.criteria.tables import CriteriaSet
+from models.meetings.tables import Meeting, MeetingKind
 from models.shared.audit import Audit
+from models.voting.queries.agenda import is_running
+from models.voting.queries.criteria_changes import VOTED_SET
 from models.voting.queries.decisions import Matter, list_deciding_votes
+from models.voting.queries.provisional_results import is_provisional
+from models.voting.rules.conference import StepKind
 from models.voting.rules.motion import MotionKind
+from models.voting.tables import Motion
+
+
+class CriteriaApproval(Enum):
+    """What the units have said about a version of the criteria."""
+
+    NO_VOTE = auto()
+    """No vote on the year's criteria came before it."""
+    PASSED = auto()
+    NOT_PASSED = auto()
+    """They have voted on the year's criteria, and have not finally passed this version."""
+
+
+def find_criteria_approval(session: Session, version: CriteriaSet) -> CriteriaApproval:
+    """Tell whether a version may be called adopted by the units."""
+    if any(
+        _is_about(session, vote, version) and not is_provisional(session, vote.id)
+        for vote in _list_passed_votes(session, version)
+    ):
+        return CriteriaApproval.PASSED
+    held = session.exec(
+        select(Motion).filter_by(cluster_id=version.cluster_id, kind=MotionKind.DOCUMENT)
+    )
+    follows_vote = any(
+        vote.opened_at and (version.adopted_at is None or vote.opened_at <= version.adopted_at)
+        for vote in held
+        if vote.subject.get("criteria") == version.year
+    )
+    return CriteriaApproval.NOT_PASSED if follows_vote else CriteriaApproval.NO_VOTE
 
 
 def differs_from_voted_criteria(session: Session, draft: CriteriaSet) -> bool:
-    """Tell whether the units have adopted the year's criteria, and this draft says otherwise.
+    """Tell whether the units have adopted the year's criteria, and this draft says otherwise."""
+    votes = _list_passed_votes(session, draft)
+    return bool(votes) and not _is_about(session, votes[-1], draft)
 
-    They voted on the year's table as it was last drafted by then, or else on keeping the old one.
+
+def find_base_version(session: Session, version: CriteriaSet) -> CriteriaSet:
+    """Find the table that the units know: the one they last passed, or else an earlier year's."""
+    for vote in reversed(_list_passed_votes(session, version)):
+        if vote.subject.get(VOTED_SET, version.id) != version.id:
+            return session.get_one(CriteriaSet, vote.subject[VOTED_SET])
+    return find_previous_adopted_table(session, version.cluster_id, version.year) or version
+
+
+def find_meeting_to_adopt(session: Session, version: CriteriaSet, now: datetime) -> int | None:
+    """Find the id of the running meeting that has yet to vote on this version's year."""
+    meetings = select(Meeting).filter_by(
+        cluster_id=version.cluster_id, year=version.year - 1, kind=MeetingKind.PREPARATORY
+    )
+    for meeting in session.exec(meetings).all():
+        if is_running(meeting, now) and StepKind.CRITERIA not in meeting.skipped_steps:
+            return None if _list_passed_votes(session, version) else meeting.id
+    return None
+
+
+def _list_passed_votes(session: Session, version: CriteriaSet) -> list[Motion]:
+    matter = Matter(MotionKind.DOCUMENT, version.year)
+    return list_deciding_votes(session, version.cluster_id, {matter})
+
+
+def _is_about(session: Session, vote: Motion, draft: CriteriaSet) -> bool:
+    """Tell whether a vote was on a table with this content.
+
+    Up to version 0.5.0 a vote named only the year. It was then on the year's table as it was last
+    drafted, or else on keeping the old one.
     """
+    if set_id := vote.subject.get(VOTED_SET):
+        return session.get_one(CriteriaSet, set_id).content_hash == draft.content_hash
     cluster_id, year = draft.cluster_id, draft.year
-    votes = list_deciding_votes(session, cluster_id, {Matter(MotionKind.DOCUMENT, year)})
-    if not votes:
-        return False
     versions = session.exec(select(CriteriaSet.id).filter_by(cluster_id=cluster_id, year=year))
-    # A draft is edited in place, so only the log knows what it held at the vote.
+    # A draft was edited in place, so only the log knows what it held at the vote.
     drafted = session.exec(
         select(Audit)
         .where(col(Audit.thing).in_([f"criteria:{set_id}" for set_id in versions]))
-        .where(Audit.verb == "drafted", col(Audit.at) <= votes[-1].opened_at)
+        .where(Audit.verb == "drafted", col(Audit.at) <= vote.opened_at)
         .order_by(col(Audit.id).desc())
     ).first()
     if drafted is not None:
-        return bool(drafted.new["hash"] != draft.content_hash)
+        return bool(drafted.new["hash"] == draft.content_hash)
     previous = find_previous_adopted_table(session, cluster_id, year)
     if previous is None:
-        return False
+        return True
     kept = move_to_year(read_table_document(previous), year)
-    return bool(normalize_value(kept) != normalize_value(read_table_document(draft)))
+    return bool(normalize_value(kept) == normalize_value(read_table_document(draft)))

@@ -17,7 +17,7 @@ class StepKind(StrEnum):
     HONOURS = "honours"
     ELECTION = "election"
     CRITERIA = "criteria"
-    """Next year's criteria and regulation."""
+    """Next year's criteria."""
     AGREEMENT = "agreement"
     OTHER = "other"
     """Quick votes, and motions that belong to no other step."""

@@ -48,6 +48,7 @@ def play_chair(play):
         head.press("meeting.make:1:year_end:20261215T0100Z", "meeting.call:1")
     head.press("chair.steps:1")
     head.press("chair.add:*", keep=False)
+    head.press("chair.criteria:1", keep=False)
     head.press("chair.show:1", "chair.start:*")
     head.press("hall.link:1", "hall.make:1", "hall.revoke:1", "chair.show:1")
     head.press("chair.tick:*", keep=False)

@@ -1,10 +1,8 @@
 """A conference that agrees on everything takes few taps, and its screens name what it decided."""
 
-import pytest
-
 from handlers.i18n import translator
 from handlers.voting.conference.hall_slides import render_hall_slide
-from models.meetings.tables import Meeting, MeetingKind
+from models.meetings.tables import Meeting
 from models.people.tables import OfficeTerm
 from models.scoring.rules.stages import Stage
 from models.voting.queries.conferences.conference import load_conference
@@ -157,20 +155,3 @@ async def test_one_count_is_not_enough_once_a_second_unit_has_joined(stage):
     await hall.tap("Kho bạc", "Phiếu giấy", "Mở bầu", "Số liệu kiểm phiếu", "Cả 8 phiếu")
     await hall.phone.tap_data(f"tellers.close:{hall.open_motions[0].id}", hall.card.message_id)
     assert [motion.state for motion in stage.rows(Motion)] == [MotionState.OPEN]
-
-
-@pytest.mark.parametrize("consults", [False, True])
-async def test_a_preparatory_meeting_adopts_next_years_criteria(stage, consults):
-    hall = await begin(stage, kind=MeetingKind.PREPARATORY)
-    await hall.tap("Bỏ qua bước")
-    assert "3. Tiêu chí, quy chế năm sau" in hall.text
-    if consults:
-        await hall.tap("Góp ý: ")
-        while not hall.card.route.startswith("consult.show"):
-            await hall.tap(hall.action)
-        await hall.tap(BACK)
-        await hall.follow("Kết thúc", "Kết thúc")
-        assert "Đã lấy ý kiến" in hall.text
-    await hall.follow("Biểu quyết thông qua", *BY_HANDS, "Bế mạc")
-    minutes, _ = (read_word(x) for name, x in hall.phone.files if name.endswith(".docx"))
-    assert "tiêu chí và quy chế thi đua năm 2027" in minutes

@@ -169,7 +169,7 @@ def _copy_criteria(session: Session, trial_id: int, successor_id: int) -> None:
         if row.state is not SetState.RETIRED
     }
     for (_, is_draft), row in newest.items():
-        kept = row.model_dump(exclude={"id", "cluster_id", "state", "frozen_at"})
+        kept = row.model_dump(exclude={"id", "cluster_id", "state", "frozen_at", "put_to_vote_at"})
         state = SetState.DRAFT if is_draft else SetState.ADOPTED
         session.add(CriteriaSet(**kept, cluster_id=successor_id, state=state))
 

@@ -1,0 +1,128 @@
+"""Word what a vote on criteria changes, for the chair, the ballot and the minutes."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from markupsafe import Markup
+
+from handlers import on
+from handlers.criteria.table_rules_view import NAMES, list_rule_entries
+from handlers.formatting import format_standard_points, format_with_code
+from handlers.i18n import Translator
+from handlers.layout import Entry, Layout
+from handlers.paging import select_page
+from handlers.scoring.periods.criteria_browser_view import describe_scoring
+from handlers.screen import Screen, button, compose, join_lines, to_plain_text
+from handlers.turn import Turn
+from models.criteria.rules.setting_origins import BALLOT, GRADES, HONOURS
+from models.criteria.rules.table import Item
+from models.shared.refusals import UnknownButton
+from models.voting.queries.criteria_changes import CriteriaChanges, find_voted_changes
+from models.voting.queries.motion import motion_for
+
+_CHANGES_SHOWN, _LINE_SHOWN, _NAME_SHOWN = 5, 200, 60
+_LONGEST_LINE = 600
+"""Characters, so that a page of changes fits one message."""
+_WORDED_SETTINGS = (GRADES, HONOURS, BALLOT)
+
+
+@on.show("criteria.changes")
+def show_criteria_changes(turn: Turn, motion_id: int, page: int = 0) -> Screen:
+    """List a page of all changes that a vote is about, and lead to the whole table."""
+    t, motion = turn.t, motion_for(turn.session, turn.me, motion_id)
+    changes = find_voted_changes(turn.session, motion.subject)
+    if changes is None:
+        raise UnknownButton
+    heading, *lines = list_criteria_changes(changes, t)
+    paging = select_page(lines, page, _CHANGES_SHOWN, "criteria.changes", motion_id)
+    entries = tuple(Entry(to_plain_text(line, _LONGEST_LINE)) for line in paging.rows)
+    rows = (
+        *paging.turning,
+        (button(t("📑 Read the table"), "criteria.read", changes.new.set_id, 0, 0),),
+        (button(t("◀️ Back"), "ballot.show", motion_id, role="back"),),
+    )
+    return compose(Layout(motion.title, body=heading, entries=entries), rows, route=paging.route)
+
+
+def summarize_criteria_changes(changes: CriteriaChanges, t: Translator) -> Markup:
+    """Name the version and its first changes, as many as fit a phone."""
+    heading, *lines = list_criteria_changes(changes, t)
+    more = len(lines) - _CHANGES_SHOWN
+    return join_lines(
+        heading,
+        *(f"• {to_plain_text(line, _LINE_SHOWN)}" for line in lines[:_CHANGES_SHOWN]),
+        more > 0 and t("Further changes: %(count)s.", count=more),
+    )
+
+
+def list_criteria_changes(changes: CriteriaChanges, t: Translator) -> list[Markup]:
+    """Return a sentence that names the version and its base, and then one for each change."""
+    new, old = changes.new, changes.old
+    params = {"number": new.version, "points": t.points(new.total)}
+    if new.set_id == old.set_id:
+        return [t("Version %(number)s, with %(points)s standard points.", **params)]
+    base = t("the table of %(year)s", year=changes.old_year)
+    if changes.old_year == new.table.year:
+        base = t("version %(number)s", number=old.version)
+    if changes.comparison.nothing:
+        return [t("Version %(number)s keeps %(base)s unchanged.", number=new.version, base=base)]
+    heading = t("Version %(number)s differs from %(base)s:", number=new.version, base=base)
+    return [heading, *_list_settings(changes, t), *_list_items(changes, t)]
+
+
+def _list_settings(changes: CriteriaChanges, t: Translator) -> Iterator[Markup]:
+    new, old, changed = changes.new, changes.old, changes.comparison.settings
+    rules = zip(
+        _WORDED_SETTINGS, list_rule_entries(old, t), list_rule_entries(new, t), strict=False
+    )
+    worded = set()
+    for key, before, after in rules:
+        if key in changed and before.note != after.note:
+            worded.add(key)
+            yield _word_change(t(NAMES[key]), before.note, after.note, t)
+    if old.total != new.total:
+        worded.add("scale")
+        totals = {"old": t.points(old.total), "new": t.points(new.total)}
+        yield t("The standard total: from %(old)s to %(new)s points.", **totals)
+    if changed - worded:
+        yield t("General information, grades or other lists are different.")
+
+
+def _list_items(changes: CriteriaChanges, t: Translator) -> Iterator[Markup]:
+    comparison, before = changes.comparison, changes.old.table.by_code
+    for item in changes.new.table.items:
+        if item.code not in before:
+            points, name = format_standard_points(item, t), format_with_code(item, t)
+            yield t("New item %(name)s (%(points)s points).", name=name, points=points)
+        elif item != before[item.code]:
+            yield from list(_compare_items(before[item.code], item, t)) or [
+                t("%(name)s: its evidence or other details change.", name=_name_item(item, t))
+            ]
+    for item in comparison.removed:
+        yield t("Item %(name)s is dropped.", name=format_with_code(item, t))
+    # New sums of the parts follow from their items, and need no sentence.
+    if comparison.regrouped and not (comparison.added or comparison.removed or comparison.revalued):
+        yield t("Groups, or the places of items in them, are different.")
+
+
+def _compare_items(old: Item, new: Item, t: Translator) -> Iterator[Markup]:
+    name = _name_item(new, t)
+    if old.name_vi != new.name_vi:
+        yield _word_change(t("Item %(code)s", code=new.code), old.name_vi, new.name_vi, t)
+    if old.max != new.max:
+        before, after = (format_standard_points(item, t) for item in (old, new))
+        yield t("%(name)s: from %(old)s to %(new)s points.", name=name, old=before, new=after)
+    old_rule, new_rule = (
+        describe_scoring(item, "", t) for item in (replace(old, max=new.max), new)
+    )
+    if old_rule != new_rule:
+        yield t("%(name)s is now scored so: %(rule)s", name=name, rule=new_rule.striptags())
+
+
+def _name_item(item: Item, t: Translator) -> str:
+    return to_plain_text(format_with_code(item, t), _NAME_SHOWN)
+
+
+def _word_change(name: str, old: str, new: str, t: Translator) -> Markup:
+    old, new = old or t("none"), new or t("none")
+    return t("%(name)s: “%(new)s” instead of “%(old)s”.", name=name, old=old, new=new)

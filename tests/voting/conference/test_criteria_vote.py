@@ -1,0 +1,158 @@
+"""A vote on next year's criteria adopts exactly the version that its ballot shows."""
+
+import pytest
+
+from models.criteria.actions import add_version, adopt_version, save_edit
+from models.criteria.tables import CriteriaSet, SetState
+from models.meetings.tables import Meeting, MeetingKind
+from models.next_year.queries import TableSource, plan_carry_over
+from models.voting.actions import witnessing
+from models.voting.actions.opening import repeat_motion
+from models.voting.actions.show_of_hands import enter_remaining_hands
+from models.voting.queries.criteria_changes import VOTED_SET
+from models.voting.queries.voted_criteria import CriteriaApproval, find_criteria_approval
+from models.voting.queries.witnessing import choose_to_witness, hash_hand_lists, list_hand_lists
+from models.voting.rules.motion import MotionKind, VotingForm
+from tests.criteria.rules.criteria_tables import sample_document
+from tests.late_starter.late_starter_helpers import read_word
+from tests.meetings.meetings import living
+from tests.record.record_helpers import checked
+from tests.voting.conference.chairing import Hall
+from tests.voting.corrections.repair_helpers import NO, YES, confirm_from_home, join_deputy
+from tests.voting.room import Room
+from tests.voting.sessions import SessionDriver
+
+
+def make_table(title):
+    return sample_document() | {"year": 2027, "title_vi": title}
+
+
+def list_versions(stage):
+    return sorted(stage.rows(CriteriaSet, year=2027), key=lambda row: row.version)
+
+
+def list_states(stage):
+    return [row.state.value for row in list_versions(stage)]
+
+
+def open_vote(votes):
+    motion_id = votes.add(MotionKind.DOCUMENT, VotingForm.OPEN, subject={"criteria": 2027})
+    votes.open(motion_id)
+    return motion_id
+
+
+def edit_newest(votes):
+    row = list_versions(votes.stage)[-1]
+    return votes.by(lambda *args: save_edit(*args).id, row.id, row.stamp, make_table("Bảng sửa"))
+
+
+async def test_the_chair_edits_a_row_and_the_meeting_adopts_it(stage):
+    member = await stage.joins("Hải quan")
+    hall = Hall(stage, await stage.head(), everybody_joins=False)
+    kind = {"kind": MeetingKind.PREPARATORY}
+    stage.do(lambda session: session.get_one(Meeting, hall.meeting.id).sqlmodel_update(kind))
+    await hall.arrive()
+    await hall.follow("Có mặt đủ 8")
+    await hall.tap("Bỏ qua bước")
+    assert "Giữ nguyên bảng tiêu chí năm 2026" in hall.text
+
+    await hall.tap("Sửa bảng tiêu chí")
+    await hall.phone.send("I.1.1")
+    await hall.tap("Sửa điểm")
+    await hall.phone.send("17")
+    await hall.follow("Sửa xong")
+    assert "thành 17 điểm" in hall.text
+    await hall.follow("Biểu quyết thông qua")
+    await member.tap_data(f"ballot.show:{hall.open_motions[0].id}")
+    assert "thành 17 điểm" in living(member)
+    await member.tap("Xem tiêu chí")
+    await member.tap("Đọc bảng")
+    assert "17" in living(member)
+
+    await hall.follow("giơ tay đồng ý", "Kiểm phiếu", "Mời xác nhận")
+    assert list_states(stage) == ["draft"]
+    await stage.later(seconds=2)
+    await member.tap("Đúng")
+    await stage.later(seconds=2)
+    assert list_states(stage) == ["adopted"]
+    await hall.follow("Bế mạc")
+    minutes = next(read_word(x) for name, x in hall.phone.files if name.endswith(".docx"))
+    assert "Bản 1 sửa đổi so với bảng năm 2026" in minutes
+    assert "thành 17 điểm" in minutes
+    assert "tiêu chí và quy chế" not in minutes
+    assert "CHÚ Ý" not in checked(stage)
+
+
+@pytest.mark.parametrize(("marks", "state"), [(YES, "adopted"), (NO, "draft")])
+def test_an_edit_during_the_vote_is_another_version(either_stage, marks, state):
+    votes = SessionDriver(either_stage)
+    motion_id = open_vote(votes)
+    (voted,) = list_versions(either_stage)
+    edit_newest(votes)
+    votes.cast_all(motion_id, *marks)
+    votes.close_early(motion_id)
+
+    assert list_states(either_stage) == [state, "draft"]
+    assert list_versions(either_stage)[0].content == voted.content
+
+
+def test_a_rejected_table_does_not_begin_the_year(stage):
+    votes = SessionDriver(stage)
+    motion_id = open_vote(votes)
+    votes.cast_all(motion_id, *NO)
+    votes.close_early(motion_id)
+
+    plan = stage.do(lambda session: plan_carry_over(session, 1, 2027, stage.clock()))
+    assert plan.source is TableSource.EARLIER
+
+
+def test_the_vote_prevails_over_a_table_adopted_meanwhile(stage):
+    votes, now = SessionDriver(stage), stage.clock()
+    motion_id = open_vote(votes)
+    other = make_table("Bảng khác")
+    stage.do(lambda session: adopt_version(session, add_version(session, 1, other, now), now))
+    votes.cast_all(motion_id, *YES)
+    votes.close_early(motion_id)
+
+    voted, _, last = list_versions(stage)
+    assert (last.state, last.content) == (SetState.ADOPTED, voted.content)
+    approval = stage.do(lambda session: find_criteria_approval(session, last))
+    assert approval is CriteriaApproval.PASSED
+
+
+async def test_annulled_hands_adopt_nothing_and_the_repetition_takes_the_new_draft(stage):
+    await stage.head()
+    await stage.joins("Kho bạc")
+    room = Room(stage)
+    motion_id = open_vote(room)
+    room.by(enter_remaining_hands, motion_id, ["yes"])
+    room.count_or_ask(motion_id)
+    room.by(witnessing.ask_to_confirm_results, room.id)
+
+    def deny(session, me, now):
+        lists = choose_to_witness(list_hand_lists(session, room.id, now), me)
+        witnessing.deny_hands(session, me, room.id, hash_hand_lists(lists), motion_id, now)
+
+    room.by(deny, who="Kho bạc")
+    assert list_states(stage) == ["draft"]
+    edited, again = edit_newest(room), room.by(repeat_motion, motion_id)
+    room.open(again)
+    assert room.motion(again).subject[VOTED_SET] == edited
+    assert room.by(repeat_motion, motion_id) == again
+
+
+async def test_a_later_change_is_not_called_adopted(stage):
+    head, deputy = await stage.head(), await join_deputy(stage)
+    votes = SessionDriver(stage)
+    motion_id = open_vote(votes)
+    votes.cast_all(motion_id, *YES)
+    votes.close_early(motion_id)
+
+    await head.tap_data(f"criteria.adopt:{edit_newest(votes)}")
+    await confirm_from_home(deputy)
+    await stage.later(seconds=2)
+    await head.tap_data("criteria.show:1:2027")
+
+    assert list_states(stage) == ["retired", "adopted"]
+    assert "Bản 2: áp dụng từ" in living(head)
+    assert any("chưa được các đơn vị biểu quyết thông qua" in text for text in deputy.texts)
