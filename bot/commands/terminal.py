@@ -3,6 +3,7 @@
 The help must appear at once, so the product is imported only when a command needs it.
 """
 
+import sys
 from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager, suppress
 from pathlib import Path
@@ -31,11 +32,16 @@ out = Console()
 err = Console(stderr=True)
 
 
+def choose_language() -> str:
+    """Return LANGUAGE, or else Vietnamese; in a pipe English, whose lines scripts may parse."""
+    return read_raw_setting("LANGUAGE") or ("vi" if sys.stdout.isatty() else "en")
+
+
 def get_translator() -> "Translator":
-    """Return the translator for LANGUAGE, or for English if it is not set."""
+    """Return the translator for the language of the command line."""
     from handlers.i18n import translator as of
 
-    return of(read_raw_setting("LANGUAGE") or "en")
+    return of(choose_language())
 
 
 def load_config_or_exit(*, storage_only: bool = False) -> "Config":

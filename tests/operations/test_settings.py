@@ -11,6 +11,7 @@ from unittest.mock import AsyncMock
 import pytest
 
 from bot.clock import system_clock
+from bot.commands.terminal import get_translator
 from bot.config import ConfigError, load_config
 from bot.installation_folder import read_raw_setting
 from bot.system.signals import listen_for_stop
@@ -28,6 +29,17 @@ def test_env_is_read_as_notepad_and_powershell_write_it(tmp_path, encoding):
     assert (config.language, config.smtp_sender) == ("vi", "Thi đua <thidua@example.vn>")
     assert read_raw_setting("LANGUAGE") == "VI"
     assert "không có tệp" in run("restore", "nothing.tar").stderr
+
+
+@pytest.mark.parametrize(
+    ("setting", "is_terminal", "language"),
+    [("", True, "vi"), ("", False, "en"), ("en", True, "en")],
+)
+def test_a_terminal_gets_the_default_language(monkeypatch, setting, is_terminal, language):
+    monkeypatch.setenv("LANGUAGE", setting)
+    monkeypatch.setattr(sys.stdout, "isatty", lambda: is_terminal)
+
+    assert get_translator().locale == language
 
 
 def test_env_in_an_old_code_page_is_refused_in_a_line(tmp_path):
