@@ -7,7 +7,6 @@ from xdist.scheduler import LoadFileScheduling
 LONGEST_FIRST = (
     "test_crawl.py",
     "test_two_years.py",
-    "test_style.py",
     "test_late_starter.py",
     "test_explorer.py",
     "test_outages.py",

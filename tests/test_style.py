@@ -1,4 +1,4 @@
-"""The linters as tests: one command runs everything, and there is no second list to forget."""
+"""The quick linters as tests. `make lint` adds the type checker, which takes a minute."""
 
 import subprocess
 import sys
@@ -15,10 +15,9 @@ BIN = Path(sys.executable).parent
     [
         ["ruff", "check", "."],
         ["ruff", "format", "--check", "."],
-        ["mypy"],
         ["lint-imports"],
     ],
-    ids=["rules", "format", "types", "contracts"],
+    ids=["rules", "format", "contracts"],
 )
 def test_the_code_is_in_style(command):
     result = subprocess.run(

@@ -24,7 +24,7 @@ jobs:
       matrix:
         include:
           - part: quick
-            target: test
+            target: lint test
           - part: newcomers
             target: test-slow SUBJECT=newcomer
           - part: page
