@@ -18,7 +18,7 @@ define THIDUA
 exec '$(abspath $(BIN)/python)' -P -c 'import sys
 sys.path.insert(0, "$(CURDIR)")
 sys.argv[0] = "thidua"
-from bot.__main__ import main
+from bot.launcher import main
 main()' "$$@"
 endef
 export THIDUA
@@ -53,7 +53,7 @@ run: $(BIN)/thidua ## the bot itself: the page, and Telegram if .env has a TELEG
 
 install: $(BIN)/thidua ## the command line alone: .venv/bin/thidua
 
-test: $(VENV)/.dev ## style, types, contracts, rules and one whole journey (SUBJECT=voting)
+test: $(VENV)/.dev ## style, contracts, rules and one whole journey (SUBJECT=voting)
 	$(PYTEST) --tier=quick
 	@echo "That was the quick tier. make test-all adds PostgreSQL, browsers, crashes and the rest; SUBJECT=voting narrows either."
 
@@ -85,8 +85,9 @@ bench: $(VENV)/.dev ## measure, on SQLite and PostgreSQL, beside a minimal aioht
 screenshots: $(VENV)/.dev ## make the pictures of the guides and the docs anew (needs Chromium)
 	$(BIN)/python -m tests.page.picture
 
-lint: $(VENV)/.dev ## style, types and contracts alone
+lint: $(VENV)/.dev ## style, types and contracts
 	$(BIN)/python -m pytest -q tests/test_style.py
+	$(BIN)/mypy
 
 words: $(VENV)/.dev ## collect the messages of the code into the catalogues
 	$(BIN)/python -m tests.words

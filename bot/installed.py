@@ -8,8 +8,16 @@ import sys
 from pathlib import Path
 
 
+def launch() -> None:
+    """Run `thidua`, with the program's packages first on the import path."""
+    sys.path.insert(0, str(Path(__file__).parent))
+    from bot.launcher import main as run
+
+    run()
+
+
 def main() -> None:
-    """Run the command line, with the program's packages first on the import path."""
+    """Run the command line inside a script, which keeps the old names of released versions."""
     sys.path.insert(0, str(Path(__file__).parent))
     from bot.__main__ import main as run
 

@@ -98,6 +98,14 @@ def test_a_view_changes_nothing():
     assert not acting
 
 
+def test_a_migration_imports_nothing_of_todays_program():
+    migrations = list((ROOT / "models/migrations/versions").glob("0*.py"))
+    ours = re.compile(r"^\s*(?:from|import) (?:bot|handlers|models)\b", re.MULTILINE)
+
+    assert migrations
+    assert [path.name for path in migrations if ours.search(path.read_text("utf-8"))] == []
+
+
 def test_handlers_and_models_have_no_async_code():
     waiting = [
         str(path)

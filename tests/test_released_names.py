@@ -20,6 +20,7 @@ from handlers.turn import Turn
 from models import released
 from models.meetings.queries.rollcall import Stay
 from models.people.access import draft_key
+from models.shared import topic_names
 
 ROOT = Path(__file__).parent.parent
 NAMES = released.NAMES.read_text("utf-8").splitlines()
@@ -330,3 +331,8 @@ def test_config_reads_the_env_file_of_the_working_folder(tmp_path, monkeypatch):
     monkeypatch.delenv("DATABASE_URL", raising=False)
 
     assert Config().database_url == "sqlite:///mine.db"
+
+
+def test_a_released_topic_of_a_cluster_leads_to_the_clusters_own():
+    assert topic_names.people_topic(7) == topic_names.dossier_topic(7, 2026) == "cluster:7"
+    assert topic_names.agenda_topic(session_id=3) == "session:3"

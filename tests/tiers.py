@@ -11,7 +11,7 @@ import pytest
 
 TESTS = Path(__file__).parent
 QUICK = {
-    ".": "architecture catalogs docs released_names style tiers",
+    ".": "architecture catalogs docs style tiers",
     "*/rules": "*",
     "criteria/rules/transcript": "*",
     "shared": "*",

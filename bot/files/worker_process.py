@@ -1,6 +1,6 @@
 """The worker process: runs one parsing job after another, within limits of time and memory.
 
-Jobs and results are pickles on standard input and output; `workers.py` is the other end. The
+Jobs and results are pickles on standard input and output; `worker_pool.py` is the other end. The
 process contains a parser that runs away or crashes. It is not a security sandbox.
 """
 

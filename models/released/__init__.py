@@ -1,7 +1,10 @@
 """Keep the modules and names of released versions importable for scripts.
 
-Our own code uses no old name, so `aliases.txt` is read only when an import or an attribute
-is missing. After moving or renaming something that was released, add a row there, in sorted order:
+Importing one of our packages installs an import hook for that. Our own code uses no old name, so
+`thidua`, its workers and the tests remove the hook before they import anything else.
+
+`aliases.txt` is read only when an import or an attribute is missing. After moving or renaming
+something that was released, add a row there, in sorted order:
 
     old.module -> new.module other.module    where the module's missing names are looked for
     module:old -> new                        a renamed name
@@ -292,7 +295,22 @@ class _AliasLoader(SourceFileLoader):
         vars(module).setdefault("__getattr__", partial(find_released, self.name))
 
 
+_OLD_MODULES = _OldModuleLoader()
+
+
 def keep_released_names() -> None:
     """Make the old names importable; call it once, when the package is imported."""
     sys.meta_path.insert(0, _AliasLoader)
-    sys.meta_path.append(_OldModuleLoader())
+    sys.meta_path.append(_OLD_MODULES)
+
+
+def has_import_hook() -> bool:
+    """Say whether this process offers the old names."""
+    return _OLD_MODULES in sys.meta_path
+
+
+def remove_import_hook() -> None:
+    """Let every module that is imported from now on be just what its source says."""
+    if has_import_hook():
+        sys.meta_path.remove(_AliasLoader)
+        sys.meta_path.remove(_OLD_MODULES)

@@ -1,6 +1,6 @@
 """Prepares databases with the code and the schema of the checkout on PYTHONPATH.
 
-Everything that it imports is that checkout's, so it may use only what released versions have, too.
+Everything that it imports is that checkout's, so it may use only what the last release has, too.
 """
 
 import pickle
@@ -15,24 +15,24 @@ from pathlib import Path
 from types import SimpleNamespace
 from unittest.mock import patch
 
-from bot.files.imports import import_cluster, import_criteria
-from bot.playground.state import World
-from bot.sealing import KeyStore
-from models.shared.days import end_of_day, local_date
-from models.shared.post import Letter, LetterState, Mark
-from models.voting.actions.hands import enter_remaining_hands
 from sqlalchemy import delete, update
 from sqlmodel import select
 
+from bot.ballot_key_store import KeyStore
 from bot.clock import MovableClock, system_clock
 from bot.database import Database
+from bot.files.import_export import import_cluster, import_criteria
 from bot.files.store import Store
+from bot.playground.telegram.state import World
 from models.people import access
-from models.people.actions import devices
+from models.people.actions.signing_in import devices
 from models.people.tables import PAGE_NUMBERS, Account, Cluster
 from models.scoring.actions.period import open_period
 from models.scoring.tables import PeriodCode, Sheet
-from models.voting.rules.motion import YES, Form
+from models.shared.dates import end_of_day, local_date
+from models.shared.messaging_tables import Letter, LetterState, Mark
+from models.voting.actions.show_of_hands import enter_remaining_hands
+from models.voting.rules.motion import YES, VotingForm
 from models.voting.tables import OpenVote
 from tests.bench.clusters import fill, read_sample, roster
 from tests.bench.turns import Desk
@@ -51,7 +51,7 @@ def migrate(url):
 
 def import_program():
     """Leave the bytecode of what a start imports, as an installation has it."""
-    for module in ("bot.commands.cli", "bot.serve", "bot.demo.program"):
+    for module in ("bot.commands.cli", "bot.serve", "bot.demo.free_exploration"):
         import_module(module)
     compile_dir(Path(import_module("bot").__file__).parent, quiet=1)
 
@@ -85,7 +85,7 @@ def open_sheets(url, count, table=None, first=1):
         import_criteria(session, f"cum-{number}", table, now, adopted=True)
         cluster_id = session.exec(select(Cluster.id).where(Cluster.code == f"cum-{number}")).one()
         people = leaders(session, cluster_id)
-        head = access.actor_of(session, people[0][0], today)
+        head = access.load_person_as_actor(session, people[0][0], today)
         open_period(session, head, cluster_id, today.year, PeriodCode.YEAR_END, due, 10, now)
         for person_id, unit_id in people:
             user_id, token = PAGE_NUMBERS + 8 * person_id, f"token-{person_id}"
@@ -137,7 +137,7 @@ def open_named_votes(url, size, count):
     stage, names = make_stage(url), [f"Đơn vị {number:04}" for number in range(size)]
     with closing(stage.database), patch.object(assembly, "NAMES", names):
         room = ChatAssembly(stage, size)
-        motion_ids = [room.add(form=Form.OPEN) for _ in range(count)]
+        motion_ids = [room.add(form=VotingForm.OPEN) for _ in range(count)]
         room.open(*motion_ids)
         head = stage.do(lambda session: room.actor(session, room.head))
     return FIRST_USER + head.person_id, motion_ids
@@ -164,7 +164,7 @@ def enter_all_hands(url, chat, motion_id, size):
     desk, now = open_desk(url, chat), system_clock()
 
     def try_action(session):
-        me = access.actor(session, chat, local_date(now))
+        me = access.find_actor(session, chat, local_date(now))
         trial = session.begin_nested()
 
         def enter():
@@ -186,18 +186,19 @@ def enter_all_hands(url, chat, motion_id, size):
 
 def play_demo(url, folder):
     """Fill a database with the demo; return its time, and the chats with the heaviest homes."""
-    from bot.demo import cast, program  # takes seconds, and no other part needs it
+    from bot.demo import free_exploration as demo  # takes seconds, and no other part needs it
+    from bot.demo import personas
 
     files, keys = Store(Path(folder, "files")), KeyStore(Path(folder, "keys"))
     with closing(Database(url, durable=False)) as database:
-        people = program.prepare(database, files, keys, World(MovableClock()), program.BEGINS)
+        people = demo.prepare_demo(database, files, keys, World(MovableClock()), demo.BEGINS)
     readers = {
-        "head during scoring": people.who(cast.CLUSTER, "Cục Thuế"),
-        "member during scoring": people.who(cast.CLUSTER, "Cục Hải quan"),
-        "head during a vote": people.who(cast.PROVINCES, "Quảng Ninh"),
-        "member during a vote": people.who(cast.PROVINCES, "Ninh Bình"),
+        "head during scoring": people.who(personas.CLUSTER, "Cục Thuế"),
+        "member during scoring": people.who(personas.CLUSTER, "Cục Hải quan"),
+        "head during a vote": people.who(personas.PROVINCES, "Quảng Ninh"),
+        "member during a vote": people.who(personas.PROVINCES, "Ninh Bình"),
     }
-    return program.BEGINS, {name: reader.user_id for name, reader in readers.items()}
+    return demo.BEGINS, {name: reader.user_id for name, reader in readers.items()}
 
 
 def press_home(url, chat, now, times):

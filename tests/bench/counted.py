@@ -4,10 +4,9 @@ Transaction control is left out, as in the tests that count statements.
 """
 
 import os
+import runpy
 
 from sqlalchemy import Engine, event
-
-from bot.__main__ import main
 
 CONTROL = ("BEGIN", "SAVEPOINT", "RELEASE", "ROLLBACK")
 
@@ -23,4 +22,4 @@ def count_statements(path):
 
 if __name__ == "__main__":
     count_statements(os.environ["STATEMENTS_FILE"])
-    main()
+    runpy.run_module("bot", run_name="__main__", alter_sys=True)

@@ -17,7 +17,7 @@ from handlers.scoring.papers.score_picture import (
 from handlers.scoring.papers.score_table_words import format_maximum_points
 from handlers.scoring.papers.sheet_paper import build_sheet_pdf
 from handlers.scoring.papers.sheet_picture import render_sheet_picture
-from handlers.scoring.score_table import ranking_view
+from handlers.scoring.score_table import ranking_view, unit_result_view
 from handlers.scoring.score_workbook.book import build_score_workbook
 from models.criteria.rules.points import HeldBack
 from models.criteria.rules.settings import Layer
@@ -367,5 +367,5 @@ def test_a_grade_lower_than_the_total_says_why_on_the_screen_and_on_paper():
     why = "vì Phần III đạt 68,4%, cần 85% mỗi phần để được HTXSNV"
 
     assert why in ranking_view.render_table(table, 0, (), VI).text
-    assert why in ranking_view.render_unit(table, table.rows[0], 0, (), VI).text
+    assert why in unit_result_view.render_unit(table, table.rows[0], 0, (), VI).text
     assert any(why in note for note in build_score_paper_data(table, VI, NOW)["notes"])

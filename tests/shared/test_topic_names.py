@@ -25,8 +25,3 @@ def test_ids_are_listed_in_order_and_other_topics_are_left_out():
     topics = ["sheet:12", "", "year:1:2026", "sheet:0", "cross-task:4", "sheet:3"]
 
     assert list_topic_ids(topics, sheet_topic) == [12, 0, 3]
-
-
-def test_a_released_topic_of_a_cluster_leads_to_the_clusters_own():
-    assert topic_names.people_topic(7) == topic_names.dossier_topic(7, 2026) == "cluster:7"
-    assert topic_names.agenda_topic(session_id=3) == "session:3"

@@ -4,12 +4,12 @@ Revision: 0057, after 0056
 """
 
 import json
+import re
+import unicodedata
+from hashlib import sha256
 
 import sqlalchemy as sa
 from alembic import op
-
-from models.voting.rules.honour_plan import read_honour_from_title
-from models.voting.rules.honours import bare_name
 
 
 revision = '0057'
@@ -83,7 +83,7 @@ def _propose_passed_votes(connection) -> None:
         units = json.loads(agreed.content)["units"] if agreed else []
         connection.execute(_INSERT, {
             "cluster_id": cluster_id, "year": year, "period_id": agreed.id if agreed else None,
-            "unit_id": unit_id, "code": code, "vi": bare_name(vi)[:300], "en": bare_name(en)[:300],
+            "unit_id": unit_id, "code": code, "vi": _strip_prefix(vi)[:300], "en": _strip_prefix(en)[:300],
             "rank": next((unit["rank"] for unit in units if unit["unit"] == unit_id), None),
             "motion_id": motion.id, "by": motion.made_by, "at": motion.closed_at,
         })
@@ -101,13 +101,35 @@ def _read_outcomes(motion):
 
 def _find_honour(connection, motion):
     """Return the code and both names of a motion's honour: from a table, else from its title."""
-    code, titled = motion.subject.get("honour"), read_honour_from_title(motion.title)
+    code = motion.subject.get("honour")
     tables = connection.execute(_TABLES, {"cluster_id": motion.cluster_id, "year": motion.year})
     for content in tables.scalars().all():
         for honour in json.loads(content).get("honours") or ():
             if honour["code"] == code:
                 return code, honour["vi"], honour.get("en") or honour["vi"]
-    return code or titled.code, titled.vi, titled.en
+    named = _IN_TITLE.search(motion.title)
+    name = _strip_prefix(named[0]) if named else "Khen thưởng"
+    return code or _make_code(name), name, name if named else "a commendation"
+
+
+# The rules for names and codes as they were at this revision, so that its result never changes.
+_IN_TITLE = re.compile(
+    r"(?:cờ|bằng khen|giấy khen|danh hiệu|huân chương)\b.*?(?= cho | đối với |\.?$)", re.IGNORECASE
+)
+_PREFIX = re.compile(r"^\s*(?:đề nghị tặng(?: thưởng)?|propose)\s+", re.IGNORECASE)
+
+
+def _strip_prefix(name):
+    bare = _PREFIX.sub("", name)
+    return bare[:1].upper() + bare[1:]
+
+
+def _make_code(name):
+    apart = unicodedata.normalize("NFD", unicodedata.normalize("NFC", name).lower())
+    bare = "".join(character for character in apart if unicodedata.category(character) != "Mn")
+    folded = unicodedata.normalize("NFC", " ".join(bare.replace("đ", "d").split()))
+    prefix = "CTD" if "cờ" in name.lower().split() else "KT"
+    return f"{prefix}_{sha256(folded.encode()).hexdigest()[:8].upper()}"
 
 
 def downgrade() -> None:
