@@ -41,7 +41,7 @@ def _read_dossier(turn: Turn, cluster_id: int, year: int) -> DossierState:
 
 def load_dossier(turn: Turn, cluster_id: int, year: int) -> DossierState:
     """Return the dossier for its head to work on; one sent without being stored is stored first."""
-    access.require(access.extend_head_rights_to_year(turn.me, year), cluster_id, Right.RUN)
+    access.require(turn.me, cluster_id, Right.RUN, year)
     files.store_missing_sent_edition(turn, cluster_id, year)
     return _read_dossier(turn, cluster_id, year)
 
@@ -58,7 +58,10 @@ def show_dossier(turn: Turn, cluster_id: int, year: int) -> Screen:
     dossier = _read_dossier(turn, cluster_id, year)
     if dossier.may_run and not dossier.sent_on:
         return view.render_draft(_check_progress(turn, dossier), turn.today, turn.t)
-    is_head, handover = access.may(turn.me, cluster_id, Right.RUN), _offer_handover(turn, dossier)
+    is_head, handover = (
+        access.may(turn.me, cluster_id, Right.RUN, year),
+        _offer_handover(turn, dossier),
+    )
     differences = list_differences(turn.session, cluster_id, year) if dossier.sent_on else ()
     return view.render_dossier(dossier, turn.t, handover, is_head=is_head, differences=differences)
 

@@ -58,7 +58,7 @@ class DossierProgress:
     needs_new_vote: bool
     """The table was changed after the vote on it."""
     is_in_office: bool
-    """The reader is the head today; an outgoing one opens no period, meeting or vote."""
+    """The reader is the head today; an outgoing one opens no period."""
     is_downloaded: bool
     open_session: int | None
     """A session whose count minutes wait for a vote that is still open."""

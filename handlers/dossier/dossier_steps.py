@@ -44,7 +44,7 @@ def offer_next_dossier_task(progress: DossierProgress, today: date, t: Translato
     # Count minutes are stored when they are numbered, so the details come before their number.
     numbering = repairs.pop(PaperKind.COUNT)
     minutes = progress.dossier.paper(PaperKind.MINUTES)
-    if minutes.drafted and progress.is_in_office and not progress.needs_new_vote:
+    if minutes.drafted and not progress.needs_new_vote:
         repairs = {
             PaperKind.MINUTES: repairs[PaperKind.MINUTES],
             **repairs,
@@ -53,7 +53,7 @@ def offer_next_dossier_task(progress: DossierProgress, today: date, t: Translato
 
 
 def _offer_open_revote(progress: DossierProgress, t: Translator) -> Button | None:
-    if not (progress.open_revote and progress.is_in_office):
+    if not progress.open_revote:
         return None
     return button(t("🗳 Finish the open vote"), "voting.show", progress.open_revote)
 
@@ -99,18 +99,16 @@ def _offer_table(progress: DossierProgress, t: Translator) -> Button:
         return button(t("📊 Progress board"), "board.show", period_id)
     if not stage.is_fixed:
         return button(t("🏆 Agree on the score table"), "agreeing.next", period_id)
-    if progress.is_in_office:
-        again = button(t("🗳 Vote on the table again"), "agreeing.revote", period_id)
-        return _offer_open_revote(progress, t) or again
-    return button(t("🏆 Score table"), "ranking.show", period_id, 0)
+    again = button(t("🗳 Vote on the table again"), "agreeing.revote", period_id)
+    return _offer_open_revote(progress, t) or again
 
 
 def _offer_meeting(progress: DossierProgress, today: date, t: Translator) -> Button:
     dossier = progress.dossier
     held = dossier.paper(PaperKind.MINUTES).refs
-    if progress.is_in_office and held:
+    if held:
         return button(t("🤝 Go on with the conference"), "chair.show", held[0])
-    if progress.is_in_office and dossier.year == review_year(today):
+    if dossier.year == review_year(today):
         label = t("🤝 Hold the year-end conference")
         return button(label, "chair.new", dossier.cluster_id, MeetingKind.YEAR_END.value)
     return _offer_upload(progress, PaperKind.MINUTES, t("📎 Enclose the meeting's minutes"))

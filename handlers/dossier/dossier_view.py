@@ -125,7 +125,7 @@ def render_draft(progress: DossierProgress, today: date, t: Translator) -> Scree
     links = (
         button(t("📦 Download (ZIP)"), "dossier.download", *key),
         _offer_editing(progress, main, t),
-        _offer_names(progress, t),
+        offer_name_correction(progress.dossier.cluster_id, t),
         button(t("🏅 Proposals for honours"), "honours.show", *key),
         button(t("📨 The dossier has been sent"), "honours.sending", *key),
     )
@@ -146,10 +146,6 @@ def _offer_editing(progress: DossierProgress, main: Button, t: Translator) -> Bu
         return None
     key = (progress.dossier.cluster_id, progress.dossier.year)
     return button(t("✏️ Place, numbers, conclusion"), "dossier.details", *key, YEAR_END, 1)
-
-
-def _offer_names(progress: DossierProgress, t: Translator) -> Button | None:
-    return offer_name_correction(progress.dossier.cluster_id, t) if progress.is_in_office else None
 
 
 def _count_ready(progress: DossierProgress, t: Translator) -> Markup:
@@ -184,7 +180,7 @@ def _compose_papers(
 
 
 def _warn_of_doubtful_honours(progress: DossierProgress, t: Translator) -> tuple[Entry, ...]:
-    may_vote_again = progress.is_in_office and not (progress.needs_new_vote or progress.open_revote)
+    may_vote_again = not (progress.needs_new_vote or progress.open_revote)
     return describe_doubtful_honours(progress.doubtful_honours, t, may_vote_again=may_vote_again)
 
 
@@ -266,7 +262,7 @@ def render_paper(progress: DossierProgress, kind: PaperKind, today: date, t: Tra
     is_cited_bare = (
         kind is PaperKind.SUBMISSION and progress.bare_decrees and not check.paper.sha256
     )
-    if is_cited_bare and progress.is_in_office:
+    if is_cited_bare:
         buttons.append(button(t("✏️ Change the legal basis"), "basis.show", *key))
     if kind is PaperKind.REPORT and progress.late_units:
         buttons.append(button(t("👥 Reports of the units"), "report.list", *key, YEAR_END))
@@ -454,7 +450,13 @@ def render_correction(progress: DossierProgress, t: Translator, today: date) -> 
         difference.kind.is_name for difference in progress.differences
     )
     leave = button(t("No correction is needed"), "dossier.spelt", *key) if is_spelling else None
-    links = (download, _offer_editing(progress, main, t), _offer_names(progress, t), send, leave)
+    links = (
+        download,
+        _offer_editing(progress, main, t),
+        offer_name_correction(progress.dossier.cluster_id, t),
+        send,
+        leave,
+    )
     rows = _arrange_buttons(main, links, _offer_back(dossier, t))
     return _compose_papers(progress, layout, rows, t, route=pack("dossier.correct", *key))
 

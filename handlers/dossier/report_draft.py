@@ -35,7 +35,7 @@ _NUMBERS = {
 
 def load_half_year_review(turn: Turn, cluster_id: int, year: int, code: str) -> Half:
     """Return the review that a button names, for the head of its year."""
-    access.require(access.extend_head_rights_to_year(turn.me, year), cluster_id, Right.RUN)
+    access.require(turn.me, cluster_id, Right.RUN, year)
     is_known = abs(year - turn.today.year) <= 1 or dossiers_sent(turn.session, cluster_id, [year])
     if code not in _NUMBERS or not is_known:
         raise UnknownButton

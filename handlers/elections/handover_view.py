@@ -76,6 +76,9 @@ def render_handover(
             _offer_tick(handover, number, line, t) if may_tick else _describe_line(number, line, t)
             for number, line in enumerate(handover.lines, 1)
         ),
+        footnote=t("What is unfinished of the year passes to the new head with the handover.")
+        if may_tick
+        else "",
     )
     main = _find_main_button(handover, t) or onward
     record, home = list_record_and_home_buttons(handover, t)

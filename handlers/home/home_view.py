@@ -123,8 +123,7 @@ def _has_lately_agreed(situation: Situation) -> bool:
     period = situation.period
     if not (period and period.stage.is_fixed and period.locked_at):
         return False
-    leads = situation.is_head or situation.seat.finishes == period.year
-    return leads and situation.now - period.locked_at < RECENT
+    return situation.leads(period.year) and situation.now - period.locked_at < RECENT
 
 
 def _list_other_tasks(situation: Situation, tasks: Sequence[Task], room: int) -> list[Button]:
@@ -164,7 +163,7 @@ def _list_tasks(situation: Situation, news: Task | None) -> Iterator[Task]:
     yield from list_hall_tasks(situation)
     yield from corrections.own
     yield from list_consent_requests(situation)
-    if situation.is_head:
+    if situation.is_head or (situation.seat.finishes and situation.leads(situation.calendar.year)):
         yield from list_head_tasks(situation)
     yield from list_unit_tasks(situation)
     yield from corrections.awaited

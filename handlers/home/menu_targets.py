@@ -62,7 +62,7 @@ def open_results_section(turn: Turn) -> Screen:
     seat = turn.seat
     for period in list_cluster_periods(turn.session, seat.cluster_id):
         if period.stage.is_open or (
-            period.stage is Stage.APPRAISAL and has_right(seat, Right.SEE_POINTS)
+            period.stage is Stage.APPRAISAL and has_right(seat, Right.SEE_POINTS, period.year)
         ):
             return ranking.show_table(turn, period.id)
     t = turn.t

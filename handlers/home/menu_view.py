@@ -188,7 +188,7 @@ def _list_meeting_buttons(menu: MenuFacts, t: Translator) -> list[Button]:
     return [
         button(t("🤝 Meetings"), "meeting.list", menu.cluster_id),
         button(t("🗳 Votes and results"), "agenda.list", menu.cluster_id),
-        _offer_dossier(menu, t) if has_right(menu.seat, Right.RUN) else honours,
+        _offer_dossier(menu, t) if has_right(menu.seat, Right.RUN, menu.year) else honours,
         button(t("🤝 Handover"), "handover.show", menu.cluster_id, menu.year),
     ]
 
@@ -229,11 +229,11 @@ def _has_mid_year_review(menu: MenuFacts, papers: Papers) -> bool:
 
 def _list_paper_buttons(menu: MenuFacts, papers: Papers, t: Translator) -> list[Button]:
     buttons = []
-    if has_right(menu.seat, Right.RUN) and menu.year not in {
+    if has_right(menu.seat, Right.RUN, menu.year) and menu.year not in {
         year for year, _, _ in papers.dossiers
     }:
         buttons.append(_offer_dossier(menu, t))
-    if has_right(menu.seat, Right.RUN) and _has_mid_year_review(menu, papers):
+    if has_right(menu.seat, Right.RUN, menu.year) and _has_mid_year_review(menu, papers):
         label = t("📝 The cluster's mid-year report %(year)s", year=menu.year)
         code = PeriodCode.MID_YEAR.value
         buttons.append(button(label, "report.review", menu.cluster_id, menu.year, code))
@@ -288,7 +288,7 @@ def _list_paper_buttons(menu: MenuFacts, papers: Papers, t: Translator) -> list[
     if papers.planned:
         buttons.append(button(t("📄 The year's plan as a file"), "basis.plan", menu.cluster_id))
         buttons.append(button(t("🗓 Calendar as a file"), "calendar.file", menu.cluster_id))
-    if has_right(menu.seat, Right.RUN):
+    if has_right(menu.seat, Right.RUN, menu.year):
         buttons.append(button(t("📑 Criteria table as a file"), "criteria.file", menu.cluster_id))
     return buttons
 

@@ -25,7 +25,7 @@ from models.scoring.tables import Period, PeriodCode, SheetState
 from models.shared.duties import Duty, DutyKind
 from models.year.queries.calendar import StepState, YearCalendar, build_calendar, find_year_at_hand
 from models.year.queries.calendar_rows import YearRecords
-from models.year.rules.steps import USUAL, Who, YearStep
+from models.year.rules.steps import USUAL, Who, YearStep, review_year
 
 SOON = timedelta(days=14)
 """What is due later gives way to everything else that can be done."""
@@ -50,6 +50,15 @@ class Situation:
         self.glance = load_glance(session, seat.cluster_id, seat.unit_id, turn.now)
         self.period = self.glance.period if self.glance else None
         self.sheet = self.glance.sheet if self.glance else None
+
+    def leads(self, year: int) -> bool:
+        """Say whether the reader runs that year, as the head in office or as its outgoing one."""
+        return has_right(self.seat, Right.RUN, year)
+
+    @property
+    def chairs(self) -> bool:
+        """Whether the reader leads the year under review, to which today's votes belong."""
+        return self.leads(review_year(self.turn.today))
 
     def _is_task(self, duty: Duty) -> bool:
         """Leave out the head's steps that other tasks lead to in their time, and lapsed ones."""
@@ -163,7 +172,7 @@ class Situation:
 
     def is_for_cluster(self, duty: Duty) -> bool:
         """Say whether the reader owes this as the cluster's head and not as one of its units."""
-        if not self.is_head:
+        if not (self.is_head or self.seat.finishes):
             return False
         if duty.kind is DutyKind.ANSWER:
             return bool(duty.about["what"] != "question")

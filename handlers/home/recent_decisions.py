@@ -19,9 +19,7 @@ from handlers.turn import Turn
 from handlers.voting.corrections.revote_buttons import name_revote
 from handlers.voting.outcome.results_words import abbreviate_outcome
 from handlers.voting.words import format_title
-from models.dossier.queries.dossier import dossiers_sent
 from models.dossier.tables import Dossier
-from models.honours.queries.honours import list_proposals
 from models.people import access
 from models.people.access import Right, Seat
 from models.people.queries.members import member_units
@@ -32,6 +30,7 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode, Sheet, SheetState
 from models.shared.topic_names import cluster_topic
 from models.voting.queries.corrections import list_winners
+from models.voting.queries.motion import find_rights_year
 from models.voting.queries.recent_decisions import Decisions, load_decisions
 from models.voting.queries.results import load_motion_results
 from models.voting.tables import MotionState
@@ -63,11 +62,17 @@ def list_repairs(
     turn: Turn, cluster_id: int, unit_id: int = 0, page: PageNumber = 0, points_first: bool = False
 ) -> Screen:
     """List what the head can mend, the newest first; before all, what concerns `unit_id`."""
-    former = access.seat_in(turn.me, cluster_id)
-    if former.was_head and not access.may(turn.me, cluster_id, Right.RUN):
-        return _list_former_heads_repairs(turn, former)
-    seat, t = access.require(turn.me, cluster_id, Right.RUN), turn.t
-    decisions = load_decisions(turn.session, cluster_id, review_year(turn.today), turn.now)
+    own, is_in_office = (
+        access.seat_in(turn.me, cluster_id),
+        access.may(turn.me, cluster_id, Right.RUN),
+    )
+    if own.was_head and not (is_in_office or own.finishes):
+        return _refer_to_present_head(turn, own)
+    year = own.finishes if own.finishes and not is_in_office else review_year(turn.today)
+    seat, t = access.require(turn.me, cluster_id, Right.RUN, year), turn.t
+    decisions = load_decisions(turn.session, cluster_id, year, turn.now)
+    if not is_in_office:
+        decisions = _narrow_to_year(turn, decisions, year)
     units = member_units(turn.session, cluster_id, turn.today)
     names = {unit.unit_id: unit.short_name for unit in units}
     repairs = [
@@ -91,50 +96,46 @@ def list_repairs(
     if unit_id in names:
         label = t("Name, people of %(unit)s", unit=names[unit_id])
         to_names = button(label, "people.unit", cluster_id, unit_id, role="link")
+    restart = button(t("Start again after a trial"), "trial.ask", cluster_id, role="link")
     rows = (
         *listed.turning,
         (to_names,),
         (button(t("Change the day of the conference"), "schedule.show", cluster_id, role="link"),),
-        (button(t("Start again after a trial"), "trial.ask", cluster_id, role="link"),),
+        *([(restart,)] if is_in_office else []),
         make_home_row(t),
     )
     return compose(layout, rows, route=listed.route, topic=cluster_topic(cluster_id))
 
 
-def _list_former_heads_repairs(turn: Turn, seat: Seat) -> Screen:
-    """List what a former head can mend in the year that she finishes, and who mends the rest."""
+def _refer_to_present_head(turn: Turn, seat: Seat) -> Screen:
     t, cluster_id = turn.t, seat.cluster_id
     units = member_units(turn.session, cluster_id, turn.today)
     head = {
         "office": office_name(Office.HEAD, seat.cluster_kind, t),
         "unit": t.joined([unit.name for unit in units if Office.HEAD in unit.offices]),
     }
-    entries = tuple(_list_finished_year(turn, cluster_id, seat.finishes) if seat.finishes else ())
-    layout = Layout(
-        t("What needs mending?"),
-        entries=entries,
-        footnote=t(
-            "For a new vote, a name or anything else, ask the present %(office)s: %(unit)s.", **head
-        ),
-        section=t("Mend a mistake"),
-    )
-    if not entries:
-        body = t("Your term has ended. Please ask the present %(office)s: %(unit)s.", **head)
-        layout = Layout(t("Mend a mistake"), body=body)
+    body = t("Your term has ended. Please ask the present %(office)s: %(unit)s.", **head)
+    layout = Layout(t("Mend a mistake"), body=body)
     route = pack("repairs.list", cluster_id)
     return compose(layout, (make_home_row(t),), route=route, topic=cluster_topic(cluster_id))
 
 
-def _list_finished_year(turn: Turn, cluster_id: int, year: int) -> Iterator[Entry]:
-    session, t = turn.session, turn.t
-    period = find_period(session, cluster_id, year, PeriodCode.YEAR_END)
-    if period and period.stage is not Stage.SCORING:
-        yield _make_points_entry(period, t)
-    if list_proposals(session, cluster_id, year):
-        label = t("Units proposed for honours in %(year)s", year=year)
-        yield _make_entry(label, "", t("Edit"), pack("honours.show", cluster_id, year))
-    yield from (
-        _make_dossier_entry(dossier, t) for dossier in dossiers_sent(session, cluster_id, [year])
+def _narrow_to_year(turn: Turn, decisions: Decisions, year: int) -> Decisions:
+    """Leave out the decisions that only the head in office can mend."""
+    period = decisions.period
+    if period and period.year != year:  # the successor has opened one
+        period = find_period(turn.session, period.cluster_id, year, PeriodCode.YEAR_END)
+        decisions = replace(decisions, period=period, sheets=())
+    return replace(
+        decisions,
+        votes=tuple(
+            vote
+            for vote in decisions.votes
+            if find_rights_year(turn.session, turn.me, vote) == year
+        ),
+        meetings=tuple(meeting for meeting in decisions.meetings if meeting.year == year),
+        unit_change=None,
+        announcement=None,
     )
 
 

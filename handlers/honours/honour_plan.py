@@ -21,7 +21,12 @@ from models.honours.actions import honour_plan as act
 from models.honours.actions.honours import propose_units, set_quota
 from models.honours.queries.honour_plan import HonourPlan, find_due_review, load_plan
 from models.honours.queries.honours import list_proposals, votes_of_year, year_honours
-from models.people.access import Right, cluster_for, extend_head_rights_to_year, may, require
+from models.people.access import (
+    Right,
+    load_own_cluster,
+    may,
+    require,
+)
 from models.shared.refusals import UnknownButton, WholeNumberNeeded
 from models.voting.refusals import NoAgreedTable
 from models.voting.rules.conference import StepKind, StepProgress
@@ -39,7 +44,7 @@ def _find_plan(turn: Turn, cluster_id: int, year: int, meeting_id: int = 0) -> H
 
 
 def _require_plan(turn: Turn, cluster_id: int, year: int, meeting_id: int = 0) -> HonourPlan:
-    require(extend_head_rights_to_year(turn.me, year), cluster_id, Right.RUN)
+    require(turn.me, cluster_id, Right.RUN, year)
     plan = _find_plan(turn, cluster_id, year, meeting_id)
     if plan is None:
         raise NoAgreedTable
@@ -62,7 +67,7 @@ def show_honours(turn: Turn, cluster_id: int, year: int, page: int = 0) -> Scree
     if plan is None:
         return render_proposals(honours, page, turn.t)
     return render_planned_honours(
-        honours, plan, turn.t, may_open=may(turn.me, cluster_id, Right.RUN)
+        honours, plan, turn.t, may_open=may(turn.me, cluster_id, Right.RUN, year)
     )
 
 
@@ -146,7 +151,7 @@ def assign_honour_to_tied_units(
 @on.act("honours.vote")
 def prepare_votes(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Lead to the vote on the planned honours: in a meeting that is due, else by itself."""
-    cluster = cluster_for(turn.session, turn.me, cluster_id, Right.RUN)
+    cluster = load_own_cluster(turn.session, turn.me, cluster_id)
     plan = _require_plan(turn, cluster_id, year)
     if meeting_id := find_due_review(turn.session, cluster_id, year, turn.now):
         return redraw_step(turn, meeting_id, StepKind.HONOURS)

@@ -50,9 +50,7 @@ def _read_proposal(turn: Turn, row: HonourProposal) -> ProposedHonour:
 def show_proposal(turn: Turn, proposal_id: int) -> Screen:
     """Show a proposal and its outcome."""
     proposal = _load_proposal(turn, proposal_id)
-    may_run = may(
-        access.extend_head_rights_to_year(turn.me, proposal.year), proposal.cluster_id, Right.RUN
-    )
+    may_run = may(turn.me, proposal.cluster_id, Right.RUN, proposal.year)
     motion = turn.session.get(Motion, proposal.vote.motion_id) if proposal.vote else None
     return view.render_proposal(
         proposal, turn.t, may_run=may_run, revote=offer_revote(turn, motion)

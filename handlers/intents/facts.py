@@ -40,7 +40,8 @@ from models.voting.queries.agenda import find_running_meeting, list_cluster_sess
 from models.voting.queries.open_votes import VoteProgress, list_open_vote_progress
 from models.year.rules.steps import review_year
 
-RIGHTS = {right.name.lower(): right for right in Right}
+RIGHTS = {right.name.lower(): right for right in Right} | {"in_office": Right.RUN}
+"""They hold for the year at hand, which an outgoing head may lead; `in_office` is about today."""
 FEATURES = {feature.value: feature for feature in Feature}
 STAGES = {stage.value: stage for stage in Stage}
 UNITS_IN_ANSWER = 6
@@ -90,7 +91,8 @@ class Facts:
     def look_up(self, name: str) -> object:
         """Return a fact; it is false where the thing does not exist or is not allowed."""
         if name in RIGHTS:
-            return self.seat is not None and has_right(self.seat, RIGHTS[name])
+            year = None if name in ("in_office", "invite") else self.year
+            return self.seat is not None and has_right(self.seat, RIGHTS[name], year)
         if name in FEATURES:
             return FEATURES[name] in self._features
         if name in STAGES:

@@ -52,7 +52,7 @@ from models.people.queries.members import member_units
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.tables import EvidenceKind
 from models.shared.refusals import UnknownButton
-from models.year.rules.steps import at_hour
+from models.year.rules.steps import at_hour, review_year
 
 
 @on.show("meeting.new")
@@ -60,7 +60,7 @@ def ask_meeting_kind_and_start(
     turn: Turn, cluster_id: int, kind: MeetingKind | None = None
 ) -> Screen:
     """Ask for the kind of meeting, and then for its start."""
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require(turn.me, cluster_id, Right.RUN, review_year(turn.today))
     if kind is None:
         return meeting_view.ask_meeting_kind(cluster_id, turn.t)
     year = act.find_meeting_year(kind, turn.now)

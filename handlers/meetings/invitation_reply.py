@@ -62,7 +62,7 @@ def show_invitation(
 ) -> Screen:
     """Show the invitation with the unit's answer, and the buttons that change it."""
     meeting, state, own = _load_invitation(turn, meeting_id, unit_id)
-    has_office = may(turn.me, meeting.cluster_id, Right.SEE_BOARD)
+    has_office = may(turn.me, meeting.cluster_id, Right.SEE_BOARD, meeting.year)
     present = own is not None and own.unit_id in present_units(turn.session, meeting_id, turn.now)
     is_leader = own is not None and is_unit_leader(turn.me, meeting.cluster_id, own.unit_id)
     screen = view.render_meeting(

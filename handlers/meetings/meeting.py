@@ -39,13 +39,14 @@ from models.voting.queries.agenda import is_linked
 from models.voting.queries.conferences.substitutes import add_proxy
 from models.year.queries.review_deadlines import REVIEW_OF, load_current_schedule
 from models.year.rules.review_deadlines import Schedule, propose_deadlines
+from models.year.rules.steps import review_year
 
 
 @on.show("meeting.list")
 def list_meetings(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     """List the cluster's meetings."""
     name = access.seat_in(turn.me, cluster_id).cluster_name
-    is_head = may(turn.me, cluster_id, Right.RUN)
+    is_head = may(turn.me, cluster_id, Right.RUN, review_year(turn.today))
     meetings = list_cluster_meetings(turn.session, cluster_id, turn.now, runs=is_head)
     years = {kind: act.find_meeting_year(kind, turn.now) for kind in MeetingKind}
     like = (
@@ -69,7 +70,7 @@ def show_meeting(turn: Turn, meeting_id: int) -> Screen:
     if state.is_draft:
         return view.render_draft(state, invited, turn.t)
     own = own_invitation(turn.me, meeting.cluster_id, invited)
-    if not may(turn.me, meeting.cluster_id, Right.SEE_BOARD):
+    if not may(turn.me, meeting.cluster_id, Right.SEE_BOARD, meeting.year):
         screen = invitation_reply_view.render_meeting(state, own, turn.now, turn.t, office=False)
         screen = replace(screen, route=pack("meeting.show", meeting_id))
     else:
@@ -91,8 +92,8 @@ def list_invitees(turn: Turn, meeting: Meeting) -> tuple[InvitedUnit, ...]:
 
 def _find_powers(turn: Turn, meeting: Meeting) -> view.Powers:
     return view.Powers(
-        runs=may(turn.me, meeting.cluster_id, Right.RUN),
-        reminds=may(turn.me, meeting.cluster_id, Right.REMIND),
+        runs=may(turn.me, meeting.cluster_id, Right.RUN, meeting.year),
+        reminds=may(turn.me, meeting.cluster_id, Right.REMIND, meeting.year),
     )
 
 

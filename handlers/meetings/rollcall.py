@@ -46,7 +46,7 @@ def show_attendance(turn: Turn, meeting_id: int, page: PageNumber = 0) -> Screen
 def _load_roll_as_head(turn: Turn, meeting_id: int) -> Roll:
     """Load the roll of a meeting that the person runs; refuse if it is too early to call it."""
     state = _load_roll(turn, meeting_id)
-    access.require(turn.me, state.cluster_id, Right.RUN)
+    access.require(turn.me, state.cluster_id, Right.RUN, state.year)
     if turn.now < compute_roll_call_start(state.starts_at):
         raise RollTooEarly(compute_roll_call_start(state.starts_at))
     return state

@@ -17,6 +17,7 @@ from handlers.people.representatives import (
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.meetings.actions.attendee_names import correct_attendee_name
+from models.people.access import Right
 from models.people.actions import person_moves as act
 from models.people.actions.person_names import read_name
 from models.people.queries.members import MemberUnit, find_mandate_cluster_and_unit, member_units
@@ -28,7 +29,7 @@ from models.shared.refusals import UnknownButton
 @on.text("people.renamed", kind=ForOthers())
 def ask_if_same_person(turn: Turn, mandate_id: int) -> Screen:
     """Ask whether the typed name corrects this person's or names a successor."""
-    cluster_id, speaker, _ = load_managed_seat(turn, mandate_id)
+    cluster_id, speaker, _ = load_managed_seat(turn, mandate_id, Right.RESPELL)
     name = read_name(turn.text) if turn.text else _read_stored_name(turn)
     return view.ask_if_same_person(speaker, name, turn.t, describe_sent_dossier(turn, cluster_id))
 
@@ -44,7 +45,7 @@ def _read_stored_name(turn: Turn) -> str:
 @on.act("moving.name")
 def save_corrected_name(turn: Turn, mandate_id: int) -> Screen:
     """Correct the person's name to the one on screen."""
-    _, speaker, _ = load_managed_seat(turn, mandate_id)
+    _, speaker, _ = load_managed_seat(turn, mandate_id, Right.RESPELL)
     correct_attendee_name(
         turn.session, turn.me, speaker.person_id, _read_stored_name(turn), turn.now
     )

@@ -13,6 +13,7 @@ from handlers.people import representatives_view as view
 from handlers.people.consent import request_consent
 from handlers.people.invitation_files import find_ways_in
 from handlers.people.invitation_view import format_invitation
+from handlers.people.name_corrections_view import render_names_of_unit, render_unit_names
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.dossier.queries.dossier import dossiers_sent
@@ -43,7 +44,10 @@ from models.year.rules.steps import review_year
 @on.show("people.show")
 def list_units(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     """List the cluster's units, and how many of their people have joined."""
-    access.require(turn.me, cluster_id, Right.INVITE)
+    access.require(turn.me, cluster_id, Right.RESPELL)
+    if not access.may(turn.me, cluster_id, Right.INVITE):
+        units = member_units(turn.session, cluster_id, turn.today)
+        return render_unit_names(cluster_id, units, page, turn.t)
     return _render_units(turn, cluster_id, page)
 
 
@@ -68,8 +72,10 @@ def _render_units(turn: Turn, cluster_id: int, page: int = 0) -> Screen:
     return replace(screen, table=view.make_units_table(cluster_id, units, people, turn.t))
 
 
-def _load_managed_unit(turn: Turn, cluster_id: int, unit_id: int) -> MemberUnit:
-    access.require(turn.me, cluster_id, Right.INVITE)
+def _load_managed_unit(
+    turn: Turn, cluster_id: int, unit_id: int, right: Right = Right.INVITE
+) -> MemberUnit:
+    access.require(turn.me, cluster_id, right)
     for unit in member_units(turn.session, cluster_id, turn.today):
         if unit.unit_id == unit_id:
             return unit
@@ -79,12 +85,14 @@ def _load_managed_unit(turn: Turn, cluster_id: int, unit_id: int) -> MemberUnit:
 @on.show("people.unit")
 def show_unit(turn: Turn, cluster_id: int, unit_id: int) -> Screen:
     """List a unit's representatives, and what can be changed about it."""
-    access.require(turn.me, cluster_id, Right.INVITE)
+    access.require(turn.me, cluster_id, Right.RESPELL)
     if former := find_former_unit(turn.session, cluster_id, unit_id, turn.today):
         return view.render_former_unit(cluster_id, *former, turn.t)
-    member = _load_managed_unit(turn, cluster_id, unit_id)
+    member = _load_managed_unit(turn, cluster_id, unit_id, Right.RESPELL)
     kind = turn.session.get_one(Cluster, cluster_id).kind
     people = list_representatives(turn.session, cluster_id, turn.today, unit_id=unit_id)
+    if not access.may(turn.me, cluster_id, Right.INVITE):
+        return render_names_of_unit(cluster_id, member, people, turn.t)
     declined = {
         speaker.mandate_id
         for speaker in people
@@ -93,13 +101,15 @@ def show_unit(turn: Turn, cluster_id: int, unit_id: int) -> Screen:
     return view.render_unit(cluster_id, kind, member, people, turn.t, declined)
 
 
-def load_managed_seat(turn: Turn, mandate_id: int) -> tuple[int, Speaker, str]:
+def load_managed_seat(
+    turn: Turn, mandate_id: int, right: Right = Right.INVITE
+) -> tuple[int, Speaker, str]:
     """Return the cluster's id, the holder and the unit's name of a seat that I may manage."""
     place = find_mandate_cluster_and_unit(turn.session, mandate_id, turn.today)
     if place is None:
         raise NotYourCluster
     cluster_id, unit_name = place
-    access.require(turn.me, cluster_id, Right.INVITE)
+    access.require(turn.me, cluster_id, right)
     for speaker in list_representatives(turn.session, cluster_id, turn.today, outside=True):
         if speaker.mandate_id == mandate_id:
             return cluster_id, speaker, unit_name
@@ -109,7 +119,9 @@ def load_managed_seat(turn: Turn, mandate_id: int) -> tuple[int, Speaker, str]:
 @on.show("people.person")
 def show_person(turn: Turn, mandate_id: int) -> Screen:
     """Show the holder of a seat, with their unused invitation if there is one."""
-    cluster_id, speaker, _ = load_managed_seat(turn, mandate_id)
+    cluster_id, speaker, _ = load_managed_seat(turn, mandate_id, Right.RESPELL)
+    if not access.may(turn.me, cluster_id, Right.INVITE):
+        return show_unit(turn, cluster_id, speaker.unit_id or 0)
     until = map_unused_code_expiries(turn.session, cluster_id, turn.now).get(mandate_id)
     return view.render_person(cluster_id, speaker, turn.t, until=until)
 
@@ -241,7 +253,7 @@ def add_representative(turn: Turn, cluster_id: int, unit_id: int, role: Role) ->
 @on.show("people.rename")
 def ask_corrected_name(turn: Turn, mandate_id: int) -> Screen:
     """Ask for a person's correct name."""
-    _, speaker, _ = load_managed_seat(turn, mandate_id)
+    _, speaker, _ = load_managed_seat(turn, mandate_id, Right.RESPELL)
     return view.ask_corrected_name(speaker, turn.t)
 
 

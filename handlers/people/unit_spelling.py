@@ -49,12 +49,13 @@ def ask_if_misspelt(turn: Turn, cluster_id: int, unit_id: int, typed: str) -> Sc
         question=t("Was the name misspelt, or does the unit have a new name?"),
     )
     args = (cluster_id, unit_id)
+    renaming = button(t("The unit has a new name"), "units.renaming", *args)
     return preview_correction(
         correction,
         button(t("Correct the spelling"), "units.respell", *args),
         pack("people.unit", *args),
         t,
-        other_rows=((button(t("The unit has a new name"), "units.renaming", *args),),),
+        other_rows=((renaming,),) if access.may(turn.me, cluster_id, access.Right.RUN) else (),
         route=pack("units.spelling", *args),
         kept={TYPED: typed},
     )

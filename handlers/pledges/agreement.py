@@ -98,7 +98,7 @@ def _may_sign(turn: Turn, agreement: AgreementState) -> bool:
 def list_signatures(turn: Turn, agreement_id: int, page: PageNumber = 0) -> Screen:
     """List which units have signed, declined or not answered."""
     agreement = _load_agreement(turn, agreement_id)
-    is_head = may(turn.me, agreement.cluster_id, Right.RUN)
+    is_head = may(turn.me, agreement.cluster_id, Right.RUN, agreement.year - 1)
     return view.render_signatures(agreement, page, turn.t, runs=is_head)
 
 
@@ -211,7 +211,7 @@ def sign_or_decline_agreement(
 def ask_signed_page(turn: Turn, agreement_id: int, unit_id: int) -> Screen:
     """Ask the head for a page signed by hand; unit 0 stands for all that have not answered."""
     agreement = _load_agreement(turn, agreement_id)
-    access.require(turn.me, agreement.cluster_id, Right.RUN)
+    access.require(turn.me, agreement.cluster_id, Right.RUN, agreement.year - 1)
     return view.ask_signed_page(agreement, unit_id, turn.t)
 
 
@@ -233,7 +233,10 @@ def save_signed_page(turn: Turn, agreement_id: int, unit_id: int) -> Screen:
 def send_signed_page(turn: Turn, agreement_id: int, unit_id: int) -> Screen:
     """Send the page that a unit has signed by hand; without one, list the signatures."""
     agreement = _load_agreement(turn, agreement_id)
-    unit, is_head = agreement.unit(unit_id), may(turn.me, agreement.cluster_id, Right.RUN)
+    unit, is_head = (
+        agreement.unit(unit_id),
+        may(turn.me, agreement.cluster_id, Right.RUN, agreement.year - 1),
+    )
     if not unit.sha256:
         return list_signatures(turn, agreement_id)
     screen = view.render_signed_page(agreement, unit, turn.t, runs=is_head)
@@ -254,7 +257,7 @@ def remove_paper_signature(turn: Turn, agreement_id: int, unit_id: int) -> Scree
 
 def _load_draft(turn: Turn, cluster_id: int, year: int) -> AgreementDraft:
     """Return the head's unsent draft, or a new one with the present or last year's text."""
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require(turn.me, cluster_id, Right.RUN, year - 1)
     draft = draft_view.read_draft(turn.kept, cluster_id, year)
     if draft is None:
         contents = first_draft(turn.session, cluster_id, year)
@@ -396,7 +399,7 @@ def confirm_sending(turn: Turn, cluster_id: int, year: int) -> Screen:
 @on.act("agreement.put")
 def send_for_signing(turn: Turn, cluster_id: int, year: int, draft_id: str) -> Screen:
     """Ask the units to sign the draft. A second press shows the agreement that it became."""
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require(turn.me, cluster_id, Right.RUN, year - 1)
     agreement_id = find_agreement_by_key(turn.session, f"{turn.me.person_id}:{draft_id}")
     if agreement_id is None:
         draft = draft_view.read_draft(turn.kept, cluster_id, year)

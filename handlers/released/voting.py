@@ -16,7 +16,7 @@ from handlers.voting.outcome.results_view import describe_result
 from handlers.voting.words import format_title, name_form_in_sentence
 from models.dossier.queries.cluster_report import ClusterReport
 from models.honours.queries.honours import votes_of_year, year_honours
-from models.people.access import Right, extend_head_rights_to_year, may
+from models.people.access import Right, may
 from models.released.calls import list_proposable
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.voting.queries.open_votes import VoteBoard
@@ -61,7 +61,7 @@ def format_heading(state: VoteBoard, t: Translator) -> Markup:
 
 def make_honour_proposals_button(turn: Turn, cluster_id: int, year: int) -> Button | None:
     """Return the button to the proposals if an honour has passed its vote and is not proposed."""
-    if not may(extend_head_rights_to_year(turn.me, year), cluster_id, Right.RUN):
+    if not may(turn.me, cluster_id, Right.RUN, year):
         return None
     key = (turn.session, cluster_id, year)
     passed = {subject for subject, vote in votes_of_year(*key).items() if vote.passed}

@@ -68,7 +68,7 @@ def list_reports(
     overview = _load_reports(turn, cluster_id, year, code)
     if not overview.may_see:
         raise NotForYou
-    is_head = may(access.extend_head_rights_to_year(turn.me, year), cluster_id, Right.RUN)
+    is_head = may(turn.me, cluster_id, Right.RUN, year)
     late = _count_remindable(turn, overview.half) if is_head else 0
     step = _load_step(turn, overview.half)
     return view.render_report_list(

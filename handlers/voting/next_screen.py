@@ -26,7 +26,7 @@ from models.voting.tables import ReviewSession
 def find_chair_screen(turn: Turn, session_id: int) -> Screen | None:
     """Return the chair's screen if the reader is chairing this session's meeting now."""
     review = session_for(turn.session, turn.me, session_id)
-    if review.meeting_id is None or not may(turn.me, review.cluster_id, Right.RUN):
+    if review.meeting_id is None or not may(turn.me, review.cluster_id, Right.RUN, review.year):
         return None
     meeting = turn.session.get_one(Meeting, review.meeting_id)
     return show_chair_screen(turn, review.meeting_id) if is_running(meeting, turn.now) else None
@@ -76,7 +76,7 @@ def show_session(turn: Turn, session_id: int, page: int) -> Screen:
     review = turn.session.get_one(ReviewSession, session_id)
     seats = [seat for seat in turn.me.seats if seat.cluster_id == review.cluster_id]
     may_vote = any(seat.role != Role.OBSERVER for seat in seats)
-    is_head = any(has_right(seat, Right.RUN) for seat in seats)
+    is_head = any(has_right(seat, Right.RUN, review.year) for seat in seats)
     to_end = len(list_finished_votes(turn.session, votes, turn.now)) if is_head else 0
     return progress_view.render_open_votes(
         session_id,

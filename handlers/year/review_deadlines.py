@@ -35,8 +35,8 @@ def parse_review_code(code: str) -> PeriodCode:
 def show_conference_deadlines(turn: Turn, cluster_id: int) -> Screen:
     """Show the deadlines before the next conference; ask the head for its day."""
     access.seat_in(turn.me, cluster_id)
-    is_head = access.may(turn.me, cluster_id, Right.RUN)
     year = find_working_year(turn.session, cluster_id, turn.today)
+    is_head = access.may(turn.me, cluster_id, Right.RUN, year)
     for code in REVIEW_OF:
         schedule = load_current_schedule(turn.session, cluster_id, year, code)
         at = schedule.conference_at

@@ -2,6 +2,9 @@
 
 A *seat* is a mandate that is valid today, with the offices that its unit holds today. People of
 outside bodies get no rights here: `models/scoring/access.py` opens their part to them.
+
+A check about a year's meetings, votes, scores or papers names that year, and so also admits the
+outgoing head who still leads it. One without a year admits only who is in office today.
 """
 
 from collections.abc import Sequence
@@ -10,11 +13,13 @@ from datetime import date
 from enum import Enum, auto
 from typing import Any, Protocol, TypeVar
 
-from sqlalchemy import Row, bindparam, func, or_
+from sqlalchemy import Row, bindparam, column, func, or_
+from sqlalchemy import table as table_named
 from sqlalchemy.orm import aliased
 from sqlmodel import Session, col, select
 
 from models.people.refusals import NotForYou, NotYourCluster
+from models.people.rules.year_head import find_year_to_finish, list_years_headed
 from models.people.tables import (
     Account,
     Cluster,
@@ -27,11 +32,12 @@ from models.people.tables import (
     Role,
     UnitName,
     ended_lately,
+    has_account,
     identify_channel,
     not_followed,
     valid_on,
 )
-from models.shared.tables import TODAY, fetch_prepared, select_columns
+from models.shared.tables import CLUSTERS, TODAY, fetch_prepared, select_columns
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,9 +58,14 @@ class Seat:
     cluster_short: str = ""
     """The cluster's abbreviation in the numbers of its papers."""
     finishes: int | None = None
-    """The last of `was_head`, if the unit led it to its end: see `extend_head_rights_to_year`."""
+    """The last of `was_head`, while the unit still leads it: see `find_year_to_finish`."""
     cluster_kind: ClusterKind = ClusterKind.CUM
     unit_name: str = field(default="", compare=False)
+
+    def list_offices(self, year: int | None) -> frozenset[Office]:
+        """Return the offices in which the unit acts for an emulation year; for None, today's."""
+        is_hers = year is not None and year == self.finishes
+        return self.offices | {Office.HEAD} if is_hers else self.offices
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,6 +106,8 @@ class Right(Enum):
     INVITE = auto()
     PREPARE = auto()
     """Put motions on an agenda, enter written opinions; opening and closing is RUN."""
+    RESPELL = auto()
+    """Correct how a name is written. An outgoing head may, for the papers that she signs."""
 
 
 _OFFICES: dict[Right, frozenset[Office]] = {
@@ -104,17 +117,19 @@ _OFFICES: dict[Right, frozenset[Office]] = {
     Right.RUN: frozenset({Office.HEAD}),
     Right.INVITE: frozenset({Office.HEAD}),
     Right.PREPARE: frozenset({Office.HEAD, Office.SECRETARY}),
+    Right.RESPELL: frozenset({Office.HEAD}),
 }
 
 
 _OBSERVER_MAY = frozenset({Right.SEE_BOARD, Right.SEE_POINTS})
 
 
-def has_right(seat: Seat, right: Right) -> bool:
+def has_right(seat: Seat, right: Right, year: int | None = None) -> bool:
     """Return whether a seat has the right, through an office of its unit or as an observer."""
     if seat.role == Role.OBSERVER:
         return right in _OBSERVER_MAY
-    return not seat.offices.isdisjoint(_OFFICES[right])
+    offices = seat.list_offices(seat.finishes if right is Right.RESPELL else year)
+    return not offices.isdisjoint(_OFFICES[right])
 
 
 _MEMBER = (
@@ -143,6 +158,26 @@ _NEXT_TERM_ENDS = (
     .correlate(OfficeTerm)
     .scalar_subquery()
 )
+# Named in SQL, because the handover's package builds on this one.
+_HANDOVER = table_named(
+    "handover", *map(column, ("cluster_id", "year", "outgoing_id", "incoming_at"))
+)
+_HANDED_OVER = (
+    select_columns(func.max(_HANDOVER.c.year))
+    .where(
+        _HANDOVER.c.cluster_id == OfficeTerm.cluster_id,
+        _HANDOVER.c.outgoing_id == OfficeTerm.unit_id,
+        _HANDOVER.c.incoming_at.is_not(None),
+    )
+    .correlate(OfficeTerm)
+    .scalar_subquery()
+)
+_TERM = (
+    OfficeTerm.from_on,
+    OfficeTerm.to_on,
+    _NEXT_TERM_ENDS.label("next_to_on"),
+    _HANDED_OVER.label("handed_over"),
+)
 _UNIT_NAME = (
     select_columns(UnitName.short_name)
     .where(col(UnitName.unit_id) == Mandate.unit_id, col(UnitName.from_on) <= TODAY)
@@ -168,10 +203,8 @@ _SEATS = (
         Mandate.unit_id,
         Mandate.role,
         OfficeTerm.office,
-        OfficeTerm.from_on,
-        OfficeTerm.to_on,
+        *_TERM,
         ((col(OfficeTerm.to_on) >= TODAY) | not_followed(TODAY)).label("held"),
-        _NEXT_TERM_ENDS.label("next_to_on"),
     )
     .select_from(Person)
     .outerjoin(
@@ -199,6 +232,21 @@ _BY_ACCOUNT = (
     )
 )
 _BY_PERSON = _SEATS.where(col(Person.id) == bindparam("person_id"))
+_FORMER_HEADS = select_columns(OfficeTerm.cluster_id, OfficeTerm.unit_id, *_TERM).where(
+    col(OfficeTerm.cluster_id).in_(CLUSTERS),
+    col(OfficeTerm.office) == Office.HEAD,
+    ended_lately(TODAY),
+    ~not_followed(TODAY),
+    select_columns(Mandate.id)
+    .where(
+        col(Mandate.cluster_id) == OfficeTerm.cluster_id,
+        col(Mandate.unit_id) == OfficeTerm.unit_id,
+        valid_on(Mandate, TODAY),
+        has_account(Mandate.person_id),
+        _MEMBER,
+    )
+    .exists(),
+)
 
 
 def find_actor(session: Session, user_id: int, today: date) -> Actor | None:
@@ -206,12 +254,12 @@ def find_actor(session: Session, user_id: int, today: date) -> Actor | None:
     rows = fetch_prepared(
         session, _BY_ACCOUNT, channel=identify_channel(user_id), user_id=user_id, today=today
     )
-    return _actor(rows, user_id)
+    return _actor(rows, today, user_id)
 
 
 def load_person_as_actor(session: Session, person_id: int, today: date) -> Actor | None:
     """Load a person as an actor, for screens that are drawn without an update."""
-    return _actor(fetch_prepared(session, _BY_PERSON, person_id=person_id, today=today))
+    return _actor(fetch_prepared(session, _BY_PERSON, person_id=person_id, today=today), today)
 
 
 def load_actor(session: Session, person_id: int, today: date) -> Actor:
@@ -231,7 +279,7 @@ def find_account(session: Session, user_id: int) -> Account | None:
     ).first()
 
 
-def _actor(rows: Sequence[Row[Any]], chat: int = 0) -> Actor | None:
+def _actor(rows: Sequence[Row[Any]], today: date, chat: int = 0) -> Actor | None:
     """Build an actor from one row for each seat and office, or one row without a mandate."""
     if not rows:
         return None
@@ -248,7 +296,7 @@ def _actor(rows: Sequence[Row[Any]], chat: int = 0) -> Actor | None:
                 unit_name=row.unit_name or "",
                 cluster_kind=row.cluster_kind,
             )
-            seats[row.mandate_id] = _with_term(before, row)
+            seats[row.mandate_id] = _with_term(before, row, today)
     first = rows[0]
     member_seats = tuple(seat for seat in seats.values() if seat.role != Role.APPRAISER)
     outside = tuple(seat for seat in seats.values() if seat.role == Role.APPRAISER)
@@ -270,7 +318,7 @@ def _actor(rows: Sequence[Row[Any]], chat: int = 0) -> Actor | None:
     )
 
 
-def _with_term(seat: Seat, row: Row[Any]) -> Seat:
+def _with_term(seat: Seat, row: Row[Any], today: date) -> Seat:
     """Add the row's term to the seat: as an office held, or as years formerly headed."""
     if row.office is None:
         return seat
@@ -278,13 +326,23 @@ def _with_term(seat: Seat, row: Row[Any]) -> Seat:
         return replace(seat, offices=seat.offices | {row.office})
     if row.office is not Office.HEAD:
         return seat
-    # A term that ends in the first quarter only ran on until the year-end conference.
-    last = row.to_on.year - (row.to_on <= date(row.to_on.year, 3, 31))
-    years = range(row.from_on.year, last + 1)
-    # A successor who came before the last quarter, or only for the year's rest, finishes it.
-    led_to_end = row.to_on >= date(last, 9, 30) and row.next_to_on > date(last + 1, 6, 30)
-    finishes = last if years and led_to_end else seat.finishes
-    return replace(seat, was_head=seat.was_head.union(years), finishes=finishes)
+    years = seat.was_head.union(list_years_headed(row.from_on, row.to_on))
+    return replace(seat, was_head=years, finishes=_read_year_to_finish(row, today) or seat.finishes)
+
+
+def _read_year_to_finish(row: Row[Any], today: date) -> int | None:
+    return find_year_to_finish(row.from_on, row.to_on, row.next_to_on, row.handed_over, today)
+
+
+def map_outgoing_heads(
+    session: Session, cluster_ids: Sequence[int], today: date
+) -> dict[tuple[int, int], int]:
+    """Map (cluster, year) to the unit that leads it after its term, if anybody can act for it."""
+    return {
+        (row.cluster_id, year): row.unit_id
+        for row in fetch_prepared(session, _FORMER_HEADS, clusters=cluster_ids, today=today)
+        if (year := _read_year_to_finish(row, today))
+    }
 
 
 # -- access ---------------------------------------------------------------------------------------
@@ -317,32 +375,20 @@ def draft_key(me: Actor, idempotency_key: str) -> str:
     return f"{me.person_id}:{idempotency_key}"
 
 
-def may(me: Actor, cluster_id: int, right: Right) -> bool:
+def may(me: Actor, cluster_id: int, right: Right, year: int | None = None) -> bool:
     """Return whether one of the actor's seats in that cluster has the right."""
-    return any(seat.cluster_id == cluster_id and has_right(seat, right) for seat in me.seats)
+    return any(seat.cluster_id == cluster_id and has_right(seat, right, year) for seat in me.seats)
 
 
-def require(me: Actor, cluster_id: int, right: Right) -> Seat:
+def require(me: Actor, cluster_id: int, right: Right, year: int | None = None) -> Seat:
     """Return the actor's seat that has the right there. Raises NotYourCluster, NotForYou."""
     seats = [seat for seat in me.seats if seat.cluster_id == cluster_id]
     if not seats:
         raise NotYourCluster
     for seat in seats:
-        if has_right(seat, right):
+        if has_right(seat, right, year):
             return seat
     raise NotForYou
-
-
-def extend_head_rights_to_year(me: Actor, year: int) -> Actor:
-    """Return the actor as head wherever their unit has that year to finish after its term.
-
-    Only for checks about that year's table, honours and dossier, with the year of the row itself.
-    """
-    seats = tuple(
-        replace(seat, offices=seat.offices | {Office.HEAD}) if seat.finishes == year else seat
-        for seat in me.seats
-    )
-    return me if seats == me.seats else replace(me, seats=seats)
 
 
 def cluster_for(session: Session, me: Actor, cluster_id: int, right: Right) -> Cluster:
@@ -363,7 +409,14 @@ class OfACluster(Protocol):
     cluster_id: int
 
 
+class OfAYear(OfACluster, Protocol):
+    """A row that belongs to one emulation year of a cluster."""
+
+    year: int
+
+
 Owned = TypeVar("Owned", bound=OfACluster)
+Yearly = TypeVar("Yearly", bound=OfAYear)
 
 
 def row_for(
@@ -374,6 +427,7 @@ def row_for(
     right: Right | None = None,
     *,
     lock: bool = False,
+    year: int | None = None,
 ) -> Owned:
     """Return a row if the actor has the right in its cluster, or without `right` any seat.
 
@@ -386,11 +440,25 @@ def row_for(
     if right is None:
         seat_in(me, row.cluster_id)
     else:
-        require(me, row.cluster_id, right)
+        require(me, row.cluster_id, right, year)
     if lock:
         # Read again what was in the session: another press may have changed it while this waited.
         return session.get_one(table, row_id, with_for_update=True, populate_existing=True)
     return row
+
+
+def yearly_row_for(
+    session: Session,
+    me: Actor,
+    table: type[Yearly],
+    row_id: int,
+    right: Right | None = None,
+    *,
+    lock: bool = False,
+) -> Yearly:
+    """Return a row as `row_for` does, by the actor's rights in the row's own year."""
+    row = row_for(session, me, table, row_id)
+    return row_for(session, me, table, row_id, right, lock=lock, year=row.year)
 
 
 def unit_for(me: Actor, cluster_id: int) -> int | None:

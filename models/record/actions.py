@@ -51,7 +51,7 @@ def append_entry(
             "year": year,
             "kind": kind,
             "at": now.astimezone(UTC).isoformat(timespec="seconds"),
-            "by": _by(session, me, cluster_id),
+            "by": _by(session, me, cluster_id, year),
             "facts": dict(facts),
         }
     )
@@ -80,13 +80,18 @@ def append_entry(
     return entry
 
 
-def _by(session: Session, me: Actor | None, cluster_id: int) -> dict[str, Any] | None:
+def _by(session: Session, me: Actor | None, cluster_id: int, year: int) -> dict[str, Any] | None:
     """Describe the actor by offices and unit, never by name; None for the scheduler."""
     if me is None:
         return None
     seats = [seat for seat in me.seats if seat.cluster_id == cluster_id]
-    seat = next((seat for seat in seats if has_right(seat, Right.RUN)), seats[0] if seats else None)
+    seat = next(
+        (seat for seat in seats if has_right(seat, Right.RUN, year)), seats[0] if seats else None
+    )
     if seat is None or seat.unit_id is None:
         return {"offices": [], "unit": None}
     unit = session.get_one(Unit, seat.unit_id)
-    return {"offices": sorted(office.value for office in seat.offices), "unit": unit.code}
+    return {
+        "offices": sorted(office.value for office in seat.list_offices(year)),
+        "unit": unit.code,
+    }

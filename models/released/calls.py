@@ -1,6 +1,7 @@
 """Functions and values of `models` that only the scripts of released versions use."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date, datetime
 
 from sqlalchemy import bindparam, update
@@ -212,3 +213,9 @@ def transcription_topic(transcription_id: int) -> str:
 def inquiry_topic(inquiry_id: int) -> str:
     """Return the topic of a question to the head and its answer."""
     return f"inquiry:{inquiry_id}"
+
+
+def extend_head_rights_to_year(me: Actor, year: int) -> Actor:
+    """Return the actor as head wherever their unit has that year to finish after its term."""
+    seats = tuple(replace(seat, offices=seat.list_offices(year)) for seat in me.seats)
+    return replace(me, seats=seats)

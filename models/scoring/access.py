@@ -17,11 +17,10 @@ from models.people.access import (
     Actor,
     Right,
     Seat,
-    extend_head_rights_to_year,
     require,
-    row_for,
     seat_in,
     speaks_for,
+    yearly_row_for,
 )
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Cluster, Person, Role, UnitName
@@ -56,20 +55,19 @@ from models.shared.tables import TODAY, inline, select_columns
 
 def period_for(session: Session, me: Actor, period_id: int, right: Right | None = None) -> Period:
     """Return the period if the actor has `right` in its cluster, or any seat if none is given."""
-    return _uncancelled(row_for(session, me, Period, period_id, right))
+    return _uncancelled(yearly_row_for(session, me, Period, period_id, right))
 
 
 def lock_period_with_right(
     session: Session, me: Actor, period_id: int, right: Right | None
 ) -> Period:
     """Lock and return the period if the actor has `right` in its cluster; for None, any seat."""
-    return _uncancelled(row_for(session, me, Period, period_id, right, lock=True))
+    return _uncancelled(yearly_row_for(session, me, Period, period_id, right, lock=True))
 
 
 def period_to_finish(session: Session, me: Actor, period_id: int, *, lock: bool = False) -> Period:
     """Return the period to the cluster's head, or to the outgoing head of its year."""
-    me = extend_head_rights_to_year(me, period_for(session, me, period_id).year)
-    return _uncancelled(row_for(session, me, Period, period_id, Right.RUN, lock=lock))
+    return _uncancelled(yearly_row_for(session, me, Period, period_id, Right.RUN, lock=lock))
 
 
 def _uncancelled(period: Period) -> Period:
@@ -353,7 +351,7 @@ def load_sheet_for_head(
     open_sheet = _open(session, sheet_id, today, lock=lock)
     if open_sheet is None:
         raise NotYourCluster
-    require(me, open_sheet.period.cluster_id, Right.RUN)
+    require(me, open_sheet.period.cluster_id, Right.RUN, open_sheet.period.year)
     return open_sheet
 
 
@@ -364,7 +362,7 @@ def proxy_sheet(
     open_sheet = _open(session, sheet_id, today, lock=lock)
     if open_sheet is None:
         raise NotYourCluster
-    require(me, open_sheet.period.cluster_id, Right.PREPARE)
+    require(me, open_sheet.period.cluster_id, Right.PREPARE, open_sheet.period.year)
     if _is_mine(me, open_sheet):  # an office could otherwise backdate its own sheet
         raise ProxyForOwnUnit
     if open_sheet.period.stage.is_fixed:

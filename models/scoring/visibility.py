@@ -1,7 +1,7 @@
 """A person's relation to each sheet of a period, which decides what they may see."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 
 from sqlalchemy import BindParameter, bindparam
@@ -11,7 +11,7 @@ from models.criteria.queries import get_cached_table
 from models.criteria.rules.parts import items_under
 from models.criteria.rules.settings import Layer
 from models.criteria.tables import CriteriaSet
-from models.people.access import Actor, Right, Seat, extend_head_rights_to_year, has_right
+from models.people.access import Actor, Right, Seat, has_right
 from models.people.tables import (
     Charge,
     Cluster,
@@ -114,8 +114,11 @@ class Reader:
 
 def build_reader(session: Session, me: Actor | None, period: Period, today: date) -> Reader:
     """Build the actor's Reader for a period. Without an actor (a group chat) it sees nothing."""
-    me = extend_head_rights_to_year(me, period.year) if me else None
-    seats = tuple(s for s in me.seats if s.cluster_id == period.cluster_id) if me else ()
+    seats = tuple(
+        replace(seat, offices=seat.list_offices(period.year))
+        for seat in (me.seats if me else ())
+        if seat.cluster_id == period.cluster_id
+    )
     units = [seat.unit_id for seat in seats if seat.unit_id is not None]
     cluster = session.get_one(Cluster, period.cluster_id)
     tasks = _tasks(session, period, units)

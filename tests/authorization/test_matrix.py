@@ -32,7 +32,19 @@ def test_a_request_takes_effect_for_those_who_may_and_for_nobody_else(play, scen
 
 
 @pytest.mark.parametrize(
-    "scenario", ["seats", "period", "proxy", "appraisal", "table", "reports", "vote", "honours"]
+    "scenario",
+    [
+        "seats",
+        "period",
+        "proxy",
+        "appraisal",
+        "table",
+        "reports",
+        "vote",
+        "honours",
+        "meeting",
+        "rollcall",
+    ],
 )
 def test_the_outgoing_head_finishes_her_year_and_runs_nothing_else(play, scenario):
     play.database.do(postpone_change_of_head)

@@ -1,10 +1,14 @@
 """The outgoing head finishes the year that she led, and has no right over the next."""
 
-from datetime import date
+from datetime import date, timedelta
+from functools import partial
 
 import pytest
 
 from models.dossier.tables import Dossier
+from models.elections.actions import handover
+from models.elections.rules.handover import ITEMS
+from models.elections.tables import Handover
 from models.honours.actions import honours
 from models.honours.tables import HonourProposal, HonourState
 from models.people.refusals import NotForYou
@@ -16,8 +20,15 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import Exchange, Period
 from models.shared.dates import local_date
 from models.voting.actions import counting
+from models.voting.rules.motion import MotionKind
+from models.voting.tables import Motion, MotionState
+from models.year.actions.calendar import put_in_force, set_theme
+from tests.elections.handover_helpers import Handing
 from tests.elections.outgoing_head_helpers import YEAR_END, hand_over
 from tests.honours.honours_helpers import FLAG
+from tests.meetings.meetings import STARTS
+from tests.voting.conference.chairing import Hall
+from tests.voting.corrections.repair_helpers import close
 from tests.voting.corrections.table_votes_helpers import WHY, Review
 from tests.voting.sessions import SessionDriver
 
@@ -46,6 +57,7 @@ async def test_she_locks_proposes_downloads_and_sends(either_stage):
     head = await stage.head()
     review = Review(stage)
     review.by(agreeing.object_to, review.sheet_id, "I.1.1", WHY, who="Hải quan")
+    review.by(put_in_force, review.cluster_id, 2026)
     hand_over(review)
     review.by(agreeing.reject_objection, stage.rows(Exchange)[0].id, WHY)
     with pytest.raises(NotForYou):
@@ -55,10 +67,7 @@ async def test_she_locks_proposes_downloads_and_sends(either_stage):
     for label in ("Hồ sơ đề nghị", "Chốt bảng điểm", "🔒", "➡️", "📣"):
         await head.tap(label)
     assert stage.rows(Period)[0].stage is Stage.PUBLISHED
-    with pytest.raises(NotForYou):
-        review.by(steps.ask_reopening, review.period_id, WHY)
 
-    review.head = "Thống kê"  # votes are opened by the present head
     review.voted("Hải quan", FLAG)
     review.by(counting.number_count_minutes, review.id, who="Cục Thuế")
     await stage.later(minutes=1)
@@ -95,3 +104,77 @@ def test_a_term_that_ran_into_january_gives_no_right_over_that_year(stage):
     assert not stage.rows(Dossier)
     sitting.by(steps.close_scoring, period_id, who="Thống kê")
     assert stage.rows(Period)[0].stage is Stage.APPRAISAL
+
+
+def test_the_handover_ends_her_rights(either_stage):
+    handing = Handing(either_stage).new_year()
+    sitting, (row,) = handing.sitting, either_stage.rows(Handover)
+    sitting.by(partial(handover.mark_handed_over, given=True), row.id, range(len(ITEMS)))
+    sitting.by(handover.confirm_given, row.id, row.version + 1)
+    sitting.by(set_theme, sitting.cluster_id, 2026, "Đoàn kết")
+
+    sitting.by(handover.confirm_taken, row.id, row.version + 1, who="Kho bạc")
+
+    with pytest.raises(NotForYou):
+        sitting.by(set_theme, sitting.cluster_id, 2026, "Đổi mới")
+    sitting.by(set_theme, sitting.cluster_id, 2026, "Đổi mới", who="Kho bạc")
+
+
+def test_her_rights_lapse_six_months_after_her_term(stage):
+    sitting = SessionDriver(stage)
+    hand_over(sitting)
+    stage.clock.advance(date(2027, 7, 7) - local_date(stage.clock()))
+    sitting.by(set_theme, sitting.cluster_id, 2026, "Đoàn kết")
+
+    stage.clock.advance(timedelta(days=1))
+
+    with pytest.raises(NotForYou):
+        sitting.by(set_theme, sitting.cluster_id, 2026, "Đổi mới")
+
+
+@pytest.mark.parametrize("motion", [{"kind": MotionKind.DEPUTY}, {"subject": {"criteria": 2027}}])
+def test_she_opens_no_vote_about_the_new_year(stage, motion):
+    sitting = SessionDriver(stage)
+    successors, hers = sitting.add(**motion), sitting.add()
+    hand_over(sitting)
+
+    with pytest.raises(NotForYou):
+        sitting.open(successors)
+    sitting.open(hers)
+
+    assert [row.id for row in stage.rows(Motion, state=MotionState.OPEN)] == [hers]
+
+
+@pytest.mark.parametrize("chair", ["Cục Thuế", "Thống kê"])
+async def test_either_head_runs_the_conference_and_its_minutes_name_her(stage, chair):
+    hall = Hall(stage, await stage.joins(chair))
+    hand_over(hall.votes, local_date(STARTS))
+    await hall.arrive()
+    await hall.phone.send("điều hành hội nghị")
+    assert hall.card.route.startswith("chair.show")
+    await hall.phone.send("/start")
+    await hall.follow("Điều hành", "Có mặt đủ 8")
+    await hall.phone.tap_data(f"chair.show:{hall.meeting.id}:election", hall.card.message_id)
+    assert ("Nhiệm kỳ mới đã bắt đầu" in hall.text) == (chair == "Cục Thuế")
+
+    minutes, _ = await close(hall)
+
+    assert hall.meeting.person(chair) in minutes.partition("Chủ trì")[2][:60]
+
+
+async def test_she_corrects_names_but_manages_no_seats(stage):
+    head, sitting = await stage.head(), SessionDriver(stage)
+    hand_over(sitting)
+    await head.send("/start")
+    await head.tap_data(f"dossier.show:{sitting.cluster_id}:2026")
+    for label in ("Sửa tên đơn vị, tên người", "Hải quan", "Sửa tên đơn vị"):
+        await head.tap(label)
+    await head.send("Cục Hải quan Thanh Hoá")
+    await head.tap("Sửa lỗi viết sai")
+    await head.tap(sitting.voter("Hải quan")[0].name)
+    await head.send("Lê Thị Đúng")
+    await head.tap("Đúng, sửa họ tên")
+
+    assert "Cục Hải quan Thanh Hoá" in head.card
+    assert "Lê Thị Đúng" in head.buttons
+    assert not [label for label in head.buttons if label.startswith("Thêm")]

@@ -230,21 +230,16 @@ async def test_today_is_taken_for_the_conference_after_its_usual_hour(stage):
         assert head.buttons[0] == "Điều hành hội nghị"
 
 
-async def test_a_former_head_mends_her_year_and_learns_whom_to_ask_for_the_rest(stage):
+async def test_a_former_head_is_offered_only_the_repairs_of_her_year(stage):
     head = await stage.head()
     hand_over(await send_dossier(stage))
 
     assert await say(head, "nhầm rồi") == "repairs.list"
 
-    assert "Cụm trưởng hiện nay: Cục Thống kê" in head.card
     rows = stage.rows(Card, chat_id=head.user_id)[0].screen["rows"]
     routes = [x["to"] for row in rows for x in row]
-    assert routes == [
-        "ranking.show:1",
-        "honours.show:1:2026",
-        "dossier.correct:1:2026",
-        "home.show",
-    ]
+    assert {"ranking.show:1", "dossier.correct:1:2026", "people.show:1"} <= {*routes}
+    assert "trial.ask:1" not in routes
     for route in routes[:-1]:
         await head.tap_data(route)
         assert read_route(head).startswith(route)

@@ -45,7 +45,7 @@ def list_correction_tasks(here: Situation) -> CorrectionTasks:
                 # A corrected dossier cannot be sent before its points are final.
                 years = [year for year in years if year != period.year]
     if here.survey.has.outdated_dossier:
-        dossiers = (_find_dossier_task(here, year) for year in years if _leads(here, year))
+        dossiers = (_find_dossier_task(here, year) for year in years if here.leads(year))
         tasks.own.extend(filter(None, dossiers))
     return tasks
 
@@ -55,15 +55,11 @@ def warn_of_overtaken_honours(here: Situation) -> tuple[Entry, ...]:
     if not here.survey.has.corrected_honour:
         return ()
     warnings = list[Entry]()
-    for year in (year for year in here.survey.years if _leads(here, year)):
+    for year in (year for year in here.survey.years if here.leads(year)):
         is_sent = bool(here.get_records(year).dossiers) and not here.survey.has.outdated_dossier
         if not is_sent and (period := here.find_period(year, PeriodCode.YEAR_END)):
             warnings += warn_of_doubtful_honours(here.turn, period)
     return tuple(warnings[:DIFFERENCES_SHOWN])
-
-
-def _leads(here: Situation, year: int) -> bool:
-    return here.is_head or here.seat.finishes == year
 
 
 def _add_table_task(here: Situation, period: Period, tasks: CorrectionTasks) -> bool:
@@ -72,7 +68,7 @@ def _add_table_task(here: Situation, period: Period, tasks: CorrectionTasks) -> 
     if request := waiting_reopening(session, period.id):
         _add_request_task(here, period, request, tasks)
         return False
-    if not _leads(here, period.year):
+    if not here.leads(period.year):
         return False
     if period.stage is Stage.REVIEW:
         lock = button(t("🔒 Lock the score table again"), "agreeing.next", period.id)
@@ -96,7 +92,7 @@ def _add_request_task(
         label = t("Decide on the correction") if request.sheet_id else t("🔓 Decide on reopening")
         decide = button(label, "agreeing.second", period.id)
         tasks.own.append(make_task_from_button(decide, status=Status(t("New"), "waiting")))
-    elif _leads(here, period.year):
+    elif here.leads(period.year):
         look = button(t("See the request"), "agreeing.second", period.id)
         body = t("The request waits for the second confirmation.")
         if units := list_awaited_confirmers(turn.session, period, request, turn.today):
@@ -107,18 +103,13 @@ def _add_request_task(
 
 
 def _add_vote_task(here: Situation, period: Period, tasks: CorrectionTasks) -> None:
-    """Lead the head in office to the new vote; a vote that is open has its own task."""
+    """Lead the head to the new vote; a vote that is open has its own task."""
     t, last = here.t, list_table_motions(here.turn.session, period)[-1]
     if last.state is MotionState.OPEN and period.voted_version == period.version:
         return
-    if here.is_head:
-        vote = button(t("🗳 Vote on the table again"), "agreeing.revote", period.id)
-        body = t("The points were changed after the vote.")
-        tasks.own.append(_make_task(here, period, vote, body))
-    else:
-        look = button(t("🏆 Score table"), "ranking.show", period.id, 0)
-        body = t("The points were changed after the vote. The present head opens the new vote.")
-        tasks.awaited.append(_make_task(here, period, look, body))
+    vote = button(t("🗳 Vote on the table again"), "agreeing.revote", period.id)
+    body = t("The points were changed after the vote.")
+    tasks.own.append(_make_task(here, period, vote, body))
 
 
 def _make_task(here: Situation, period: Period, action: Button, body: str) -> Task:

@@ -32,14 +32,16 @@ def list_review_wrap_up_tasks(here: Situation) -> Iterator[Task]:
     if any(row.returned_why for row in records.dossiers):
         words = t("↩️ The dossier of %(year)s was returned", year=year)
         yield make_task_from_button(button(words, "dossier.show", here.cluster_id, year))
-    # An outgoing head has no other task that would lead her to an unfinished score table.
-    is_appraised = not here.is_head and any(
+    if records.dossiers:
+        return
+    if is_reviewed := _is_reviewed(here, year, PeriodCode.YEAR_END):
+        yield from _list_conference_to_hold(here, year)
+    # Once her duties have lapsed, nothing else leads an outgoing head to an unfinished table.
+    is_left_over = not here.is_head and any(
         row.period is PeriodCode.YEAR_END and row.stage is not Stage.SCORING
         for row in records.periods
     )
-    if not records.dossiers and (is_appraised or _is_reviewed(here, year, PeriodCode.YEAR_END)):
-        if here.is_head:
-            yield from _list_conference_to_hold(here, year)
+    if is_reviewed or (is_left_over and not is_conference_ahead(here, year, PeriodCode.YEAR_END)):
         yield make_task_from_button(
             button(name_dossier(year, t), "dossier.show", here.cluster_id, year)
         )
@@ -79,7 +81,15 @@ def _is_reviewed(situation: Situation, year: int, code: PeriodCode) -> bool:
     records = situation.get_records(year)
     if any(row.kind is REVIEW_OF[code].kind and row.closed_at for row in records.meetings):
         return True
-    schedule = build_schedules(records.dates, records.meetings)[situation.cluster_id, year, code]
-    if schedule.conference_at and schedule.conference_at > situation.now:
+    if is_conference_ahead(situation, year, code):
         return False
     return any(row.period is code and row.stage.is_fixed for row in records.periods)
+
+
+def is_conference_ahead(here: Situation, year: int, code: PeriodCode) -> bool:
+    """Say whether a review's conference has a day that is still to come."""
+    records = here.get_records(year)
+    if any(row.kind is REVIEW_OF[code].kind and row.closed_at for row in records.meetings):
+        return False
+    schedule = build_schedules(records.dates, records.meetings)[here.cluster_id, year, code]
+    return bool(schedule.conference_at and schedule.conference_at > here.now)

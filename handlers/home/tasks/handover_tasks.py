@@ -5,11 +5,13 @@ from collections.abc import Iterator
 from markupsafe import Markup
 
 from handlers.home.reader_facts import Situation
+from handlers.home.tasks.dossier_tasks import is_conference_ahead
 from handlers.home.tasks.task import Task, make_task_from_button
 from handlers.layout import Layout
 from handlers.screen import button
 from handlers.year.calendar_words import announce_next_head_term
 from models.elections.queries.handover import build_outlook, find_handover, handover_state
+from models.scoring.tables import PeriodCode
 from models.year.queries.progress import find_coming_term, list_done_steps
 from models.year.rules.steps import LAST_MONTH, YearStep, review_year
 
@@ -23,7 +25,10 @@ def list_handover_tasks(here: Situation) -> Iterator[Task]:
         label = _name_first_step(here, year)
     elif row.incoming_at is None and here.seat.unit_id in (row.outgoing_id, row.incoming_id):
         state = handover_state(turn.session, turn.me, row, today)
-        label = _name_side(here, year, takes=state.takes) if state.is_my_turn else None
+        # The handover ends the outgoing head's rights, which she needs for her conference.
+        is_early = not state.takes and is_conference_ahead(here, year, PeriodCode.YEAR_END)
+        is_due = state.is_my_turn and not is_early
+        label = _name_side(here, year, takes=state.takes) if is_due else None
     else:
         label = None
     if row and not label and row.incoming_id == here.seat.unit_id and not here.is_head:
@@ -53,7 +58,7 @@ def _name_side(situation: Situation, year: int, *, takes: bool) -> Markup:
 
 def _name_first_step(situation: Situation, year: int) -> Markup | None:
     """Name what the reader has to do before there is a list, if anything."""
-    if not (situation.is_head or situation.seat.finishes == year):
+    if not situation.leads(year):
         return None
     outlook = build_outlook(situation.survey.records, situation.cluster_id, year, situation.now)
     succession, records = outlook.succession, situation.get_records(year)

@@ -19,7 +19,7 @@ from handlers.voting.casting.witnessing_view import name_witness_request
 from handlers.voting.open_votes.latecomers_view import advise_latecomer
 from models.meetings.queries.meeting import ROLL_AFTER, ROLL_BEFORE
 from models.meetings.queries.rollcall import load_roll_call
-from models.people.access import Right, extend_head_rights_to_year, has_right, may
+from models.people.access import Right, has_right
 from models.people.queries.consent import find_approvers, find_hall_request, list_waiting
 from models.people.tables import Role
 from models.shared.dates import local_date
@@ -27,6 +27,7 @@ from models.shared.duties import DutyKind
 from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.corrections import find_waiting_revote
 from models.voting.queries.latecomers import list_latecomers
+from models.voting.queries.motion import find_rights_year
 from models.voting.queries.open_votes import list_finished_votes, list_open_vote_progress
 from models.voting.queries.provisional_results import list_provisional
 from models.voting.queries.show_of_hands import list_own_hands
@@ -49,20 +50,19 @@ def list_hall_tasks(here: Situation) -> Iterator[Task]:
     if here.survey.has.seat_request:
         yield from _list_newcomer_to_confirm(here)
     if (
-        not here.is_head
+        not here.chairs
         and here.survey.has.paper_vote
         and (motion_id := _find_vote_to_count(here.turn))
     ):
         yield make_task_from_button(
             button(here.t("Count of paper ballots"), "tellers.show", motion_id)
         )
-    if not here.is_head:
-        yield from _list_roll_calls(here)
-    if here.is_head and here.survey.has.revote:
+    yield from _list_roll_calls(here)
+    if here.chairs and here.survey.has.revote:
         yield from _list_waiting_revote(here)
     if here.survey.has.provisional:
         yield from _list_results_to_confirm(here)
-    if has_right(here.seat, Right.PREPARE):
+    if here.seat.finishes or has_right(here.seat, Right.PREPARE):
         yield from _list_office_tasks(here)
     if not here.is_head and here.survey.has.open_vote:
         yield from _list_entered_hands(here)
@@ -72,7 +72,7 @@ def list_hall_tasks(here: Situation) -> Iterator[Task]:
 def _list_office_tasks(situation: Situation) -> Iterator[Task]:
     """List the day's meeting before open votes; once it is closed, its papers wait for them."""
     meeting = _find_todays_meeting(situation)
-    votes = _list_votes_to_follow(situation) if situation.is_head else ()
+    votes = _list_votes_to_follow(situation) if situation.chairs else ()
     if meeting is not None and meeting.closed_at:
         return chain(votes, _list_meetings(situation, meeting))
     return chain(_list_meetings(situation, meeting), votes)
@@ -123,6 +123,9 @@ def _list_waiting_revote(situation: Situation) -> Iterator[Task]:
     revote = find_waiting_revote(situation.turn.session, situation.cluster_id, situation.now)
     if revote is None:
         return
+    year = find_rights_year(situation.turn.session, situation.turn.me, revote)
+    if not has_right(situation.seat, Right.RUN, year):
+        return
     action = button(t("Finish the new vote"), "results.show", revote.id)
     if revote.state is MotionState.DRAFT:
         action = button(t("Open the new vote"), "voting.open", revote.session_id)
@@ -139,6 +142,8 @@ def _list_roll_calls(situation: Situation) -> Iterator[Task]:
     for row in situation.survey.records.meetings:
         is_open = row.roll_until and turn.now < row.roll_until and not row.closed_at
         if not (is_open and row.cluster_id == situation.cluster_id and situation.seat.unit_id):
+            continue
+        if situation.leads(row.year):
             continue
         state = load_roll_call(turn.session, turn.me, row.id, turn.today)
         for unit in state.units:
@@ -167,7 +172,7 @@ def _list_results_to_confirm(situation: Situation) -> Iterator[Task]:
     turn, cluster_id = situation.turn, situation.cluster_id
     for motion in list_provisional(turn.session, cluster_id)[:1]:
         review = turn.session.get_one(ReviewSession, motion.session_id)
-        is_head = may(extend_head_rights_to_year(turn.me, review.year), cluster_id, Right.RUN)
+        is_head = situation.leads(review.year)
         if is_head and not find_running_meeting(turn.session, cluster_id, turn.now):
             action = button(situation.t("Have the hands confirmed"), "hands.check", review.id)
             yield make_task_from_button(action, body=review.title)
@@ -212,6 +217,7 @@ def _find_todays_meeting(situation: Situation) -> Row[Any] | None:
         row
         for row in situation.survey.records.meetings
         if row.cluster_id == situation.cluster_id
+        and has_right(situation.seat, Right.PREPARE, row.year)
         and (
             local_date(row.starts_at) == today
             or -ROLL_BEFORE <= situation.now - row.starts_at < ROLL_AFTER
@@ -224,7 +230,7 @@ def _list_meetings(situation: Situation, row: Row[Any] | None) -> Iterator[Task]
     """Lead to the chair's screen on the whole day of a meeting, also if none was called for it."""
     t, today = situation.t, situation.turn.today
     if row is not None:
-        if row.closed_at and situation.is_head and row.kind in _WITH_PAPERS:
+        if row.closed_at and situation.chairs and row.kind in _WITH_PAPERS:
             yield from list_review_wrap_up_tasks(situation)  # its screen holds the minutes too
         elif row.closed_at:
             yield make_task_from_button(
@@ -235,7 +241,7 @@ def _list_meetings(situation: Situation, row: Row[Any] | None) -> Iterator[Task]
             yield make_task_from_button(
                 action, body=t("Begins at %(when)s", when=t.moment(row.starts_at))
             )
-    if row is not None or not situation.is_head or not situation.calendar.planned_at:
+    if row is not None or not situation.chairs or not situation.calendar.planned_at:
         return
     for review in REVIEW_OF.values():
         step = situation.calendar.state(review.conference)

@@ -122,7 +122,7 @@ def list_results(here: Situation) -> Iterator[Task]:
         return
     period, t = here.glance.period, here.t
     if period.stage.is_open or (
-        period.stage is Stage.APPRAISAL and has_right(here.seat, Right.SEE_POINTS)
+        period.stage is Stage.APPRAISAL and has_right(here.seat, Right.SEE_POINTS, period.year)
     ):
         layout = Layout(
             t("Points, %(period)s", period=period_name(period.code, period.year, t)),
@@ -140,7 +140,7 @@ def list_results(here: Situation) -> Iterator[Task]:
 def _make_result_button(here: Situation, period: Period) -> Button:
     """Lead a ranked unit to its own result; the head, and anybody without one, to the table."""
     is_ranked = here.sheet is not None and here.sheet.state == SheetState.SUBMITTED
-    if is_ranked and period.stage.is_open and not here.is_head:
+    if is_ranked and period.stage.is_open and not here.leads(period.year):
         return button(here.t("Our result"), "ranking.own", period.id)
     return button(here.t("🏆 Score table"), "ranking.show", period.id, 0)
 
@@ -200,7 +200,7 @@ def make_sheet_task(here: Situation, period: Period, sheet: Sheet) -> Task:
 def _make_scoring_button(situation: Situation, period: Period, sheet: Sheet) -> Button:
     t = situation.t
     if is_sheet_closed(sheet, period, situation.now):
-        if period.stage.is_running and situation.is_head:
+        if period.stage.is_running and situation.leads(period.year):
             return button(t("⏳ Give more time"), "extension.date", sheet.id)
         if period.stage.is_running:
             return button(t("⏳ Ask for more time"), "extension.ask", sheet.id)

@@ -25,7 +25,7 @@ from models.voting.actions import open_votes
 class Announce(CommandKind):
     """The head sends an announcement to all units, or to some."""
 
-    needs, required, optional = ("run",), (CommandSlot.TEXT,), (CommandSlot.UNITS,)
+    needs, required, optional = ("in_office",), (CommandSlot.TEXT,), (CommandSlot.UNITS,)
 
     def name(self, facts: Facts) -> Markup:
         return facts.turn.t("Send the announcement")

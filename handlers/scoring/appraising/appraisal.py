@@ -81,7 +81,12 @@ def show_sheet(turn: Turn, sheet_id: int, part: int | None = None, page: PageNum
 
 
 def _render_sheet(turn: Turn, appraisal: AppraisalView) -> Screen:
-    is_head = may(turn.me, appraisal.sheet.status.period.cluster_id, Right.RUN)
+    is_head = may(
+        turn.me,
+        appraisal.sheet.status.period.cluster_id,
+        Right.RUN,
+        appraisal.sheet.status.period.year,
+    )
     return view.render_sheet(appraisal, may_run=is_head, t=turn.t)
 
 

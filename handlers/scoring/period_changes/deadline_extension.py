@@ -32,7 +32,9 @@ OFFERED_DAYS = (1, 3, 5)
 def _show_request(turn: Turn, sheet_id: int, reason: str) -> Screen:
     opened = access.own_sheet(turn.session, turn.me, sheet_id, turn.today)
     act.require_extendable(opened)
-    if may(turn.me, opened.period.cluster_id, Right.RUN):  # the head needs nobody's consent
+    if may(
+        turn.me, opened.period.cluster_id, Right.RUN, opened.period.year
+    ):  # the head needs nobody's consent
         return ask_date(turn, sheet_id)
     status = sheet_status(opened, turn.now)
     if opened.sheet.time_asked_why:

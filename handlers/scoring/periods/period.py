@@ -133,7 +133,7 @@ def list_periods(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
 @on.show("period.due")
 def ask_deadline(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> Screen:
     """Ask for the deadline, unless the year lacks criteria or the period adds up shorter ones."""
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require(turn.me, cluster_id, Right.RUN, year)
     if find_current(turn.session, cluster_id, year) is None:
         return view.prompt_for_missing_criteria(cluster_id, year, code, turn.t)
     parts = load_source_periods(turn.session, cluster_id, year, code)
@@ -180,7 +180,7 @@ def add_up_periods(
 @on.text("period.due", kind=ForOthers())
 def read_deadline(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> Screen:
     """Preview the period with the typed deadline."""
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require(turn.me, cluster_id, Right.RUN, year)
     return preview_period(turn, cluster_id, year, code, parse_moment(turn.text, turn.now))
 
 
@@ -194,7 +194,7 @@ def preview_period(
     grace_days: int | None = None,
 ) -> Screen:
     """Show the terms of the period to be opened, and the message that everybody will get."""
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require(turn.me, cluster_id, Right.RUN, year)
     if grace_days is None:
         grace_days = _propose_grace_days(turn, cluster_id, year, code, due_at)
     else:
@@ -259,7 +259,7 @@ def open_period(
     turn: Turn, cluster_id: int, year: int, code: PeriodCode, due_at: datetime, grace_days: int
 ) -> Screen:
     """Open the period. A second press opens no second one."""
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require(turn.me, cluster_id, Right.RUN, year)
     _check_grace_days(grace_days)
     act.open_period(turn.session, turn.me, cluster_id, year, code, due_at, grace_days, turn.now)
     period = latest_period(turn.session, cluster_id)

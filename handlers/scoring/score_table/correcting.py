@@ -83,7 +83,7 @@ def _weigh_change(
         and any(voted_honours(session, period.cluster_id, period.year).proposed.values()),
         is_sent=is_year_end
         and find_dossier_sent_day(session, period.cluster_id, period.year) is not None,
-        is_alone=may_correct_alone(session, asker, period.cluster_id),
+        is_alone=may_correct_alone(session, asker, period.cluster_id, period.year),
     )
 
 
@@ -162,7 +162,7 @@ def show_request(turn: Turn, period: Period, request: Reopening) -> Screen:
     if may_confirm(turn.session, turn.me, period, request, turn.today):
         return view.ask_second_office(change, request.id, turn.t)
     may_drop = any(
-        seat.offices or seat.finishes == period.year
+        seat.list_offices(period.year)
         for seat in turn.me.seats
         if seat.cluster_id == period.cluster_id
     )

@@ -21,7 +21,7 @@ def warn_of_doubtful_honours(turn: Turn, period: Period) -> tuple[Entry, ...]:
     doubts = list_doubtful_honours(turn.session, period.cluster_id, period.year, turn.today)
     may_vote_again = (
         bool(doubts)
-        and may(turn.me, period.cluster_id, Right.RUN)
+        and may(turn.me, period.cluster_id, Right.RUN, period.year)
         # A new vote on an honour rests on the table, so the vote on the table comes first.
         and find_approval(turn.session, period) is not TableApproval.OUTDATED
     )

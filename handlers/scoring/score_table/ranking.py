@@ -31,7 +31,7 @@ from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item
 from models.honours.queries.proposed import Voted, voted_honours
 from models.honours.rules.honour_plan import merge_honours
-from models.people.access import Right, extend_head_rights_to_year, has_right, may
+from models.people.access import Right, has_right, may
 from models.people.refusals import NotForYou
 from models.scoring import access
 from models.scoring.queries.period import find_period
@@ -136,7 +136,7 @@ def show_table(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
     state, t = read_table(turn, period), turn.t
     steps = list_next_steps(state, turn.me, t, is_early=_is_early(turn, period))
     unit_id, own = find_own_unit(turn, period.cluster_id), _find_own_row(turn, state)
-    is_head = may(extend_head_rights_to_year(turn.me, period.year), period.cluster_id, Right.RUN)
+    is_head = may(turn.me, period.cluster_id, Right.RUN, period.year)
     if own and not is_head:
         steps = (*steps, (button(t("Our result"), "ranking.own", period_id, style="primary"),))
     may_differ = period.code is PeriodCode.YEAR_END and period.stage.is_fixed and period.version > 1
@@ -191,9 +191,9 @@ def show_unit(turn: Turn, sheet_id: int, page: PageNumber) -> Screen:
 def _render_unit(turn: Turn, state: ScoreTable, row: TableRow, page: int) -> Screen:
     cluster_id = state.period.cluster_id
     actions: Rows = ()
-    if may(turn.me, cluster_id, Right.RUN) and not state.stage.is_fixed:
+    if may(turn.me, cluster_id, Right.RUN, state.period.year) and not state.stage.is_fixed:
         actions = ((button(turn.t("⛔ Eligibility"), "agreeing.grounds", row.sheet_id),),)
-    if may(turn.me, cluster_id, Right.RUN):
+    if may(turn.me, cluster_id, Right.RUN, state.period.year):
         actions += ((offer_unit_correction(cluster_id, row.unit_id, turn.t),),)
     is_own = row.unit_id == find_own_unit(turn, cluster_id)
     return unit_result_view.render_unit(
@@ -211,8 +211,9 @@ def _render_unit(turn: Turn, state: ScoreTable, row: TableRow, page: int) -> Scr
 
 def _may_correct(turn: Turn, state: ScoreTable) -> bool:
     """Return whether the table is agreed, and the reader can ask to correct a score in it."""
-    me = extend_head_rights_to_year(turn.me, state.period.year)
-    return state.stage.is_fixed and may(me, state.period.cluster_id, Right.RUN)
+    return state.stage.is_fixed and may(
+        turn.me, state.period.cluster_id, Right.RUN, state.period.year
+    )
 
 
 @on.show("ranking.part")

@@ -14,7 +14,7 @@ from handlers.scoring.score_table.ranking import show_table
 from handlers.scoring.score_table.stage_changes import list_review_deadlines, load_period_state
 from handlers.screen import Screen
 from handlers.turn import Turn
-from models.people.access import Right, extend_head_rights_to_year, may
+from models.people.access import Right, may
 from models.people.tables import Person
 from models.scoring import access
 from models.scoring.actions import stage_changes
@@ -84,9 +84,7 @@ def send_request(turn: Turn, period_id: int) -> Screen:
 def ask_second_office(turn: Turn, period_id: int) -> Screen:
     """Show the waiting request for a decision; the score table if none waits."""
     period = access.period_for(turn.session, turn.me, period_id)
-    if not may(
-        extend_head_rights_to_year(turn.me, period.year), period.cluster_id, Right.SEE_BOARD
-    ):
+    if not may(turn.me, period.cluster_id, Right.SEE_BOARD, period.year):
         require_say_in_request(turn.session, turn.me, period, turn.today)
     request = waiting_reopening(turn.session, period.id)
     if request is None:

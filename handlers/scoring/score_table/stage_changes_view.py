@@ -16,7 +16,7 @@ from handlers.scoring.period_changes.time_limits_view import (
 )
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines
 from models.criteria.rules.settings import Layer
-from models.people.access import Actor, Right, extend_head_rights_to_year, may
+from models.people.access import Actor, Right, may
 from models.scoring.queries.period import PeriodState
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.queries.time_limits import Timer, UnitLimit
@@ -32,9 +32,9 @@ def list_next_steps(state: ScoreTable, me: Actor, t: Translator, *, is_early: bo
     period_id = state.period.period_id
     rows: list[tuple[Button, ...]] = []
     cluster_id = state.period.cluster_id
-    finishes = may(extend_head_rights_to_year(me, state.period.year), cluster_id, Right.RUN)
+    finishes = may(me, cluster_id, Right.RUN, state.period.year)
     needs_vote = state.stage.is_fixed and state.approval is TableApproval.OUTDATED
-    if needs_vote and may(me, cluster_id, Right.PREPARE):
+    if needs_vote and may(me, cluster_id, Right.PREPARE, state.period.year):
         rows.append((button(t("🗳 Vote again"), "agreeing.revote", period_id, style="primary"),))
     elif finishes and not needs_vote and state.stage is not Stage.PUBLISHED:
         label = {
@@ -50,7 +50,7 @@ def list_next_steps(state: ScoreTable, me: Actor, t: Translator, *, is_early: bo
         rows.append((button(label, "agreeing.next", period_id, style=style),))
     if state.stage.is_open:
         rows.append((button(t("💬 Objections"), "objections.objections", period_id),))
-    if state.stage.is_fixed and may(me, cluster_id, Right.RUN):
+    if state.stage.is_fixed and may(me, cluster_id, Right.RUN, state.period.year):
         rows.append((button(t("🔓 Ask to reopen"), "agreeing.reopen", period_id),))
     return tuple(rows)
 

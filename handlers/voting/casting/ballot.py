@@ -50,6 +50,7 @@ from models.voting.queries.voters import find_opening_notes
 from models.voting.refusals import NotAnElector, PaperOnly
 from models.voting.rules.motion import Method, VotingForm
 from models.voting.tables import MotionState
+from models.year.rules.steps import review_year
 
 # -- what is open ---------------------------------------------------------------------------------
 
@@ -260,7 +261,8 @@ def cast_tapped_choice(turn: Turn, motion_id: int, unit_id: int, token: str) -> 
     choice = paper.meant("pick", list_pick_choices(state), token)
     marks = () if choice == choice_view.NONE else (choice,)
     states = _cast_marks(turn, states, state, unit_id, marks)
-    if len(votes_to_cast(states, turn.now)) == 1 and may(turn.me, state.cluster_id, Right.RUN):
+    is_head = may(turn.me, state.cluster_id, Right.RUN, review_year(turn.today))
+    if len(votes_to_cast(states, turn.now)) == 1 and is_head:
         chair = find_chair_screen(turn, state.session_id)
         if chair is None:
             return show_vote(turn, motion_id)

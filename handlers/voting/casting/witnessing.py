@@ -18,7 +18,7 @@ from handlers.voting.outcome import results
 from handlers.voting.outcome.hands_words import list_reservations
 from handlers.voting.outcome.results_letters import write_results_letter
 from handlers.voting.words import format_title
-from models.people.access import Right, extend_head_rights_to_year, list_own_unit_ids, may
+from models.people.access import Right, list_own_unit_ids, may
 from models.people.queries.members import member_units
 from models.voting.actions import witnessing as act
 from models.voting.actions.corrections.denied_hands import may_deny
@@ -76,7 +76,7 @@ def show_hands_to_witness(turn: Turn, session_id: int) -> Screen:
 
 def _is_head(turn: Turn, session_id: int) -> bool:
     review = session_for(turn.session, turn.me, session_id)
-    return may(extend_head_rights_to_year(turn.me, review.year), review.cluster_id, Right.RUN)
+    return may(turn.me, review.cluster_id, Right.RUN, review.year)
 
 
 def _list_contestable(turn: Turn, lists: Sequence[HandList]) -> list[HandList]:

@@ -150,7 +150,9 @@ def render_conference_step(context: StepContext) -> Screen:
     """Draw a step's panel between its neighbours."""
     conference, step, t = context.conference, context.step, context.turn.t
     ended = list_just_ended(context)
-    if step.open_motions:
+    if context.is_left_to_successor(step) and step.state is not StepProgress.DONE:
+        panel = step_panels.render_successors_panel(context)
+    elif step.open_motions:
         panel = _warn_of_latecomers(context, render_open_vote_panel(context))
     else:
         panel = add_results(context, _PANELS[step.kind](context), ended)

@@ -17,6 +17,7 @@ from models.meetings.tables import MeetingKind
 from models.people.access import Right, may
 from models.voting.queries.conferences.conference import Conference, Step
 from models.voting.queries.conferences.conference_plan import NextVotes, plan_votes
+from models.voting.rules.conference import StepKind
 from models.voting.rules.usual_motions import MotionDraft
 
 _NAMES_ABOVE_ACTION = 130
@@ -89,7 +90,16 @@ class StepContext:
 
     def may(self, right: Right) -> bool:
         """Return whether the reader has this right in the meeting's cluster."""
-        return may(self.turn.me, self.conference.meeting.cluster_id, right)
+        return may(
+            self.turn.me, self.conference.meeting.cluster_id, right, self.conference.meeting.year
+        )
+
+    def is_left_to_successor(self, step: Step) -> bool:
+        """Tell whether the reader chairs as the outgoing head, and the step is not hers to run."""
+        is_outgoing = self.may(Right.RUN) and not may(
+            self.turn.me, self.conference.cluster.id, Right.RUN
+        )
+        return is_outgoing and step.kind in (StepKind.ELECTION, StepKind.CRITERIA)
 
     def offer(
         self, label: str, route: str, *args: object, right: Right = Right.RUN

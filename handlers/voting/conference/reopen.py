@@ -20,7 +20,7 @@ def preview_reopening(turn: Turn, meeting_id: int) -> Screen:
     """Show what reopening a closed meeting would do."""
     conference, t = load_meeting_step(turn, meeting_id).conference, turn.t
     meeting = conference.meeting
-    require(turn.me, meeting.cluster_id, Right.RUN)
+    require(turn.me, meeting.cluster_id, Right.RUN, meeting.year)
     if meeting.closed_at is None:
         return show_chair_screen(turn, meeting_id)
     if not can_reopen(meeting.closed_at, turn.now):

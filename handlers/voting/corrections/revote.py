@@ -82,7 +82,7 @@ def _offer_back(t: Translator, route: str, *args: object) -> tuple[Button, ...]:
 def ask_vote(turn: Turn, meeting_id: int, kind: str, page: PageNumber = 0) -> Screen:
     """Ask which of a step's votes is to be held again."""
     context, t = load_meeting_step(turn, meeting_id, kind), turn.t
-    require(turn.me, context.conference.cluster.id, Right.RUN)
+    require(turn.me, context.conference.cluster.id, Right.RUN, context.conference.meeting.year)
     motions = [x for x in list_repeatable_votes(context.step) if can_vote_again(turn.session, x)]
     if not motions:
         raise NotRepeatable

@@ -10,6 +10,7 @@ from models.meetings.rules import can_reopen
 from models.meetings.tables import Meeting
 from models.people.access import Right, may
 from models.voting.queries.corrections import can_vote_again
+from models.voting.queries.motion import find_rights_year
 from models.voting.rules.motion import MotionKind
 from models.voting.tables import Motion
 
@@ -21,7 +22,8 @@ def name_revote(kind: MotionKind, t: Translator) -> Markup:
 
 def offer_revote(turn: Turn, motion: Motion | None) -> Button | None:
     """Return the button if the reader may have this vote held again."""
-    if motion is None or not may(turn.me, motion.cluster_id, Right.RUN):
+    year = find_rights_year(turn.session, turn.me, motion) if motion else None
+    if motion is None or not may(turn.me, motion.cluster_id, Right.RUN, year):
         return None
     if not can_vote_again(turn.session, motion):
         return None
@@ -31,7 +33,8 @@ def offer_revote(turn: Turn, motion: Motion | None) -> Button | None:
 def offer_reopening(turn: Turn, meeting: Meeting) -> Button | None:
     """Return the button if the reader may let this closed meeting go on."""
     if not (
-        can_reopen(meeting.closed_at, turn.now) and may(turn.me, meeting.cluster_id, Right.RUN)
+        can_reopen(meeting.closed_at, turn.now)
+        and may(turn.me, meeting.cluster_id, Right.RUN, meeting.year)
     ):
         return None
     return button(turn.t("Reopen the meeting"), "chair.reopening", meeting.id, role="link")

@@ -39,7 +39,7 @@ def put_score_table_on_agenda(turn: Turn, period_id: int) -> Screen:
         motion.add_motion(turn, last.session_id, last.kind, place)
         last = list_table_motions(turn.session, period)[-1]
     is_ready = last.state is MotionState.DRAFT and period.stage.is_fixed
-    if is_ready and may(turn.me, period.cluster_id, Right.RUN):
+    if is_ready and may(turn.me, period.cluster_id, Right.RUN, period.year):
         return preview_drafts(turn, last.session_id, only=last.id)
     return agenda.show_agenda(turn, last.session_id)
 

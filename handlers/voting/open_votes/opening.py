@@ -40,7 +40,7 @@ from models.voting.actions.conferences.voting_method import apply_manner, rememb
 from models.voting.actions.corrections.decision_guard import guard_voting_rule
 from models.voting.actions.witnessing import count_or_ask
 from models.voting.queries.ballot import ballot_state
-from models.voting.queries.motion import session_for
+from models.voting.queries.motion import motion_for, session_for
 from models.voting.queries.open_votes import (
     VoteBoard,
     VoteProgress,
@@ -305,7 +305,8 @@ def open_by_hands(turn: Turn, session_id: int, checksum: str) -> Screen:
         raise MotionChanged
     short = [draft.motion_id for draft in chosen if state.needs_hands(draft)]
     apply_manner(turn.session, turn.me, short, Manner.HANDS, turn.now)
-    remember_manner(turn.session, turn.me, state.cluster_id, Manner.HANDS, turn.now)
+    year = session_for(turn.session, turn.me, session_id).year
+    remember_manner(turn.session, turn.me, state.cluster_id, Manner.HANDS, turn.now, year)
     minutes = plan.minutes or MEETING_MINUTES
     warning = open_or_warn(turn, session_id, [*plan.versions], minutes, by_hands=True)
     return warning or follow_session(turn, session_id)
@@ -377,7 +378,7 @@ def return_to_vote(turn: Turn, motion_id: int) -> Screen:
 def _find_open_board(turn: Turn, motion_id: int) -> VoteBoard | None:
     """Return the vote's board, or None once it has ended. Refuse anybody but the head."""
     state = _load_board(turn, motion_id)
-    access.require(turn.me, state.progress.cluster_id, Right.RUN)
+    motion_for(turn.session, turn.me, motion_id, Right.RUN)
     return state if state.progress.is_open else None
 
 

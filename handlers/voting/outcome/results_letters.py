@@ -29,7 +29,7 @@ def write_results_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
     together = select_announced(results, params)
     if not together:
         return None
-    organises = may(turn.me, results.cluster_id, Right.PREPARE)
+    organises = may(turn.me, results.cluster_id, Right.PREPARE, results.year)
     screen = results_letters_view.render_results_letter(results, together, turn.t, shares=organises)
     # In Zalo this letter is also the notification, from which a member keeps the checkpoint.
     is_kept = turn.by_zalo and not any(result.is_provisional for result in together)

@@ -10,6 +10,7 @@ from handlers.turn import Turn
 from handlers.voting.outcome import results_letters_view, tie_break_lots_view
 from models.people.access import Right, may
 from models.voting.actions import tie_break_lots as act
+from models.voting.queries.motion import find_rights_year, motion_for
 from models.voting.queries.results import (
     Result,
     load_group_result,
@@ -26,7 +27,8 @@ def show_tiebreak_draw(turn: Turn, motion_id: int) -> Screen:
     if lot is not None and lot.drawn:
         mark = act.hash_drawn_text(lot.drawn)
         may_confirm = act.may_confirm(turn.session, turn.me, result.cluster_id, lot.by, turn.now)
-    is_head = may(turn.me, result.cluster_id, Right.RUN)
+    year = find_rights_year(turn.session, turn.me, motion_for(turn.session, turn.me, motion_id))
+    is_head = may(turn.me, result.cluster_id, Right.RUN, year)
     return tie_break_lots_view.render_tiebreak_draw(
         result, mark, turn.t, runs=is_head, confirms=may_confirm
     )

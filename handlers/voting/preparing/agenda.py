@@ -47,7 +47,7 @@ def list_sessions(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     name = access.seat_in(turn.me, cluster_id).cluster_name
     reviews = list_cluster_sessions(turn.session, cluster_id)
     year = reviews[0].year if reviews else review_year(turn.today)
-    prepares = may(turn.me, cluster_id, Right.PREPARE)
+    prepares = may(turn.me, cluster_id, Right.PREPARE, review_year(turn.today))
     return view.render_sessions(cluster_id, name, year, reviews, page, turn.t, prepares=prepares)
 
 
@@ -58,7 +58,7 @@ def show_meeting_session(turn: Turn, meeting_id: int) -> Screen:
     review = session_of_meeting(turn.session, meeting.id)
     if review is not None:
         return show_agenda(turn, review.id)
-    if may(turn.me, meeting.cluster_id, Right.PREPARE):
+    if may(turn.me, meeting.cluster_id, Right.PREPARE, meeting.year):
         return _ask_kind(turn, meeting.cluster_id, meeting)
     return list_sessions(turn, meeting.cluster_id)
 
@@ -66,7 +66,7 @@ def show_meeting_session(turn: Turn, meeting_id: int) -> Screen:
 @on.show("agenda.new")
 def ask_session_kind(turn: Turn, cluster_id: int, meeting_id: int) -> Screen:
     """Ask whether a new session begins with the usual motions; `meeting_id` is 0 for no meeting."""
-    access.require(turn.me, cluster_id, Right.PREPARE)
+    access.require(turn.me, cluster_id, Right.PREPARE, review_year(turn.today))
     return _ask_kind(turn, cluster_id, _load_meeting(turn, meeting_id))
 
 
@@ -85,7 +85,7 @@ def create_session(
     turn: Turn, cluster_id: int, meeting_id: int, is_usual: bool, draft_id: str
 ) -> Screen:
     """Create a session, with the usual motions or empty. A second press shows the same one."""
-    access.require(turn.me, cluster_id, Right.PREPARE)
+    access.require(turn.me, cluster_id, Right.PREPARE, review_year(turn.today))
     if not (draft_id.isascii() and draft_id.isdigit()):
         raise UnknownButton
     existing_id = find_session_by_key(turn.session, turn.me, draft_id)
@@ -135,7 +135,7 @@ def show_agenda(turn: Turn, session_id: int, page: PageNumber = 0) -> Screen:
         raise SessionDropped
     state = _build_agenda(turn, review)
     has_unit = any(seat.unit_id for seat in turn.me.seats if seat.cluster_id == review.cluster_id)
-    if not may(turn.me, review.cluster_id, Right.PREPARE):
+    if not may(turn.me, review.cluster_id, Right.PREPARE, review.year):
         led_units = _list_led_units(turn, state)
         return view.render_member_agenda(state, led_units, page, turn.t, votes=has_unit)
     return view.render_office_agenda(
@@ -143,13 +143,13 @@ def show_agenda(turn: Turn, session_id: int, page: PageNumber = 0) -> Screen:
         collect_warnings(state, turn.today),
         page,
         turn.t,
-        runs=may(turn.me, review.cluster_id, Right.RUN),
+        runs=may(turn.me, review.cluster_id, Right.RUN, review.year),
         votes=has_unit,
     )
 
 
 def _build_agenda(turn: Turn, review: ReviewSession) -> Agenda:
-    may_prepare = may(turn.me, review.cluster_id, Right.PREPARE)
+    may_prepare = may(turn.me, review.cluster_id, Right.PREPARE, review.year)
     return load_agenda(turn.session, review, turn.now, whole=may_prepare)
 
 
@@ -223,7 +223,7 @@ def delete_motion(turn: Turn, session_id: int, motion_id: int, version: int) -> 
 def list_voters(turn: Turn, session_id: int, page: PageNumber = 0) -> Screen:
     """List who votes for each unit."""
     state = _load_agenda(turn, session_id)
-    is_head = may(turn.me, state.cluster_id, Right.RUN)
+    is_head = may(turn.me, state.cluster_id, Right.RUN, state.year)
     return view.render_voters(state, page, turn.t, chooses=is_head)
 
 
@@ -234,7 +234,7 @@ def ask_voter(turn: Turn, session_id: int, unit_id: int) -> Screen:
     if review.dropped_at is not None:
         raise SessionDropped
     if not act.is_unit_leader(turn.me, review.cluster_id, unit_id):
-        access.require(turn.me, review.cluster_id, Right.RUN)
+        access.require(turn.me, review.cluster_id, Right.RUN, review.year)
     state = _build_agenda(turn, review)
     unit = next((unit for unit in state.units if unit.unit_id == unit_id), None)
     if unit is None:

@@ -35,7 +35,7 @@ from models.year.rules.steps import review_year
 def begin_quick_vote(turn: Turn) -> Screen:
     """Preview the question behind `/bieuquyet`; without one, show a waiting ballot or ask."""
     cluster_id, turn = turn.seat.cluster_id, replace(turn, kept={})
-    may_open = access.may(turn.me, cluster_id, Right.RUN)
+    may_open = access.may(turn.me, cluster_id, Right.RUN, review_year(turn.today))
     if not turn.text and (motion_id := _find_own_ballot(turn, also_cast=not may_open)):
         return show_ballot(turn, motion_id)
     if not may_open:
@@ -55,7 +55,7 @@ def _find_own_ballot(turn: Turn, *, also_cast: bool) -> int | None:
 @on.show("quick.new")
 def ask_question(turn: Turn, cluster_id: int, minutes: int = 0, quorum: str = "") -> Screen:
     """Ask for the question, or read back the one that was typed."""
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require(turn.me, cluster_id, Right.RUN, review_year(turn.today))
     question = _find_question(turn, cluster_id)
     if question is None:
         return view.render_question_prompt(cluster_id, turn.t)
@@ -90,7 +90,7 @@ def preview_question(
     is_secret: bool = False,
 ) -> Screen:
     """Read back a question, with the buttons that open its vote."""
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require(turn.me, cluster_id, Right.RUN, review_year(turn.today))
     stamp = f"{turn.rng.getrandbits(48):x}"
     return _render_preview(turn, QuickQuestion(cluster_id, text, stamp, quorum, is_secret), minutes)
 
@@ -108,7 +108,7 @@ def _read_content(turn: Turn, question: QuickQuestion, form: VotingForm) -> Moti
 @on.show("quick.quorum")
 def ask_quorum(turn: Turn, cluster_id: int, minutes: int) -> Screen:
     """Ask how many units must vote on the typed question."""
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require(turn.me, cluster_id, Right.RUN, review_year(turn.today))
     question = _find_question(turn, cluster_id)
     if question is None:
         return ask_question(turn, cluster_id)
@@ -137,7 +137,7 @@ def _render_preview(turn: Turn, question: QuickQuestion, minutes: int) -> Screen
 @on.act("quick.open")
 def open_vote(turn: Turn, cluster_id: int, stamp: str, minutes: int, is_secret: bool) -> Screen:
     """Open the question on screen; a second press shows the same vote."""
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require(turn.me, cluster_id, Right.RUN, review_year(turn.today))
     if minutes not in view.DURATIONS:
         raise UnknownButton
     motion = find_quick_vote(turn.session, turn.me, cluster_id, stamp)

@@ -32,7 +32,7 @@ def record_sent(
     Who: the cluster's head. Does: freezes the units' reports, and marks the calendar's step as
     done. Refuses: NotForYou, NotYourCluster.
     """
-    access.require(access.extend_head_rights_to_year(me, year), cluster_id, Right.RUN)
+    access.require(me, cluster_id, Right.RUN, year)
     if session.get(Dossier, (cluster_id, year)) is not None:
         return
     row = Dossier(cluster_id=cluster_id, year=year, sent_on=on, by=me.person_id, at=now)
@@ -48,7 +48,7 @@ def undo_sent(session: Session, me: Actor, cluster_id: int, year: int, now: date
     Who: the cluster's head. When: nobody has received it. Does: the units may change their reports
     again; the step of the calendar is open. Refuses: NotForYou, NotYourCluster, DossierReceived.
     """
-    access.require(access.extend_head_rights_to_year(me, year), cluster_id, Right.RUN)
+    access.require(me, cluster_id, Right.RUN, year)
     row = session.get(Dossier, (cluster_id, year), with_for_update=True, populate_existing=True)
     if row is None:
         return False
@@ -72,7 +72,7 @@ def record_receipt(
     changes nothing. Refuses: NotForYou, NotYourCluster, DossierNotSent, DossierAnswered,
     DateInFuture.
     """
-    access.require(access.extend_head_rights_to_year(me, year), cluster_id, Right.RUN)
+    access.require(me, cluster_id, Right.RUN, year)
     row = session.get(Dossier, (cluster_id, year), with_for_update=True, populate_existing=True)
     if row is None:
         raise DossierNotSent
@@ -92,7 +92,7 @@ def lock_dossier(session: Session, me: Actor, cluster_id: int, year: int) -> Non
 
     Who: the cluster's head. Refuses: NotForYou, NotYourCluster.
     """
-    access.require(access.extend_head_rights_to_year(me, year), cluster_id, Right.RUN)
+    access.require(me, cluster_id, Right.RUN, year)
     session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
 
 
@@ -157,7 +157,7 @@ def finish_paper(
 
     Who: the cluster's head. A later file replaces this one. Refuses: NotForYou, NotYourCluster.
     """
-    access.require(access.extend_head_rights_to_year(me, year), cluster_id, Right.RUN)
+    access.require(me, cluster_id, Right.RUN, year)
     facts = {"sha256": sha256, "file_name": file_name, "by": me.person_id, "at": now}
     key = {"cluster_id": cluster_id, "year": year, "kind": kind}
     if not insert_new(session, DossierPaper, **key, **facts):
@@ -176,7 +176,7 @@ def restore_drafted_paper(
 
     Who: the cluster's head. Refuses: NotForYou, NotYourCluster.
     """
-    access.require(access.extend_head_rights_to_year(me, year), cluster_id, Right.RUN)
+    access.require(me, cluster_id, Right.RUN, year)
     row = session.get(DossierPaper, (cluster_id, year, kind))
     if row is not None:
         session.delete(row)

@@ -126,7 +126,7 @@ def dossier_state(
         session.get_one(Cluster, cluster_id).name,
         year,
         _papers(session, cluster_id, year, now),
-        may(access.extend_head_rights_to_year(me, year), cluster_id, Right.RUN),
+        may(me, cluster_id, Right.RUN, year),
         sent_on=row.sent_on if row else None,
         receipt_no=row.receipt_no if row else "",
         received_on=row.received_on if row else None,

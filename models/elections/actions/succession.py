@@ -35,7 +35,7 @@ from models.elections.refusals import (
 from models.elections.rules.terms_of_office import check_term, usual_term
 from models.people import access
 from models.people.access import Actor, Right, speaks_for
-from models.people.actions.mandates import add_speaker, create_invitation
+from models.people.actions.mandates import create_invitation, create_seat
 from models.people.actions.units import end_term
 from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import list_other_people, map_unit_codes
@@ -223,8 +223,7 @@ def invite_successor(
     NotYourCluster; StaleCard once somebody has joined.
     """
     row = handover_for(session, me, handover_id, lock=True)
-    inviter = access.extend_head_rights_to_year(me, row.year)
-    access.require(inviter, row.cluster_id, Right.INVITE)
+    access.require(me, row.cluster_id, Right.INVITE, row.year)
     if not speaks_for(me, row.cluster_id, row.outgoing_id):
         raise NotForYou
     absent = find_absent_side(session, me, row, now)
@@ -234,6 +233,7 @@ def invite_successor(
         mandate_id = absent.speaker.mandate_id
     else:
         person = (row.incoming_id, name_for(absent.unit.short_name), Role.LEADER)
-        mandate_id = add_speaker(session, inviter, row.cluster_id, *person, now, local_date(now))
+        cluster = session.get_one(Cluster, row.cluster_id)
+        mandate_id = create_seat(session, me, cluster, *person, now, local_date(now))
     invalidate_screens(session, cluster_topic(row.cluster_id), but=me.chat)
-    return mandate_id, create_invitation(session, inviter, mandate_id, now, rng)
+    return mandate_id, create_invitation(session, None, mandate_id, now, rng, made_by=me.person_id)

@@ -39,8 +39,7 @@ def choose_honour(
     A proposal whose vote named no honour gets this one. Who: the head. Refuses: NotForYou,
     NotYourCluster, NoAgreedTable, UnknownButton, StillOpen while a unit is being voted on.
     """
-    me = access.extend_head_rights_to_year(me, year)
-    access.require(me, cluster_id, Right.RUN)
+    access.require(me, cluster_id, Right.RUN, year)
     # Opening a vote locks its session before the cluster, so the drafts go first here as well.
     _delete_drafts(session, me, cluster_id, year, unit_ids, code, now)
     plan = _lock_plan(session, me, cluster_id, year)
@@ -60,7 +59,7 @@ def name_honour(
 
     Who: the head. Refuses: as `choose_honour`, NothingTyped, TextTooLong, HiddenCharacters.
     """
-    access.require(access.extend_head_rights_to_year(me, year), cluster_id, Right.RUN)
+    access.require(me, cluster_id, Right.RUN, year)
     plan, named = load_plan(session, cluster_id, year), make_honour(one_line(name, NAME_AT_MOST))
     if plan is None:
         raise NoAgreedTable
@@ -143,7 +142,7 @@ def prepare_votes(
 
     Who: the head. Refuses: NotForYou, NotYourCluster, NothingToOpen.
     """
-    access.require(me, plan.cluster_id, Right.RUN)
+    access.require(me, plan.cluster_id, Right.RUN, plan.year)
     motions = list_honour_motions(session, plan.cluster_id, plan.year)
     prepared = [
         honour_motion for honour_motion in motions if honour_motion.state is MotionState.DRAFT
@@ -156,9 +155,10 @@ def prepare_votes(
         review = agenda.lock_agenda(session, me, prepared[-1].session_id)
     else:
         stamp = f"honours:{plan.cluster_id}:{now:%y%m%d%H%M%S}:{len(motions)}"
-        session_id = agenda.create_session(session, me, plan.cluster_id, None, title, stamp, now)
+        session_id = agenda.create_session(
+            session, me, plan.cluster_id, None, title, stamp, now, plan.year
+        )
         review = session.get_one(ReviewSession, session_id)
-        review.year = plan.year  # a dossier may be completed long after its year
     for place, draft in enumerate(drafts, find_last_agenda_position(session, review.id) + 1):
         added = agenda.build_motion_row(me, review, draft, place, words(draft))
         session.add(added)

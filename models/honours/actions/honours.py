@@ -97,7 +97,7 @@ def _held(
     session: Session, me: Actor, cluster_id: int, year: int, code: str
 ) -> tuple[ProposalBasis, Honour]:
     """Check the right, lock the cluster, and return the year's basis and the named honour."""
-    access.require(access.extend_head_rights_to_year(me, year), cluster_id, Right.RUN)
+    access.require(me, cluster_id, Right.RUN, year)
     # One at a time for a cluster: two presses must not both find the last place free.
     session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
     ground = load_proposal_basis(session, cluster_id, year)
@@ -148,7 +148,7 @@ def propose_units(
     NoAgreedTable, UnknownButton, UnitIneligible, ApprovalOutdated, and BallotNeeded where the last
     vote failed, or the criteria table asks for one that was not held.
     """
-    access.require(access.extend_head_rights_to_year(me, year), cluster_id, Right.RUN)
+    access.require(me, cluster_id, Right.RUN, year)
     refuse_outdated(session, find_period(session, cluster_id, year, PeriodCode.YEAR_END))
     made = [row for pick in picks if (row := _propose(session, me, cluster_id, year, pick, now))]
     _announce(session, me, made, now)
@@ -307,7 +307,7 @@ def forward_proposals(
     marks the proposals as sent on that day, and tells the units. Refuses: NotForYou,
     NotYourCluster, DateInFuture, ApprovalOutdated, ResultProvisional.
     """
-    access.require(access.extend_head_rights_to_year(me, year), cluster_id, Right.RUN)
+    access.require(me, cluster_id, Right.RUN, year)
     if on > local_date(now):
         raise DateInFuture(on)
     session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})

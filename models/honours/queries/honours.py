@@ -350,11 +350,7 @@ def year_honours(
         replace(convert_proposal_row(row, names, votes), voted_name=former.get(row.id, ""))
         for row in rows
     ]
-    seats = [
-        seat
-        for seat in access.extend_head_rights_to_year(me, year).seats
-        if seat.cluster_id == cluster_id
-    ]
+    seats = [seat for seat in me.seats if seat.cluster_id == cluster_id]
     return YearHonours(
         cluster_id=cluster_id,
         cluster_name=cluster.name,
@@ -362,8 +358,10 @@ def year_honours(
         agreed=ground is not None,
         honours=_cards(ground, states, names) if ground else _bare_cards(states),
         withdrawn=tuple(state for state in states if state.state is GONE),
-        may_run=any(has_right(seat, Right.RUN) for seat in seats),
-        may_see=any(has_right(seat, Right.SEE_BOARD) or year in seat.was_head for seat in seats),
+        may_run=any(has_right(seat, Right.RUN, year) for seat in seats),
+        may_see=any(
+            has_right(seat, Right.SEE_BOARD, year) or year in seat.was_head for seat in seats
+        ),
         other_years=tuple(
             other_year
             for other_year in (year - 1, year + 1)
@@ -533,10 +531,7 @@ def proposal_for(
     session: Session, me: Actor, proposal_id: int, right: Right | None = None, *, lock: bool = False
 ) -> HonourProposal:
     """Load a proposal of one of the actor's clusters, checking `right` and locking if asked."""
-    me = access.extend_head_rights_to_year(
-        me, access.row_for(session, me, HonourProposal, proposal_id).year
-    )
-    return access.row_for(session, me, HonourProposal, proposal_id, right, lock=lock)
+    return access.yearly_row_for(session, me, HonourProposal, proposal_id, right, lock=lock)
 
 
 def proposal_state(session: Session, row: HonourProposal, today: date) -> ProposedHonour:

@@ -308,7 +308,7 @@ def create_draft(
     returns the same draft. Refuses: NotForYou, NotYourCluster, DateInPast, and what `checked_text`
     raises for the title.
     """
-    access.require(me, cluster_id, Right.RUN)
+    access.require(me, cluster_id, Right.RUN, find_meeting_year(kind, starts_at))
     check_times(starts_at, None, None, now)
     # Locked, so that two simultaneous presses create one draft.
     session.get(Cluster, cluster_id, with_for_update={"key_share": True})

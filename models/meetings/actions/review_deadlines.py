@@ -55,11 +55,11 @@ def propose_schedule(
     Does: changes nothing. Refuses: NotForYou, NotYourCluster, DateInPast, ConferenceTooFar,
     ConferenceTooSoon, NothingToSchedule, MeetingStarted.
     """
-    access.require(me, cluster_id, Right.RUN)
-    if conference_at <= now:
-        raise DateInPast(conference_at)
     review = REVIEW_OF[code]
     year = meeting.find_meeting_year(review.kind, conference_at)
+    access.require(me, cluster_id, Right.RUN, year)
+    if conference_at <= now:
+        raise DateInPast(conference_at)
     if year > local_date(now).year:
         raise ConferenceTooFar(conference_at, year)
     calendar = year_calendar(session, cluster_id, year, now)
@@ -76,7 +76,7 @@ def propose_schedule(
         moves_meeting=called is not None and called.starts_at != conference_at,
         moves_period=period is not None,
         issues_calendar=calendar.planned_at is None,
-        keeps_office=me_then is not None and access.may(me_then, cluster_id, Right.RUN),
+        keeps_office=me_then is not None and access.may(me_then, cluster_id, Right.RUN, year),
         leaving=tuple(name for unit, name in calendar.units.items() if unit not in staying),
     )
 

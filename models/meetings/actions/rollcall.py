@@ -74,7 +74,7 @@ def lock_called_meeting(
     if right is None:
         access.seat_in(me, meeting.cluster_id)
     else:
-        access.require(me, meeting.cluster_id, right)
+        access.require(me, meeting.cluster_id, right, meeting.year)
     if meeting.called_at is None:
         raise MeetingNotCalled
     if meeting.cancelled_at is not None:

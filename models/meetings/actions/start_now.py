@@ -56,7 +56,7 @@ def start_unplanned(
 
     Who: the head. Refuses: what `create_draft` and `start_meeting` refuse.
     """
-    access.require(me, cluster_id, Right.RUN)
+    access.require(me, cluster_id, Right.RUN, find_meeting_year(kind, now))
     # Locked, so that two presses at one moment start one meeting.
     session.get(Cluster, cluster_id, with_for_update={"key_share": True})
     meeting_id = find_unfinished(session, cluster_id, kind, find_meeting_year(kind, now), now)

@@ -117,7 +117,7 @@ def meeting_for(
     meeting = session.get(Meeting, meeting_id)
     if meeting is not None and meeting.called_at is None:
         right = right or Right.RUN
-    return access.row_for(session, me, Meeting, meeting_id, right, lock=lock)
+    return access.yearly_row_for(session, me, Meeting, meeting_id, right, lock=lock)
 
 
 def lock_editable_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) -> Meeting:

@@ -208,7 +208,7 @@ def load_roll_call(session: Session, me: Actor, meeting_id: int, today: date) ->
         raise NotYourCluster
     access.seat_in(me, meeting.cluster_id)
     seats = [seat for seat in me.seats if seat.cluster_id == meeting.cluster_id]
-    runs = any(has_right(seat, Right.RUN) for seat in seats)
+    runs = any(has_right(seat, Right.RUN, meeting.year) for seat in seats)
     if meeting.called_at is None and not runs:
         raise MeetingNotCalled
     called, units = _is_called(meeting), list_roll_units(session, meeting, today)
@@ -225,8 +225,8 @@ def load_roll_call(session: Session, me: Actor, meeting_id: int, today: date) ->
         mine=tuple(unit.unit_id for unit in units if unit.unit_id in own),
         reader_name=me.name,
         may_run=runs,
-        may_tick=any(has_right(seat, Right.REMIND) for seat in seats),
-        may_look=any(has_right(seat, Right.SEE_BOARD) for seat in seats),
+        may_tick=any(has_right(seat, Right.REMIND, meeting.year) for seat in seats),
+        may_look=any(has_right(seat, Right.SEE_BOARD, meeting.year) for seat in seats),
     )
 
 

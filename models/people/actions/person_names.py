@@ -43,7 +43,7 @@ def correct_name(session: Session, me: Actor, person_id: int, typed: str, now: d
     if not theirs:
         raise NotForYou
     for cluster_id in theirs:
-        require(me, cluster_id, Right.INVITE)
+        require(me, cluster_id, Right.RESPELL)
     rename_person(session, me, person_id, read_name(typed), now)
 
 

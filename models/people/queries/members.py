@@ -7,7 +7,7 @@ from datetime import date
 from sqlalchemy import Integer, bindparam, func
 from sqlmodel import Session, col
 
-from models.people.access import Actor
+from models.people.access import Actor, map_outgoing_heads
 from models.people.tables import (
     Account,
     Mandate,
@@ -194,15 +194,29 @@ def name_head_unit(session: Session, cluster_id: int, today: date) -> str:
     return next((unit.name for unit in units if Office.HEAD in unit.offices), "–")
 
 
+def list_year_heads(session: Session, cluster_id: int, year: int, today: date) -> set[int]:
+    """Return the units that lead a year: the outgoing head while she does, else the present one."""
+    if outgoing := map_outgoing_heads(session, [cluster_id], today).get((cluster_id, year)):
+        return {outgoing}
+    held = _offices(session, cluster_id, today)
+    return {unit_id for unit_id, offices in held.items() if Office.HEAD in offices}
+
+
 def office_people(
-    session: Session, cluster_id: int, today: date, office: Office = Office.HEAD
+    session: Session,
+    cluster_id: int,
+    today: date,
+    office: Office = Office.HEAD,
+    year: int | None = None,
 ) -> list[int]:
-    """List the ids of the reachable people of the unit that holds the office."""
-    units = [unit for unit in member_units(session, cluster_id, today) if office in unit.offices]
-    people_by_unit = [
-        joined_people(session, cluster_id, today, unit_id=unit.unit_id) for unit in units
+    """List the reachable people of the unit that holds the office, and of the head of `year`."""
+    outgoing = year and map_outgoing_heads(session, [cluster_id], today).get((cluster_id, year))
+    return [
+        person_id
+        for unit in member_units(session, cluster_id, today)
+        if office in unit.offices or unit.unit_id == outgoing
+        for person_id in joined_people(session, cluster_id, today, unit_id=unit.unit_id)
     ]
-    return [person for people in people_by_unit for person in people]
 
 
 def find_mandate_cluster_and_unit(

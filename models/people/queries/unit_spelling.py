@@ -40,12 +40,12 @@ def check_respelling(
 
     Raises NotForYou, NotYourCluster, UnitIsShared, NotASpelling, and what `one_line` raises.
     """
-    access.require(me, cluster_id, Right.RUN)
+    access.require(me, cluster_id, Right.RESPELL)
     members = list(load_memberships(session, cluster_id))
     if unit_id not in members:
         raise NotYourCluster
     elsewhere = list_other_clusters(session, cluster_id, unit_id, today)
-    if not all(access.may(me, other, Right.RUN) for other in elsewhere):
+    if not all(access.may(me, other, Right.RESPELL) for other in elsewhere):
         raise UnitIsShared
     old_name, old_short_name = unit_names(session, [unit_id], today)[unit_id]
     name, short_name = read_unit_names(typed)

@@ -59,7 +59,8 @@ def publish_agreement(
     same draft changes nothing. Refuses: NotForYou, NotYourCluster, DateInPast, UnknownButton;
     CommentsBeforeSigning while the units comment on its draft.
     """
-    access.require(me, cluster_id, Right.RUN)
+    # It is signed at the conference of the year before, which an outgoing head may chair.
+    access.require(me, cluster_id, Right.RUN, year - 1)
     key = f"{me.person_id}:{idempotency_key}"
     if (before := find_agreement_by_key(session, key)) is not None:
         return before
@@ -70,6 +71,8 @@ def publish_agreement(
     if open_ := find_open_consultation(session, cluster_id, year, ConsultedKind.AGREEMENT, now):
         raise CommentsBeforeSigning(open_[1])
     cluster = session.get_one(Cluster, cluster_id, with_for_update=True)
+    if find_current_agreement_id(session, cluster_id, year):  # only the head in office replaces it
+        access.require(me, cluster_id, Right.RUN)
     rows = serialize_contents(contents)
     named = {"format": FORMAT, "cluster": cluster.code, "year": year, "contents": rows}
     session.execute(
@@ -149,7 +152,7 @@ def record_paper_signature(
     AgreementReplaced, SignedAlready.
     """
     agreement = agreement_for(session, me, agreement_id, local_date(now))
-    access.require(me, agreement.cluster_id, Right.RUN)
+    access.require(me, agreement.cluster_id, Right.RUN, agreement.year - 1)
     silent = [unit.unit_id for unit in agreement.units if unit.signed is None]
     for signer_id in [unit_id] if unit_id else silent:
         _keep(
@@ -167,7 +170,7 @@ def delete_paper_signature(
     NotForYou, NotYourCluster, AgreementReplaced.
     """
     agreement = agreement_for(session, me, agreement_id, local_date(now))
-    access.require(me, agreement.cluster_id, Right.RUN)
+    access.require(me, agreement.cluster_id, Right.RUN, agreement.year - 1)
     row = session.get_one(Agreement, agreement_id, with_for_update=True, populate_existing=True)
     if row.replaced_at is not None:
         raise AgreementReplaced

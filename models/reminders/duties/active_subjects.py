@@ -17,7 +17,7 @@ from models.honours.tables import HonourProposal
 from models.meetings.tables import Meeting
 from models.movements.rules import STILL_TAKEN
 from models.movements.tables import Movement
-from models.people.access import Actor
+from models.people.access import Actor, map_outgoing_heads
 from models.people.rules.consent import ConsentState
 from models.people.rules.features import Feature, read_features
 from models.people.tables import (
@@ -174,8 +174,27 @@ class Survey:
                 holders.setdefault(row.cluster_id, []).append((row.unit_id, row.from_on))
         return holders
 
+    @cached_property
+    def outgoing_heads(self) -> dict[tuple[int, int], int]:
+        """For a cluster and year, the unit that still leads it after its term."""
+        today = local_date(self.now)
+        if all(term.to_on >= today for term in self.records.heads):
+            return {}
+        return map_outgoing_heads(self.session, self.cluster_ids, today)
+
+    @cached_property
+    def _present_heads(self) -> dict[int, list[tuple[int, date]]]:
+        return self.find_holders(Office.HEAD)
+
+    def list_heads(self, cluster_id: int, year: int) -> list[tuple[int, date]]:
+        """List the units that owe the head's duties of a year, and since when."""
+        if outgoing := self.outgoing_heads.get((cluster_id, year)):
+            terms = self.records.narrow(cluster_id, year).heads
+            return [(outgoing, min(term.from_on for term in terms if term.unit_id == outgoing))]
+        return self._present_heads.get(cluster_id, [])
+
     def concerns(self, *offices: Office) -> bool:
         """Return whether the reader holds one of these offices; True if there is no reader."""
         return self.reader is None or any(
-            seat.offices.intersection(offices) for seat in self.reader.seats
+            seat.list_offices(seat.finishes).intersection(offices) for seat in self.reader.seats
         )

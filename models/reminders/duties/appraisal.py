@@ -158,7 +158,7 @@ def list_duties(
     )
     if not untold and not waiting:
         return []
-    offices = _Offices(survey.records.offices)
+    offices = _Offices(survey)
     bodies = _Bodies(survey, untold)
     schedules = build_schedules(survey.records.dates, survey.records.meetings)
     return [
@@ -205,17 +205,21 @@ class _Bodies:
 class _Offices:
     """Which units hold the offices today, by cluster."""
 
-    def __init__(self, rows: Sequence[Row[Any]]) -> None:
+    def __init__(self, survey: Survey) -> None:
+        self._outgoing = survey.outgoing_heads
         self._held: dict[tuple[int, Office], list[int]] = defaultdict(list)
-        for row in rows:
+        for row in survey.records.offices:
             self._held[row.cluster_id, row.office].append(row.unit_id)
 
     def is_head(self, cluster_id: int, unit_id: int) -> bool:
         """Return whether a unit heads the cluster."""
         return unit_id in self._held[cluster_id, Office.HEAD]
 
-    def judges(self, cluster_id: int, unit_id: int) -> list[int]:
+    def judges(self, cluster_id: int, year: int, unit_id: int) -> list[int]:
         """Return who appraises a unit's sheet: the head's unit, or the deputy's for the head's."""
+        outgoing = self._outgoing.get((cluster_id, year))
+        if outgoing and outgoing != unit_id:
+            return [outgoing]
         heads = self._held[cluster_id, Office.HEAD]
         return self._held[cluster_id, Office.DEPUTY] if unit_id in heads else heads
 
@@ -234,7 +238,7 @@ def _to_appraise(
             named[row.period_id].add(row.unit_id)
     counts: dict[tuple[int, int], int] = defaultdict(int)
     for row in rows:
-        whole = {*offices.judges(row.cluster_id, row.unit_id), *named[row.id]}
+        whole = {*offices.judges(row.cluster_id, row.year, row.unit_id), *named[row.id]}
         for judge in (*(whole if bodies.leave_something(row) else ()), *bodies.owing(row)):
             if judge != row.unit_id:
                 counts[row.id, judge] += 1
@@ -289,7 +293,7 @@ def _answerers(survey: Survey, row: Row[Any], offices: _Offices, bodies: _Bodies
     if row.kind == ExchangeKind.EXPLANATION and there:
         return (row.judge,)
     # Without a deputy, the head's own points are left to the units that she has appointed.
-    judges = offices.judges(row.cluster_id, row.unit_id) or [
+    judges = offices.judges(row.cluster_id, row.year, row.unit_id) or [
         named.unit_id
         for named in fetch_prepared(survey.session, _NAMED, clusters=[row.cluster_id])
         if named.period_id == row.period_id and named.unit_id != row.unit_id

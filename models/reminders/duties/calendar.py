@@ -69,7 +69,7 @@ def list_duties(
     owed_steps = list(_owing(survey))
     if not owed_steps:
         return []
-    heads, units = survey.find_holders(Office.HEAD), _units(survey)
+    units = _units(survey)
     givers = _givers(session, owed_steps) if survey.has.handover else {}
 
     def asked(owed_step: _Owing) -> Collection[int]:
@@ -78,7 +78,7 @@ def list_duties(
         if given := givers.get((owed_step.cluster_id, owed_step.year, owed_step.step)):
             return given
         last = min(owed_step.at, end_of_day(date(owed_step.year, 12, 31)))
-        return list_responsible_heads(heads.get(owed_step.cluster_id, []), last)
+        return list_responsible_heads(survey.list_heads(owed_step.cluster_id, owed_step.year), last)
 
     def due(owed_step: _Owing, unit_id: int) -> datetime:
         if USUAL[owed_step.step].who is not Who.UNITS:

@@ -3,7 +3,7 @@
 Each is due some days before the units need it. It ends when the work is done, not by a tick.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
@@ -110,7 +110,7 @@ class _Known:
     called: frozenset[tuple[Any, ...]]
     reviewed: frozenset[Key]
     """Years whose closing conference has begun: nothing is to be prepared for it any more."""
-    heads: Mapping[int, Heads]
+    list_heads: Callable[[int, int], Heads]
     schedules: Schedules
     suggested: Mapping[Key, frozenset[YearStep]]
 
@@ -141,7 +141,7 @@ def list_duties(
             for row in called
             if row.kind is MeetingKind.YEAR_END and row.starts_at <= now
         ),
-        survey.find_holders(Office.HEAD),
+        survey.list_heads,
         build_schedules(records.dates, called),
         {key: list_suggested_steps(clusters[key[0]], *key) for key in years},
     )
@@ -266,7 +266,7 @@ def _begin(
     """Yield each head's duty to begin something by `due_at`, for an event at `at`."""
     suggested = known.suggested[row.cluster_id, row.year]
     is_suggested = code in suggested if isinstance(code, YearStep) else row.is_tentative
-    for unit_id in list_responsible_heads(known.heads.get(row.cluster_id, []), due_at):
+    for unit_id in list_responsible_heads(known.list_heads(row.cluster_id, row.year), due_at):
         yield Duty(
             kind=DutyKind.DOCUMENT,
             thing=f"begin:{row.year}:{code.value}",
@@ -292,7 +292,7 @@ def _of_period(row: Row[Any], known: _Known, now: datetime) -> Iterator[Duty]:
         due_at = schedule.fit_deadline(Milestone.TABLE, due_at, row.closed_at)
     elif schedule.conference_at and row.due_at < schedule.conference_at:
         due_at = min(due_at, _find_latest(what, row, schedule.conference_at) or due_at)
-    for unit_id, _ in known.heads.get(row.cluster_id, []):
+    for unit_id, _ in known.list_heads(row.cluster_id, row.year):
         yield Duty(
             kind=DutyKind.DOCUMENT,
             thing=f"begin:{row.id}:{what.value}",

@@ -7,7 +7,7 @@ from datetime import datetime
 
 from sqlmodel import Session, col, select
 
-from models.people.access import Actor, Right, row_for
+from models.people.access import Actor, Right, yearly_row_for
 from models.people.outbox import enqueue_group_news, enqueue_letters
 from models.people.queries.members import list_other_people
 from models.scoring import access
@@ -56,7 +56,7 @@ def restore_period(session: Session, me: Actor, period_id: int, now: datetime) -
     Who: the cluster's head. When: no other period has taken its place. Does: tells everybody.
     Repeating it changes nothing. Refuses: NotForYou, NotYourCluster, PeriodExists.
     """
-    period = row_for(session, me, Period, period_id, Right.RUN, lock=True)
+    period = yearly_row_for(session, me, Period, period_id, Right.RUN, lock=True)
     if period.stage is not Stage.CANCELLED:
         return
     if find_period(session, period.cluster_id, period.year, period.code) is not None:

@@ -9,7 +9,7 @@ from sqlmodel import Session, col, select
 from models.criteria.queries import load_targets
 from models.criteria.rules.answers import from_json, to_json
 from models.criteria.tables import SetState
-from models.people.access import Actor, Right
+from models.people.access import Actor, Right, require
 from models.people.outbox import enqueue_letters
 from models.scoring import access
 from models.scoring.actions.period import late_terms
@@ -63,6 +63,7 @@ def swap_table(
     `same` is as in `plan_swap`.
     """
     period = access.lock_period_with_right(session, me, period_id, Right.RUN)
+    require(me, period.cluster_id, Right.RUN)  # new criteria are not an outgoing head's
     sheets = lock_sheets(session, period)
     plan = plan_swap(session, period, same=same)
     if plan is None:

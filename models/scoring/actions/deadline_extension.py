@@ -58,7 +58,9 @@ def ask_for_time(session: Session, me: Actor, sheet_id: int, why: str, now: date
         return
     sheet.time_asked_why = checked_reason(why)
     log_change(session, me, period, "asked-time", now, sheet, why=sheet.time_asked_why)
-    heads = office_people(session, period.cluster_id, local_date(now), Office.HEAD)
+    heads = office_people(
+        session, period.cluster_id, local_date(now), Office.HEAD, year=period.year
+    )
     enqueue_letters(
         session, now, "time-asked", f"{sheet_id}:{now.isoformat()}", heads, sheet=sheet_id
     )

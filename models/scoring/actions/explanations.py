@@ -106,7 +106,7 @@ def _appraisers(desk: AppraisalDesk, unit_id: int) -> list[int]:
     """
     period, today = desk.found.period, local_date(desk.now)
     people = joined_people(desk.session, period.cluster_id, today, unit_id=unit_id)
-    heads = office_people(desk.session, period.cluster_id, today, Office.HEAD)
+    heads = office_people(desk.session, period.cluster_id, today, Office.HEAD, year=period.year)
     deputies = office_people(desk.session, period.cluster_id, today, Office.DEPUTY)
     offices = list(dict.fromkeys([*heads, *deputies]))
     named = desk.session.get(Appointment, (period.id, unit_id)) or desk.session.get(

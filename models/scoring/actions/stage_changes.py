@@ -7,7 +7,6 @@ from typing import Any
 
 from sqlmodel import Session, col, select
 
-from models.people import access as people_access
 from models.people.access import Actor, Right
 from models.people.outbox import (
     enqueue_group_news,
@@ -371,9 +370,6 @@ def drop_reopening(session: Session, me: Actor, period_id: int, now: datetime) -
     stays as agreed; the head, and the person who asked, are told. Refuses: NotForYou,
     NotYourCluster, NoReopening.
     """
-    me = people_access.extend_head_rights_to_year(
-        me, access.period_for(session, me, period_id).year
-    )
     period = lock_period_to_answer(session, me, period_id, now)
     asked = waiting_reopening(session, period_id)
     if asked is None:

@@ -300,7 +300,7 @@ def summarize_cross_scoring(
         return None
     crossing = session.get(CrossRound, period.id)
     opened, closed = crossing is not None, crossing is not None and crossing.closed_at is not None
-    may_run = may(me, period.cluster_id, Right.RUN)
+    may_run = may(me, period.cluster_id, Right.RUN, period.year)
     return Crossing(
         period_state(period, name, now),
         my_tasks(session, me, period, now, today) if opened and not closed else (),

@@ -146,7 +146,7 @@ def load_board(
         )
         for sheet, names, joined in sheets
     )
-    if state.stage.is_running and any(has_right(seat, Right.REMIND) for seat in seats):
+    if state.stage.is_running and any(has_right(seat, Right.REMIND, period.year) for seat in seats):
         rows = _mark_unreached(session, rows, period.cluster_id, today)
     may_invite = any(has_right(seat, Right.INVITE) for seat in seats)
     has_uninvited = (
@@ -160,11 +160,11 @@ def load_board(
     return Board(
         state,
         _add_proxies(session, state, rows, seats),
-        may_run=any(has_right(seat, Right.RUN) for seat in seats),
-        may_remind=any(has_right(seat, Right.REMIND) for seat in seats),
+        may_run=any(has_right(seat, Right.RUN, period.year) for seat in seats),
+        may_remind=any(has_right(seat, Right.REMIND, period.year) for seat in seats),
         may_invite=may_invite,
         has_uninvited=has_uninvited,
-        may_read=any(has_right(seat, Right.SEE_POINTS) for seat in seats),
+        may_read=any(has_right(seat, Right.SEE_POINTS, period.year) for seat in seats),
         may_appraise=period.stage is Stage.APPRAISAL
         and any(reader.may_appraise(sheet) for sheet, _, _ in sheets),
     )
@@ -189,7 +189,7 @@ def _add_proxies(
     session: Session, period: PeriodState, rows: Sequence[UnitRow], seats: Sequence[Seat]
 ) -> tuple[UnitRow, ...]:
     entries = list_entries(session, period.period_id)
-    enters = any(has_right(seat, Right.PREPARE) for seat in seats) and not (
+    enters = any(has_right(seat, Right.PREPARE, period.year) for seat in seats) and not (
         period.stage.is_fixed or period.of_periods
     )
     own = {seat.unit_id for seat in seats}

@@ -144,7 +144,7 @@ def announce_full_turnout(session: Session, turnout: FullTurnout, now: datetime)
     meeting the chair watches her screen, so only those in Zalo are told, where none is redrawn.
     """
     agenda = session.get_one(ReviewSession, turnout.session_id)
-    people = office_people(session, agenda.cluster_id, local_date(now))
+    people = office_people(session, agenda.cluster_id, local_date(now), year=agenda.year)
     if list_units_present_now(session, agenda, now):
         in_zalo = select(Account.person_id).filter_by(channel="zalo")
         people = list(session.exec(in_zalo.where(col(Account.person_id).in_(people))))

@@ -40,6 +40,7 @@ from models.voting.actions.witnessing import withdraw_request
 from models.voting.queries.corrections import HAND_ENTERED
 from models.voting.queries.motion import (
     check_open,
+    find_rights_year,
     find_units_that_voted,
     list_roll,
     list_units_present_now,
@@ -201,9 +202,11 @@ def announce_written(
     _announce(session, me, [motion], {unit_id}, now)
 
 
-def find_entering_seat(me: Actor, cluster_id: int) -> Seat:
+def find_entering_seat(me: Actor, cluster_id: int, year: int | None = None) -> Seat:
     """Return the seat by which somebody enters other units' votes."""
-    return next(x for x in me.seats if x.cluster_id == cluster_id and has_right(x, Right.PREPARE))
+    return next(
+        x for x in me.seats if x.cluster_id == cluster_id and has_right(x, Right.PREPARE, year)
+    )
 
 
 def _lock_motion(
@@ -232,9 +235,10 @@ def _make_votes(
     marks: list[str],
     now: datetime,
 ) -> list[OpenVote]:
-    seat = find_entering_seat(me, motion.cluster_id)
+    year = find_rights_year(session, me, motion)
+    seat = find_entering_seat(me, motion.cluster_id, year)
     entered_by = {
-        "offices": sorted(office.value for office in seat.offices),
+        "offices": sorted(office.value for office in seat.list_offices(year)),
         "unit": session.get_one(Unit, seat.unit_id).code,
     }
     return [

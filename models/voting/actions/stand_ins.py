@@ -14,7 +14,7 @@ from models.meetings.actions.rollcall import (
 )
 from models.meetings.actions.stand_in_consent import put_requests_to_hall
 from models.meetings.rules import is_among_guests
-from models.people.access import Actor, Right
+from models.people.access import Actor, Right, require
 from models.people.actions.consent import ask_consent
 from models.people.actions.mandates import add_speaker, create_invitation
 from models.people.actions.person_names import read_name
@@ -48,6 +48,7 @@ def invite_stand_in(
         lock_ongoing_meeting(session, me, meeting_id, Right.RUN).cluster_id,
         local_date(now),
     )
+    require(me, cluster_id, Right.INVITE)
     name = read_name(typed)
     earlier = sum(stay.unit_id == unit_id for stay in list_stays(session, meeting_id))
     mark_unit_present(session, me, meeting_id, unit_id, earlier, now)

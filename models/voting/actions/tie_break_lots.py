@@ -7,7 +7,7 @@ from datetime import datetime
 from sqlmodel import Session
 
 from models.honours.actions.honours import record_vote
-from models.people.access import Actor, Right, list_own_unit_ids, seat_in
+from models.people.access import Actor, Right, list_own_unit_ids, load_actor, seat_in
 from models.people.outbox import enqueue_group_letter, enqueue_letters
 from models.people.queries.consent import list_second_offices
 from models.people.queries.members import list_representatives, member_units
@@ -196,20 +196,25 @@ def may_confirm(session: Session, me: Actor, cluster_id: int, typed_by: int, now
     seat_in(me, cluster_id)
     if me.person_id == typed_by:
         return False
-    return bool(_confirming_units(session, cluster_id, now) & list_own_unit_ids(me, cluster_id))
+    return bool(
+        _confirming_units(session, cluster_id, typed_by, now) & list_own_unit_ids(me, cluster_id)
+    )
 
 
-def _confirming_units(session: Session, cluster_id: int, now: datetime) -> frozenset[int]:
+def _confirming_units(
+    session: Session, cluster_id: int, typed_by: int, now: datetime
+) -> frozenset[int]:
     today = local_date(now)
     members = member_units(session, cluster_id, today)
     heads = {unit.unit_id for unit in members if Office.HEAD in unit.offices}
+    heads |= list_own_unit_ids(load_actor(session, typed_by, today), cluster_id)  # if outgoing
     return frozenset(
         unit.unit_id for unit in list_second_offices(session, cluster_id, heads, today)
     )
 
 
 def _confirmers(session: Session, motion: Motion, me: Actor, now: datetime) -> list[int]:
-    units = _confirming_units(session, motion.cluster_id, now)
+    units = _confirming_units(session, motion.cluster_id, me.person_id, now)
     people = list_representatives(session, motion.cluster_id, local_date(now))
     person_ids = {
         speaker.person_id for speaker in people if speaker.unit_id in units and speaker.reachable

@@ -14,7 +14,7 @@ from sqlalchemy import delete
 from sqlmodel import Session, col, select
 
 from models.honours.actions.honours import notify_proposed_units
-from models.people.access import Actor, Right, extend_head_rights_to_year, load_actor, speaks_for
+from models.people.access import Actor, Right, load_actor, speaks_for
 from models.people.outbox import enqueue_letter_at, enqueue_letters, invalidate_screens
 from models.people.queries.members import list_reachable_people, map_unit_codes
 from models.people.refusals import NotForYou
@@ -118,8 +118,7 @@ def finalize_without_witness(session: Session, me: Actor, session_id: int, now: 
 
 
 def _lock_results(session: Session, me: Actor, session_id: int, now: datetime) -> list[HandList]:
-    year = session_for(session, me, session_id).year
-    session_for(session, extend_head_rights_to_year(me, year), session_id, Right.RUN)
+    session_for(session, me, session_id, Right.RUN)
     _lock_unsettled(session, me, session_id)
     return list_counted_lists(session, session_id, now)
 

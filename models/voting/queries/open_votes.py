@@ -16,6 +16,7 @@ from models.shared.dates import local_date
 from models.shared.messaging_tables import Inbox
 from models.shared.tables import same_fields, select_columns
 from models.voting.queries.motion import (
+    find_rights_year,
     find_units_that_voted,
     list_overdue_motions,
     list_session_motions,
@@ -175,7 +176,8 @@ class VoteBoard:
 def load_vote_board(session: Session, me: Actor, motion_id: int, now: datetime) -> VoteBoard:
     """Load a motion's board for somebody who may see boards. Raises NotOpenYet for a draft."""
     motion = motion_for(session, me, motion_id)
-    access.require(me, motion.cluster_id, Right.SEE_BOARD)
+    session_for(session, me, motion.session_id, Right.SEE_BOARD)
+    year = find_rights_year(session, me, motion)
     if motion.state is MotionState.DRAFT:
         raise NotOpenYet
     agenda = session.get_one(ReviewSession, motion.session_id)
@@ -191,9 +193,9 @@ def load_vote_board(session: Session, me: Actor, motion_id: int, now: datetime) 
         _present(
             progress, list_units_present_at_close(session, agenda, motion.opened_at, now, now)
         ),
-        may_run=may(me, motion.cluster_id, Right.RUN),
-        may_prepare=may(me, motion.cluster_id, Right.PREPARE),
-        may_remind=may(me, motion.cluster_id, Right.REMIND),
+        may_run=may(me, motion.cluster_id, Right.RUN, year),
+        may_prepare=may(me, motion.cluster_id, Right.PREPARE, year),
+        may_remind=may(me, motion.cluster_id, Right.REMIND, year),
         hands_missing=hands_missing,
         at_meeting=bool(there),
         hand_list=load_hand_list(session, motion, now)

@@ -78,6 +78,7 @@ class HandList:
     """The units that the vote is about, or that stand in it."""
     replaces_result: bool = False
     """The vote puts a decided question again, so no notice period can stand in for a witness."""
+    year: int | None = None
 
     @property
     def awaits_witness(self) -> bool:
@@ -137,6 +138,7 @@ def load_hand_list(session: Session, motion: Motion, now: datetime) -> HandList 
     has_other_voters = any(codes[unit] not in entering_codes for unit in voters)
     to_witness = {*codes} if replaces_result and has_other_voters else {*voters}
     return HandList(
+        year=session.get_one(ReviewSession, motion.session_id).year,
         motion_id=motion.id,
         session_id=motion.session_id,
         cluster_id=motion.cluster_id,

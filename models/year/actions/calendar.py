@@ -78,7 +78,7 @@ def put_in_force(session: Session, me: Actor, cluster_id: int, year: int, now: d
     Who: the cluster's head. Does: from now on everybody sees it, is told once, and is reminded of
     what lies ahead. Refuses: NotForYou, NotYourCluster.
     """
-    access.require(me, cluster_id, Right.RUN)
+    access.require(me, cluster_id, Right.RUN, year)
     row = lock_year(session, cluster_id, year)
     if row.planned_at is not None:
         return
@@ -156,7 +156,7 @@ def copy_year(
     were not the usual ones. Repeating it gives the same dates. Refuses: NotForYou, NotYourCluster,
     CalendarInForce, NothingToCopy.
     """
-    access.require(me, cluster_id, Right.RUN)
+    access.require(me, cluster_id, Right.RUN, year)
     lock_year(session, cluster_id, year)
     copied_dates = list_copyable_dates(session, cluster_id, year, now)
     for copied_date in copied_dates:
@@ -183,7 +183,7 @@ def set_theme(
     Who: the cluster's head. Does: everybody sees it on the calendar.
     Refuses: NotForYou, NotYourCluster, NothingTyped, TextTooLong.
     """
-    access.require(me, cluster_id, Right.RUN)
+    access.require(me, cluster_id, Right.RUN, year)
     theme = many_lines(" ".join(typed.split()), THEME_AT_MOST)
     row = lock_year(session, cluster_id, year)
     if row.theme == theme:
@@ -206,7 +206,7 @@ def set_theme(
 
 
 def require_seat_for_step(
-    me: Actor, cluster_id: int, step: YearStep, unit_id: int | None = None
+    me: Actor, cluster_id: int, step: YearStep, unit_id: int | None = None, year: int | None = None
 ) -> Seat:
     """Return the seat with which the actor may mark a step as done.
 
@@ -216,7 +216,7 @@ def require_seat_for_step(
     if not USUAL[step].asked:
         raise UnknownButton
     if USUAL[step].who is Who.HEAD:
-        return access.require(me, cluster_id, Right.RUN)
+        return access.require(me, cluster_id, Right.RUN, year)
     access.seat_in(me, cluster_id)
     for seat in (me.seat, *me.seats):
         if seat is None or seat.cluster_id != cluster_id or seat.unit_id is None:
@@ -243,7 +243,7 @@ def set_done(
     calendar is in force. Does: stores the mark, which stops or resumes the reminders. Repeating it
     changes nothing. Refuses: NotForYou, NotYourCluster, CalendarNotMade, UnknownButton.
     """
-    unit_id = require_seat_for_step(me, cluster_id, step, unit_id).unit_id or 0
+    unit_id = require_seat_for_step(me, cluster_id, step, unit_id, year).unit_id or 0
     row = session.get(EmulationYear, (cluster_id, year))
     if row is None or row.planned_at is None:
         raise CalendarNotMade(year)
@@ -383,7 +383,7 @@ def move_step(
     Repeating it changes nothing. Refuses: NotForYou, NotYourCluster, StepIsDone, StepHasMeeting,
     DateInPast, DateOutsideYear, StepsOutOfOrder, StepMovedMeanwhile.
     """
-    access.require(me, cluster_id, Right.RUN)
+    access.require(me, cluster_id, Right.RUN, year)
     row = lock_year(session, cluster_id, year)
     calendar = year_calendar(session, cluster_id, year, now)
     if shown and all(calendar.plan[change.step] == change.new for change in shown):

@@ -360,7 +360,9 @@ def object_to(
     session.add(objection)
     session.flush()  # the letter's key needs the id
     note_item(session, me, open_sheet, "objected", code, now, why=reason)
-    heads = office_people(session, period.cluster_id, local_date(now), Office.HEAD)
+    heads = office_people(
+        session, period.cluster_id, local_date(now), Office.HEAD, year=period.year
+    )
     deputies = office_people(session, period.cluster_id, local_date(now), Office.DEPUTY)
     # The unit whose points are in question is notified, so that it can be heard first.
     theirs = _people_of(session, open_sheet, now) if unit_id != open_sheet.sheet.unit_id else []

@@ -310,7 +310,7 @@ def _lock_own_entry(
 def _list_concerned(session: Session, me: Actor, open_sheet: OpenSheet, now: datetime) -> list[int]:
     """List the unit's people, and the head's if somebody else acts."""
     where = (open_sheet.period.cluster_id, local_date(now))
-    heads = office_people(session, *where)
+    heads = office_people(session, *where, year=open_sheet.period.year)
     people = joined_people(session, *where, unit_id=open_sheet.sheet.unit_id)
     return sorted({*people, *(() if me.person_id in heads else heads)})
 

@@ -88,10 +88,12 @@ def list_awaited_confirmers(
     return list_joined_confirmers(session, period, asker, unit_id, today)
 
 
-def may_correct_alone(session: Session, me: Actor, cluster_id: int) -> bool:
+def may_correct_alone(
+    session: Session, me: Actor, cluster_id: int, year: int | None = None
+) -> bool:
     """Say whether the actor is a head with nobody to ask: no other unit has ever joined."""
     own = list_own_unit_ids(me, cluster_id)
-    is_head = may(me, cluster_id, Right.RUN)
+    is_head = may(me, cluster_id, Right.RUN, year)
     return is_head and not has_other_people(session, cluster_id, me.person_id, own)
 
 
@@ -100,7 +102,7 @@ def may_confirm(
 ) -> bool:
     """Say whether the actor can be the second office for a request, or needs none for her own."""
     if request.sheet_id and request.by == me.person_id:
-        return may_correct_alone(session, me, period.cluster_id)
+        return may_correct_alone(session, me, period.cluster_id, period.year)
     asker, mine = load_actor(session, request.by, today), list_own_unit_ids(me, period.cluster_id)
     if me.person_id == request.by or mine & list_own_unit_ids(asker, period.cluster_id):
         return False
@@ -113,7 +115,9 @@ def may_confirm(
 
 def require_say_in_request(session: Session, me: Actor, period: Period, today: date) -> None:
     """Raise NotForYou unless the actor holds an office, or stands in for the second one."""
-    if any(seat.offices for seat in me.seats if seat.cluster_id == period.cluster_id):
+    if any(
+        seat.list_offices(period.year) for seat in me.seats if seat.cluster_id == period.cluster_id
+    ):
         return
     request = waiting_reopening(session, period.id)
     if request is None or not may_confirm(session, me, period, request, today):

@@ -299,7 +299,7 @@ def my_sheet(
     """Load a sheet for a representative of its unit. Raises what `own_sheet` raises."""
     open_sheet = own_sheet(session, me, sheet_id, local_date(now))
     view = sheet_view(session, open_sheet, now, me.person_id, rows=rows)
-    is_head = may(me, open_sheet.period.cluster_id, Right.RUN)
+    is_head = may(me, open_sheet.period.cluster_id, Right.RUN, open_sheet.period.year)
     return replace(view, is_heads_own=is_head, prefers_items=me.item_by_item)
 
 

@@ -11,7 +11,7 @@ from models.elections.refusals import TermDays, WinnerLeft
 from models.elections.rules.terms_of_office import usual_term
 from models.meetings.actions.meeting import invalidate_meeting_screens, log_meeting_change
 from models.meetings.actions.rollcall import end_meeting, lock_ongoing_meeting
-from models.people.access import Actor, Right, require
+from models.people.access import Actor, Right, may, require
 from models.scoring.rules.stages import Stage, TableApproval
 from models.shared.dates import local_date
 from models.shared.refusals import UnknownButton
@@ -143,5 +143,6 @@ def close_meeting(session: Session, me: Actor, conference: Conference, now: date
     has_election = any(
         motion.kind in OFFICE_OF and motion.closed_at for motion in conference.motions
     )
-    if has_election or conference.find_step(StepKind.ELECTION):
+    is_in_office = may(me, conference.meeting.cluster_id, Right.RUN)
+    if is_in_office and (has_election or conference.find_step(StepKind.ELECTION)):
         record_terms(session, me, conference, now)

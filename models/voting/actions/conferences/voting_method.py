@@ -20,13 +20,18 @@ from models.voting.rules.voting_method import Manner, choose_form, list_manners
 
 
 def remember_manner(
-    session: Session, me: Actor, cluster_id: int, manner: Manner, now: datetime
+    session: Session,
+    me: Actor,
+    cluster_id: int,
+    manner: Manner,
+    now: datetime,
+    year: int | None = None,
 ) -> None:
     """Keep a manner of voting for the following steps and the cluster's next meetings.
 
     Who: the head. The same manner again changes nothing. Refuses: NotForYou, NotYourCluster.
     """
-    require(me, cluster_id, Right.RUN)
+    require(me, cluster_id, Right.RUN, year)
     cluster = session.get_one(Cluster, cluster_id)
     if cluster.voting_manner == manner:
         return

@@ -15,7 +15,6 @@ from models.honours.queries.honours import proposal_for
 from models.people.access import (
     Actor,
     Right,
-    extend_head_rights_to_year,
     list_own_unit_ids,
 )
 from models.people.queries.consent import find_seconding_unit, has_other_people
@@ -78,8 +77,7 @@ def withdraw_honour(
     proposal = proposal_for(session, me, proposal_id, Right.RUN, lock=True)
     if consent is None and proposal.motion_id and proposal.state in LIVE:
         details = {"proposal": proposal_id, "why": checked_reason(why, missing=WhyNeeded)}
-        head = extend_head_rights_to_year(me, proposal.year)
-        require_second_office(session, head, proposal.cluster_id, ConsentKind.WITHDRAW, details)
+        require_second_office(session, me, proposal.cluster_id, ConsentKind.WITHDRAW, details)
     correction = _add_consent(session, VoteCorrection(CorrectionKind.WITHDRAWN, now), consent, now)
     withdraw_proposal(session, me, proposal_id, why, now, correction)
 

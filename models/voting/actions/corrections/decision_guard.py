@@ -26,9 +26,8 @@ from models.honours.tables import HonourState
 from models.people.access import (
     Actor,
     Right,
-    extend_head_rights_to_year,
     list_own_unit_ids,
-    require,
+    unit_for,
 )
 from models.people.queries.consent import has_other_people
 from models.people.queries.members import member_units
@@ -185,8 +184,7 @@ def guard_award_refusal(session: Session, me: Actor, proposal_id: int, why: str)
     proposal = proposal_for(session, me, proposal_id, Right.RUN, lock=True)
     if proposal.motion_id and proposal.state is HonourState.FORWARDED:
         details = {"proposal": proposal_id, "why": checked_reason(why, missing=WhyNeeded)}
-        head = extend_head_rights_to_year(me, proposal.year)
-        require_second_office(session, head, proposal.cluster_id, ConsentKind.NOT_AWARDED, details)
+        require_second_office(session, me, proposal.cluster_id, ConsentKind.NOT_AWARDED, details)
 
 
 def guard_term(
@@ -236,8 +234,8 @@ def require_second_office(
 ) -> None:
     """Stop the head until a second office agrees, unless no other unit has ever joined.
 
-    Refuses: NotForYou, NotYourCluster, ConsentNeeded.
+    The caller checks the right. Refuses: ConsentNeeded.
     """
-    own_unit = require(me, cluster_id, Right.RUN).unit_id or 0
+    own_unit = unit_for(me, cluster_id) or 0
     if has_other_people(session, cluster_id, me.person_id, list_own_unit_ids(me, cluster_id)):
         raise ConsentNeeded(SeatChange(kind, cluster_id, me.person_id, [own_unit], details=details))

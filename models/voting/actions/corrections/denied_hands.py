@@ -25,7 +25,7 @@ from models.voting.tables import DENIED, DEPENDED, HandCheck, HandDispute, Motio
 def may_deny(me: Actor, hand_list: HandList) -> bool:
     """Say whether somebody had no part in a count: the office cannot undo its own result alone."""
     has_entered = list_own_unit_ids(me, hand_list.cluster_id) & hand_list.entering_units
-    return not (has_entered or may(me, hand_list.cluster_id, Right.RUN))
+    return not (has_entered or may(me, hand_list.cluster_id, Right.RUN, hand_list.year))
 
 
 def annul_denied_vote(

@@ -146,6 +146,5 @@ def _ensure_remote_session(
             return review.id
     title = find_free_title(session, earlier.cluster_id, title)
     stamp = f"revote:{earlier.id}:{now:%y%m%d%H%M%S}"
-    session_id = agenda.create_session(session, me, earlier.cluster_id, None, title, stamp, now)
-    session.get_one(ReviewSession, session_id).year = find_year(session, earlier)
-    return session_id
+    year = find_year(session, earlier)
+    return agenda.create_session(session, me, earlier.cluster_id, None, title, stamp, now, year)

@@ -37,7 +37,7 @@ def respell_unit(
     record and tells everybody. Manifests, earlier entries and stored papers stay as they are. The
     same name again changes nothing. Refuses: NotForYou, NotYourCluster, UnitIsShared, NotASpelling.
     """
-    access.require(me, cluster_id, Right.RUN)
+    access.require(me, cluster_id, Right.RESPELL)
     lock_unit_changes(session, cluster_id)
     today = local_date(now)
     respelling = check_respelling(session, me, cluster_id, unit_id, typed, today)

@@ -34,7 +34,7 @@ def move_drafts_to_paper(
     their form; a ranking cannot be counted on paper and stays. Refuses: NotForYou, NotYourCluster,
     SessionDropped, MotionChanged.
     """
-    lock_agenda(session, me, session_id, Right.RUN)
+    agenda = lock_agenda(session, me, session_id, Right.RUN)
     state = load_opening(session, me, session_id, now)
     for draft in state.drafts:
         if versions.get(draft.motion_id, draft.version) != draft.version:
@@ -47,7 +47,7 @@ def move_drafts_to_paper(
                 session, me, draft.motion_id, draft.version, MotionPart.FORM, VotingForm.PAPER, now
             )
     if state.meeting_id:
-        remember_manner(session, me, state.cluster_id, Manner.PAPER, now)
+        remember_manner(session, me, state.cluster_id, Manner.PAPER, now, agenda.year)
 
 
 def invite_missing_voters(

@@ -12,7 +12,7 @@ from models.meetings.queries.meeting import find_unit_person, lock_editable_meet
 from models.meetings.refusals import DelegateNeeded
 from models.meetings.rules import clean_substitute_name
 from models.meetings.tables import Invitee, Meeting, Reply
-from models.people.access import Actor
+from models.people.access import Actor, Right, require
 from models.people.actions.consent import withdraw_requests
 from models.people.actions.mandates import close_mandate, create_invitation, create_seat
 from models.people.actions.person_names import rename_person
@@ -125,6 +125,7 @@ def invite_delegate(
     if is_unit_leader(me, cluster_id, unit_id):
         meeting, _ = invitation_reply.lock_invitation(session, me, meeting_id, unit_id, now)
     else:
+        require(me, cluster_id, Right.INVITE)
         meeting = lock_editable_meeting(session, me, meeting_id, now)
     row = session.get(Invitee, (meeting_id, unit_id), with_for_update=True, populate_existing=True)
     if row is None or row.reply is not Reply.SUBSTITUTE:
