@@ -124,14 +124,21 @@ def confirm_login(offer: LinkOffer, t: Translator) -> Screen:
     return compose(layout, rows, route="home.show", kept={"way": offer.code_hash})
 
 
-def render_declined_invitation(t: Translator) -> Screen:
-    """Ask to return a code that was meant for somebody else."""
+def render_declined_invitation(t: Translator, presented: object = None) -> Screen:
+    """Ask to return a code that was meant for somebody else; `presented` lets one look again."""
     layout = Layout(
         t("Nothing has been confirmed"),
-        body=t("Please return the code to the head of the cluster."),
+        body=t(
+            "The code and its link still work. If they are somebody else's, please tell the head "
+            "of the cluster."
+        ),
         question=t("If it is yours after all, just send the code again."),
     )
-    return compose(layout, route="home.show")
+    if not presented:
+        return compose(layout, route="home.show")
+    again = button(t("Look at the invitation again"), "join.again")
+    layout = replace(layout, question="")
+    return compose(layout, ((again,),), route="home.show", kept={"declined": presented})
 
 
 def say_joined(t: Translator, *, silent: bool) -> Markup:

@@ -87,7 +87,7 @@ async def test_a_slip_or_a_no_does_not_cost_the_invitation(stage):
 
     await chat.send(code.lower())
 
-    assert "gửi lại mã" in await chat.choose("Không phải tôi")
+    assert "vẫn dùng được" in await chat.choose("Không phải tôi")
 
     await chat.send("A")
 

@@ -31,6 +31,7 @@ from bot.page.signing_in.visitor_cookies import (
     in_zalo,
     respond_with_html,
 )
+from handlers.home.home import JOINED
 from handlers.i18n import Translator, translator
 from handlers.route import get_route_name, unpack, url_of
 from models.people import access
@@ -256,7 +257,7 @@ class Door:
             number = await self._database.run(work)
         except Refusal:  # used meanwhile
             return await self._show_entry(request, code, 422)
-        await self._say(number, "/start")
+        await self._say(number, f"/start {JOINED}")
         return self._admit(request, token, Arrival.read(request))
 
     async def _refuse_pin(self, request: Request, people: Sequence[int]) -> NoReturn:
