@@ -142,6 +142,8 @@ class PersonalData:
     work: tuple[Work, ...]
     papers: tuple[str, ...]
     """The keys of `NAMED_IN` whose papers name the person."""
+    reminders: tuple[tuple[datetime, str], ...] = ()
+    """The time and words of each reminder that the person has written."""
 
 
 def find_people_by_name(session: Session, words: str) -> list[int]:
@@ -206,6 +208,11 @@ def load_personal_data(
         ),
         () if brief else _work(session, person_id),
         () if brief else _papers(session, person_id),
+        tuple(
+            (letter.not_before, letter.params["text"])
+            for letter in letters
+            if "promised" in letter.params and letter.params.get("text")
+        ),
     )
 
 

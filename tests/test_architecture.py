@@ -220,6 +220,7 @@ def test_every_letter_that_is_owed_can_be_worded():
         "enqueue_daytime_letters": 2,
         "enqueue_letter_at": 3,
         "_letter": 0,
+        "_enqueue_promised": 2,
     }
     owed = {
         node.args[place].value

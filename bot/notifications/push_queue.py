@@ -18,8 +18,8 @@ from bot.notifications.queue import (
     make_reader_turn,
     render_alert,
 )
+from bot.sending.outbox import waits_for_daytime
 from handlers.home.account import notifications_view
-from handlers.routing_tables import DAYTIME_LETTERS
 from handlers.turn import Turn
 from models.people.actions.channels.notification_addresses import (
     FAULT_LENGTH,
@@ -99,7 +99,7 @@ def _prepare_push(turn: Turn, row: PushSubscription) -> Iterator[OutgoingPush]:
         row.letters, row.due_at, row.attempts = [], None, 0
         return
     later = find_quiet_hours_end(session, person_id, now)
-    if letters and later > now and all(letter.kind in DAYTIME_LETTERS for letter in letters):
+    if letters and later > now and all(waits_for_daytime(letter, now) for letter in letters):
         row.due_at = later
         return
     # Set before sending: the browser's report may overtake the push service's answer.

@@ -16,10 +16,11 @@ from sqlmodel import Session, col, select
 from bot.channel import Notification
 from bot.database import TRANSIENT
 from bot.logs import log_error
+from bot.sending.outbox import waits_for_daytime
 from handlers.home.account import logins_view, notifications_view
 from handlers.i18n import translator
 from handlers.reminders import notification_text
-from handlers.routing_tables import DAYTIME_LETTERS, FAREWELL_LETTERS
+from handlers.routing_tables import FAREWELL_LETTERS
 from handlers.turn import Turn
 from models.people import access
 from models.people.actions.channels.notification_addresses import (
@@ -148,7 +149,7 @@ class NotificationQueue:
             finish_notification(pending, pending.letters, now)
             return
         later = find_quiet_hours_end(session, pending.person_id, now)
-        if later > now and all(letter.kind in DAYTIME_LETTERS for letter in letters):
+        if later > now and all(waits_for_daytime(letter, now) for letter in letters):
             pending.due_at = later
             return
         doubted = {letter.params.get("doubts") for letter in letters}

@@ -32,8 +32,10 @@ from models.people.rules.quiet_hours import skip_quiet_hours
 from models.people.tables import PAGE_NUMBERS, Account, Cluster, Person, identify_channel
 from models.reminders.actions.due_reminders import find_finished_duties, mark_reminders_stale
 from models.reminders.actions.notifications import defer_notifications, enqueue_notifications
+from models.reminders.actions.requested import carry_out_units_reminder
 from models.reminders.queries import HELD_AT_MOST as HOLD
 from models.reminders.queries import list_checked_since
+from models.reminders.requested import UNITS_REMINDER, is_promised_now
 from models.shared.dates import local_date
 from models.shared.messaging_tables import (
     IS_WAITING,
@@ -135,7 +137,7 @@ def claim_due_letters(
     )
     rows = _lock_unheld_letters(session, waiting.order_by(col(Letter.not_before)), now, most)
     blank = Turn(session, now, translator("vi"), rng, bot_name, 0, page=page)
-    letters = [_prepare_letter(blank, letter) for letter in rows]
+    letters = [_prepare_letter(blank, letter) for letter in rows if _carry_out(blank, letter)]
     return [outgoing for outgoing in letters if outgoing]
 
 
@@ -153,6 +155,27 @@ def _lock_unheld_letters(
     ).all()
 
 
+def _carry_out(blank: Turn, letter: Letter) -> bool:
+    """Remind the units if the letter schedules that; False if a bug has ended the letter."""
+    if letter.kind != UNITS_REMINDER:
+        return True
+    try:
+        with blank.session.begin_nested():
+            carry_out_units_reminder(blank.session, letter, blank.now)
+    except TRANSIENT:
+        raise
+    except Exception as error:  # noqa: BLE001 - one bad letter must not hold up the others
+        log_error("letter", error)
+        letter.state, letter.error = LetterState.DEAD, type(error).__name__
+        return False
+    return True
+
+
+def waits_for_daytime(letter: Letter, now: datetime) -> bool:
+    """Say whether a letter and its notification keep out of their reader's quiet hours."""
+    return letter.kind in DAYTIME_LETTERS and not is_promised_now(letter, now)
+
+
 def _prepare_letter(blank: Turn, letter: Letter) -> OutgoingLetter | None:
     chats = _list_reader_chats(blank.session, letter)
     turn = _make_reader_turn(blank, letter, chats)
@@ -164,7 +187,10 @@ def _prepare_letter(blank: Turn, letter: Letter) -> OutgoingLetter | None:
         return None
     if letter.kind == GROUP_NEWS and hold_back_news(turn.session, letter, turn.now):
         return None
-    if letter.kind in DAYTIME_LETTERS and (later := _find_quiet_hours_end(turn, letter)) > turn.now:
+    if (
+        waits_for_daytime(letter, turn.now)
+        and (later := _find_quiet_hours_end(turn, letter)) > turn.now
+    ):
         letter.not_before = later
         return None
     thread = lock_thread(turn.session, letter)
@@ -397,7 +423,9 @@ def _find_letters_to_notify(
         is_unseen = result.on_page or letter.params.get("doubts") == identify_channel(
             result.chat_id
         )
-        if is_unseen and not (result.silent or result.is_edit) and (sent or in_vain):
+        # An early reminder makes no sound in a chat, but on a page nobody would see it.
+        is_silent = result.silent and letter.kind != "remind"
+        if is_unseen and not (is_silent or result.is_edit) and (sent or in_vain):
             letter_ids[letter.person_id or 0].add(result.letter_id)
     return letter_ids
 

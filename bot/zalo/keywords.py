@@ -76,7 +76,15 @@ BINDING_READ_BACK = (
     "voting.opened",
 )
 """The binding actions that a plain yes confirms too. Elsewhere it may be a vote, or mere thanks."""
-_READ_BACK = ("ask.run", "ask.append", "sheet.meant", "sheet.sure", "join.accept", "join.way")
+_READ_BACK = (
+    "ask.run",
+    "ask.schedule",
+    "ask.append",
+    "sheet.meant",
+    "sheet.sure",
+    "join.accept",
+    "join.way",
+)
 """Besides the binding actions, these confirm what their screen has read back."""
 _SECOND_QUESTIONS = ("sheet.doubt", "sheet.faults")
 

@@ -1,7 +1,7 @@
 """Decide what a typed text is: the answer to the open question, a control word, or a request.
 
 A request only ever leads to a screen that shows or asks. It takes a press to change data, or
-the answer to a question.
+the answer to a question; only the writer's own reminder is set at once.
 """
 
 from collections.abc import Mapping
@@ -45,6 +45,7 @@ from handlers.intents.parsing.normalization import Words
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.parsing.splitting import read_message
+from handlers.intents.reminder_requests import serve_reminder_request
 from handlers.intents.repair_requests import find_repair
 from handlers.intents.replies import (
     compose_reply,
@@ -76,7 +77,8 @@ def interpret_text(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
     Raises NotUnderstood for what can only be meant for the screen, which asks for nothing.
     """
     confirmed = (
-        serve_typed_vote(turn, place)
+        serve_reminder_request(turn, place)
+        or serve_typed_vote(turn, place)
         or serve_sheet_order(turn, place)
         or serve_yes_or_no(turn, place)
     )

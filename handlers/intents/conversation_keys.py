@@ -18,7 +18,9 @@ COMMAND = "typed-command"
 """The key under which a screen stores its command."""
 DONE = "done-command"
 """The key under which a receipt stores its command, which “Kho bạc cũng vậy” repeats."""
-CONVERSATION_KEYS = frozenset({TYPED, GUESSED, PROPOSAL, SET_ASIDE, ASIDE, COMMAND, DONE})
+REMINDER = "typed-reminder"
+"""The key of the reminder that a screen asks about, or has just set."""
+CONVERSATION_KEYS = frozenset({TYPED, GUESSED, PROPOSAL, SET_ASIDE, ASIDE, COMMAND, DONE, REMINDER})
 """What a card keeps of the conversation. Only the `ask.` routes see it."""
 
 

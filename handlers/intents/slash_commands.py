@@ -8,9 +8,12 @@ from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import LastQuestion
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.splitting import read_message
+from handlers.intents.reminder_requests import serve_reminder_request
 from handlers.intents.replies import serve_requests
 from handlers.turn import Turn
 from models.shared.text import fold_text
+
+_REMIND = ("remind", "nhac", "nhac viec", "nhac nho", "nhac toi", "remind me")
 
 
 def serve_unknown_command(turn: Turn, name: str, place: TypingPlace) -> Reply:
@@ -22,9 +25,23 @@ def serve_unknown_command(turn: Turn, name: str, place: TypingPlace) -> Reply:
     control = grammar.match_control_phrase(words)
     if control and not turn.text and (obeyed := handle_control_word(turn, place, control)):
         return obeyed
+    if " ".join(words) in _REMIND and turn.text and (reply := _schedule_reminder(turn, place)):
+        return reply
     request = _spell_out(facts, " ".join(words))
     turn = replace(turn, text=f"{request} {turn.text}".strip(), kept={})
     return serve_requests(turn, read_message(turn, turn.text, LastQuestion()))
+
+
+def _schedule_reminder(turn: Turn, place: TypingPlace) -> Reply | None:
+    """Serve `/remind 9h mai …`, which is for its writer unless it names units."""
+    verbs = ["", "set a reminder"]
+    if not Facts(turn).look_up("remind"):  # without a time, the head reminds the units now
+        verbs.append("remind me")
+    for verb in verbs:
+        worded = f"{verb} {turn.text}".strip()
+        if reply := serve_reminder_request(replace(turn, text=worded), place, is_command=True):
+            return reply
+    return None
 
 
 def _spell_out(facts: Facts, words: str) -> str:
@@ -32,7 +49,7 @@ def _spell_out(facts: Facts, words: str) -> str:
     if not facts.cluster:
         return words
     match words:
-        case "remind" | "nhac" | "nhac viec" | "nhac nho":
+        case _ if words in _REMIND:
             if not facts.look_up("remind"):
                 return "việc cần làm"
             return "nhắc các đơn vị bỏ phiếu" if facts.votes else "nhắc các đơn vị"

@@ -236,9 +236,10 @@ def _list_mentioned_duties(state: Reminder, t: Translator) -> Iterable[tuple[str
         yield item.duty.key, str(label.striptags())
 
 
-def format_snoozed(until: datetime, t: Translator) -> Markup:
-    """Say when the snoozed reminder will come again."""
-    return t("⏰ The reminder will come again at %(when)s.", when=t.moment(until))
+def format_snoozed(until: datetime, t: Translator, now: datetime | None = None) -> Markup:
+    """Say when a requested reminder will come."""
+    when = f"{t.time(until)} {t.day(until, now)}"
+    return t("⏰ You will be reminded at <b>%(when)s</b>.", when=when)
 
 
 def render_own_duties(
@@ -252,4 +253,5 @@ def render_own_duties(
         body="" if duties else nothing,
         entries=tuple(_make_entry(duty, names, now, t) for duty in current.rows),
     )
-    return compose(layout, (*current.turning, make_home_row(t)), route="reminders.mine")
+    pending = (button(t("Scheduled reminders"), "reminders.pending", role="link"),)
+    return compose(layout, (*current.turning, pending, make_home_row(t)), route="reminders.mine")

@@ -39,6 +39,16 @@ class SnoozeOver(Refusal):
     words = "This reminder cannot be put off any more. Please open what it is about."
 
 
+@dataclass(eq=False)
+class TooManyReminders(Refusal):
+    most: int
+    words = "You can have up to %(most)s reminders waiting. To cancel one, write “my reminders”."
+
+
+class ReminderNotPending(Refusal):
+    words = "This reminder has already been sent or cancelled."
+
+
 class CrossScoringRunning(Refusal):
     words = "Cross-scoring is under way. Please close it before switching it off."
 

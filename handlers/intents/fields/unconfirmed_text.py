@@ -130,7 +130,7 @@ def _run_or_propose(turn: Turn, proposal: TextProposal, *, may_write: bool) -> S
             return screen
         savepoint.undo()
     forget_sheets(turn.session)
-    question = _render_question(turn, proposal.route)
+    question = render_question(turn, proposal.route)
     proposal = proposal._replace(route=question.route, meets_draft=replaces_draft)
     return _show_proposal(turn, question, proposal)
 
@@ -156,7 +156,8 @@ def _run_handler(turn: Turn, asks: str) -> Screen:
     return on.ANSWERS[get_route_name(asks)](_address(turn, asks))
 
 
-def _render_question(turn: Turn, route: str) -> Screen:
+def render_question(turn: Turn, route: str) -> Screen:
+    """Draw the screen on which a text was typed."""
     return on.ROUTES.get(get_route_name(route), show_home)(_address(replace(turn, text=""), route))
 
 
@@ -238,5 +239,5 @@ def append_proposal(turn: Turn, digest: str) -> Screen:
 @on.act(view.DROP)
 def drop_proposal(turn: Turn, digest: str) -> Screen:
     """Forget the proposed text, and ask the question again."""
-    question = _render_question(turn, load_proposal(turn, PROPOSAL, digest).route)
+    question = render_question(turn, load_proposal(turn, PROPOSAL, digest).route)
     return question.with_notice(turn.t("All right, nothing has been done."))

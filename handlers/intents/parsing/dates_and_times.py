@@ -3,11 +3,12 @@
 import re
 from datetime import date, datetime, time, timedelta
 
-from handlers.intents.parsing.sentence import Sentence
-from models.shared.dates import local_date, parse_moment, read_hour
+from handlers.intents.parsing.sentence import Sentence, compile_pattern
+from models.shared.dates import local_date, parse_moment, read_hour, to_local_time
 from models.shared.number_words import SMALL_NUMBER, read_small_number
-from models.shared.refusals import NotADate
+from models.shared.refusals import DateInPast, NotADate
 from models.shared.text import fold_text
+from models.shared.time_parsing import Hour
 
 DAY, HOUR, SPAN, MINUTES, VAGUE = "xday", "xhour", "xspan", "xminutes", "xvague"
 TIMES = (DAY, HOUR, SPAN, MINUTES, VAGUE)
@@ -118,6 +119,10 @@ def read_moment(
     )
     hour = typed_hours[0].to_time(part) if typed_hours else hours.get(part, hours.get(""))
     wording = days[-1] if days else f"{day or local_date(now):%d/%m/%Y}"
+    return _read_day_at(wording, hour, now)
+
+
+def _read_day_at(wording: str, hour: time | None, now: datetime) -> datetime:
     moment = parse_moment(f"{hour:%H:%M:%S} {wording}" if hour else wording, now)
     _refuse_passed_date(wording, moment, now)
     return moment
@@ -128,3 +133,176 @@ def _refuse_passed_date(wording: str, moment: datetime, now: datetime) -> None:
     has_no_year = not re.search(r"20[0-9]{2}|[/-].*[/-]|^(?:cuoi|het) ", fold_text(wording))
     if has_no_year and moment - now > timedelta(days=270):
         parse_moment(f"{local_date(moment):%d/%m}/{local_date(moment).year - 1}", now)
+
+
+# -- the time of a reminder -----------------------------------------------------------------------
+
+PART, AHEAD, REPEATED = "xpart", "xahead", "xrepeated"
+REMINDER_TIMES = (*TIMES, PART, AHEAD, REPEATED)
+"""The further words stand for a part of the day, “two days before”, and “every Monday”."""
+
+_USUAL_HOURS = {
+    "sang": Hour(9, 0, "sang"),
+    "trua": Hour(11, 30, "trua"),
+    "chieu": Hour(14, 0, "chieu"),
+    "toi": Hour(19, 0, "toi"),
+    "dem": Hour(21, 0, "dem"),
+    "dau": Hour(7, 30, "sang"),
+    "dau sang": Hour(7, 30, "sang"),
+    "dau chieu": Hour(13, 30, "chieu"),
+    "cuoi": Hour(16, 30, "chieu"),
+    "cuoi sang": Hour(11, 0, "sang"),
+    "cuoi chieu": Hour(16, 30, "chieu"),
+}
+_ENGLISH_PARTS = {"morning": "sang", "afternoon": "chieu", "evening": "toi", "tonight": "toi"}
+_PARTS = (
+    rf"(?:(?P<edge>đầu|cuối) (?:giờ )?)?(?:buổi )?(?P<part>{_PART}|{'|'.join(_ENGLISH_PARTS)})"
+    r"(?: sớm)?(?! kiến| tạo| đa| thiểu)|(?P<alone>đầu|cuối) (?:giờ(?: làm việc| làm)?|ngày)"
+)
+_COUNT = rf"(?P<count>{_NUMBER}|nửa|an?)"
+_HALF = r"(?P<half> rưỡi| 30(?: phút| p)?)?"
+_CLOCK_HOURS = rf"{_COUNT} ?(?:giờ|h|g){_HALF}"
+_AFTER = r"(?<=sau )(?<!thứ sau )(?<!tuần sau )(?<!tháng sau )"
+_DELAYS = (
+    rf"{_CLOCK_HOURS}(?= nữa)",
+    rf"{_AFTER}(?![7-9]|[0-9]{{2}}){_CLOCK_HOURS}(?! (?:{_PART}))",
+    rf"{_COUNT} (?:tiếng(?: đồng hồ)?|hours?){_HALF}",
+)
+_EVENT = r"(?:(?:khi|ngày|giờ|hết|đến|cuộc|buổi) )*(?:hạn(?: nộp| chót| cuối)?|họp|hội nghị)"
+_AMOUNT = f"(?:{SPAN}|{MINUTES})"
+
+
+def mark_reminder_times(sentence: Sentence) -> Sentence:
+    """Do what `mark_times` does, and also mark what is a time only beside “remind me”."""
+    for pattern in _DELAYS:
+        sentence = sentence.mark(pattern, MINUTES, _count_delay)
+    sentence = (
+        sentence.mark(r"[0-9:]{1,5} [ap]m", HOUR, _read_english_hour)
+        .mark(rf"(?:mỗi|hằng|hàng|every) (?:ngày|tuần|tháng|day|{_PART}|{_WEEKDAY})", REPEATED, str)
+        .mark(rf"(?:ngày|tuần|{_PART}) nào cũng|định kỳ", REPEATED, str)
+        .mark("ngày mốt", DAY, str)
+    )
+    timed = (
+        mark_times(sentence)
+        .mark(r"([0-9]{1,3}) (?:p|ph|mins?|minutes?)", MINUTES, lambda match: int(match[1]))
+        .mark(
+            r"(?:^|(?<=trưa )|(?<=tối )|(?<=đêm )|(?<=xhour ))nay|today", DAY, lambda _: "hôm nay"
+        )
+        .mark(r"(?:hôm )?mốt(?<!mot)", DAY, lambda _: "ngày kia")
+        .mark(r"đầu tháng ([0-9]{1,2})", DAY, lambda match: f"1/{match[1]}")
+        .mark(
+            r"hôm (?:qua|kia|khác|sau|ấy|đó)|(?:lát|tí|chút|xíu|mấy hôm) nữa|lát|tuần này|lúc khác"
+            rf"|(?:đầu|giữa) (?:{VAGUE}|tuần|tháng)|(?:gần|sắp) (?:đến |tới |hết )?hạn"
+            rf"|(?:(?<=xhour )|(?<=sáng )|(?<=chiều ))qua$|tuần trước|(?:khi|lúc) nào rảnh",
+            VAGUE,
+            str,
+        )
+        .mark(_PARTS, PART, _read_part)
+    )
+    exact = timed.mark(
+        rf"{HOUR} kém (?P<count>{_NUMBER}|{MINUTES})", HOUR, lambda match: _read_to(timed, match)
+    )
+    return exact.mark(
+        rf"trước (?:{_EVENT}(?: \S+){{0,4}}? |đó )?{_AMOUNT}|{_AMOUNT} trước {_EVENT}",
+        AHEAD,
+        lambda match: _sum_durations(exact.extract(match)),
+    )
+
+
+def _count_delay(match: re.Match[str]) -> int:
+    hours = 1 if match["count"].lower() in ("a", "an") else _read_count(match)
+    return hours * 60 + (30 if match["half"] or not hours else 0)
+
+
+def _read_english_hour(match: re.Match[str]) -> Hour | None:
+    return read_hour(match[0] if ":" in match[0] else match[0].replace(" ", "h "))
+
+
+def _read_part(match: re.Match[str]) -> Hour | None:
+    """Return the usual hour of a part of the day; a bare “toi” or “sang” needs a time beside it."""
+    words = fold_text(" ".join(filter(None, match.group("edge", "alone", "part"))))
+    before, after = match.string[: match.start()], match.string[match.end() :]
+    is_beside_time = after.startswith((f" {DAY}", f" {HOUR}")) or before.endswith(f"{DAY} ")
+    if match[0] in ("toi", "sang", "dem") and not is_beside_time:
+        return None
+    return _USUAL_HOURS.get(_ENGLISH_PARTS.get(words, words))
+
+
+def _read_to(sentence: Sentence, match: re.Match[str]) -> Hour:
+    """Read “8h kém 15”."""
+    words = sentence.extract(match)
+    hour: Hour = words.list_values(HOUR)[0]
+    minutes = sum(words.list_values(MINUTES)) if match["count"] == MINUTES else _read_count(match)
+    return hour._replace(hour=hour.hour - 1 or 12, minute=60 - minutes)
+
+
+def _sum_durations(sentence: Sentence) -> timedelta:
+    days, minutes = sum(sentence.list_values(SPAN)), sum(sentence.list_values(MINUTES))
+    return timedelta(days=days, minutes=minutes)
+
+
+def adds_to_time(time_so_far: Sentence, phrase: Sentence) -> bool:
+    """Say whether a phrase only gives what a time still lacks, such as the hour of its day."""
+    if not time_so_far.tokens:
+        return True
+    if time_so_far.find(MINUTES) or phrase.find(f"{MINUTES}|{SPAN}|{VAGUE}|{REPEATED}"):
+        return False
+    if time_so_far.find(PART) and any(hour.part for hour in phrase.list_values(HOUR)):
+        return False  # “sáng mai nhắc tôi 2h chiều đi họp”
+    kinds = (f"{DAY}|{SPAN}", HOUR, PART)
+    repeats = any(time_so_far.find(kind) and phrase.find(kind) for kind in kinds)
+    return not repeats and not (time_so_far.find(HOUR) and phrase.find(PART))
+
+
+def read_reminder_time(
+    when: Sentence, now: datetime, earlier: datetime | None = None, event: datetime | None = None
+) -> datetime | None:
+    """Return the moment that marked words name; None if they leave it unclear.
+
+    A missing day or hour is that of the `earlier` time which they correct, or else today and 9:00.
+    “Two days before” counts back from `event`, or from the named time. Raises as `read_moment`.
+    """
+    if when.find(VAGUE) or not when.tokens or when.list_values(HOUR)[1:]:
+        return None
+    if ahead := when.list_values(AHEAD):
+        return _count_back(when.drop(AHEAD), ahead[0], now, event)
+    if when.find(MINUTES):
+        is_delay = not when.find(f"{DAY}|{HOUR}|{PART}")
+        return (now + _sum_durations(when)).replace(second=0, microsecond=0) if is_delay else None
+    hour = _choose_hour(when, earlier)
+    if hour is None:
+        return None
+    day = local_date(now + _sum_durations(when) if when.find(SPAN) else max(earlier or now, now))
+    wordings = when.list_values(DAY) or [f"{day:%d/%m/%Y}"]
+    moments = {_read_next_day_at(wording, hour, now) for wording in wordings}
+    return moments.pop() if len(moments) == 1 else None
+
+
+def _count_back(
+    when: Sentence, ahead: timedelta, now: datetime, event: datetime | None
+) -> datetime | None:
+    if event is None or when.find(DAY):
+        is_known = when.find(DAY if ahead.days else HOUR)
+        named = read_reminder_time(when, now) if is_known else None
+        return named - ahead if named else None
+    if not ahead.days:
+        return event - ahead
+    return _read_day_at(f"{local_date(event - ahead):%d/%m/%Y}", _choose_hour(when, None), now)
+
+
+def _choose_hour(when: Sentence, earlier: datetime | None) -> time | None:
+    parts: list[Hour] = when.list_values(PART)
+    hours: list[Hour] = when.list_values(HOUR) or parts
+    if hours:
+        return hours[0].to_time(parts[0].part if parts else "")
+    return to_local_time(earlier).time() if earlier else _USUAL_HOURS["sang"].to_time()
+
+
+def _read_next_day_at(wording: str, hour: time, now: datetime) -> datetime:
+    """Read a day at an hour; on Monday at noon, “8h thứ hai” is next Monday."""
+    try:
+        return _read_day_at(wording, hour, now)
+    except DateInPast:
+        if not compile_pattern(_WEEKDAY).fullmatch(wording):
+            raise
+    return _read_day_at(f"{wording} tới", hour, now)

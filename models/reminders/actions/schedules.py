@@ -1,6 +1,6 @@
 """Change reminder schedules; hold back, send now or snooze single reminders."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from datetime import datetime, time, timedelta
 from enum import StrEnum
 from zoneinfo import ZoneInfo
@@ -14,6 +14,7 @@ from models.people.rules.quiet_hours import skip_quiet_hours
 from models.people.tables import Person
 from models.reminders.queries import load_snapshots, own_duties
 from models.reminders.refusals import ReminderAlreadySent, ReminderGone, SnoozeOver
+from models.reminders.requested import PUT_OFF, list_duties_to_snooze
 from models.reminders.rules.plan import (
     Recipient,
     ReminderSnapshot,
@@ -209,8 +210,11 @@ def remind_now(
         raise NothingPending
     units = {duty.unit_id for duty in owing}
     asked = [person for person in book.people if person.unit_id in units]
+    things, key = [owing[0].thing], f"now:{cluster_id}:{thing_mark}:{local_date(now).isoformat()}"
     told = [
-        person for person in asked if _reminded(session, person, cluster_id, owing[0].thing, now)
+        person
+        for person in asked
+        if enqueue_manual_reminder(session, person, cluster_id, things, key, now)
     ]
     if not told:
         raise RemindedToday
@@ -227,20 +231,19 @@ def remind_now(
     return Sent(len(told), len({person.unit_id for person in told}), later)
 
 
-def _reminded(
-    session: Session, person: Recipient, cluster_id: int, thing: str, now: datetime
+def enqueue_manual_reminder(
+    session: Session,
+    person: Recipient,
+    cluster_id: int,
+    things: Iterable[str],
+    key: str,
+    now: datetime,
 ) -> bool:
+    """Remind a person of these `Duty.thing`s outside their schedule; False if `key` has done so."""
     meant = _may_come(person, now)
-    day = local_date(now).isoformat()
-    return enqueue_letter_at(
-        session,
-        now,
-        meant,
-        "remind",
-        f"now:{cluster_id}:{hash_duty_subject(thing)}:{day}",
-        person.person_id,
-        {"slot": now.isoformat(), "meant": meant.isoformat(), "asked": [[cluster_id, thing]]},
-    )
+    asked = [[cluster_id, thing] for thing in things]
+    params = {"slot": now.isoformat(), "meant": meant.isoformat(), "asked": asked}
+    return enqueue_letter_at(session, now, meant, "remind", key, person.person_id, params)
 
 
 def _may_come(person: Recipient, now: datetime) -> datetime:
@@ -250,7 +253,6 @@ def _may_come(person: Recipient, now: datetime) -> datetime:
 # -- snoozing -------------------------------------------------------------------------------------
 
 
-PUT_OFF = "remind:put-off:"
 HOURS = 3
 MORNING = 9
 
@@ -269,20 +271,23 @@ def snooze_duties(session: Session, me: Actor, how_long: Snooze, now: datetime) 
     queues one letter about whatever is still due then, replacing an earlier snoozed one. Refuses:
     SnoozeOver.
     """
-    person = session.get_one(Person, me.person_id)
-    until = skip_quiet_hours(
-        _until(how_long, person, now), person.zone, person.quiet_from, person.quiet_to
-    )
-    ahead = [duty.due_at for duty in own_duties(session, me, now) if duty.due_at > now]
-    if not own_duties(session, me, now) or (ahead and until >= min(ahead)):
+    until = find_snooze_end(session, me, how_long, now)
+    if any(now < duty.due_at <= until for duty in own_duties(session, me, now)):
         raise SnoozeOver
-    _put_off(session, me.person_id, until, now)
+    snooze_duties_until(session, me, until, now)
     return until
 
 
-def _put_off(session: Session, person_id: int, until: datetime, now: datetime) -> None:
-    """Reschedule the person's waiting snoozed letter, or queue a new one."""
-    params = {"slot": until.isoformat(), "meant": until.isoformat()}
+def snooze_duties_until(session: Session, me: Actor, until: datetime, now: datetime) -> int:
+    """Do what `snooze_duties` does, for any time, and return the letter's id.
+
+    When: one of the actor's duties lasts until then. Refuses: SnoozeOver.
+    """
+    duties, person_id = list_duties_to_snooze(session, me, until, now), me.person_id
+    if not duties:
+        raise SnoozeOver
+    asked = [[duty.cluster_id, duty.thing] for duty in duties]
+    params = {**dict.fromkeys(("slot", "meant", "promised"), until.isoformat()), "asked": asked}
     waiting = session.exec(
         select(Letter).where(
             Letter.kind == "remind",
@@ -295,10 +300,17 @@ def _put_off(session: Session, person_id: int, until: datetime, now: datetime) -
     ).first()
     if waiting is not None:
         waiting.not_before, waiting.params = until, params
-        return
-    enqueue_letter_at(
-        session, now, until, "remind", f"put-off:{now.isoformat()}", person_id, params
-    )
+        return waiting.id
+    key = f"put-off:{now.isoformat()}"
+    enqueue_letter_at(session, now, until, "remind", key, person_id, params)
+    return session.exec(select(Letter.id).where(Letter.key == f"remind:{key}:{person_id}")).one()
+
+
+def find_snooze_end(session: Session, me: Actor, how_long: Snooze, now: datetime) -> datetime:
+    """Return when a snooze would end, outside the actor's quiet hours."""
+    person = session.get_one(Person, me.person_id)
+    until = _until(how_long, person, now)
+    return skip_quiet_hours(until, person.zone, person.quiet_from, person.quiet_to)
 
 
 def _until(how_long: Snooze, person: Person, now: datetime) -> datetime:

@@ -1,7 +1,9 @@
 """Personal settings, seats and reminders."""
 
+from dataclasses import replace
 from random import SystemRandom
 
+from handlers.intents.conversation_keys import REMINDER
 from models.people.actions import mandates
 from models.people.actions.channels import notification_addresses
 from models.people.actions.signing_in import devices, logins, pins
@@ -110,6 +112,13 @@ def play_reminders(play):
     head = play.head
     open_period(play)
     play.leader.press("reminders.snooze:hours", keep=False)
+    play.leader.card = replace(play.leader.card, kept={REMINDER: {"text": "xin chữ ký"}})
+    play.leader.press("ask.reminder", "ask.when:*")
+    play.leader.press("ask.unremind:*", keep=False)
+    play.leader.press("reminders.pending", "reminders.cancel:*")
+    draft = {"text": "mang dấu", "cluster": 1, "at": "2026-12-01T01:00:00+00:00"}
+    head.card = replace(head.card, kept={REMINDER: draft})
+    head.press("ask.reminder", "ask.schedule:*")
     head.press("reminders.plan:1", "reminders.slot:*", "reminders.hold:*", "reminders.release:*")
     head.press("reminders.now:*")
     head.type("ladders.days:1:sheet", "5, 2")

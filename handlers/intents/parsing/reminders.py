@@ -1,0 +1,287 @@
+"""Split a request for a reminder into whom to remind, when, and the words to bring back.
+
+Rules read it instead of the classifier: it has one verb, and its words may be about anything.
+"""
+
+import re
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
+from enum import StrEnum
+from itertools import pairwise
+
+from handlers.intents.definitions import UNIT
+from handlers.intents.parsing import dates_and_times as times
+from handlers.intents.parsing import grammar
+from handlers.intents.parsing.names import mark_units
+from handlers.intents.parsing.sentence import Sentence
+from models.people.queries.members import MemberUnit
+
+
+class Matter(StrEnum):
+    """What the units that are to be reminded have not done."""
+
+    BALLOT = "ballot"
+    INVITATION = "invitation"
+    CROSS = "cross"
+    AGREEMENT = "agreement"
+    REPORT = "report"
+    SHEET = "sheet"
+    ANY = "any"
+
+
+@dataclass(frozen=True, slots=True)
+class ReminderRequest:
+    """What a sentence asks for."""
+
+    when: Sentence
+    text: str
+    is_for_units: bool = False
+    units: tuple[int, ...] = ()
+    matter: Matter | None = None
+    is_explicit: bool = False
+    """It begins by asking that its writer be reminded, so it answers no open question."""
+
+
+_ME = (
+    r"tôi|mình|me|(?:em|anh|chị|cô|chú|bác|cháu|a|c)(?! em| chị| ấy| ý)"
+    r"|(?:đơn vị|bên|chúng) (?:tôi|mình|em)"
+)
+_NOUN = r"(?:lời|lịch|hẹn|cái) nhắc(?: việc| nhở)?|nhắc (?:hẹn|nhở)|lịch hẹn|reminders?"
+_VERB = (
+    r"(?:(?:đặt|tạo|cài|lên|hẹn|thêm|gửi)(?: giúp| hộ| cho)?(?: tôi| em| chị| anh| mình)?"
+    r"(?: một| 1)?(?: lịch| giờ| lời| hẹn| cái| tin)? )?"
+    r"(?:nhắc(?: nhở| việc(?! này| đó)| hẹn)?|đôn đốc|giục|remind)|set a reminder"
+    r"|(?:báo|nhắn|gọi|kêu)(?=(?: lại)?(?: cho)? (?:tôi|mình)(?! biết))"
+    r"|(?:gửi )?thông báo(?= (?:cho |tới |đến )?(?:các|tất|cả|toàn))"
+)
+_ASK = rf"(?:{_VERB})(?: lại| giúp| hộ| cho)*(?: (?P<me>{_ME}))?"
+_EVERYBODY = (
+    r"(?:(?:tất cả|toàn bộ|toàn thể|các|những|mấy|mọi|hết) )*"
+    r"(?:đơn vị|thành viên|bên(?= nào| chưa))"
+    r"(?: thành viên| nào| trong cụm| trong khối)*|(?:cả|toàn) (?:cụm|khối)|mọi người|tất cả"
+    r"|(?:các )?anh (?:chị )?em|các đồng chí|(?:những )?(?:ai|người(?= chưa))"
+    r"|(?:các|những|mấy) \S+(?: nào)?(?= chưa| còn)|everyone|everybody|(?:all |the )+units"
+)
+_ADDRESSEES = rf"^(?:tới |đến )?(?:{_EVERYBODY}|(?:bên )?{UNIT}(?: (?:, |và |với )?{UNIT})*)"
+_MISSING = (
+    r"^(?:(?:mà|nếu|đến|tới|lúc|khi|đó|đấy|ấy|vẫn|còn|nào|ai|đơn vị|,) )*(?:chưa|thiếu|nợ|chậm)"
+)
+_MATTERS = {
+    Matter.BALLOT: r"bỏ phiếu|biểu quyết|bình chọn|bầu|vote",
+    Matter.INVITATION: r"(?:trả lời|xác nhận)(?: giấy mời| tham dự| dự| họp| hội nghị)+",
+    Matter.CROSS: r"chấm chéo",
+    Matter.AGREEMENT: r"ký giao ước(?: thi đua)?",
+    Matter.SHEET: r"(?:(?:bảng|bản|phiếu) )?(?:tự chấm|tự đánh giá|chấm điểm)(?: điểm)?"
+    r"|bảng(?: điểm)?|bài",
+    Matter.REPORT: r"báo cáo",
+}
+_URGING = r"nộp|gửi|làm|xong|hoàn thành|thì|gấp|ngay|sớm|khẩn trương|(?:lúc|khi) (?:đó|ấy)|,"
+_CLOSING = (
+    r"cho (?:anh|chị|em)(?=$| nhé)|[,;:?]|nhé|nhen|ạ|a|với|nhớ|đi"
+    r"|giúp(?: tôi| em| chị| anh| mình)?|hộ|bot|được không|please"
+    r"|cảm ơn(?: em| nhiều| cháu| bạn)?|(?:nhé|nhen) (?:em|cháu|bạn)|kẻo (?:tôi |lại )?quên"
+)
+_OPENING = (
+    rf"{_CLOSING}|{_ME}|ơi|à|dạ|vâng|ok|ừ|thôi|thì|để|hãy|xin|nhờ|bạn|làm ơn|vui lòng|muốn|cần|rồi"
+    r"|hẹn(?: giờ| lịch)?|đặt lịch|có thể|tự động|hệ thống|đừng quên|cho|đồng chí|chào|phiền|hẵng"
+)
+_LEAD_IN = r"[,;:]|là|rằng|nhớ|về việc|to"
+_BUSY = r"đang|bận|chưa rảnh|để sau|chưa làm được|mệt|(?:hay|sợ) quên"
+_NO_MATTER = (
+    r"(?:việc|cái|vụ|chuyện) (?:này|đó|ấy)|lại|sau|tiếp|làm|nữa|lần|một|cái|luôn|later|again"
+)
+_NO_REQUEST = (
+    r"(?:đừng(?! quên| x)|không|khỏi|bớt|ngừng|ngưng|dừng(?! x)|tắt|dont|stop)(?: (?!x)\w+){0,2}$"
+    r"|(?:chưa|đã(?<!^da)|có|bị|được|vừa|sao|cứ|tự|lịch|lời|mốc|tin|cân|tôi|mình|ai|\w+ thôi)"
+    r"(?: thấy| bot| sẽ)?$"
+)
+"""What stands before the verb where reminding is refused, or only spoken of."""
+_ASKS_TO_BE_TOLD = r"^(?:ngày|hạn|cái|các|những|lịch|giờ|điểm|số|việc(?! này))|gì|nào"
+_TIME = "|".join(times.REMINDER_TIMES)
+_LINK = r"vào|lúc|khoảng|tầm|đúng|đến|ngày|hôm|sau|độ|chừng|at|on|in"
+_TIME_PHRASE = rf"(?:(?:{_LINK}) )*(?:{_TIME})(?: (?:(?:{_LINK}|,) )*(?:{_TIME}))*(?: nữa| sau)?"
+_TIME_BEFORE_VERB = rf"(?P<time>{_TIME_PHRASE})(?: (?:{_OPENING}))*$"
+_COURTESIES_AT_END = rf"(?:[,;]|thì|nhớ)(?: (?:{_OPENING}))*$"
+_BEFORE_OTHER_TIME = r"(?:trước|hạn|hạn là|chậm nhất|từ|của|cho)$"
+
+
+def read_reminder_request(
+    text: str, load_units: Callable[[], Sequence[MemberUnit]]
+) -> ReminderRequest | None:
+    """Read a request for a later reminder; None for any other text, or for reminding units now."""
+    parts = _split_at_verb(Sentence.read(text))
+    if parts is None:
+        return None
+    before, verb, after = parts
+    if before.find(_NO_REQUEST):
+        return None
+    # “nhắc giúp tôi các đơn vị …” is not for the writer.
+    is_for_me = bool(verb.find(f"(?:{_ME})(?! reminder)")) and not verb.find(
+        "(?:nhắc|giục|đốc).* (?:giúp|hộ)"
+    )
+    if not is_for_me:
+        named = mark_units(after, load_units())
+        if named.drop(f"^{_TIME_PHRASE}").find(_ADDRESSEES):
+            return None if grammar.is_yes_no_question(after) else _read_for_units(before, named)
+    return _read_own(before, verb, after, is_for_me=is_for_me)
+
+
+def _split_at_verb(sentence: Sentence) -> tuple[Sentence, Sentence, Sentence] | None:
+    """Cut out “nhắc tôi” before any time is marked, since without diacritics “tôi” is “tối”."""
+    match = sentence.find(_ASK)
+    if match is None:
+        return None
+    start, stop = sentence.locate(match)
+    following = sentence.cut(stop, stop + 1).typed
+    is_name = following.istitle() and following.isalpha() and following not in ("Thứ", "Chủ")
+    if match["me"] and is_name and not sentence.cut(start, stop).find("tôi|mình|me"):
+        stop -= 1  # “nhắc chị Lan”
+    after = sentence.cut(stop).drop(rf"(?<!sau )(?<!trước )một tiếng(?=(?: (?:{_CLOSING}))*$)")
+    before, after = map(times.mark_reminder_times, (sentence.cut(0, start), after))
+    return before, sentence.cut(start, stop), after
+
+
+def _read_own(
+    before: Sentence, verb: Sentence, after: Sentence, *, is_for_me: bool
+) -> ReminderRequest | None:
+    """Read the writer's own reminder. “Nhắc tôi” may also ask to be told something now."""
+    is_direct = _is_direct(before)
+    is_time_near = before.find(_TIME_BEFORE_VERB) or after.find(f"^{_TIME_PHRASE}")
+    when, before, after = _take_time(before, after)
+    words = _quote_words(after)
+    is_timed = bool(when.tokens) and not when.find(times.VAGUE)
+    is_question = grammar.is_question(after) or grammar.asks_for_facts(before)
+    if verb.find("^(?:đặt|tạo|hẹn|set)"):
+        is_request = bool(when.tokens or not verb.find("set")) and (is_timed or not is_question)
+    elif not is_for_me:
+        is_about_schedule = verb.find("cài") or when.find(times.REPEATED)
+        is_plain = is_timed and is_direct and not (is_question or after.find("rồi"))
+        is_request = bool(is_time_near) and (is_plain or not words) and not is_about_schedule
+    elif is_time_near:
+        is_request = is_direct or not is_question
+    elif when.tokens:
+        is_request = not is_question and bool(is_direct or verb.find("nhắc"))
+    else:
+        is_other = is_question or after.find(_ASKS_TO_BE_TOLD) or verb.find("báo|nhắn|gọi|việc")
+        is_request = is_direct and not (is_other or (before.find("thôi") and not after.find("sau")))
+    if not is_request:
+        return None
+    lead = "" if is_direct or before.find(_BUSY) else _quote_words(before.drop(_COURTESIES_AT_END))
+    is_explicit = is_for_me and not lead and bool(when.tokens)
+    return ReminderRequest(when, ", ".join(filter(None, (lead, words))), is_explicit=is_explicit)
+
+
+def _is_direct(before: Sentence) -> bool:
+    """Say whether only a time and courtesies stand before the verb."""
+    return not before.drop(_TIME_PHRASE).drop(_OPENING).tokens
+
+
+def _take_time(before: Sentence, after: Sentence) -> tuple[Sentence, Sentence, Sentence]:
+    """Return the reminder's time, and the words before and after the verb without it.
+
+    The time nearest to the verb counts. Another one only adds a missing day or hour, and
+    otherwise belongs to the words: “8h mai nhắc tôi họp lúc 14h”.
+    """
+    when, parts = before.cut(0, 0), [before, after]
+    places = (
+        (0, _TIME_BEFORE_VERB),
+        (1, rf"^(?:(?:[,:]|lại) )?(?P<time>{_TIME_PHRASE})"),
+        (1, rf"(?P<time>{_TIME_PHRASE})(?: (?:{_CLOSING}))*$"),
+        (1, rf"(?=vào|lúc)(?P<time>{_TIME_PHRASE})"),
+        (0, rf"^(?:(?:{_OPENING}) )*(?P<time>{_TIME_PHRASE})"),
+    )
+    for side, pattern in places:
+        part = parts[side]
+        if not (match := part.find(pattern)):
+            continue
+        start, stop = part.locate(match, "time")
+        phrase, lead = part.cut(start, stop), part.cut(0, start)
+        is_of_event = side and when.tokens and lead.find("họp|hội nghị")
+        is_other = lead.find(_BEFORE_OTHER_TIME) or (is_of_event and not when.find(times.AHEAD))
+        if is_other or not times.adds_to_time(when, phrase):
+            continue
+        if not when.find(times.AHEAD):  # else it is the event's time, which her words must keep
+            parts[side] = replace(part, tokens=part.tokens[:start] + part.tokens[stop:])
+        when = replace(when, tokens=when.tokens + phrase.tokens)
+    return when, parts[0], parts[1]
+
+
+def _read_for_units(before: Sentence, after: Sentence) -> ReminderRequest | None:
+    """Read a reminder for units. A time inside the message is its matter: “… mai họp”."""
+    if lead := after.find(f"^{_TIME_PHRASE}"):
+        before = replace(before, tokens=before.tokens + after.extract(lead).tokens)
+        after = after.drop(f"^{_TIME_PHRASE}")
+    rest = after.drop(_ADDRESSEES)
+    units = after.cut(0, len(after.tokens) - len(rest.tokens)).list_values(UNIT)
+    if not _is_direct(before):  # an earlier clause gives the reason, with a time of its own
+        before = before.drop("^.*[,;]")
+    if before.find(f"(?:hạn|dời|họp) .*(?:{_TIME})"):  # it is the time of another command
+        return None
+    when, _, words = _take_time(before, rest)
+    if not before.find(_TIME_BEFORE_VERB):
+        is_marked = when.find("^(?:vào|lúc|at)") and words.find(f"{_MISSING}|^(?:nộp|gửi)")
+        is_alone = when.tokens and not before.find(_TIME) and not _drop_matter(words).tokens
+        if not (is_marked or (is_alone and not rest.find(f"(?:trong|đến) (?:{_TIME})"))):
+            return None
+    if when.list_values(times.DAY) == ["hôm nay"] and len(when.tokens) == 1:
+        return None
+    matter = next((key for key, pattern in _MATTERS.items() if words.find(pattern)), Matter.ANY)
+    is_missing, is_bare = words.find(_MISSING), not _drop_matter(words).tokens
+    if is_bare and (is_missing or matter is not Matter.REPORT):
+        return ReminderRequest(when, "", True, tuple(units), matter)
+    if is_missing:
+        words = words.drop(rf"{_MISSING}(?: \S+){{0,6}}? (?:thì|là|rằng|[,:])")
+    return ReminderRequest(
+        when, _quote_words(words), True, tuple(units), matter if is_missing else None
+    )
+
+
+def _drop_matter(words: Sentence) -> Sentence:
+    return words.drop(_MISSING).drop("|".join((*_MATTERS.values(), _URGING, _CLOSING)))
+
+
+def _quote_words(words: Sentence) -> str:
+    """Return words as they were typed, without courtesies; empty if they name nothing."""
+    words = words.drop(rf"^(?:(?:{_LEAD_IN}|nhé|với|nội dung) )*(?:{_LEAD_IN})")
+    if ending := words.find(rf"(?:(?:{_CLOSING}) )*(?:{_CLOSING})$"):
+        start = words.locate(ending)[0]
+        words = words.cut(0, start + words.cut(start, start + 1).typed.isupper())  # “phòng A”
+    is_excuse = words.find(rf"^(?:(?:{_ME}|giờ|bây giờ|vì|{times.DAY}) )*(?:{_BUSY})(?! ký)")
+    if is_excuse or not words.drop(f"{_NO_MATTER}|{_CLOSING}").tokens:
+        return ""
+    pieces, start = [], 0
+    for index, (left, right) in enumerate(pairwise(words.tokens), 1):
+        gap = words.text[left.end : right.start]
+        if re.search(r"\w", gap) and right.word != UNIT:  # the time stood here
+            pieces.append(words.cut(start, index).typed)
+            start = index
+    return " ".join([*pieces, words.cut(start).typed])
+
+
+def read_time_alone(text: str) -> Sentence | None:
+    """Read a text that only gives or corrects a time: “à nhầm, 10h”; None for any other."""
+    sentence = times.mark_reminder_times(Sentence.read(text).drop("(?:đổi|chuyển|dời|lùi) sang"))
+    fillers = rf"{_OPENING}|nhầm|đổi|sửa|lại|thành|chứ|cơ|mà|không|vậy|cũng được"
+    is_alone = sentence.find(_TIME) and not sentence.drop(_TIME_PHRASE).drop(fillers).tokens
+    return sentence if is_alone else None
+
+
+def asks_to_cancel(sentence: Sentence) -> bool:
+    """Say whether a sentence asks to cancel a reminder."""
+    return bool(
+        sentence.find(
+            rf"^(?:(?:{_OPENING}) )*(?:(?:hủy|xóa|bỏ|cancel|delete)(?: (?!phiếu)\S+){{0,3}}? "
+            rf"(?:{_NOUN}|nhắc|hẹn)|(?:khỏi|không cần|không phải|đừng) nhắc(?: .+)? nữa)"
+        )
+    )
+
+
+def asks_for_list(sentence: Sentence) -> bool:
+    """Say whether a sentence asks which reminders its writer has scheduled."""
+    return bool(
+        sentence.find(
+            rf"(?:{_NOUN})(?: nào)? (?:của (?:{_ME})|(?:(?:{_ME}) )?(?:đã|đang) (?:hẹn|đặt|chờ))"
+            r"|(?:xem|danh sách|liệt kê|có|còn|những)(?: \S+){0,2} (?:lời nhắc|hẹn nhắc|nhắc hẹn)"
+            r"|(?:đã|đang) (?:hẹn|đặt)(?: \S+){0,2} nhắc|^(?:my |list )+reminders|^lời nhắc$"
+        )
+    )

@@ -1,0 +1,150 @@
+"""List, cancel and deliver the reminders that people have asked for."""
+
+from collections.abc import Iterable, Mapping
+from datetime import datetime
+from typing import Any
+
+from markupsafe import Markup
+
+from handlers import on
+from handlers.formatting import home_button, make_home_row, quote
+from handlers.layout import Entry, Layout
+from handlers.reminders.duty_view import name_shared_duty
+from handlers.reminders.reminders_view import format_snoozed
+from handlers.screen import Button, Screen, button, compose, join_lines, to_plain_text
+from handlers.turn import Turn
+from models.people.queries.delivery_settings import find_quiet_hours_ends, is_reached
+from models.people.queries.members import member_units, unit_names
+from models.reminders.actions import requested as act
+from models.reminders.queries import list_all_duties, load_snapshots
+from models.reminders.requested import (
+    Addressees,
+    PendingReminder,
+    list_pending_reminders,
+)
+
+
+def format_reminder_time(turn: Turn, at: datetime) -> str:
+    """Format hour, weekday and date, by which a misread time is noticed."""
+    return f"{turn.t.time(at)} {turn.t.day(at, turn.now)}"
+
+
+def promise_reminder(turn: Turn, at: datetime) -> tuple[Markup, list[Button]]:
+    """Say when a reminder comes; if nothing would alert the person, say that and offer a way."""
+    t, when = turn.t, format_reminder_time(turn, at)
+    if turn.by_zalo or is_reached(turn.session, turn.me.person_id):
+        return format_snoozed(at, t, turn.now), []
+    warning = t(
+        "⚠️ Nothing can alert you yet. At <b>%(when)s</b> the reminder will only appear on this "
+        "page.",
+        when=when,
+    )
+    set_up = button(t("Being told of news"), "bells.show", role="notice")
+    return warning, [set_up] if turn.notifier_contacts else []
+
+
+def join_unit_names(turn: Turn, unit_ids: Iterable[int]) -> str:
+    """List the short names of units."""
+    names = unit_names(turn.session, sorted(unit_ids), turn.today)
+    return ", ".join(short_name for _, short_name in names.values())
+
+
+def describe_addressees(turn: Turn, addressees: Addressees) -> Markup:
+    """Say which units a scheduled reminder is for, and of which duties it reminds them."""
+    t, names = turn.t, join_unit_names(turn, addressees.units)
+    if not addressees.things:
+        return t("To: %(names)s", names=names or t("all units"))
+    duties = list_all_duties(turn.session, [addressees.cluster], turn.now)
+    owed = (name_shared_duty(duty, t) for duty in duties if duty.thing in addressees.things)
+    what = Markup("; ").join(dict.fromkeys(owed))
+    if not what:
+        return t("No unit is left to remind.")
+    if names:
+        return t("To %(names)s, if by then not finished: %(what)s", names=names, what=what)
+    return t("To the units that by then have not finished: %(what)s", what=what)
+
+
+def warn_of_delivery(turn: Turn, addressees: Addressees, at: datetime) -> Markup:
+    """Name the units that no reminder alerts, and say if quiet hours will delay it."""
+    t, cluster_id = turn.t, addressees.cluster
+    book = load_snapshots(turn.session, [cluster_id], turn.now)[cluster_id]
+    members = member_units(turn.session, cluster_id, turn.today)
+    units = set(addressees.units or (unit.unit_id for unit in members))
+    if addressees.things:
+        units &= {duty.unit_id for duty in book.duties if duty.thing in addressees.things}
+    people = [person for person in book.people if person.unit_id in units]
+    unreached = units - {person.unit_id for person in people if person.has_notifications}
+    ends = find_quiet_hours_ends(turn.session, [person.person_id for person in people], at)
+    return join_lines(
+        unreached and t("⚠️ No alert reaches: %(units)s.", units=join_unit_names(turn, unreached)),
+        max(ends.values(), default=at) > at
+        and t("Those who have quiet hours then get it in the morning."),
+    )
+
+
+def _describe_matter(turn: Turn, reminder: PendingReminder) -> str:
+    if reminder.is_snooze:
+        return turn.t("What is to be done")
+    whom = reminder.addressees and describe_addressees(turn, reminder.addressees)
+    return Markup(" · ").join(filter(None, (to_plain_text(reminder.text, 100), whom)))
+
+
+@on.show("reminders.pending")
+def show_pending_reminders(turn: Turn) -> Screen:
+    """List the reminders that the person has asked for, each with a button that cancels it."""
+    t, entries, rows = turn.t, list[Entry](), list[tuple[Button]]()
+    for reminder in list_pending_reminders(turn.session, turn.me.person_id, turn.now):
+        when, matter = format_reminder_time(turn, reminder.at), _describe_matter(turn, reminder)
+        entries.append(Entry(when, note=matter))
+        label = t("Cancel %(when)s: %(what)s", when=when, what=to_plain_text(matter, 24))
+        rows.append((button(label, "reminders.cancel", reminder.letter_id, role="link"),))
+    layout = Layout(
+        t("Scheduled reminders"),
+        body="" if entries else t("You have not scheduled any reminder."),
+        entries=tuple(entries),
+        footnote=t(
+            "To add one, write for example “remind me Friday 15:00 to get the signature”. You can "
+            "have up to %(most)s.",
+            most=act.MOST_PENDING,
+        ),
+    )
+    return compose(layout, (*rows, make_home_row(t)), route="reminders.pending")
+
+
+@on.act("reminders.cancel", idempotent=True)
+def cancel_reminder(turn: Turn, letter_id: int) -> Screen:
+    """Cancel one of the person's reminders, and list the others."""
+    reminder = act.cancel_reminder(turn.session, turn.me, letter_id, turn.now)
+    notice = turn.t(
+        "The reminder at %(when)s is cancelled: %(what)s",
+        when=format_reminder_time(turn, reminder.at),
+        what=_describe_matter(turn, reminder),
+    )
+    return show_pending_reminders(turn).with_notice(notice)
+
+
+def _name_reminder(turn: Turn, params: Mapping[str, Any]) -> Markup:
+    when = format_reminder_time(turn, datetime.fromisoformat(params["promised"]))
+    return turn.t("⏰ Your reminder for %(when)s", when=when)
+
+
+@on.letter("own-reminder", daytime=True)
+def write_own_reminder(turn: Turn, params: Mapping[str, Any]) -> Screen:
+    """Bring a person's own words back."""
+    layout = Layout(_name_reminder(turn, params), body=quote(params["text"]))
+    return compose(layout, ((home_button(turn.t),),))
+
+
+@on.letter("units-reminder")
+def write_units_receipt(turn: Turn, params: Mapping[str, Any]) -> Screen:
+    """Tell who scheduled a reminder which units it went to; only a failure alerts."""
+    t, units = turn.t, params["reminded"]
+    if units is None:
+        outcome = t("It was not sent, because you no longer hold that office.")
+    elif units:
+        outcome = t("To: %(names)s", names=join_unit_names(turn, units))
+    else:
+        outcome = t("No unit is left to remind.")
+    body = join_lines(params["text"] and quote(params["text"]), outcome)
+    layout = Layout(_name_reminder(turn, params), body=body)
+    return compose(layout, ((home_button(t),),), silent=units is not None)

@@ -1,0 +1,138 @@
+"""Schedule, cancel and carry out the reminders that people ask for."""
+
+import json
+from datetime import datetime
+from hashlib import sha256
+from typing import Any
+
+from sqlmodel import Session, select
+
+from models.announcements.actions import ToSend, send_announcement
+from models.people import access
+from models.people.access import Actor, Right
+from models.people.outbox import enqueue_letter_at
+from models.people.queries.members import member_units
+from models.reminders.actions.schedules import enqueue_manual_reminder
+from models.reminders.queries import load_snapshots
+from models.reminders.refusals import ReminderNotPending, TooManyReminders
+from models.reminders.requested import (
+    Addressees,
+    PendingReminder,
+    list_pending_reminders,
+    read_addressees,
+)
+from models.shared.audit import write_audit_entry
+from models.shared.dates import local_date
+from models.shared.messaging_tables import Letter, LetterState
+from models.shared.refusals import DateInPast
+from models.shared.text import many_lines
+
+MOST_PENDING = 10
+"""Reminders that one person may have waiting, besides the snooze of their duties."""
+LONGEST_TEXT = 300
+
+
+def schedule_own_reminder(
+    session: Session, me: Actor, text: str, at: datetime, now: datetime
+) -> int:
+    """Have the actor's own words sent back at a time, and return the letter's id.
+
+    Who: anybody. Repeating it changes nothing. Refuses: NothingTyped, TextTooLong, DateInPast,
+    TooManyReminders.
+    """
+    return _enqueue_promised(
+        session, me, "own-reminder", at, now, {"text": many_lines(text, LONGEST_TEXT)}
+    )
+
+
+def schedule_units_reminder(
+    session: Session, me: Actor, addressees: Addressees, text: str, at: datetime, now: datetime
+) -> int:
+    """Have units reminded at a time, and return the letter's id. A text goes as an announcement.
+
+    Who: the cluster's head; without a text also its secretary. Repeating it changes nothing.
+    Refuses: NotForYou, NotYourCluster, NothingTyped, TextTooLong, DateInPast, TooManyReminders.
+    """
+    access.require(me, addressees.cluster, get_needed_right(text))
+    params = {
+        "text": many_lines(text, LONGEST_TEXT) if text or not addressees.things else "",
+        "cluster": addressees.cluster,
+        "units": sorted(addressees.units),
+        "things": sorted(addressees.things),
+    }
+    return _enqueue_promised(session, me, "units-reminder", at, now, params)
+
+
+def get_needed_right(text: str) -> Right:
+    """Return the right that it takes to remind units, with or without a text."""
+    return Right.RUN if text else Right.REMIND
+
+
+def _enqueue_promised(
+    session: Session, me: Actor, kind: str, at: datetime, now: datetime, params: dict[str, Any]
+) -> int:
+    if at <= now:
+        raise DateInPast(at)
+    params = {**params, "promised": at.isoformat()}
+    key = sha256(json.dumps(params).encode()).hexdigest()[:32]
+    enqueue_letter_at(session, now, at, kind, key, me.person_id, params)
+    pending = list_pending_reminders(session, me.person_id, now)
+    if sum(not reminder.is_snooze for reminder in pending) > MOST_PENDING:
+        raise TooManyReminders(MOST_PENDING)
+    return session.exec(select(Letter.id).where(Letter.key == f"{kind}:{key}:{me.person_id}")).one()
+
+
+def cancel_reminder(session: Session, me: Actor, letter_id: int, now: datetime) -> PendingReminder:
+    """Cancel a requested reminder, forget its words, and return what it was.
+
+    Who: whoever asked for it. When: before its time. Refuses: ReminderNotPending.
+    """
+    own = select(Letter).where(Letter.id == letter_id, Letter.person_id == me.person_id)
+    letter = session.exec(own.with_for_update()).first()
+    pending = list_pending_reminders(session, me.person_id, now)
+    reminder = next((entry for entry in pending if entry.letter_id == letter_id), None)
+    if letter is None or reminder is None or letter.held_until:
+        raise ReminderNotPending
+    # The key is freed, so that the same reminder can be asked for again.
+    letter.state, letter.key, letter.params = LetterState.DROPPED, f"cancelled:{letter_id}", {}
+    session.flush()
+    return reminder
+
+
+def carry_out_units_reminder(session: Session, letter: Letter, now: datetime) -> None:
+    """Remind the units of a due letter once, and note in it which ones were reminded.
+
+    It notes None, and reminds nobody, if the asker has lost the right meanwhile.
+    """
+    if "reminded" in letter.params:
+        return
+    me = access.load_actor(session, letter.person_id or 0, local_date(now))
+    may_remind = access.may(me, letter.params["cluster"], get_needed_right(letter.params["text"]))
+    units = _remind_units(session, me, letter, now) if may_remind else None
+    letter.params = {**letter.params, "reminded": units}
+
+
+def _remind_units(session: Session, me: Actor, letter: Letter, now: datetime) -> list[int]:
+    addressees, stamp = read_addressees(letter), f"scheduled:{letter.id}"
+    cluster_id = addressees.cluster
+    members = {unit.unit_id for unit in member_units(session, cluster_id, local_date(now))}
+    units = members.intersection(addressees.units or members)
+    if addressees.things:
+        book = load_snapshots(session, [cluster_id], now)[cluster_id]
+        units &= {duty.unit_id for duty in book.duties if duty.thing in addressees.things}
+        for person in book.people:
+            if person.unit_id in units:
+                enqueue_manual_reminder(session, person, cluster_id, addressees.things, stamp, now)
+    write_audit_entry(
+        session,
+        now,
+        "reminded",
+        f"cluster:{cluster_id}",
+        cluster_id=cluster_id,
+        person_id=me.person_id,
+        new={"units": sorted(units)},
+    )
+    if units and letter.params["text"]:
+        draft = ToSend(stamp, letter.params["text"], units=frozenset(units))
+        send_announcement(session, me, cluster_id, draft, now)
+    return sorted(units)

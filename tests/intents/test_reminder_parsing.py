@@ -1,0 +1,132 @@
+"""Reading requests for reminders. The phrases are model-written."""
+
+from contextlib import suppress
+from datetime import datetime, timedelta
+from random import Random
+
+import pytest
+
+from handlers.intents.parsing.dates_and_times import read_reminder_time
+from handlers.intents.parsing.reminders import Matter, read_reminder_request
+from models.people.queries.members import MemberUnit
+from models.shared.dates import ZONE, to_local_time
+from models.shared.refusals import DateInPast, Refusal
+from models.shared.text import fold_text
+
+NOW = datetime(2026, 11, 9, 8, 30, tzinfo=ZONE)  # a Monday
+UNITS = [MemberUnit(4, "Kho bạc Nhà nước", "Kho bạc", frozenset())]
+OWN = [
+    ("nhắc tôi sáng mai", "10/11 09:00", ""),
+    ("đang họp, chiều nhắc lại nhé", "09/11 14:00", ""),
+    ("3h chiều thứ sáu nhắc tôi xin chữ ký", "13/11 15:00", "xin chữ ký"),
+    ("toi mai nhac toi goi anh Ba", "10/11 19:00", "goi anh Ba"),
+    ("nhac toi 8h toi nay in bang", "09/11 20:00", "in bang"),
+    ("tối nay nhắc em xem lại mục I.3 ạ", "09/11 19:00", "xem lại mục I.3"),
+    ("8h mai nhắc tôi họp lúc 14h ở phòng A", "10/11 08:00", "họp lúc 14h ở phòng A"),
+    ("mai nhắc chị gọi Kho bạc lúc 10 giờ nhé", "10/11 10:00", "gọi Kho bạc"),
+    ("nhắc tôi in báo cáo vào 9h ngày 20/11 để trình ký", "20/11 09:00", "in báo cáo để trình ký"),
+    ("nhắc lại sau 2 giờ", "09/11 10:30", ""),
+    ("1 tiếng rưỡi nữa nhắc mình", "09/11 10:00", ""),
+    ("30p nữa nhắc tôi đóng dấu", "09/11 09:00", "đóng dấu"),
+    ("3 ngày nữa nhắc tôi", "12/11 09:00", ""),
+    ("đầu giờ chiều mốt nhắc tui nha", "11/11 13:30", ""),
+    ("8h kém 15 sáng mai nhắc tôi", "10/11 07:45", ""),
+    ("8h thứ hai nhắc tôi", "16/11 08:00", ""),
+    ("14h mai họp, nhắc tôi trước 30 phút", "10/11 13:30", "14h mai họp"),
+    ("mai nhắc tôi hỏi xem sếp ký chưa", "10/11 09:00", "hỏi xem sếp ký chưa"),
+    ("remind me tomorrow at 3pm to sign", "10/11 15:00", "sign"),
+    ("nhắc tôi nộp trước 17h", None, "nộp trước 17h"),
+    ("tuần sau nhắc tôi đóng dấu", None, "đóng dấu"),
+    ("lát nữa nhắc tôi", None, ""),
+    ("nhắc tôi sau", None, ""),
+]
+FOR_UNITS = [
+    ("8h thứ hai nhắc ai chưa nộp", (), Matter.ANY, ""),
+    ("8h sáng thứ hai nhắc các đơn vị gửi báo cáo bản giấy", (), None, "gửi báo cáo bản giấy"),
+    ("nhắc các đơn vị chưa bỏ phiếu vào 8h ngày 16/11", (), Matter.BALLOT, ""),
+    ("8h 16/11 nhắc Kho bạc nộp bảng", (4,), Matter.SHEET, ""),
+    ("8h 16/11 nhắc ai chưa nộp bảng thì gọi cho tôi", (), Matter.SHEET, "gọi cho tôi"),
+]
+OTHERS = [
+    "đừng nhắc tôi buổi tối",
+    "sao hôm qua không nhắc tôi",
+    "khi nào hệ thống nhắc các đơn vị",
+    "nhắc các đơn vị nộp bảng trước thứ sáu",
+    "nhắc các đơn vị mai họp lúc 8h",
+    "mai hết hạn rồi, nhắc các đơn vị đi",
+    "nhắc giúp tôi các đơn vị chưa nộp",
+    "nhắc tôi hạn nộp là ngày nào",
+    "bị nhắc nhở 2 lần ngày 5/10",
+    "để mai tôi nhắc anh ấy",
+    "tạm ngưng nhắc tôi 1 tuần",
+    "nhắc mọi người một tiếng",
+    "còn hai hôm thôi, giục cả khối",
+    "mai họp rồi mà nhiều nơi chưa hồi âm, nhắc giúp chị",
+]
+
+
+def read(text):
+    return read_reminder_request(text, lambda: UNITS)
+
+
+def read_time(request):
+    at = read_reminder_time(request.when, NOW)
+    return at and f"{to_local_time(at):%d/%m %H:%M}"
+
+
+@pytest.mark.parametrize(("text", "at", "words"), OWN)
+def test_own_request_is_split_into_time_and_words(text, at, words):
+    request = read(text)
+
+    assert (read_time(request), request.text, request.is_for_units) == (at, words, False)
+
+
+@pytest.mark.parametrize(("text", "units", "matter", "words"), FOR_UNITS)
+def test_request_for_units_names_whom_and_what(text, units, matter, words):
+    request = read(text)
+
+    assert (read_time(request), request.is_for_units) == ("16/11 08:00", True)
+    assert (request.units, request.matter, request.text) == (units, matter, words)
+
+
+@pytest.mark.parametrize("text", OTHERS)
+def test_other_talk_of_reminding_is_no_request(text):
+    assert read(text) is None
+
+
+@pytest.mark.parametrize("when", ["7h sáng nay", "8h", "ngày 5/11"])
+def test_past_time_is_not_moved_to_another_day(when):
+    with pytest.raises(DateInPast):
+        read_time(read(f"nhắc tôi {when}"))
+
+
+def test_any_spelling_of_a_time_is_read_with_the_words_intact():
+    rng, expected, results = Random(1), [], []  # noqa: S311 - the same texts each time
+    for _ in range(300):
+        at = NOW + timedelta(days=rng.randint(1, 200), minutes=5 * rng.randrange(150))
+        part = "sáng" if at.hour < 12 else "chiều" if at.hour < 18 else "tối"
+        hour = rng.choice(
+            [f"{at:%H:%M}", f"{at:%Hh%M}", f"{at.hour % 12 or 12} giờ {at:%M} {part}"]
+        )
+        day = rng.choice([f"{at:%d/%m}", f"ngày {at.day} tháng {at.month}", f"ngày {at:%d/%m/%Y}"])
+        when = rng.choice([f"{hour} {day}", f"{day} lúc {hour}"])
+        words = rng.choice(["xin chữ ký", "in 3 bản báo cáo", "gọi chị Mai", "nộp sáng kiến"])
+        form = rng.choice(["{0} nhắc tôi {1}", "nhắc tôi {0} {1} nhé", "nhắc tôi {1} vào {0}"])
+        spell = str if "Mai" in words else rng.choice([str, fold_text])
+        text = spell(form.format(when, words))
+        expected.append((text, f"{at:%d/%m %H:%M}", spell(words)))
+        results.append((text, read_time(read(text)), read(text).text))
+
+    assert results == expected
+
+
+def test_shuffled_words_are_refused_or_read_but_never_crash():
+    rng, moments = Random(2), []  # noqa: S311 - the same texts each time
+    words = " ".join(case[0] for case in (*OWN, *FOR_UNITS)).split()
+    for _ in range(1500):
+        parts = [*rng.choices(words, k=rng.randrange(6)), "nhắc tôi"]
+        if request := read(" ".join(rng.sample(parts, len(parts)))):
+            with suppress(Refusal):
+                moments.append(read_reminder_time(request.when, NOW))
+
+    assert min(filter(None, moments)) >= NOW

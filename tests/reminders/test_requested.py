@@ -1,0 +1,179 @@
+"""Reminders that people ask for: for themselves, and the head's for units."""
+
+from datetime import timedelta
+
+import pytest
+
+from models.announcements.tables import Announcement
+from models.people.refusals import NotForYou
+from models.people.tables import Mandate
+from models.personal_data import erase_person, load_personal_data
+from models.reminders.actions import requested as act
+from models.reminders.actions.schedules import snooze_duties_until
+from models.reminders.refusals import ReminderNotPending, SnoozeOver, TooManyReminders
+from models.reminders.requested import Addressees
+from models.shared.messaging_tables import Letter, LetterState
+from models.shared.refusals import DateInPast
+from tests.page.visitor import Visitor, served
+from tests.people.consents import actor, confirm_latest, invite
+from tests.reminders.reminding_helpers import reminded, until
+from tests.scoring.sheets.submission_helpers import submits
+from tests.zalo.zalo_chat_helpers import answered, at_first_item, notified, start
+
+
+def list_own_reminders(phone):
+    return [text for text in phone.texts if "Lời nhắc đã hẹn lúc" in text]
+
+
+async def test_own_words_come_back_once_after_a_restart_even_at_night(either_stage):
+    stage = either_stage
+    member = await stage.joins("Kho bạc")
+    for _ in range(2):
+        await member.send("3h chiều thứ sáu nhắc tôi xin <b>chữ</b> ký")
+
+    assert "Sẽ nhắc lúc 15:00 thứ Sáu 13/11" in member.card
+
+    await member.send("à nhầm, 10h tối")
+    await stage.restart()
+    await until(stage, 13, 21, 59)
+    assert list_own_reminders(member) == []
+    await until(stage, 13, 22, 1)
+    await stage.restart()
+    await stage.later(minutes=5)
+
+    (reminder,) = list_own_reminders(member)
+    assert "xin <b>chữ</b> ký" in reminder
+
+    await member.send("sáng mai nhắc lại")
+
+    assert "09:00 thứ Bảy 14/11\nxin <b>chữ</b> ký" in member.card.replace(".", "")
+
+
+async def test_past_time_and_missing_words_are_asked_for_and_the_list_cancels(stage):
+    member = await stage.joins("Kho bạc")
+    await member.send("/remind 7h")
+    assert "07:00 thứ Hai 09/11 đã qua" in member.card
+    await member.send("mai")
+    assert "Nhắc việc gì lúc 07:00 thứ Ba 10/11?" in member.card
+    await member.send("đóng dấu")
+    await member.send("lời nhắc của tôi")
+    await member.tap("Hủy 07:00 thứ Ba 10/11: đóng dấu")
+    await until(stage, 10, 8)
+
+    assert list_own_reminders(member) == []
+    assert [letter.params for letter in stage.rows(Letter, kind="own-reminder")] == [{}]
+
+
+@pytest.mark.by_page_too
+async def test_a_draft_survives_a_request_and_may_itself_speak_of_reminding(stage):
+    head = await stage.head()
+    await head.tap_data("announce.new:1")
+    await head.send("8h mai nhắc các đơn vị mang dấu")
+    await head.send("tuần sau nhắc tôi đặt phòng")
+    await head.tap("09:00 thứ Ba 10/11")
+
+    assert len(stage.rows(Letter, kind="own-reminder", state=LetterState.WAITING)) == 1
+
+    await head.tap("Hủy lời nhắc")
+
+    assert "8h mai nhắc các đơn vị mang dấu" in head.card
+    assert not stage.rows(Letter, kind="own-reminder", state=LetterState.WAITING)
+
+
+async def test_zalo_keeps_the_item_open_and_gets_promised_and_early_reminders(stage):
+    chat = await at_first_item(stage)
+
+    assert "Sẽ nhắc lúc 09:00 thứ Ba 10/11" in await chat.send("sáng mai nhắc tôi")
+
+    await chat.send("/remind 10h mai xin chữ ký")
+    await chat.send("95")
+    assert list(answered(stage)) == ["I.1.1"]
+    for day, hour, words in ((10, 9, "23/11"), (10, 10, "xin chữ ký"), (16, 9, "23/11")):
+        count = len(chat.received)
+        await until(stage, day, hour)
+        await notified(stage)
+        assert [words in text for text in chat.received[count:]] == [True]
+    assert len(stage.rows(Letter, kind="remind", state=LetterState.SENT)) == 2
+
+
+async def test_a_successor_is_asked_for_a_channel_and_gets_no_promise_without_one(stage):
+    await start(stage)
+    head, holder = await stage.head(), await stage.joins("Kho bạc")
+    async with served(stage) as url:
+        successor = Visitor(stage, url)
+        await successor.enter(invite(head, actor(holder).seat.mandate_id))
+        await successor.tap("Không đúng")
+        assert "vẫn dùng được" in successor.card
+        await successor.tap("Xem lại")
+        await successor.tap("Đúng")
+        await confirm_latest(stage)
+        await successor.look()
+
+        assert "Nhận tin báo" in successor.card
+
+        await successor.say("9h mai nhắc tôi đóng dấu")
+
+        assert "chỉ hiện trên trang này" in successor.tree.text_content()
+        assert "Sẽ nhắc" not in successor.tree.text_content()
+
+
+async def test_the_head_reminds_those_missing_at_that_time_and_announces_to_all(either_stage):
+    stage = either_stage
+    head, late = await stage.head(), await stage.joins("Kho bạc")
+    stage.open_period()
+    await stage.settle()
+    await head.send("8h thứ tư nhắc ai chưa nộp")
+
+    assert "08:00 thứ Tư 11/11" in head.card
+    assert not stage.rows(Letter, kind="units-reminder")
+
+    await head.tap("Hẹn nhắc")
+    await head.send("/remind 8h thứ năm các đơn vị gửi báo cáo bản giấy")
+    await head.tap("Hẹn nhắc")
+    done = await submits(stage, "Cục Hải quan")
+    await until(stage, 11, 8)
+
+    assert (len(reminded(late)), reminded(done), stage.rows(Announcement)) == (1, [], [])
+
+    await until(stage, 12, 8)
+    await stage.restart()
+    await stage.later(minutes=2)
+
+    assert sum("gửi báo cáo bản giấy" in text for text in done.texts) == 1
+
+
+async def test_limits_rights_and_erasure(stage):
+    head, member = actor(await stage.head()), actor(await stage.joins("Kho bạc"))
+    now = stage.clock()
+    at = now + timedelta(days=2)
+
+    def run(action, *args):
+        return stage.do(lambda session: action(session, *args, now))
+
+    ids = [run(act.schedule_own_reminder, member, f"việc {n}", at) for n in range(10)]
+    with pytest.raises(TooManyReminders):
+        run(act.schedule_own_reminder, member, "thêm", at)
+    with pytest.raises(ReminderNotPending):
+        run(act.cancel_reminder, head, ids[0])
+    run(act.cancel_reminder, member, ids[0])
+    with pytest.raises(DateInPast):
+        run(act.schedule_own_reminder, member, "thêm", now)
+    with pytest.raises(SnoozeOver):
+        run(snooze_duties_until, member, at)
+    with pytest.raises(NotForYou):
+        run(act.schedule_units_reminder, member, Addressees(1), "mang dấu", at)
+    run(act.schedule_own_reminder, member, "thêm", at)
+    run(act.schedule_units_reminder, head, Addressees(1), "mang dấu", at)
+
+    assert run(load_personal_data, member.person_id).reminders[0] == (at, "thêm")
+
+    def end_seats(session):
+        for person in (head, member):
+            session.get(Mandate, person.seat.mandate_id).to_on = now.date() - timedelta(days=1)
+
+    stage.do(end_seats)
+    run(erase_person, member.person_id, "Đã xóa")
+    await stage.later(days=2)
+
+    assert stage.rows(Letter, kind="own-reminder") == stage.rows(Announcement) == []
+    assert stage.rows(Letter, kind="units-reminder")[0].params["reminded"] is None
