@@ -11,15 +11,14 @@ from dataclasses import dataclass, field
 from datetime import date, datetime, time, tzinfo
 from decimal import Decimal
 from functools import cache, lru_cache
-from gettext import GNUTranslations, NullTranslations
-from io import BytesIO
+from gettext import NullTranslations, c2py
 from pathlib import Path
 from typing import BinaryIO
 
 from babel import Locale
 from babel.dates import format_date, format_time
 from babel.lists import format_list
-from babel.messages.mofile import write_mo
+from babel.messages.catalog import Catalog
 from babel.messages.pofile import read_po
 from babel.numbers import format_decimal
 from markupsafe import Markup, escape
@@ -45,6 +44,30 @@ def N_(message: str) -> str:  # noqa: N802 - gettext's usual name for this mark
     return message
 
 
+class _Translations(NullTranslations):
+    """A catalogue's finished messages. Going through `write_mo` would take twice as long."""
+
+    def __init__(self, catalogue: Catalog) -> None:
+        super().__init__()
+        self._choose_form = c2py(catalogue.plural_expr)
+        self._forms = {
+            _list_forms(message.id)[0]: _list_forms(message.string or "")
+            for message in catalogue
+            if message.id and not message.fuzzy and message.context is None
+        }
+
+    def gettext(self, message: str) -> str:
+        return self._forms.get(message, ("",))[0] or message
+
+    def ngettext(self, msgid1: str, msgid2: str, n: int) -> str:
+        forms = self._forms.get(msgid1, ("",))
+        return forms[self._choose_form(n)] if all(forms) else super().ngettext(msgid1, msgid2, n)
+
+
+def _list_forms(forms: str | Iterable[str]) -> tuple[str, ...]:
+    return (forms,) if isinstance(forms, str) else tuple(forms)
+
+
 class _Substituting(NullTranslations):
     def __init__(self, catalogue: NullTranslations, substitutes: Mapping[str, str]) -> None:
         super().__init__()
@@ -68,7 +91,7 @@ class Translator:
 
     def __call__(self, message: str, /, **params: object) -> Markup:
         """Translate a message, and fill its `%(name)s` with the escaped `params`."""
-        text = message and self._translations.gettext(message)  # "" is the id of the header
+        text = self._translations.gettext(message)
         if not params:
             return _format_constant(text)
         return Markup(_drop_titles(text, params)) % params  # noqa: S704 - ids are our own
@@ -217,11 +240,9 @@ def _translator(locale: str) -> Translator:
         return Translator(locale, compile_catalogue(file))
 
 
-def compile_catalogue(file: BinaryIO) -> GNUTranslations:
-    """Compile a `.po` file in memory, so that no build step or stale `.mo` file is involved."""
-    compiled = BytesIO()
-    write_mo(compiled, read_po(file))
-    return GNUTranslations(BytesIO(compiled.getvalue()))
+def compile_catalogue(file: BinaryIO) -> NullTranslations:
+    """Read a `.po` file as it is, so that no build step or stale `.mo` file is involved."""
+    return _Translations(read_po(file))
 
 
 def _day_of(moment: When) -> date:
