@@ -4,6 +4,7 @@ These parts measure this checkout and, with --other, another one in the same run
 
     province    2,000 open pages and 20 cells and a typed question a second, on SQLite
     failover    the same on PostgreSQL with two processes, of which one is killed
+    rush        500 people open a reminder's link, on SQLite
     untouched   the requests of pages that nobody touches, in Chromium
     conference  opening a vote for 30 phones, and casting
     compare     200 simultaneous votes, also beside the baseline (an echo bot as durable as ours)
@@ -37,6 +38,7 @@ from tests.bench import (
     programs,
     province,
     report,
+    rush,
     turns,
     untouched,
     votes,
@@ -54,6 +56,7 @@ from tests.bench.talk import Watch, prepare, quietest
 COMPARING = (
     "province",
     "failover",
+    "rush",
     "untouched",
     "conference",
     "compare",
@@ -280,6 +283,9 @@ def compare_checkouts(chosen, checkouts, kinds, folder):
         growth.run(checkouts, quick=chosen.quick)
     elif chosen.part == "start":
         first_use.run(checkouts, folder, rounds=chosen.rounds or first_use.ROUNDS)
+    elif chosen.part == "rush":
+        clusters = chosen.clusters or (5 if chosen.quick else rush.CLUSTERS)
+        rush.run(checkouts, clusters=clusters, rounds=rounds)
     elif chosen.part == "untouched":
         untouched.run(checkouts, seconds=seconds or untouched.SECONDS)
     else:
@@ -329,7 +335,7 @@ def main():
         help="compare, conference, home (5; with --quick, 2), start (3): how many",
     )
     options.add_argument(
-        "--clusters", type=parse_count, help="province, failover: how many (200; with --quick, 10)"
+        "--clusters", type=parse_count, help="province, failover (200), rush (50): how many"
     )
     options.add_argument(
         "--seconds",

@@ -244,10 +244,14 @@ def describe_times(province):
     return rows
 
 
-def run(checkouts, kind, *, clusters, seconds):
-    """Measure one checkout after the other, and print."""
+def raise_file_limit():
     _, most_files = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (most_files, most_files))  # servers inherit it
+
+
+def run(checkouts, kind, *, clusters, seconds):
+    """Measure one checkout after the other, and print."""
+    raise_file_limit()
     rate, measurements = clusters * CELLS_PER_CLUSTER, {}
     print(f"{clusters} clusters on {kind}, {rate:g} cells a second for {seconds} s", flush=True)
     with ExitStack() as stack:

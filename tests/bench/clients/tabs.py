@@ -147,6 +147,11 @@ class Chat:
         """Press the button for home. Unlike a link, it leaves a card that a job keeps current."""
         await self._navigate("/bam", {"form": secrets.token_hex(12), "to": "home.show"})
 
+    async def open_link(self, route):
+        """Load a whole page, as from a mail; return the address of the screen that it shows."""
+        self._show(await self.browser.request(f"/s/{route}", whole=True))
+        return read_data("url", self._page)
+
     async def visit(self, route):
         await self._navigate(f"/s/{route}")
 
