@@ -202,7 +202,7 @@ def _serve_reply(turn: Turn, event: Event, card: Card, reply: Reply | TypedPress
 def _open_screen(
     turn: Turn, event: Event, card: Card, target: str | ScreenOpening
 ) -> HandlerResult:
-    """Open a screen for a typed text. A question gets only a button to one that asks for text."""
+    """Open a screen for a typed text. A guess gets only a button to one that asks for text."""
     route = target if isinstance(target, str) else target.link.to
     if unpack(route)[0] not in ROUTES:
         raise UnknownButton

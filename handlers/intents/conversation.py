@@ -21,6 +21,7 @@ from handlers.intents.current_screen import (
 )
 from handlers.intents.definitions import UNIT
 from handlers.intents.facts import Facts
+from handlers.intents.fields.named_cuts import propose_named_cuts
 from handlers.intents.fields.named_items import propose_named_items
 from handlers.intents.fields.open_field import handle_request_in_open_field
 from handlers.intents.fields.sheet_shortcuts import serve_sheet_order
@@ -79,10 +80,11 @@ def interpret_text(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
     confirmed = (
         serve_reminder_request(turn, place)
         or serve_typed_vote(turn, place)
+        or propose_named_items(turn, place)
         or serve_sheet_order(turn, place)
         or serve_yes_or_no(turn, place)
     )
-    if confirmed := confirmed or choose_duration(turn, place) or propose_named_items(turn, place):
+    if confirmed := confirmed or choose_duration(turn, place) or propose_named_cuts(turn, place):
         return confirmed
     words = extract_meaningful_words(turn.text)
     control = grammar.match_control_phrase(words)
@@ -169,6 +171,8 @@ def _serve_request(turn: Turn, place: TypingPlace, words: Words, *, is_control: 
 def _keeps_confirmation(facts: Facts, place: TypingPlace, request: Request) -> bool:
     """Say whether a screen that waits for its main button stays below the reply."""
     if not place.is_confirmation or may_replace_confirmation(facts, request):
+        return False
+    if request.is_sure and not (request.is_answered or request.is_guess):
         return False
     return request.is_answered or not facts.votes  # any other text may be somebody's choice
 

@@ -5,8 +5,6 @@ from functools import cached_property
 
 from handlers.intents.answering.pending_work import Waiting
 from handlers.intents.definitions import IntentTarget, load_intents
-from handlers.intents.parsing import names
-from handlers.intents.parsing.normalization import Words
 from handlers.intents.parsing.periods import choose_period, split_period_key
 from handlers.screen import Button, button
 from handlers.turn import Turn
@@ -66,7 +64,7 @@ class Facts:
         self.named_units: tuple[int, ...] = ()
         self.named_period = ""
         """The key of the period that the request names; see `periods.py`."""
-        self.is_about_own_unit = self.withdraws_objection = False
+        self.is_about_own_unit = self.withdraws_objection = self.asks_if_done = False
         """What the request's words say beyond its intent."""
 
     def renew(self) -> "Facts":
@@ -186,12 +184,6 @@ class Facts:
             [item.code] if item else [full for full in loaded.items if full.endswith(f".{code}")]
         )
         return loaded.number_of[codes[0]] if len(codes) == 1 else 0
-
-    def find_title(self, words: Words) -> tuple[int, float]:
-        """Return the number of the item whose title holds most of these words, and that share."""
-        titles = [f"{item.name_vi} {item.name_en}" for item in self._items]
-        index, share = names.find_item_by_title(words, titles)
-        return (self.find_item(self._items[index].code), share) if share else (0, 0.0)
 
     @property
     def period(self) -> int | None:

@@ -42,17 +42,16 @@ class ScreenOpening(NamedTuple):
     """A screen that a typed text leads to."""
 
     link: Button
-    is_question: bool = False
     notice: Markup = NO_WORDS
     is_explicit: bool = False
     is_guess: bool = False
 
     def is_only_offered(self, screen: Screen) -> bool:
-        """Say whether a button stands in for the screen: no question or guess opens a form."""
+        """Say whether a button stands in for the screen: no guess opens a form."""
         layout = screen.layout
         is_prompt = layout is None or layout.question or layout.kind == "question"
         is_form = screen.fills or (screen.asks and is_prompt)
-        return bool((self.is_question and screen.asks) or (self.is_guess and is_form))
+        return bool(self.is_guess and is_form)
 
 
 def _render_route(turn: Turn, route: str) -> Screen:
@@ -106,7 +105,7 @@ def _serve_one(turn: Turn, request: Request) -> Screen | ScreenOpening:
     if request.is_sure and not request.strangers and not has_question:
         notice = join_lines(_mention_minutes(turn, request), _mention_unused(turn, request))
         link, is_guess = request.offers[0], request.is_guess and not request.is_explicit
-        opening = ScreenOpening(link, request.is_question, notice, request.is_explicit, is_guess)
+        opening = ScreenOpening(link, notice, request.is_explicit, is_guess)
         return _pass_on_dictated(turn, request) or opening
     return render_offers(turn, request)
 

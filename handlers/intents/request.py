@@ -18,6 +18,7 @@ from handlers.intents.parsing.sentence import BREAKS, Sentence
 from handlers.intents.parsing.slots import mark_slots
 from handlers.screen import Button, button
 from models.scoring.rules.appraiser_replies import Order, parse_appraisal_command
+from models.scoring.rules.clauses import read_clauses
 from models.shared.text import fold_text
 
 LONGEST = 400
@@ -29,6 +30,8 @@ CLEAR = 0.8
 OFFERED = 3
 BY_TITLE = 0.6
 """The probability of an item whose title holds the whole request."""
+TITLE_SHARE = 0.6
+"""The share of a request that an item's name must take up for the item to be offered."""
 DOUBTFUL_WEIGHT, SEQUEL_WEIGHT = 0.3, 5
 """Factors for the odds of a doubtful reading, and of the last question after “còn …”."""
 DECISIVE_WEIGHT = 100
@@ -152,8 +155,10 @@ def _offer(
     facts: Facts, sentence: Sentence, ranked: list[Request], appraised_sheet: int
 ) -> Request:
     """Offer the likeliest readings, an item of that title, or a passage of the guides."""
-    facts.named_item, share = facts.find_title(extract_meaningful_words(sentence.typed))
-    if facts.named_item:
+    clause = read_clauses(sentence.typed, facts.criteria)[0] if facts.criteria else None
+    share = len(clause.name) / len(clause.name + clause.words) if clause and clause.name else 0
+    if clause and clause.item and share >= TITLE_SHARE:
+        facts.named_item = facts.find_item(clause.item.code)
         item = read_as_intent(
             facts, sentence, LastQuestion(appraised_sheet=appraised_sheet), "item"
         )

@@ -16,9 +16,10 @@ from handlers.intents.fields.unconfirmed_text_view import APPEND, CONFIRM, DROP
 from handlers.intents.parsing.grammar import ControlWord, match_control_phrase
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.request import extract_meaningful_words
-from handlers.route import get_route_name
+from handlers.route import get_route_name, unpack
 from handlers.screen import Button, Screen, to_plain_text
 from handlers.turn import Turn
+from models.scoring.queries.appraisal import load_appraisal
 from models.scoring.rules.appraiser_replies import ends_by_keeping
 
 POLITE = r",|;|ạ|nhé|em|cháu|anh|chị|bot|thế|vậy|đấy|đó|cứ|đi|luôn|giúp|cho|tôi|mình"
@@ -109,6 +110,9 @@ def _is_own(turn: Turn, action: Button) -> bool:
     if name == CONFIRM and PROPOSAL in turn.kept:
         proposal = TextProposal(*turn.kept[PROPOSAL])
         return proposal.meets_draft or not isinstance(get_kind(proposal.asks), ForOthers)
+    if name in ("appraisal.save", "appraisal.rest"):  # a draft, until the unit is sent it
+        sheet_id = int(unpack(action.to)[1][0])
+        return load_appraisal(turn.session, turn.me, sheet_id, turn.now).told_at is None
     return name in (APPEND, DROP, "ask.keep", "sheet.undo", *_OWN_ANSWERS)
 
 

@@ -9,8 +9,7 @@ from markupsafe import Markup
 from handlers.field_kinds import ForOthers
 from handlers.turn import LINES_AT_MOST, Turn
 from models.criteria.queries import Loaded
-from models.criteria.rules.sentence_answers.subjects import find_other_item
-from models.scoring.refusals import UnknownItem
+from models.scoring.refusals import ItemUnclear, UnknownItem
 from models.scoring.rules.appraiser_replies import (
     ends_by_keeping,
     names_points,
@@ -18,6 +17,7 @@ from models.scoring.rules.appraiser_replies import (
     parse_appraisal_command,
     split_off_address,
 )
+from models.scoring.rules.clauses import Clause, decides_points, read_clauses
 from models.scoring.rules.stages import TypedVerdict, read_verdict
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_answer
 from models.shared.refusals import StaleCard
@@ -65,40 +65,34 @@ def load_confirmed_ruling(turn: Turn, stamp: str) -> Ruling:
     return ruling
 
 
-def find_subject(turn: Turn, loaded: Loaded, shown: int | None, just_saved: int | None) -> Subject:
-    """Find the item that the text names or corrects, else the `shown` one. Raises UnknownItem."""
+def list_subjects(
+    turn: Turn, loaded: Loaded, shown: int | None, just_saved: int | None
+) -> list[Subject]:
+    """Find the items that the text names or corrects, else the `shown` one.
+
+    Raises UnknownItem, ItemUnclear.
+    """
     address, is_proposing = split_off_address(turn.text), bool(load_ruling(turn).value)
-    if address.code:
-        item = loaded.find(address.code)
-        number = loaded.number_of[item.code] if item else None
-        # “I.2.1 đã tính nội dung này” is the reason that was asked for.
-        is_reason = is_proposing and address.rest and not names_points(address.rest)
-        if shown and is_reason and number != shown:
-            return Subject(shown, turn.text)
-        if number is None:
-            raise UnknownItem(address.code)
-        return Subject(number, address.rest, corrects_saved=address.corrects_last)
-    if worded := _find_worded_subject(turn, loaded, shown, address.rest):
-        return worded
+    clauses = read_clauses(turn.text, loaded, shown=loaded.item_by_number(shown or 0))
+    first = clauses[0]
+    # Beside proposed points, “I.2.1 đã tính nội dung này” is the reason that was asked for.
+    is_reason = is_proposing and (first.words or first.name) and not decides_points(first)
+    if clauses[1:] or ((first.code or first.name) and not is_reason):
+        return [_make_subject(loaded, x, corrects=address.corrects_last) for x in clauses]
     if address.corrects_last and just_saved and not is_proposing:
-        return Subject(just_saved, address.rest, corrects_saved=True)
+        return [Subject(just_saved, address.rest, corrects_saved=True)]
     if not shown:
         raise UnknownItem(turn.text)
-    return Subject(shown, address.rest, corrects_saved=address.corrects_last)
+    is_other = address.code and first.item != loaded.item_by_number(shown)
+    return [Subject(shown, turn.text if is_other else address.rest, address.corrects_last)]
 
 
-def _find_worded_subject(
-    turn: Turn, loaded: Loaded, shown: int | None, text: str
-) -> Subject | None:
-    """Find another item that a sentence begins with; its reason may speak of any."""
-    on_screen = loaded.item_by_number(shown) if shown else None
-    mention = find_other_item(loaded.items.values(), text, on_screen)
-    if mention is None or mention.rest == text:
-        return None
-    # Beside proposed points, a sentence without other points is their reason.
-    if load_ruling(turn).value and not names_points(mention.rest):
-        return None
-    return Subject(loaded.number_of[mention.item.code], mention.rest, is_worded=True)
+def _make_subject(loaded: Loaded, clause: Clause, *, corrects: bool) -> Subject:
+    if clause.items[1:]:
+        raise ItemUnclear(clause.name or clause.code, ", ".join(x.code for x in clause.items))
+    if clause.item is None:
+        raise UnknownItem(clause.code or clause.text)
+    return Subject(loaded.number_of[clause.item.code], clause.words, corrects, bool(clause.name))
 
 
 def read_answer(turn: Turn, judged: JudgedItem, usual_reason: str) -> Ruling:

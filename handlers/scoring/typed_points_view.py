@@ -1,5 +1,6 @@
 """What the screens of proposed points have in common."""
 
+from collections.abc import Mapping
 from dataclasses import replace
 from decimal import Decimal
 from typing import Any
@@ -9,7 +10,7 @@ from markupsafe import Markup
 from handlers.formatting import format_highest_points
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
-from handlers.screen import Screen
+from handlers.screen import Screen, join_lines
 from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.table import Item
 from models.scoring.rules.typed_points import Ruling
@@ -50,9 +51,11 @@ def say_unchanged(t: Translator) -> Markup:
     return t("All right, the points stay as they are.")
 
 
-def say_unsaved(code: str, t: Translator) -> Markup:
-    """Say that the points proposed for an item were left for those of another."""
-    return t("⚠️ The points for %(code)s were not saved.", code=code)
+def say_saved(points: Mapping[str, str], t: Translator) -> Markup:
+    """Name the points that were saved, by their items' codes."""
+    return join_lines(
+        *(t("✅ Saved %(code)s: %(points)s", code=code, points=points[code]) for code in points)
+    )
 
 
 def say_items_wait(t: Translator) -> Markup:

@@ -184,6 +184,16 @@ class UnknownItem(Refusal):
 
 
 @dataclass(eq=False)
+class ItemUnclear(Refusal):
+    name: str
+    codes: str
+    words = "“%(name)s” fits several items: %(codes)s. Please write it again with the code."
+
+    def _values(self, _t: Language) -> dict[str, object]:
+        return {"name": self.name[:60], "codes": self.codes}
+
+
+@dataclass(eq=False)
 class ChangedMeanwhile(Refusal):
     name: str
     code: str

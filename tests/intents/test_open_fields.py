@@ -6,9 +6,9 @@ import pytest
 
 from models.criteria.actions import add_version, adopt_version
 from models.criteria.rules.sentence_answers.answers import list_figures, read_worded_answer
-from models.criteria.rules.sentence_answers.subjects import find_other_item
 from models.criteria.rules.table import read_table
 from models.criteria.rules.transcript.structure.tables import find_criteria_tables
+from models.released.item_mentions import find_other_item
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_answer
 from tests.criteria.rules.own_rows import make_rows, write_document
 from tests.intents.commands_helpers import has_main_button

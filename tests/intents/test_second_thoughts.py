@@ -9,9 +9,9 @@ from handlers.intents.parsing.periods import mark_periods, read_period_key
 from handlers.intents.parsing.sentence import Sentence
 from models.criteria.actions import add_version, adopt_version
 from models.criteria.rules.sentence_answers.answers import list_choices, read_worded_answer
-from models.criteria.rules.sentence_answers.subjects import find_other_item
 from models.criteria.rules.table import read_table
 from models.criteria.rules.transcript.structure.tables import find_criteria_tables
+from models.released.item_mentions import find_other_item
 from models.scoring.refusals import PointsNeeded
 from models.scoring.rules.appraiser_replies import Order, parse_appraisal_command
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_answer, amend_points

@@ -14,6 +14,7 @@ from handlers.intents.answering.appraisal_answers import (
     tell_explanation_deadline,
     tell_left_to_appraise,
     tell_own_objections,
+    tell_replies,
 )
 from handlers.intents.answering.cluster_answers import (
     MAX_NAMED,
@@ -423,6 +424,7 @@ _QUESTIONS: dict[str, Callable[[Facts], Answer]] = {
     "unclosed": tell_when_appraisal_begins,
     "changeable": tell_when_sheet_can_change,
     "objected": tell_own_objections,
+    "replied": tell_replies,
     "turnout": tell_turnout,
     "meeting": tell_meeting,
     "stand_in": tell_of_stand_in,

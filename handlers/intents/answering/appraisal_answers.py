@@ -1,12 +1,15 @@
 """Answer questions about the appraisal and about the own unit's objections."""
 
 from handlers.formatting import office_name
-from handlers.intents.answering.cluster_answers import Answer, join_first_names
+from handlers.intents.answering.cluster_answers import MAX_NAMED, Answer, join_first_names
+from handlers.intents.answering.stage_answers import describe_stage
 from handlers.intents.facts import Facts
-from handlers.screen import button, join_lines
+from handlers.screen import button, join_lines, to_plain_text
+from models.people.queries.questions_to_head import list_inquiries
 from models.people.tables import Office
 from models.scoring.queries.appraisal import load_appraisal, load_own_appraisal
 from models.scoring.queries.appraised_total import sum_appraised_for_unit
+from models.scoring.tables import ExchangeKind
 
 
 def tell_left_to_appraise(facts: Facts) -> Answer:
@@ -75,3 +78,29 @@ def tell_own_objections(facts: Facts) -> Answer:
         ),
     )
     return sentence, button(t("Ask the %(head)s", head=head), "ask.head", facts.cluster)
+
+
+def tell_replies(facts: Facts) -> Answer:
+    """Say what has become of the unit's explanations, objections, questions and requests."""
+    turn, t = facts.turn, facts.turn.t
+    link = button(t("Questions and replies"), "ask.list", facts.cluster)
+    inquiries = list_inquiries(turn.session, turn.me, facts.cluster, turn.today)
+    replies = [(f"“{to_plain_text(x.text)}”", x.reply) for x in inquiries[:1]]
+    if facts.sheet and facts.told:
+        for item in load_own_appraisal(turn.session, turn.me, facts.sheet, turn.now).items.values():
+            for exchange in item.of_kind(ExchangeKind.EXPLANATION)[-1:]:
+                replies.append((t("The explanation of %(code)s", code=item.code), exchange.answer))
+                link = button(t("Appraisal and explanations"), "explaining.show", facts.sheet)
+    lines = [
+        t("%(matter)s has been answered: %(reply)s", matter=matter, reply=to_plain_text(reply, 200))
+        if reply
+        else t("%(matter)s has no answer yet.", matter=matter)
+        for matter, reply in replies[:MAX_NAMED]
+    ]
+    codes = [objection.code for objection in facts.waiting.list_objections_by(facts.unit)]
+    sentence = join_lines(
+        *lines,
+        codes and t("The objection to %(codes)s waits for its answer.", codes=", ".join(codes)),
+        not facts.may_ask_time and t("The unit's request for more time is waiting for an answer."),
+    )
+    return sentence or describe_stage(facts), link

@@ -11,10 +11,13 @@ from handlers.i18n import Translator
 from handlers.intents.commands.command import name_units
 from handlers.intents.facts import Facts
 from handlers.screen import Button, button, join_lines, to_plain_text
+from handlers.year.calendar_words import name_calendar_step
 from models.elections.queries.election import list_coming_terms
 from models.meetings.queries.meeting import meeting_for
 from models.people.queries.members import list_representatives
 from models.people.tables import Office, Role
+from models.year.queries.calendar import MEETING_OF, YearCalendar, chosen_dates
+from models.year.rules.steps import YearStep
 
 Answer = tuple[Markup, Button]
 MAX_NAMED = 8
@@ -69,8 +72,20 @@ def tell_meeting(facts: Facts) -> Answer:
     """Say when and where the coming meeting is held."""
     turn, t = facts.turn, facts.turn.t
     if not facts.meeting:
+        here = Situation(turn)
+        dated = _list_dated_steps(facts, here.calendar)
+        planned = [
+            t(
+                "Planned: %(what)s, <b>%(when)s</b>",
+                what=name_calendar_step(state.step, t),
+                when=t.day(state.at, turn.now),
+            )
+            for state in here.calendar.steps
+            if state.step in MEETING_OF and state.at > turn.now and not state.done
+            if state.step in dated
+        ]
         sentence = join_lines(
-            t("No meeting has been called."), describe_next_calendar_step(Situation(turn))
+            t("No meeting has been called."), *planned or [describe_next_calendar_step(here)]
         )
         return sentence, button(t("Calendar"), "calendar.show", facts.cluster)
     meeting = meeting_for(turn.session, turn.me, facts.meeting)
@@ -84,6 +99,13 @@ def tell_meeting(facts: Facts) -> Answer:
         meeting.place and t("It is held at %(place)s.", place=meeting.place),
     )
     return sentence, button(t("Open the invitation"), "meeting.show", facts.meeting)
+
+
+def _list_dated_steps(facts: Facts, calendar: YearCalendar) -> set[YearStep]:
+    """Return the steps whose days the head has chosen or put in force."""
+    chosen = chosen_dates(facts.session, [facts.cluster], [calendar.year])
+    in_force = (x.step for x in calendar.steps if calendar.planned_at and not x.is_suggested)
+    return {*in_force, *chosen.get((facts.cluster, calendar.year), {})}
 
 
 def tell_offices(facts: Facts) -> Answer:

@@ -1,5 +1,8 @@
 """Read a sentence that answers an item which is not on screen: “sửa mục I.1.1 thành 98%”."""
 
+import re
+from decimal import Decimal
+
 from handlers.intents.definitions import ITEM, UNIT
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import LastQuestion
@@ -8,6 +11,7 @@ from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.scoring.sheets.answer_confirmation_view import OR
 from handlers.screen import Button, button
+from models.criteria.rules.readings import list_readings
 from models.criteria.rules.sentence_answers.answers import (
     list_choices,
     list_figures,
@@ -15,12 +19,13 @@ from models.criteria.rules.sentence_answers.answers import (
 )
 from models.criteria.rules.sentence_answers.idioms import standardize_name
 from models.criteria.rules.sentence_answers.sentences import names_item
-from models.criteria.rules.sentence_answers.subjects import find_other_item
+from models.criteria.rules.spoken_answers import strip_wording
 from models.criteria.rules.table import Item
 from models.scoring.rules.sheet_shortcuts import drop_rest_clause
 
 PROPOSING = "sheet.propose"
 _FIGURES_AT_MOST = 24
+_BARE_FIGURE = re.compile(r"[0-9][0-9.,/]{0,15}")
 _STATES_VALUE = r"[0-9]\S*|thành|là|đạt|được|sang|xếp loại"
 
 
@@ -32,20 +37,6 @@ def is_correction(sentence: Sentence) -> bool:
 def is_supposed(sentence: Sentence) -> bool:
     """Say whether a sentence only supposes its figures."""
     return bool(sentence.find("nếu|giả sử|ví dụ"))
-
-
-def link_other_item(facts: Facts, text: str, shown: int) -> Button | None:
-    """Return the button that proposes a text's figure for another item, which it names in words."""
-    if facts.criteria is None or not facts.unsent:
-        return None
-    mention = find_other_item(facts.criteria.items.values(), text, facts.get_item(shown))
-    if mention is None:
-        return None
-    item, number = mention.item, facts.criteria.number_of[mention.item.code]
-    label = facts.turn.t("Enter it for %(code)s", code=item.code)
-    if figures := read_figures(item, text):
-        return button(label, PROPOSING, facts.sheet, number, figures, 1)
-    return button(label, "sheet.item", facts.sheet, number) if list_figures(item, text) else None
 
 
 def link_saved_item(facts: Facts, text: str, last: LastQuestion) -> Button | None:
@@ -63,9 +54,12 @@ def link_saved_item(facts: Facts, text: str, last: LastQuestion) -> Button | Non
     return button(label, PROPOSING, facts.sheet, last.answered, figures)
 
 
-def read_figures(item: Item, text: str) -> str:
+def read_figures(item: Item, text: str, target: Decimal | None = None) -> str:
     """Return a text's answer, or the choices that it leaves, for a button; empty if it has none."""
     text = drop_rest_clause(text)
+    readings = list_readings(item, text, target)
+    if readings != [text] or _BARE_FIGURE.fullmatch(text):
+        return OR.join(x if x != text else strip_wording(x) for x in readings)
     reading = read_worded_answer(item, text)
     figures = (OR.join(list_choices(item, text)) or reading.figures) if reading else ""
     return figures if len(figures) <= _FIGURES_AT_MOST else ""

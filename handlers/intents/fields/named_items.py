@@ -1,128 +1,184 @@
-"""Propose the answers in a sentence about several items: “II.2.2 loại tốt, còn lại đạt tối đa”.
-
-Each item is read from its own clause. The rest is left to the press on its part's list.
-"""
+"""Propose what a message says of the own sheet: “giải ngân 5, I.3 93%, còn lại đạt hết”."""
 
 import re
-from itertools import pairwise
-from typing import NamedTuple
+from functools import partial
 
+from handlers.intents.conversation_keys import COMMAND, DONE
 from handlers.intents.current_screen import Reply, TypingPlace
+from handlers.intents.definitions import UNIT
 from handlers.intents.facts import Facts
-from handlers.intents.fields.item_answers import (
-    PROPOSING,
-    is_supposed,
-    link_other_item,
-    read_figures,
-)
+from handlers.intents.fields.item_answers import PROPOSING, is_correction, is_supposed, read_figures
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.sentence import Sentence
+from handlers.intents.parsing.slots import mark_slots
+from handlers.intents.parsing.splitting import read_message
 from handlers.intents.replies import ScreenOpening
-from handlers.intents.request import LONGEST
+from handlers.intents.reply_view import add_reply
+from handlers.intents.request import CLEAR, LONGEST
 from handlers.route import get_route_name, unpack
+from handlers.scoring.sheets.answer_confirmation_view import OR, TO_EDIT
 from handlers.scoring.sheets.loading import load_sheet
-from handlers.scoring.sheets.typed_lines import propose_lines
-from handlers.screen import NO_WORDS, button, to_plain_text
+from handlers.scoring.sheets.next_step import PartPage, find_page, list_part_items
+from handlers.scoring.sheets.proposed_answers import ProposedAnswers, propose_answers
+from handlers.screen import NO_WORDS, Button, button, to_plain_text
 from handlers.turn import Turn
-from models.criteria.rules.item_codes import list_item_codes
 from models.criteria.rules.partial_answers import is_answer
-from models.scoring.queries.sheets.sheet import ItemState, SheetView
-from models.scoring.rules.sheet_shortcuts import drop_rest_clause
+from models.criteria.rules.sentence_answers.answers import is_bare_answer, says_unknown
+from models.criteria.rules.table import Item
+from models.scoring.queries.sheets.claims import find_claim
+from models.scoring.queries.sheets.sheet import SheetView
+from models.scoring.rules.clauses import Clause, read_clauses
+from models.scoring.rules.sheet_shortcuts import SheetOrder, drop_rest_clause, read_sheet_order
 
-_JOINT = re.compile(r"[,;.]\s|\n|\s(?:và|va|với|còn|nhưng)\s", re.IGNORECASE)
-_BARE_FIGURE = re.compile(r"[0-9][0-9.,/]{0,15}")
-_SIGNS = " \n,;.:="
-
-
-class SheetMention(NamedTuple):
-    """What a sentence says of one item; no `state` if the sheet has no such item."""
-
-    clause: str
-    state: ItemState | None
-    figures: str
-
-    @property
-    def is_whole(self) -> bool:
-        """Whether the figures could be saved as they are."""
-        state = self.state
-        return bool(state and self.figures and is_answer(state.item, self.figures, state.target))
+_OF_ANSWERS = frozenset({"item", "correct", "what_if", "score", "rule_item"})
+"""The intents for which the classifier takes an item's answer."""
 
 
 def propose_named_items(turn: Turn, place: TypingPlace) -> Reply | None:
-    """Serve a statement about several items, or about one and the rest; None for other texts."""
-    if not place.is_at_sheet or len(turn.text) > LONGEST:
-        return None
+    """Serve a statement about items of the own sheet; None if it is for the field, or a request."""
     text = drop_rest_clause(turn.text)
-    speaks_of_rest = text != turn.text
-    if not speaks_of_rest and ("=" in text or not list_item_codes(text)[1:]):
+    has_rest, sentence = text != turn.text, Sentence.read(turn.text[:LONGEST])
+    if grammar.is_question(sentence) or is_supposed(sentence) or ("=" in text and not has_rest):
         return None
-    sentence = Sentence.read(turn.text)
-    if grammar.is_question(sentence) or is_supposed(sentence):
+    if (sheet := _find_open_sheet(turn, place)) is None:
         return None
-    sheet = load_sheet(turn, int(unpack(place.asks)[1][0]))
-    mentions = _read_mentions(sheet, text)
-    if not mentions:
-        return _propose_without_code(turn, place, sheet, text)
-    if not (speaks_of_rest or any(mention.is_whole for mention in mentions)):
+    pending = _load_pending(turn, place, sentence)
+    if order := read_sheet_order(turn.text):
+        adds_rest = order is SheetOrder.ALL_MET and pending.figures
+        return _propose(turn, place, sheet, pending, [], has_rest=True) if adds_rest else None
+    is_list = bool(pending.figures) and not place.asks
+    number = [*pending.figures][-1] if is_list else place.is_at_item and place.exchange.item
+    shown, page = sheet.loaded.item_by_number(number), _find_shown_page(place, sheet, number)
+    clauses = read_clauses(
+        re.sub(r"(?<![\w.])([0-9]+) ?=", r"mục \1 ", text),
+        sheet.loaded,
+        shown=shown,
+        nearby=[x.item.code for x in list_part_items(sheet, page.part_index)] if page else (),
+        has_value=partial(_has_figures, sheet),
+    )
+    first = clauses[0]
+    if not (has_rest or clauses[1:]):
+        is_named = first.code or (first.name and (is_list or shown not in first.items))
+        if not (first.items and (is_named or (is_list and is_correction(sentence)))):
+            return None
+    if not has_rest and _is_request(turn, place, sheet, clauses):
         return None
-    return _propose(turn, place, sheet, mentions)
+    return _propose(turn, place, sheet, pending, clauses, has_rest=has_rest)
 
 
-def _read_mentions(sheet: SheetView, text: str) -> list[SheetMention]:
-    """Cut a text into a clause for each code. In “A và B đều tốt”, A shares the words of B."""
-    text = re.sub(r"(?<![\w.])([0-9]+) ?=", r"mục \1 ", text)
-    codes = list_item_codes(text)
-    cuts = [0]
-    for code, following in pairwise(codes):
-        joints = [*_JOINT.finditer(text, code.end(), following.start())]
-        cuts.append(joints[-1].start() if joints else following.start())
-    mentions, words = list[SheetMention](), ""
-    for code, (start, stop) in reversed([*zip(codes, pairwise([*cuts, len(text)]), strict=False)]):
-        before = _JOINT.sub(" ", text[start : code.start()])
-        words = f"{before} {text[code.end() : stop]}".strip(_SIGNS) or words
-        item = sheet.loaded.find(code[code.lastindex or 0])
-        state = sheet.items[item.code] if item else None
-        mentions.insert(0, _read_mention(text[start:stop].strip(_SIGNS), state, words))
-    return mentions
+def _find_open_sheet(turn: Turn, place: TypingPlace) -> SheetView | None:
+    """Return the own sheet, if it takes answers and the screen waits for nothing else."""
+    if place.is_at_sheet or place.route.startswith("sheet.again"):
+        sheet_id = int(unpack(place.asks or place.route)[1][0])
+    else:
+        is_busy = place.asks or place.holds_input or {COMMAND, DONE} & turn.kept.keys()
+        facts = Facts(turn)
+        if is_busy or place.is_ballot or place.exchange.appraised_sheet or not facts.unsent:
+            return None
+        if {*mark_slots(facts, turn.text[:LONGEST]).list_values(UNIT)} - {facts.unit}:
+            return None
+        sheet_id = facts.sheet or 0
+    sheet = load_sheet(turn, sheet_id)
+    return sheet if sheet.status.editable else None
 
 
-def _read_mention(clause: str, state: ItemState | None, words: str) -> SheetMention:
-    if state is None:
-        return SheetMention(clause, None, "")
-    figures = words if _BARE_FIGURE.fullmatch(words) else read_figures(state.item, words)
-    return SheetMention(clause, state, figures)
+def _load_pending(turn: Turn, place: TypingPlace, sentence: Sentence) -> ProposedAnswers:
+    """Return the answers on screen that are not saved yet, and that further ones join."""
+    name, args = unpack(place.route) if place.route else ("", ())
+    if name == "sheet.again" and args[1:2] == ("1",):
+        return ProposedAnswers.load(turn)
+    if (
+        name == PROPOSING
+        and OR not in args[2]
+        and args[3:4] != ("1",)
+        and not sentence.find("^không|nhầm")
+    ):
+        return ProposedAnswers({int(args[1]): args[2]})
+    return ProposedAnswers({})
 
 
-def _propose_without_code(turn: Turn, place: TypingPlace, sheet: SheetView, text: str) -> Reply:
-    """Read a text for the item that it names in words, or else for the one that is asked."""
-    if other := link_other_item(Facts(turn), text, place.exchange.item):
-        return ScreenOpening(other)
-    # A second question asks for a target or a count, which must not pass for the result.
-    is_asked = get_route_name(place.route) in ("sheet.item", PROPOSING)
-    item = sheet.loaded.item_by_number(place.exchange.item) if is_asked else None
-    mention = _read_mention(text, sheet.items[item.code] if item else None, text)
-    return _propose(turn, place, sheet, [mention])
+def _find_shown_page(place: TypingPlace, sheet: SheetView, number: int) -> PartPage | None:
+    if get_route_name(place.route) == "sheet.part":
+        return PartPage(*map(int, unpack(place.route)[1][1:3]))
+    item = sheet.loaded.item_by_number(number)
+    return find_page(sheet, item.code) if item else None
+
+
+def _read_clause(sheet: SheetView, clause: Clause, item: Item) -> str:
+    """Return a clause's figures. Its name may tell which fault is counted, so it is read too."""
+    if not clause.words or says_unknown(clause.words):
+        return ""
+    texts = [clause.value, clause.words]
+    if clause.name and not is_bare_answer(item, clause.value):
+        texts.insert(0 if item.counted else 2, clause.text)
+    readings = (read_figures(item, text, sheet.items[item.code].target) for text in texts)
+    return next(filter(None, readings), "")
+
+
+def _has_figures(sheet: SheetView, clause: Clause) -> bool:
+    return any(_read_clause(sheet, clause, item) for item in clause.items)
+
+
+def _is_request(turn: Turn, place: TypingPlace, sheet: SheetView, clauses: list[Clause]) -> bool:
+    """Say whether a message only mentions items: “gửi minh chứng cho mục I.3”."""
+    valued = [clause for clause in clauses if _has_figures(sheet, clause)]
+    if valued[1:] or any(is_bare_answer(x.items[0], x.value) for x in valued if place.is_at_sheet):
+        return False
+    if not valued and (not place.is_at_sheet or not clauses[0].name):
+        return True
+    request = read_message(turn, turn.text, place.exchange)[0]
+    if request.is_understood and not _OF_ANSWERS.isdisjoint(request.intents):
+        return not valued and request.is_answered and bool(clauses[0].words)
+    if not valued and place.is_at_item:
+        return request.is_settled or not any(map(str.isdigit, clauses[0].words))
+    is_other = request.is_understood or request.is_refusal
+    return is_other and (request.certainty >= CLEAR or not place.is_at_sheet)
+
+
+def _link_clause(turn: Turn, sheet: SheetView, clause: Clause, item: Item) -> Button:
+    """Return the button that proposes a clause's figures for an item, or else opens the item."""
+    args = sheet.status.sheet_id, sheet.items[item.code].number
+    label = to_plain_text(f"{item.code} {turn.t.pick(item.name_vi, item.name_en)}")
+    if figures := _read_clause(sheet, clause, item):
+        return button(label, PROPOSING, *args, figures)
+    return button(label, "sheet.item", *args, *TO_EDIT)
 
 
 def _propose(
-    turn: Turn, place: TypingPlace, sheet: SheetView, mentions: list[SheetMention]
+    turn: Turn,
+    place: TypingPlace,
+    sheet: SheetView,
+    pending: ProposedAnswers,
+    clauses: list[Clause],
+    *,
+    has_rest: bool,
 ) -> Reply:
     """Propose all whole answers, or else open the first item; name what is left out."""
-    sheet_id, known = sheet.status.sheet_id, [mention for mention in mentions if mention.state]
-    used = [mention for mention in known if mention.is_whole] or known[:1]
-    unused = "”, “".join(
-        to_plain_text(mention.clause) for mention in mentions if mention not in used
-    )
-    notice = turn.t("I could not use “%(words)s” here.", words=unused) if unused else NO_WORDS
-    answers = {mention.state.number: mention.figures for mention in used if mention.state}
-    if len(answers) == 1:
-        ((number, figures),) = answers.items()
-        link = (
-            button("", PROPOSING, sheet_id, number, figures)
-            if figures
-            else button("", "sheet.item", sheet_id, number)
-        )
-        return ScreenOpening(link, notice=notice, is_explicit=True)
-    lines = "\n".join(f"{number}={figures}" for number, figures in answers.items())
-    screen = propose_lines(turn, sheet, lines) or place.redraw()
+    figures, unused = dict(pending.figures), list[Clause]()
+    # A second question asks for a target or a count, which must not pass for the result.
+    is_asked = get_route_name(place.route) in ("sheet.item", "sheet.again", PROPOSING)
+    for clause in clauses:
+        is_meant = is_asked or clause.code or clause.name
+        state = sheet.items[clause.item.code] if clause.item and is_meant else None
+        readings = _read_clause(sheet, clause, state.item).split(OR) if state else []
+        if state and all(x and is_answer(state.item, x, state.target) for x in readings):
+            figures[state.number] = OR.join(readings)
+        else:
+            unused.append(clause if is_meant else Clause((), clause.words, clause.text))
+    rest = pending.rest
+    if has_rest and figures:
+        rest = _find_shown_page(place, sheet, next(iter(figures)))
+    # “The rest” must not give full marks to an item that was named and not understood.
+    if any(not x.item or find_claim(sheet, sheet.items[x.item.code]) for x in unused):
+        rest = None
+    opened = next((clause for clause in unused if clause.items and not figures), None)
+    words = "”, “".join(to_plain_text(clause.text) for clause in unused if clause is not opened)
+    notice = turn.t("I could not use “%(words)s” here.", words=words) if words else NO_WORDS
+    links = [_link_clause(turn, sheet, opened, item) for item in opened.items] if opened else []
+    if len(figures) == 1 and rest is None:
+        links = [button("", PROPOSING, sheet.status.sheet_id, *figures.popitem())]
+    if len(links) == 1:
+        return ScreenOpening(links[0], notice=notice, is_explicit=True)
+    screen = propose_answers(sheet, ProposedAnswers(figures, rest), turn.t) or place.redraw()
+    screen = add_reply(screen, turn.t("Did you mean one of these?"), links) if links else screen
     return screen.with_notice(notice) if notice else screen

@@ -16,7 +16,6 @@ from handlers.intents.fields.item_answers import (
     PROPOSING,
     is_correction,
     is_supposed,
-    link_other_item,
     link_saved_item,
 )
 from handlers.intents.fields.not_understood import is_unread, reply_to_unread
@@ -65,10 +64,6 @@ def handle_request_in_open_field(turn: Turn, place: TypingPlace) -> Reply | None
         # A calculation that asks nothing states the result: “trừ 1 điểm, vậy còn 14”.
         if first.intents == ("what_if",):
             first = Request(text=text)
-        if not first.is_settled and (
-            other := link_other_item(Facts(turn), text, place.exchange.item)
-        ):
-            return ScreenOpening(other)
         if not (first.is_understood and first.certainty >= CLEAR) and (
             saved := link_saved_item(Facts(turn), text, place.exchange)
         ):
@@ -185,20 +180,13 @@ def _reply_instead(turn: Turn, place: TypingPlace, requests: list[Request]) -> R
     first = requests[0]
     if first.is_skip:
         return handle_control_word(turn, place, ControlWord.SKIP)
-    # In Zalo an offer costs a further message each way.
-    may_leave = turn.by_zalo or turn.kept.get(GUESSED) == place.asks or _is_label(turn, first)
-    may_leave = may_leave and not place.holds_input
+    # In Zalo an offer costs a further message each way, so even a guess is followed.
+    may_leave = turn.by_zalo or turn.kept.get(GUESSED) == place.asks or not first.is_guess
+    may_leave = may_leave and not (place.holds_input or PROPOSAL in turn.kept)
     goes_elsewhere = first.command or (first.is_sure and not first.is_answered)
     if may_leave and goes_elsewhere:
         return serve_requests(turn, requests)
     return reply_aside(turn, place, requests)
-
-
-def _is_label(turn: Turn, request: Request) -> bool:
-    """Say whether a text is the very label of the button that would be offered for it."""
-    if not request.is_sure or request.command:
-        return False
-    return extract_meaningful_words(turn.text) == extract_meaningful_words(request.offers[0].label)
 
 
 def _set_text_aside(turn: Turn, place: TypingPlace, request: Request) -> Screen:

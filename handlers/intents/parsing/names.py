@@ -1,15 +1,15 @@
-"""Find the units and the item that a request names."""
+"""Find the units that a request names."""
 
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
-from itertools import pairwise
 
 from handlers.intents.definitions import UNIT
 from handlers.intents.parsing.name_parts import NamePart, Names, map_name_parts
-from handlers.intents.parsing.normalization import Words, split_words
+from handlers.intents.parsing.normalization import split_words
 from handlers.intents.parsing.sentence import Sentence
+from models.criteria.rules.item_names import SHORTEST_INITIALS
 from models.people.queries.members import MemberUnit
 from models.shared.text import fold_text, is_syllable
 
@@ -19,12 +19,6 @@ STRANGER = "xstranger"
 _KIND_OF_BODY = re.compile(
     r"^(?:(?:chi cuc|tong cuc|cuc|so|ban|phong|hoi|tinh|thanh pho|ubnd|uy ban nhan dan|uy ban"
     r"|xa|phuong|truong|trung tam|vu) )+"
-)
-_AROUND_ITEM = frozenset(
-    split_words(
-        "muc tieu chi xem mo cham diem sua nhap tim ve cho toi cua den phan duoc bao nhieu may "
-        "item open show the "
-    )
 )
 _ORDINARY = (
     r"(?<!cục )(?<!bên )(?<!sở )(?:thống kê (?:giúp|xem|số|các|tình|danh|lại|những|tiến)"
@@ -40,9 +34,6 @@ _OTHER_BODY = (
     rf"(?: (?!(?:{_AFTER_NAME})(?!\S)|x)[^\W\d]+){{1,4}}"
 )
 LONGEST_NAME = 12
-SHORTEST_INITIALS = 3
-TITLE_SHARE = 0.6
-"""The share of a request's word pairs that an item's title must hold."""
 
 
 def mark_units(sentence: Sentence, units: Sequence[MemberUnit]) -> Sentence:
@@ -151,33 +142,3 @@ def _shorten(name: str) -> Iterator[str]:
                 yield " ".join(words[:length])
             if length >= SHORTEST_INITIALS:
                 yield "".join(word[0] for word in words[:length])
-
-
-def find_item_by_title(words: Words, titles: Sequence[str]) -> tuple[int, float]:
-    """Return the index of the title that holds most of the request, and that share or 0."""
-    pairs = [pair for pair in pairwise(words) if not _AROUND_ITEM.issuperset(pair)]
-    needed = [pair for pair in pairs if _AROUND_ITEM.isdisjoint(pair)]
-    if not needed or not titles:
-        return 0, 0.0
-    held = [_list_pairs(title) for title in titles]
-    best = max(range(len(titles)), key=lambda n: (len(held[n].intersection(pairs)), -len(held[n])))
-    # Half a pair is added because one pair alone, such as “hội nghị”, proves little.
-    share = len(held[best].intersection(needed)) / (len(needed) + 0.5)
-    return best, share if share >= TITLE_SHARE else 0.0
-
-
-def has_initials(words: Words, title: str) -> bool:
-    """Say whether one of the words abbreviates a part of a title: “cchc”, “ntm”."""
-    initials = _list_initials(title)
-    short = (word for word in words if len(word) >= SHORTEST_INITIALS and not is_syllable(word))
-    return any(word in initials for word in short)
-
-
-@lru_cache(maxsize=4096)
-def _list_initials(title: str) -> str:
-    return "".join(word[0] for word in split_words(title))
-
-
-@lru_cache(maxsize=4096)
-def _list_pairs(title: str) -> frozenset[tuple[str, str]]:
-    return frozenset(pairwise(split_words(title)))

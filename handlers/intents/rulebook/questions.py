@@ -9,9 +9,6 @@ from handlers.intents.follow_ups import LastQuestion, continues_last
 from handlers.intents.parsing.periods import PERIOD
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.rulebook.subjects import (
-    HINTED,
-    MENTIONED,
-    choose_among,
     find_by_code,
     list_headings,
     list_subjects,
@@ -21,6 +18,7 @@ from handlers.route import pack
 from handlers.screen import Button, to_plain_text
 from models.consultation.queries import load_published_articles
 from models.consultation.rules.consultation import ConsultedKind
+from models.criteria.rules.item_names import HINTED, MENTIONED, choose_among
 from models.criteria.rules.sentence_answers.answers import read_worded_answer
 from models.pledges.queries.agreement import load_current_contents
 from models.shared.number_words import find_numbers, split_sentence

@@ -3,34 +3,17 @@
 A subject is an item's number, or a heading's with a minus sign.
 """
 
-import math
 import re
-from collections import Counter
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
-from itertools import pairwise
 
 from handlers.intents.definitions import ITEM
 from handlers.intents.facts import Facts
-from handlers.intents.parsing.names import has_initials
 from handlers.intents.parsing.normalization import split_words
 from handlers.intents.parsing.sentence import Sentence
+from models.criteria.rules.item_names import MENTIONED, Names, choose_among, rank_names
 from models.criteria.rules.table import Group, Item
-
-HINTED, MENTIONED, BY_INITIALS = 0.35, 0.8, 1.6
-"""The least score where there must be a subject, and where there may be; that of “CCHC”."""
-LEAD = 1.25
-"""How many times the next one's score the best must have to be the only one."""
-_OFFERED = 3
-_WORD_WEIGHT, _DETAIL_WEIGHT, _HALF_GENERIC = 0.25, 0.7, 0.35
-_GENERIC = frozenset(
-    split_words(
-        "điểm mục tiêu chí được bao nhiêu thì tối đa tính chấm của có không là gì bị trừ và "
-        "các cho đơn vị cụm thế nào phải nộp mấy tôi em mình này đó về sao nếu bên với ở "
-        "một xin hỏi muốn lại sửa gửi minh chứng nhập giúp ạ đã trong khi mà như những"
-    )
-)
-
+from models.scoring.rules.clauses import read_clauses
 
 _ALSO_CALLED = {
     r"grdp|gdp|tang truong": "tốc độ tăng tổng sản phẩm",
@@ -67,34 +50,6 @@ def find_by_code(facts: Facts, sentence: Sentence) -> int:
     return facts.find_item(code) if code else 0
 
 
-def _list_terms(text: str) -> dict[str, float]:
-    """Weigh the words of a text and their pairs, of which most Vietnamese terms are made."""
-    words = [word for word in split_words(text) if not word.isdecimal()]
-    return {
-        **{word: _WORD_WEIGHT for word in words if word not in _GENERIC},
-        **{
-            " ".join(pair): 1 if _GENERIC.isdisjoint(pair) else _HALF_GENERIC
-            for pair in pairwise(words)
-            if not _GENERIC.issuperset(pair)
-        },
-    }
-
-
-@lru_cache(maxsize=32)
-def _index_texts(texts: tuple[tuple[str, str], ...]) -> list[dict[str, float]]:
-    """Weigh the terms of each name and of its details by how few of the texts have them."""
-    terms = [
-        {**{x: w * _DETAIL_WEIGHT for x, w in _list_terms(details).items()}, **_list_terms(name)}
-        for name, details in texts
-    ]
-    spread = Counter(term for held in terms for term in held)
-    most = math.log(1 + len(texts))
-    return [
-        {x: weight * math.log(1 + len(texts) / spread[x]) / most for x, weight in held.items()}
-        for held in terms
-    ]
-
-
 def rank_texts(sentence: Sentence, texts: Sequence[tuple[str, str]]) -> list[tuple[float, int]]:
     """Score texts, each a name with details, against a sentence; the best first, with indexes."""
     text = " ".join(
@@ -107,18 +62,13 @@ def rank_texts(sentence: Sentence, texts: Sequence[tuple[str, str]]) -> list[tup
         for words_said, name in _ALSO_CALLED.items()
         if re.search(rf"\b(?:{words_said})\b", " ".join(words))
     ]
-    asked = {term for text in (text, *written) for term in _list_terms(text)}
-    scores = [
-        sum(held.get(term, 0) for term in asked) + BY_INITIALS * has_initials(words, name)
-        for (name, _), held in zip(texts, _index_texts(tuple(texts)), strict=True)
-    ]
-    return sorted(((score, n) for n, score in enumerate(scores)), key=lambda pair: -pair[0])
+    return rank_names(" ".join([*words, *written]), _spell_out(tuple(texts)))
 
 
-def choose_among(ranked: Sequence[tuple[float, int]], least: float) -> list[int]:
-    """Return the one that leads, or the few that come close to each other; none below `least`."""
-    close = [n for score, n in ranked if score >= least and score * LEAD > ranked[0][0]]
-    return close[:_OFFERED]
+@lru_cache(maxsize=32)
+def _spell_out(texts: Names) -> Names:
+    """Spell out short forms in the texts, as is done in a sentence."""
+    return tuple((" ".join(split_words(name)), " ".join(split_words(x))) for name, x in texts)
 
 
 def list_subjects(facts: Facts, sentence: Sentence, least: float, *, items_only: bool) -> list[int]:
@@ -137,9 +87,9 @@ def list_subjects(facts: Facts, sentence: Sentence, least: float, *, items_only:
 
 
 def find_item_subject(facts: Facts, sentence: Sentence) -> int:
-    """Return the number of the one item named in words, above all after “mục”; else 0."""
-    named = sentence.find(r"(?:mục|tiêu chí)(?: \S+){1,6}")
-    for words in (*([sentence.extract(named)] if named else []), sentence):
-        if len(subjects := list_subjects(facts, words, MENTIONED, items_only=True)) == 1:
-            return subjects[0]
-    return 0
+    """Return the number of the one item that a request names in words; else 0."""
+    clauses = read_clauses(sentence.typed, facts.criteria) if facts.criteria else []
+    if item := next((clause.item for clause in clauses if clause.name), None):
+        return facts.find_item(item.code)
+    subjects = list_subjects(facts, sentence, MENTIONED, items_only=True)
+    return subjects[0] if len(subjects) == 1 else 0

@@ -13,21 +13,27 @@ from handlers.scoring.appraising import appraised_item_view as item_view
 from handlers.scoring.appraising import explanations_view
 from handlers.scoring.appraising.appraisal_overview import read_overview, show_overview
 from handlers.scoring.period_changes.common import cap_deadlines_to_schedule
+from handlers.scoring.proposed_rulings import (
+    ScoredSheet,
+    join_rulings,
+    load_confirmed_rulings,
+    load_rulings,
+    propose_rulings,
+)
 from handlers.scoring.sheets import whole_sheet_view
 from handlers.scoring.typed_points import (
     SCORING_FIELD,
     Subject,
     check_reason,
-    find_subject,
-    load_confirmed_ruling,
+    list_subjects,
     load_ruling,
     save_typed_lines,
 )
 from handlers.scoring.typed_points_view import (
     point_to_main_button,
     say_items_wait,
+    say_saved,
     say_unchanged,
-    say_unsaved,
 )
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -55,6 +61,7 @@ from models.scoring.rules.appraiser_replies import (
     only_agrees,
     parse_appraisal_command,
 )
+from models.scoring.rules.clauses import drop_agreement_with_rest
 from models.scoring.rules.stages import TypedVerdict
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points, find_just_saved
 from models.scoring.tables import ExchangeKind
@@ -137,15 +144,30 @@ def read_typed_points(
         return _render_sheet(turn, appraisal).with_notice(notice)
     if not load_ruling(turn).value and (order := parse_appraisal_command(turn.text)):
         return _lead_to_confirmation(turn, appraisal, order)
+    pending, text = load_rulings(turn, number, version), drop_agreement_with_rest(turn.text)
+    pending = replace(pending, accepts_rest=pending.accepts_rest or text != turn.text)
     just_saved = _find_just_saved(turn, appraisal, number)
-    subject = find_subject(turn, appraisal.sheet.loaded, number, just_saved)
-    item = appraisal.by_number(subject.number)
-    if subject.number == number and version is not None:
-        return _propose_points(turn, appraisal, subject, version)
-    screen = _propose_points(replace(turn, kept={}), appraisal, subject, item.version)
-    if number and load_ruling(turn).value:
-        return screen.with_notice(say_unsaved(appraisal.by_number(number).code, turn.t))
-    return screen
+    subjects = list_subjects(replace(turn, text=text), appraisal.sheet.loaded, number, just_saved)
+    if view.can_appraise(appraisal) and (
+        screen := join_rulings(turn, _describe_sheet(appraisal), pending, subjects)
+    ):
+        return screen
+    subject = subjects[-1]
+    if subject.number != number or version is None:
+        turn, version = replace(turn, kept={}), appraisal.by_number(subject.number).version
+    return _propose_points(turn, appraisal, subject, version)
+
+
+def _describe_sheet(appraisal: AppraisalView) -> ScoredSheet:
+    status, find = appraisal.sheet.status, appraisal.by_number
+    return ScoredSheet(
+        "appraisal",
+        status.sheet_id,
+        status.unit_name,
+        judge=lambda number: describe_judged_item(appraisal, find(number)),
+        get_version=lambda number: find(number).version,
+        needs_reason=lambda number, typed: act.parse_recognition(find(number), typed).differs,
+    )
 
 
 def _lead_to_confirmation(turn: Turn, appraisal: AppraisalView, order: Order) -> Screen:
@@ -218,6 +240,11 @@ def show_proposed_points(
         return item_view.propose_points(appraisal, item, ruling, version, turn.t, needs_reason=True)
     if not ruling.value or version is None:
         return _render_item(turn, appraisal, item)
+    if (
+        view.can_appraise(appraisal)
+        and not (rulings := load_rulings(turn, number, version)).is_single
+    ):
+        return propose_rulings(_describe_sheet(appraisal), rulings, turn.t)
     return _render_proposal(turn, appraisal, item, ruling, version)
 
 
@@ -226,12 +253,15 @@ def save_proposed_points(
     turn: Turn, sheet_id: int, number: int, version: int, checksum: str
 ) -> Screen:
     """Save the points and the reason on screen, and go on to the next item."""
-    item = _load_appraisal(turn, sheet_id).by_number(number)
-    ruling = load_confirmed_ruling(turn, checksum)
-    code = _change_item(
-        turn, sheet_id, item.code, TypedVerdict(ruling.value, ruling.reason), version
-    )
-    return _show_next_item(turn, sheet_id, code)
+    _load_appraisal(turn, sheet_id).by_number(number)
+    rulings = load_confirmed_rulings(turn, number, version, checksum)
+    codes = [
+        _change_item(turn, sheet_id, str(key), TypedVerdict(ruling.value, ruling.reason), seen)
+        for key, (ruling, seen) in sorted(rulings.rows.items())
+    ]
+    if rulings.accepts_rest:
+        act.agree_rest(turn.session, turn.me, sheet_id, "", turn.now)
+    return _show_next_item(turn, sheet_id, *codes)
 
 
 def _change_item(
@@ -242,12 +272,13 @@ def _change_item(
     )
 
 
-def _show_next_item(turn: Turn, sheet_id: int, saved_code: str) -> Screen:
+def _show_next_item(turn: Turn, sheet_id: int, *saved_codes: str) -> Screen:
     """Say what was saved, and show the next waiting item; the overview after the last."""
     appraisal = _load_appraisal(turn, sheet_id)
-    points = view.format_points(appraisal.items[saved_code], turn.t)
-    notice = turn.t("✅ Saved %(code)s: %(points)s", code=saved_code, points=points)
-    item = appraisal.after(saved_code)
+    notice = say_saved(
+        {x: view.format_points(appraisal.items[x], turn.t) for x in saved_codes}, turn.t
+    )
+    item = appraisal.after(saved_codes[-1])
     screen = _render_sheet(turn, appraisal) if item is None else _render_item(turn, appraisal, item)
     return replace(screen.with_notice(notice), unasked=True)
 

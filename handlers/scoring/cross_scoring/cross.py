@@ -10,20 +10,26 @@ from handlers.arguments import PageNumber
 from handlers.scoring.cross_scoring import cross_letters_view as letters
 from handlers.scoring.cross_scoring import cross_view as view
 from handlers.scoring.period_changes.common import read_period_state
+from handlers.scoring.proposed_rulings import (
+    ScoredSheet,
+    join_rulings,
+    load_confirmed_rulings,
+    load_rulings,
+    propose_rulings,
+)
 from handlers.scoring.typed_points import (
     SCORING_FIELD,
     Subject,
     check_reason,
-    find_subject,
-    load_confirmed_ruling,
+    list_subjects,
     load_ruling,
     save_typed_lines,
 )
 from handlers.scoring.typed_points_view import (
     point_to_main_button,
     say_items_wait,
+    say_saved,
     say_unchanged,
-    say_unsaved,
 )
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -34,6 +40,7 @@ from models.scoring.actions import cross_scores as act
 from models.scoring.queries.cross_round import find_round
 from models.scoring.queries.cross_scores import CrossItem, TaskView, my_tasks, task_view
 from models.scoring.rules.appraiser_replies import Order, only_agrees, parse_appraisal_command
+from models.scoring.rules.clauses import drop_agreement_with_rest
 from models.scoring.rules.stages import TypedVerdict
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points, find_just_saved
 from models.scoring.tables import Period
@@ -101,14 +108,36 @@ def read_typed_points(
         return view.render_cross_scoring_task(task, turn.t)
     if not load_ruling(turn).value and (order := parse_appraisal_command(turn.text)):
         return _lead_to_confirmation(turn, task, order)
-    subject = find_subject(turn, task.loaded, number, _find_just_saved(turn, task, number))
-    item = task.by_key(str(subject.number))
-    if subject.number == number and version is not None:
-        return _propose_points(turn, task, subject, version)
-    screen = _propose_points(replace(turn, kept={}), task, subject, item.version)
-    if number and load_ruling(turn).value:
-        return screen.with_notice(say_unsaved(task.by_number(number).code, turn.t))
-    return screen
+    pending, text = load_rulings(turn, number, version), drop_agreement_with_rest(turn.text)
+    pending = replace(pending, accepts_rest=pending.accepts_rest or text != turn.text)
+    just_saved = _find_just_saved(turn, task, number)
+    subjects = list_subjects(replace(turn, text=text), task.loaded, number, just_saved)
+    if screen := join_rulings(turn, _describe_sheet(task), pending, subjects):
+        return screen
+    subject = subjects[-1]
+    if subject.number != number or version is None:
+        turn, version = replace(turn, kept={}), task.by_number(subject.number).version
+    return _propose_points(turn, task, subject, version)
+
+
+def _describe_sheet(task: TaskView) -> ScoredSheet:
+    def judge(number: int) -> JudgedItem:
+        item = task.by_number(number)
+        points = item.given.points if item.given and item.done else item.declared
+        return JudgedItem(task.loaded.table, item.state.item, points)
+
+    def needs_comment(number: int, typed: str) -> bool:
+        item = task.by_number(number)
+        return item.needs_comment(act.parse_cross_points(item, typed))
+
+    return ScoredSheet(
+        "cross",
+        task.task_id,
+        task.unit_name,
+        judge,
+        lambda n: task.by_number(n).version,
+        needs_comment,
+    )
 
 
 def _lead_to_confirmation(turn: Turn, task: TaskView, order: Order) -> Screen:
@@ -166,6 +195,8 @@ def show_proposed_points(
     task, ruling = _load_task(turn, task_id), load_ruling(turn)
     if not task.editable or not ruling.value or version is None:
         return show_item(turn, task_id, number)
+    if not (rulings := load_rulings(turn, number, version)).is_single:
+        return propose_rulings(_describe_sheet(task), rulings, turn.t)
     return _render_proposal(turn, task, task.by_number(number), ruling, version)
 
 
@@ -174,10 +205,15 @@ def save_proposed_points(
     turn: Turn, task_id: int, number: int, version: int, checksum: str
 ) -> Screen:
     """Save the points and the comment on screen, and go on to the next item."""
-    item = _load_task(turn, task_id).by_number(number)
-    ruling = load_confirmed_ruling(turn, checksum)
-    code = _score_item(turn, task_id, item.code, TypedVerdict(ruling.value, ruling.reason), version)
-    return _show_next_item(turn, task_id, code)
+    _load_task(turn, task_id).by_number(number)
+    rulings = load_confirmed_rulings(turn, number, version, checksum)
+    codes = [
+        _score_item(turn, task_id, str(key), TypedVerdict(ruling.value, ruling.reason), seen)
+        for key, (ruling, seen) in sorted(rulings.rows.items())
+    ]
+    if rulings.accepts_rest:
+        agree_with_rest(turn, task_id, len(_load_task(turn, task_id).missing))
+    return _show_next_item(turn, task_id, *codes)
 
 
 def _score_item(
@@ -188,12 +224,11 @@ def _score_item(
     )
 
 
-def _show_next_item(turn: Turn, task_id: int, saved_code: str) -> Screen:
+def _show_next_item(turn: Turn, task_id: int, *saved_codes: str) -> Screen:
     """Say what was saved, and show the next unscored item; the overview after the last."""
     t, task = turn.t, _load_task(turn, task_id)
-    points = view.format_points(task.items[saved_code], t)
-    notice = t("✅ Saved %(code)s: %(points)s", code=saved_code, points=points)
-    item = task.after(saved_code)
+    notice = say_saved({x: view.format_points(task.items[x], t) for x in saved_codes}, t)
+    item = task.after(saved_codes[-1])
     screen = (
         view.render_cross_scoring_task(task, t) if item is None else view.render_item(task, item, t)
     )

@@ -17,12 +17,10 @@ from handlers.scoring.buttons import (
     make_secondary_button,
     set_button_role,
 )
-from handlers.scoring.layouts import name_item
 from handlers.scoring.sheets.answer_confirmation_view import explain_how_answer_was_read
-from handlers.scoring.sheets.item_view import format_answer, lay_out_item, list_note_lines
+from handlers.scoring.sheets.item_view import lay_out_item, list_note_lines
 from handlers.scoring.sheets.next_step import (
     find_first_step,
-    find_page,
 )
 from handlers.scoring.sheets.on_behalf.proxy_words import offer_files
 from handlers.scoring.sheets.part_view import offer_step
@@ -46,7 +44,6 @@ from handlers.screen import (
     join_lines,
     split_into_rows,
 )
-from models.criteria.rules.answers import Answer
 from models.criteria.rules.plausibility import Doubt
 from models.criteria.rules.table import Group
 from models.reports.queries.papers import SheetPaper
@@ -364,33 +361,6 @@ def confirm_doubtful_answers(
         ((keep,), (button(t("Yes, save it"), "sheet.sure", sheet_id),)),
         route=pack("sheet.again", sheet_id),
         kept={"typed": typed},
-    )
-
-
-def propose_answers(
-    view: SheetView, answers: Mapping[str, Answer], typed: str, t: Translator
-) -> Screen:
-    """Read back the answers that a sentence gives to several items; `typed` has them as lines."""
-    sheet_id, entries = view.status.sheet_id, []
-    for code, answer in answers.items():
-        state = view.items[code]
-        saved = state.answer and format_answer(state.item, state.answer, t)
-        note = join_lines(
-            format_answer(state.item, answer, t),
-            saved and t("Saved: <b>%(answer)s</b>", answer=saved),
-        )
-        entries.append(Entry(name_item(state.item, t), note=note))
-    layout = Layout(
-        t("Please check these answers"),
-        status=Status(t("Not saved yet"), "waiting"),
-        entries=tuple(entries),
-        question=t("Is this right?"),
-        section=t("Self-assessment"),
-    )
-    save = button(t("Yes, save it"), "sheet.sure", sheet_id, style="primary")
-    leave = button(t("No"), "sheet.part", sheet_id, *find_page(view, next(iter(answers))))
-    return compose(
-        layout, ((save, leave),), route=pack("sheet.again", sheet_id, 1), kept={"typed": typed}
     )
 
 

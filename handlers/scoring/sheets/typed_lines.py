@@ -10,19 +10,20 @@ from handlers.scoring.sheets import (
 )
 from handlers.scoring.sheets import sheet_view as view
 from handlers.scoring.sheets.answer_confirmation import ask_for_rest, find_doubts
+from handlers.scoring.sheets.answer_confirmation_view import OR
 from handlers.scoring.sheets.loading import find_state, load_sheet
 from handlers.scoring.sheets.next_step import find_page, has_items_to_confirm_together
-from handlers.scoring.sheets.part import render_step
+from handlers.scoring.sheets.part import confirm_rest, render_step
+from handlers.scoring.sheets.proposed_answers import ProposedAnswers, propose_answers
 from handlers.scoring.sheets.saving import confirm_and_advance, save_answer
 from handlers.scoring.sheets.sheet import show_sheet
 from handlers.screen import Screen, join_lines, to_plain_text
 from handlers.turn import Turn
 from models.criteria.refusals import TargetNeeded
 from models.criteria.rules import partial_answers
-from models.criteria.rules.items import parse_answer
 from models.criteria.rules.kinds import RuleKind
+from models.criteria.rules.readings import Meaning
 from models.scoring.actions.sheets import sheet as act
-from models.scoring.queries.sheets.sheet import SheetView
 from models.scoring.refusals import AnswerIncomplete, TargetFieldEmpty
 from models.shared.points import ZERO
 from models.shared.refusals import Refusal
@@ -57,23 +58,12 @@ def confirm_risky_lines(turn: Turn, sheet_id: int) -> Screen | None:
     )
 
 
-def propose_lines(turn: Turn, sheet: SheetView, lines: str) -> Screen | None:
-    """Ask whether the lines that were read from a sentence are to be saved; None without any."""
-    answers = {
-        item.code: parse_answer(item, text, sheet.items[item.code].target)
-        for key, text in replace(turn, text=lines).parse_pairs(MAX_TYPED_LENGTH)
-        if (item := sheet.loaded.find(key))
-        and partial_answers.is_answer(item, text, sheet.items[item.code].target)
-    }
-    return view.propose_answers(sheet, answers, lines, turn.t) if answers else None
-
-
 @on.show("sheet.again")
 def show_unconfirmed_lines(turn: Turn, sheet_id: int, is_proposal: bool = False) -> Screen:
     """Ask again whether the typed lines, or those read from a sentence, are to be saved."""
     lines = turn.kept_text("typed")
     question = (
-        propose_lines(turn, load_sheet(turn, sheet_id), lines)
+        propose_answers(load_sheet(turn, sheet_id), ProposedAnswers.load(turn), turn.t)
         if is_proposal
         else confirm_risky_lines(replace(turn, text=lines), sheet_id)
     )
@@ -81,12 +71,22 @@ def show_unconfirmed_lines(turn: Turn, sheet_id: int, is_proposal: bool = False)
 
 
 @on.act("sheet.sure")
-def save_confirmed_lines(turn: Turn, sheet_id: int) -> Screen:
-    """Save the typed lines after the person has confirmed them."""
+def save_confirmed_lines(
+    turn: Turn, sheet_id: int, batch: int = 0, meaning: Meaning | None = None
+) -> Screen:
+    """Save the confirmed lines, and the `batch` of full marks that was shown with them.
+
+    `meaning` chooses between the two readings that a proposed line may have.
+    """
     pairs = replace(turn, text=turn.kept_text("typed")).parse_pairs(MAX_TYPED_LENGTH)
     if not pairs:
         return show_sheet(turn, sheet_id)
-    return save_lines(turn, sheet_id, pairs, is_form=bool(turn.kept.get("whole")))
+    if meaning:
+        pairs = [(key, meaning.choose(text.split(OR))) for key, text in pairs]
+    screen = save_lines(turn, sheet_id, pairs, is_form=bool(turn.kept.get("whole")))
+    if batch and (rest := ProposedAnswers.load(turn).rest):
+        return confirm_rest(turn, sheet_id, *rest, batch).with_notice(screen.notice)
+    return screen
 
 
 def save_lines(

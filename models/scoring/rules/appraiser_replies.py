@@ -91,8 +91,8 @@ _CUE = _any_of(
 )
 _COURTESY = _any_of("thôi|nhé|nha|ạ|vậy|nhỉ|đi|mới đúng|chứ|rồi|luôn")
 _FILLER = _any_of(
-    "à không|à|ờ|ừ|dạ|vâng|ok|nhầm|đúng|thì|là|tôi|mình|xin|chỉ|lại|sẽ|nên|và|điểm|ý kiến"
-    "|giải trình|đơn vị|của|này|mục|một phần|i"
+    "mà thôi|à không|à|ờ|ừ|dạ|vâng|ok|nhầm|đúng|thì|là|tôi|mình|xin|chỉ|lại|sẽ|nên|và|điểm"
+    "|ý kiến|giải trình|đơn vị|của|này|mục|một phần|i"
 )
 _BECAUSE = (
     "(?<!don )(?<!thay )" + _any_of("bởi vì|vì|do|bởi|lý do|because|since") + "(?!(?<=vi) ph[ạa]m)"
@@ -221,7 +221,8 @@ def _read_given(reply: str, stance: Stance) -> TypedReply | None:
 def may_give_points(text: str) -> bool:
     """Say whether a figure that was not read as points may still be meant so: “hay là cứ 8,5”."""
     reply = normalize("NFC", text).strip()[:WORDS_AT_MOST]
-    is_short = len(reply.split()) <= _SHORT and len(_AMOUNT.findall(reply)) == 1
+    statement = BECAUSE.split(reply)[0]
+    is_short = len(statement.split()) <= _SHORT and len(_AMOUNT.findall(statement)) == 1
     return any(
         match["unit"]
         or (is_short and match[0][0].isdigit() and not _compile(_any_of("số")).search(lead))

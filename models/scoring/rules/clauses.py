@@ -18,9 +18,11 @@ from models.criteria.rules.sentence_answers.sentences import NEGATION
 from models.criteria.rules.table import Item
 from models.scoring.rules.appraiser_replies import (
     BECAUSE,
+    Order,
     names_points,
     only_agrees,
     only_keeps,
+    parse_appraisal_command,
     split_off_difference,
     strip_because,
 )
@@ -232,7 +234,20 @@ def _is_topic(text: str, cut: int, name: ItemName, shown: Item | None) -> bool:
         if any(not USUAL_WORDS.issuperset(pair) for pair in own - {*pairwise(named)}):
             return False
     if any(map(str.isdigit, lead)):
-        return words[-1].isdecimal() or (not shown and bool(_ENDS_IN_FIGURE.search(lead)))
+        # A sentence that begins with a figure answers the item on screen, whatever it counts later.
+        is_counted = words[-1].isdecimal() and not (cut and text[0].isdigit())
+        return is_counted if shown else bool(_ENDS_IN_FIGURE.search(lead))
     if shown:
         return name.is_clear and len(words) <= _LEAD_WORDS
     return len({*words} - USUAL_WORDS) <= _LEAD_WORDS
+
+
+def drop_agreement_with_rest(text: str) -> str:
+    """Return an appraiser's text without “còn lại đồng ý hết”, which is nobody's reason."""
+    cuts = [0, *(joint.start() for joint in _JOINT.finditer(text[:WORDS_AT_MOST])), len(text)]
+    for index, start in enumerate(cuts):
+        # “còn” is a joint itself, so “, còn các mục còn lại …” has three.
+        for stop in cuts[index + 1 : index + 4]:
+            if parse_appraisal_command(text[start:stop]) is Order.AGREE_WITH_REST:
+                return (text[:start] + text[stop:]).strip(_EDGE)
+    return text

@@ -97,11 +97,11 @@ async def test_a_button_saves_only_the_proposal_that_it_stood_under(stage):
     await head.tap_data(outdated)
     assert not rows(stage, way)
     await head.send("I.2.2 trừ 1 điểm vì nộp chậm")
-    assert "Điểm vừa gõ cho mục I.1.1 chưa được lưu" in head.card
+    assert "95 → 18 · thiếu minh chứng" in head.card
     await head.send("I.9.9 trừ 1 điểm vì nộp chậm")
     assert "I.9.9" in head.card
-    await head.tap(SAVE)
-    assert list(rows(stage, way)) == ["I.2.2"]
+    await head.tap("Đúng, lưu")
+    assert sorted(rows(stage, way)) == ["I.1.1", "I.2.2"]
 
 
 async def test_points_dictated_at_home_are_proposed_for_the_named_unit(stage):
@@ -232,14 +232,20 @@ async def test_an_objection_is_made_and_answered_in_sentences(stage):
     assert stage.rows(Exchange)[0].answer == "còn thiếu một biên bản"
 
 
-async def test_an_order_to_save_points_to_the_button_and_is_no_reason(stage):
+async def test_an_order_to_save_is_obeyed_only_until_the_unit_is_told(stage):
     head, way = await closed(stage)
     await to_item(head)
     await head.send("21 vì thiếu minh chứng")
     await head.send("thôi cứ thế, lưu đi")
 
-    assert f"bấm “{SAVE} I.1.1: 21”" in head.card
-    assert not rows(stage, way)
+    assert rows(stage, way)["I.1.1"].reason == "thiếu minh chứng"
+
+    way.appraise_all()
+    await head.send("I.1.1 cho 20 vì thiếu biên bản")
+    await head.send("ừ đúng rồi")
+
+    assert f"bấm “{SAVE} I.1.1: 20”" in head.card
+    assert rows(stage, way)["I.1.1"].points == 21
 
 
 async def test_a_sent_question_leads_back_to_its_item(stage):

@@ -90,10 +90,10 @@ async def test_an_item_is_read_without_the_clause_about_the_rest(stage, opened, 
 
     assert read_answers(stage) == {}
 
-    await phone.tap("Đúng, lưu: Tốt")
+    await phone.tap("Đúng, lưu")
 
-    assert read_answers(stage) == {"II.2.2": {"tier": 2}}
-    assert "6 mục còn lại đạt tối đa" in phone.buttons
+    assert read_answers(stage)["II.2.2"] == {"tier": 2}
+    assert len(read_answers(stage)) == 7
 
 
 @pytest.mark.by_page_too

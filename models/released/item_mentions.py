@@ -1,4 +1,4 @@
-"""Find the item that a sentence names by its wording: “xanh sạch đẹp thì cho 8”."""
+"""The finder of items that scripts call; the bot itself uses `read_clauses`."""
 
 import re
 from collections import Counter

@@ -1,0 +1,146 @@
+"""Points for several items of another unit, which are proposed and saved as one list.
+
+The screen stores the ruling that a further sentence would correct as a single one is stored, and
+the others beside it.
+"""
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import NamedTuple
+
+from handlers.i18n import Translator
+from handlers.layout import Entry, Layout
+from handlers.route import pack
+from handlers.scoring.buttons import make_back_row
+from handlers.scoring.typed_points import Subject, check_reason, load_ruling
+from handlers.scoring.typed_points_view import lay_out_proposal, store_ruling
+from handlers.screen import Screen, button, compose, to_plain_text
+from handlers.turn import Turn
+from models.scoring.rules.appraiser_replies import names_points, only_agrees, only_keeps
+from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points
+from models.shared.refusals import StaleCard
+
+_REASONS_LENGTH = 1200
+"""Characters that the reasons share on screen."""
+
+
+class ProposedRuling(NamedTuple):
+    """A ruling, and the version of its item when it was typed."""
+
+    ruling: Ruling
+    version: int
+
+
+@dataclass(frozen=True, slots=True)
+class RulingList:
+    """Rulings by item number, the latest last."""
+
+    rows: Mapping[int, ProposedRuling]
+    accepts_rest: bool = False
+
+    @property
+    def is_single(self) -> bool:
+        """Whether an item's own screen can show it all."""
+        return len(self.rows) <= 1 and not self.accepts_rest
+
+    @property
+    def stamp(self) -> str:
+        """A short hash, by which a button confirms this very list."""
+        if self.is_single:
+            return next((row.ruling for row in self.rows.values()), Ruling()).stamp
+        stamps = sorted((number, row.ruling.stamp) for number, row in self.rows.items())
+        return Ruling(str(stamps), str(self.accepts_rest)).stamp
+
+
+class ScoredSheet(NamedTuple):
+    """The sheet that is appraised or cross-scored. Its functions take an item's number."""
+
+    routes: str
+    """The first half of its routes' names."""
+    key: int
+    """The first argument of its routes."""
+    unit_name: str
+    judge: Callable[[int], JudgedItem]
+    get_version: Callable[[int], int]
+    needs_reason: Callable[[int, str], bool]
+    """Also takes the typed points, and refuses those that the item cannot have."""
+
+
+def load_rulings(turn: Turn, shown: int | None, version: int | None) -> RulingList:
+    """Return all rulings that the screen proposes."""
+    rows = {
+        number: ProposedRuling(Ruling(value, reason), seen)
+        for number, value, reason, seen in turn.kept.get("others", ())
+    }
+    if shown and version is not None and (ruling := load_ruling(turn)).value:
+        rows[shown] = ProposedRuling(ruling, version)
+    return RulingList(rows, bool(turn.kept.get("accepts_rest")))
+
+
+def load_confirmed_rulings(turn: Turn, shown: int, version: int, stamp: str) -> RulingList:
+    """Return the rulings whose button was pressed. Raises StaleCard if they have changed since."""
+    rulings = load_rulings(turn, shown, version)
+    if rulings.stamp != stamp or not rulings.rows:
+        raise StaleCard
+    return rulings
+
+
+def join_rulings(
+    turn: Turn, sheet: ScoredSheet, pending: RulingList, subjects: Sequence[Subject]
+) -> Screen | None:
+    """Propose a message's points together with the pending ones; None if that makes no list."""
+    if pending.is_single and len({*pending.rows, *(x.number for x in subjects)}) <= 1:
+        return None
+    rows, unused, unexplained = dict(pending.rows), [], list[int]()
+    for number, text, *_ in subjects:
+        judged = sheet.judge(number)
+        if number not in rows and not names_points(text):
+            if not (text and (only_keeps(text) or only_agrees(text))):
+                unused.append(to_plain_text(f"{judged.item.code} {text}"))
+            continue
+        row = rows.pop(number, ProposedRuling(Ruling(), sheet.get_version(number)))
+        if (ruling := amend_points(row.ruling, text, judged)) is None:
+            continue
+        rows[number] = row._replace(ruling=check_reason(ruling))
+        # In “I.4 cho 5, I.7 cho 4 vì …” the reason is that of both.
+        while ruling.reason and unexplained:
+            if earlier := rows.get(other := unexplained.pop()):
+                shared = replace(earlier.ruling, reason=rows[number].ruling.reason)
+                rows[other] = earlier._replace(ruling=shared)
+        if not ruling.reason and sheet.needs_reason(number, ruling.value):
+            unexplained.append(number)
+    if not rows:
+        return None
+    screen = propose_rulings(sheet, RulingList(rows, pending.accepts_rest and not unused), turn.t)
+    notice = turn.t("I could not use “%(words)s” here.", words="”, “".join(unused))
+    return screen.with_notice(notice) if unused else screen
+
+
+def propose_rulings(sheet: ScoredSheet, rulings: RulingList, t: Translator) -> Screen:
+    """Show the list above the button that saves it, or ask for the first missing reason."""
+    rows, entries, lacking = rulings.rows, [], []
+    for number, (ruling, _) in sorted(rows.items()):
+        judged = sheet.judge(number)
+        item, before = judged.item, None if judged.is_computed else judged.points
+        name = to_plain_text(f"{item.code} {t.pick(item.name_vi, item.name_en)}")
+        change = ruling.value if before is None else f"{t.points(before)} → {ruling.value}"
+        reason = to_plain_text(ruling.reason, _REASONS_LENGTH // len(rows))
+        entries.append(Entry(name, change, note=reason))
+        if sheet.needs_reason(number, ruling.value) and not ruling.reason:
+            lacking.append(number)
+    if rulings.accepts_rest:
+        entries.append(Entry(t("Agree with the rest")))
+    current = lacking[0] if lacking else [*rows][-1]
+    args, code = (sheet.key, current, rows[current].version), sheet.judge(current).item.code
+    question = t("What is the reason for %(code)s?", code=code) if lacking else ""
+    save = button(t("Yes, save it"), f"{sheet.routes}.save", *args, rulings.stamp, style="primary")
+    back = make_back_row(t("◀️ Back"), f"{sheet.routes}.item", *args[:2])
+    others = [[n, x.value, x.reason, seen] for n, (x, seen) in rows.items() if n != current]
+    return compose(
+        lay_out_proposal(Layout(sheet.unit_name), tuple(entries), question, t),
+        (back,) if lacking else ((save,), back),
+        route=pack(f"{sheet.routes}.why", *args),
+        asks=pack(f"{sheet.routes}.because", *args),
+        kept=store_ruling(rows[current].ruling)
+        | {"others": others, "accepts_rest": rulings.accepts_rest},
+    )

@@ -1,0 +1,121 @@
+"""The list of answers that were read from sentences, which one press saves."""
+
+from collections.abc import Mapping, Sequence
+from decimal import Decimal
+from typing import Any, NamedTuple
+
+from markupsafe import Markup
+
+from handlers.formatting import format_standard_points
+from handlers.i18n import Translator
+from handlers.layout import Entry, Layout, Status
+from handlers.route import pack
+from handlers.scoring.layouts import join_with_dots
+from handlers.scoring.sheets.answer_confirmation_view import OR
+from handlers.scoring.sheets.item_view import format_answer, format_scored_answer, is_in_points
+from handlers.scoring.sheets.next_step import PartPage, find_page, list_page_items
+from handlers.screen import Screen, button, compose, shorten_names
+from handlers.turn import Turn
+from models.criteria.rules.answers import Answer
+from models.criteria.rules.items import compute_item_points, parse_answer
+from models.criteria.rules.partial_answers import is_answer
+from models.criteria.rules.readings import Meaning
+from models.scoring.queries.sheets.claims import identify_batch, list_claims
+from models.scoring.queries.sheets.sheet import ItemState, SheetView, compute_automatic_values
+
+_NAMES_LENGTH = 600
+"""Characters that the rows' names share, so that the list fits a message in Zalo."""
+
+
+class ProposedAnswers(NamedTuple):
+    """Readings by item number, and the list whose other items are to get full marks."""
+
+    figures: Mapping[int, str]
+    rest: PartPage | None = None
+
+    @classmethod
+    def load(cls, turn: Turn) -> "ProposedAnswers":
+        """Return what the screen has stored."""
+        lines = (line.partition("=") for line in turn.kept_text("typed").splitlines())
+        figures = {int(key): text for key, _, text in lines if key.isdecimal()}
+        return cls(figures, PartPage(*turn.kept["rest"]) if "rest" in turn.kept else None)
+
+    def store(self) -> dict[str, Any]:
+        """Return what a screen stores."""
+        lines = "\n".join(f"{number}={text}" for number, text in self.figures.items())
+        return {"typed": lines, "rest": [*self.rest]} if self.rest else {"typed": lines}
+
+
+def propose_answers(view: SheetView, proposed: ProposedAnswers, t: Translator) -> Screen | None:
+    """Read the answers back with their points; None if the sheet can take none of them."""
+    sheet_id, answers = view.status.sheet_id, dict[str, list[Answer]]()
+    for code, state in view.items.items():
+        for text in proposed.figures.get(state.number, "").split(OR):
+            if text and is_answer(state.item, text, state.target):
+                answers.setdefault(code, []).append(parse_answer(state.item, text, state.target))
+    if not answers:
+        return None
+    leave = button(t("No"), "sheet.part", sheet_id, *find_page(view, next(iter(answers))))
+    others = list_page_items(view, proposed.rest) if proposed.rest else []
+    claims = list_claims(view, (state for state in others if state.item.code not in answers))
+    answers |= {claim.code: [claim.answer] for claim in claims}
+    states = [state for code, state in view.items.items() if code in answers]
+    names = shorten_names([t.pick(x.item.name_vi, x.item.name_en) for x in states], _NAMES_LENGTH)
+    args = (sheet_id, identify_batch(claims) if claims else 0)
+    saves = [button(t("Yes, save it"), "sheet.sure", *args, style="primary")]
+    if any(readings[1:] for readings in answers.values()):
+        saves = [
+            button(t("They are points, save"), "sheet.sure", *args, Meaning.POINTS.value),
+            button(t("They are results, save"), "sheet.sure", *args, Meaning.RESULTS.value),
+        ]
+    layout = Layout(
+        (not saves[1:] and _sum_up_part(view, answers, t)) or t("Please check these answers"),
+        status=Status(t("Not saved yet"), "waiting"),
+        entries=tuple(
+            _make_row(view, state, name, answers[state.item.code], t)
+            for state, name in zip(states, names, strict=True)
+        ),
+        section=t("Self-assessment"),
+        confirms_list=True,
+    )
+    rows = tuple((link,) for link in (*saves, leave))
+    return compose(layout, rows, route=pack("sheet.again", sheet_id, 1), kept=proposed.store())
+
+
+def _compute_points(view: SheetView, state: ItemState, answer: Answer) -> Decimal | None:
+    """Return an answer's points; None if they are not known yet, or wait for evidence."""
+    if answer.not_assigned or (state.item.evidence_required and not state.proof.handed_in):
+        return None
+    automatic = compute_automatic_values(view.status.late_days)
+    return compute_item_points(
+        state.item, answer, assigned_target=state.target, automatic=automatic
+    ).points
+
+
+def _sum_up_part(view: SheetView, answers: Mapping[str, list[Answer]], t: Translator) -> str:
+    """Name the part with its total, if the answers are the whole of it and simply add up."""
+    points = [_compute_points(view, view.items[code], x[0]) for code, x in answers.items()]
+    for part in view.loaded.table.sections:
+        adds_up = part.taken_max is None and part.max == sum(item.max for item in part.items)
+        if adds_up and None not in points and answers.keys() == {x.code for x in part.items}:
+            total = t.points(sum(filter(None, points), Decimal(0)))
+            return t("Part %(code)s", code=part.code) + f": {total}/{t.points(part.max)}"
+    return ""
+
+
+def _make_row(
+    view: SheetView, state: ItemState, name: str, readings: Sequence[Answer], t: Translator
+) -> Entry:
+    item, answer = state.item, readings[0]
+    label, points = f"{item.code} {name}", _compute_points(view, state, answer)
+    saved = state.answer and t(
+        "Saved: <b>%(answer)s</b>", answer=format_answer(item, state.answer, t)
+    )
+    if readings[1:] or points is None or item.code not in view.loaded.table.standard_codes:
+        scored = (format_scored_answer(item, reading, state.target, t) for reading in readings)
+        lack = item.evidence_required and not state.proof.handed_in and t("no evidence yet")
+        either = Markup(" {} ").format(t("or")).join(scored)
+        return Entry(label, note=join_with_dots(either, lack, saved))
+    result = not is_in_points(item, answer) and format_answer(item, answer, t)
+    value = f"{t.points(points)}/{format_standard_points(item, t)}"
+    return Entry(label, value, note=join_with_dots(result, saved), falls_short=points < item.max)
