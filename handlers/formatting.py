@@ -230,6 +230,13 @@ def describe_departure(left_on: date | None, t: Translator) -> Markup:
     return t("no longer a member from %(day)s", day=t.date(left_on)) if left_on else Markup()
 
 
+def name_cluster_report(code: PeriodCode, year: int, t: Translator) -> Markup:
+    """Name the cluster's report so that it is not taken for the head's own unit's."""
+    if code is PeriodCode.MID_YEAR:
+        return t("Joint mid-year report %(year)s", year=year)
+    return t("Joint year-end report %(year)s", year=year)
+
+
 def name_report(code: PeriodCode | str, year: int, t: Translator) -> Markup:
     """Return the official name of a mid-year or year-end report."""
     if code == PeriodCode.MID_YEAR:

@@ -70,6 +70,7 @@ BINDING_READ_BACK = (
     "period.open",
     "period.moved",
     "agreeing.closed",
+    "agreeing.summed",
     "meeting.call",
     "explaining.send",
     "objections.objected",

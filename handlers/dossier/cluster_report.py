@@ -76,6 +76,7 @@ def build_cluster_report_paper(
         return lambda text: write(text, report, *more, t)
 
     results: list[Section] = [
+        (t("Main achievements"), lambda text: _write_own_part(text, own, PaperDetail.ACHIEVEMENTS)),
         (t("Tasks and targets"), bind(_write_tasks)),
         (t("Emulation movements"), bind(_write_movements, table)),
         (t("New models and good examples"), bind(_write_examples)),
@@ -145,10 +146,10 @@ def _write_own_part(paper: Official, own: OwnParts | None, detail: PaperDetail) 
     """Add the head's paragraphs, or dotted lines while she has not written them."""
     if own is None:
         return
-    paragraphs = [line.strip() for line in own.texts[detail].splitlines() if line.strip()]
+    paragraphs = [line.strip() for line in own.texts.get(detail, "").splitlines() if line.strip()]
     for paragraph in paragraphs:
         paper.say(paragraph if paragraph[-1] in ".!?…:;" else f"{paragraph}.")
-    if not paragraphs:
+    if not paragraphs and detail is not PaperDetail.ACHIEVEMENTS:  # the data have results, too
         paper.blank(_BLANK_LINES)
 
 

@@ -294,7 +294,7 @@ def _describe_change(table: ScoreTable, earlier: ScoreTable, when: str, t: Trans
     )
     listed = ", ".join(to_paper_text(move) for move in moves if move)
     sentence = to_paper_text(t("Compared with %(when)s, %(moves)s.", when=when, moves=listed))
-    if not up:
+    if max(gain for _, gain in gains) <= 1:  # one place is no achievement to single out
         return sentence
     names, most = _name_best([(name, Decimal(gain)) for name, gain in gains])
     best = t("The largest rise (+%(count)s): %(units)s.", count=int(most), units=names)

@@ -8,6 +8,7 @@ from handlers.dossier import dossier_files as files
 from handlers.dossier import dossier_view as view
 from handlers.dossier.dossier_papers import describe_unproposed_units
 from handlers.dossier.dossier_progress import DossierProgress
+from handlers.dossier.dossier_steps import offer_next_dossier_task
 from handlers.field_kinds import ForOthers, OwnValue
 from handlers.screen import NAMES_SHOWN, Button, File, Screen, button, to_plain_text
 from handlers.turn import Turn
@@ -26,6 +27,7 @@ from models.honours.rules.honours import parse_past_day
 from models.people import access
 from models.people.access import Right
 from models.shared.refusals import FileNotExpected, UnknownButton
+from models.voting.queries.provisional_results import list_provisional
 from models.year.queries.half_years import find_dossier_sent_day
 from models.year.rules.steps import review_year
 
@@ -80,19 +82,34 @@ def _offer_handover(turn: Turn, dossier: DossierState) -> Button | None:
 def issue_numbered_count_minutes(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Number and store the count minutes of every session that has results without any."""
     load_dossier(turn, cluster_id, year)
+    _number_count_minutes(turn, cluster_id, year)
+    return show_editable_papers(turn, cluster_id, year)
+
+
+def _number_count_minutes(turn: Turn, cluster_id: int, year: int) -> None:
     for paper_id in number_enclosed_minutes(turn.session, turn.me, cluster_id, year, turn.now):
         issue_count_minutes(turn, paper_id)
-    return show_editable_papers(turn, cluster_id, year)
 
 
 @on.act("dossier.download", idempotent=True, needs="file")
 def download_draft(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Send the papers to be signed as one ZIP; recording them as sent is then the next step."""
     dossier = load_dossier(turn, cluster_id, year)
+    # Count minutes are stored with their number, so they get it only when nothing else is missing.
+    if dossier.unnumbered and _is_complete(turn, dossier):
+        _number_count_minutes(turn, cluster_id, year)
+        dossier = load_dossier(turn, cluster_id, year)
     fingerprint = files.load_dossier_year_data(turn, dossier, turn.today).fingerprint
     note_download(turn.session, turn.me, cluster_id, year, fingerprint)
     # The second tap of a double tap must not record it as sent.
     return replace(_send_draft(turn, dossier), unasked=True)
+
+
+def _is_complete(turn: Turn, dossier: DossierState) -> bool:
+    return not (
+        offer_next_dossier_task(_check_progress(turn, dossier), turn.today, turn.t)
+        or list_provisional(turn.session, dossier.cluster_id, dossier.year)
+    )
 
 
 def _send_draft(turn: Turn, dossier: DossierState) -> Screen:

@@ -8,7 +8,7 @@ from handlers.dossier.cluster_report_scores import describe_weakest_criteria
 from handlers.dossier.dossier import load_dossier, show_editable_papers
 from handlers.dossier.dossier_view import YEAR_END
 from handlers.dossier.report_draft import load_half_year_review, show_report
-from handlers.field_kinds import OwnValue, is_name, is_plain_value
+from handlers.field_kinds import OwnDraft, OwnValue, is_name, is_plain_value
 from handlers.forms_view import add_form_faults
 from handlers.scoring.score_table.ranking import find_agreed_table
 from handlers.screen import Screen
@@ -16,7 +16,7 @@ from handlers.turn import Turn
 from models.dossier.actions.paper_details import set_detail
 from models.dossier.queries.dossier import read_details
 from models.dossier.queries.paper_details import PaperDetails, suggest_details
-from models.dossier.rules.paper_details import PaperDetail
+from models.dossier.rules.paper_details import REPORT_TEXTS, PaperDetail
 from models.scoring.tables import PeriodCode
 from models.shared.name_parsing import strip_name_courtesies
 from models.shared.refusals import Refusal, UnknownButton
@@ -33,6 +33,9 @@ def _suggest_answers(turn: Turn, details: PaperDetails) -> dict[PaperDetail, str
     """Suggest what the data show; the causes of shortcomings only the head can know."""
     suggestions = suggest_details(turn.session, details, turn.today)
     suggestions[PaperDetail.CONCLUSION] = view.suggest_conclusion(details.half, turn.t)
+    suggestions[PaperDetail.PREPARATORY_CONCLUSION] = turn.t(
+        "The meeting agreed to report the results above to the year-end conference."
+    ).unescape()
     is_asked = PaperDetail.SHORTCOMINGS in details.lacking
     if is_asked and (table := find_agreed_table(turn, *details.half)):
         suggestions[PaperDetail.SHORTCOMINGS] = describe_weakest_criteria(table, turn.t)
@@ -45,7 +48,7 @@ def _list_shown(details: PaperDetails, *, everything: bool) -> Sequence[PaperDet
 
 def _return_to_papers(turn: Turn, details: PaperDetails) -> Screen:
     cluster_id, year, code = details.half
-    if code is PeriodCode.MID_YEAR:
+    if code is PeriodCode.MID_YEAR or details.is_report_due:
         screen = show_report(turn, cluster_id, year, code.value)
     else:
         screen = show_editable_papers(turn, cluster_id, year)
@@ -122,6 +125,12 @@ def save_typed_dossier_detail(
     return _save_and_go_on(turn, details, detail, text)
 
 
+@on.text("dossier.written", kind=OwnDraft(is_stored=True))
+def save_first_paragraphs(turn: Turn, cluster_id: int, year: int, code: str, name: str) -> Screen:
+    """Save the head's text for a part that was empty, which needs no confirmation."""
+    return save_typed_dossier_detail(turn, cluster_id, year, code, name)
+
+
 @on.act("dossier.answer")
 def save_choice(
     turn: Turn, cluster_id: int, year: int, code: str, name: str, accepted: bool
@@ -135,7 +144,8 @@ def save_choice(
 
 def _save_and_go_on(turn: Turn, details: PaperDetails, detail: PaperDetail, text: str) -> Screen:
     set_detail(turn.session, turn.me, details, detail, text, turn.now)
-    details = read_details(turn.session, details.half, turn.now).drop_sent_numbers()
-    if details.unasked:
-        return _ask_for(turn, details, details.unasked[0])
+    saved = read_details(turn.session, details.half, turn.now).drop_sent_numbers()
+    # What the minutes lack is not known before the meeting is over.
+    if saved.unasked and (saved.is_report_due or not (saved.coming_id and detail in REPORT_TEXTS)):
+        return _ask_for(turn, saved, saved.unasked[0])
     return _return_to_papers(turn, details)

@@ -25,6 +25,9 @@ def name_detail(detail: PaperDetail, t: Translator) -> Markup:
         PaperDetail.REPORT_NO: t("Number of the report"),
         PaperDetail.MID_REPORT_NO: t("Number of the report"),
         PaperDetail.MINUTES_NO: t("Number of the minutes"),
+        PaperDetail.PREPARATORY_NO: t("Number of the preparatory meeting's minutes"),
+        PaperDetail.PREPARATORY_CONCLUSION: t("Conclusion of the preparatory meeting"),
+        PaperDetail.ACHIEVEMENTS: t("Main achievements"),
         PaperDetail.VENUE: t("Venue of the meeting"),
         PaperDetail.CONCLUSION: t("Conclusion of the meeting"),
         PaperDetail.SECRETARY: t("The secretary's full name"),
@@ -45,6 +48,7 @@ def _explain_detail(details: PaperDetails, detail: PaperDetail, t: Translator) -
         PaperDetail.PLACE: t("Stands before the date on every paper, also in later years"),
         PaperDetail.COUNCIL: t("For example: Hội đồng Thi đua - Khen thưởng tỉnh Thanh Hóa"),
         PaperDetail.SECRETARY: t("Optional. Without a name, you sign the papers alone"),
+        PaperDetail.ACHIEVEMENTS: t("For the report: what the cluster has done well"),
         PaperDetail.SHORTCOMINGS: t("For the report: what was not done well"),
         PaperDetail.CAUSES: t("For the report: why these shortcomings arose"),
         PaperDetail.TASKS: t(
@@ -74,8 +78,9 @@ def _list_arguments(half: Half) -> tuple[int, int, str]:
     return half.cluster_id, half.year, half.code.value
 
 
-def _offer_back(half: Half, t: Translator) -> Button:
-    if half.code is PeriodCode.MID_YEAR:
+def _offer_back(details: PaperDetails, t: Translator) -> Button:
+    half = details.half
+    if half.code is PeriodCode.MID_YEAR or details.is_report_due:
         return button(t("◀️ Back"), "report.review", *_list_arguments(half), role="back")
     label = t("◀️ Back to the dossier")
     return button(label, "dossier.show", half.cluster_id, half.year, role="back")
@@ -111,7 +116,7 @@ def render_form(
     )
     return compose(
         layout,
-        ((_offer_back(details.half, t),),),
+        ((_offer_back(details, t),),),
         route=pack("dossier.details", *args),
         fields=fields,
         fills=pack("dossier.filled", *args),
@@ -129,7 +134,7 @@ def render_overview(details: PaperDetails, t: Translator) -> Screen:
         Entry(link.label, note=to_plain_text(details.values[detail], _HINT_LIMIT), to=link.to)
         for detail, link in buttons.items()
     )
-    rows = (*((link,) for link in buttons.values()), (_offer_back(details.half, t),))
+    rows = (*((link,) for link in buttons.values()), (_offer_back(details, t),))
     layout = Layout(t("Details for the papers"), entries=entries)
     return compose(layout, rows, route=pack("dossier.details", *args, 1))
 
@@ -152,7 +157,9 @@ def ask_detail(
     )
     return compose(
         layout,
-        (*rows, (_offer_back(details.half, t),)),
+        (*rows, (_offer_back(details, t),)),
         route=pack("dossier.detail", *args),
-        asks=pack("dossier.typed", *args),
+        asks=pack(
+            "dossier.written" if detail in LONG_TEXTS and not value else "dossier.typed", *args
+        ),
     )

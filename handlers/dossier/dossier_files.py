@@ -300,14 +300,21 @@ def draft_paper(turn: Turn, snapshot: DossierSnapshot, paper: DossierPaperState)
         case PaperKind.SCORES:
             return [make_table_file(then, table, snapshot.head())] if table else []
         case PaperKind.MINUTES:
-            state = load_roll_call(turn.session, turn.me, paper.refs[0], then.today)
-            sent_on = find_minutes_sent_on(snapshot.dossier)
-            return make_minutes_files(then, state, table, snapshot.dated, sent_on)[:1]
+            minutes, *earlier = (_draft_minutes(then, snapshot, ref) for ref in paper.refs)
+            # Both meetings may be on one day, which is all that their names differ by.
+            named = (replace(x, name=x.name.replace(".docx", "_tru-bi.docx")) for x in earlier)
+            return [*named, minutes]
         case PaperKind.COUNT:
             numbered = paper.refs[paper.missing :]
             return [file for ref in numbered for file in list_count_files(turn, ref, snapshot.at)]
         case _:
             return [_draft_proposals(turn, snapshot, paper.kind)]
+
+
+def _draft_minutes(turn: Turn, snapshot: DossierSnapshot, meeting_id: int) -> File:
+    state = load_roll_call(turn.session, turn.me, meeting_id, turn.today)
+    sent_on = find_minutes_sent_on(snapshot.dossier)
+    return make_minutes_files(turn, state, snapshot.table, snapshot.dated, sent_on)[0]
 
 
 def _draft_cluster_report(turn: Turn, snapshot: DossierSnapshot) -> File:

@@ -17,6 +17,8 @@ STATED = {
     PaperKind.SCORES: (PaperDetail.PLACE,),
     PaperKind.MINUTES: (
         PaperDetail.PLACE,
+        PaperDetail.PREPARATORY_NO,
+        PaperDetail.PREPARATORY_CONCLUSION,
         PaperDetail.MINUTES_NO,
         PaperDetail.VENUE,
         PaperDetail.CONCLUSION,

@@ -41,15 +41,15 @@ def offer_next_dossier_task(progress: DossierProgress, today: date, t: Translato
     repairs = {
         kind: offer_unfinished_work_for_paper(progress, kind, today, t) for kind in WORK_ORDER
     }
-    # Count minutes are stored when they are numbered, so the details come before their number.
-    numbering = repairs.pop(PaperKind.COUNT)
+    if not progress.open_session:
+        del repairs[PaperKind.COUNT]  # the download numbers them
     minutes = progress.dossier.paper(PaperKind.MINUTES)
     if minutes.drafted and not progress.needs_new_vote:
         repairs = {
             PaperKind.MINUTES: repairs[PaperKind.MINUTES],
             **repairs,
         }  # the hall settles the rest
-    return next(filter(None, (*repairs.values(), offer_details(progress, t), numbering)), None)
+    return next(filter(None, (*repairs.values(), offer_details(progress, t))), None)
 
 
 def _offer_open_revote(progress: DossierProgress, t: Translator) -> Button | None:

@@ -12,6 +12,7 @@ from handlers.dossier.report_draft_view import render_report
 from handlers.scoring.score_table.ranking import find_agreed_table
 from handlers.screen import File, Screen
 from handlers.turn import Turn
+from handlers.voting.papers.meeting_minutes_download import send_minutes
 from handlers.year.report_names import CODE
 from models.dossier.queries.cluster_report import ClusterReport, cluster_report
 from models.dossier.queries.dossier import dossiers_sent, read_details
@@ -20,6 +21,7 @@ from models.people import access
 from models.people.access import Right
 from models.people.queries.features import load_features
 from models.people.rules.features import Feature
+from models.scoring.queries.period import find_period
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.tables import PeriodCode
 from models.shared.issued_papers import list_editions
@@ -78,12 +80,15 @@ def _prepare_report(turn: Turn, half: Half, *, is_downloaded: bool) -> Screen:
         details,
         turn.t,
         has_gaps=bool(count_dotted_blanks(file)),
-        has_points=table is not None,
+        has_points=table is not None or not find_period(session, *half),
         units_report=Feature.REPORTS in load_features(session, half.cluster_id),
         is_downloaded=is_downloaded,
     )
     if not is_downloaded:
         return screen
+    if half.code is PeriodCode.MID_YEAR and details.meeting_id and not details.coming_id:
+        # No dossier follows, and the minutes from the closing lacked their number and conclusion.
+        screen = screen.with_files(*send_minutes(turn, details.meeting_id).files)
     if annexes := list_annexes(report):
         name = build_file_name("phu-luc", report.cluster_name, str(half.year), "zip")
         screen = screen.with_files(File(name, parts=annexes))

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from handlers.formatting import home_button, name_report
+from handlers.formatting import home_button, name_cluster_report
 from handlers.i18n import Translator
 from handlers.layout import Layout, Status
 from handlers.route import pack
@@ -25,15 +25,21 @@ def render_report(
     """Draw the report's state. The main button leads to its details, its file, and then on."""
     cluster_id, year, code = report.half
     args, count = (cluster_id, year, code.value), len(details.unasked)
+    if details.coming_id and not details.is_report_due:
+        count = 0  # the other details are asked for after the meeting
     download = button(t("📝 Download the report"), "report.draft", *args)
     edit = button(t("✏️ Place, numbers, conclusion"), "dossier.details", *args, 1)
     main, links = download, [edit]
     if count:
         label = t.n("✏️ Fill in %(count)s detail", "✏️ Fill in %(count)s details", count)
         main, links = button(label, "dossier.details", *args), [download]
+    elif details.coming_id and details.coming_id == details.meeting_id:
+        main = button(t("Back to the conference"), "chair.show", details.coming_id)
+        links = [download, edit]
     elif is_downloaded:
         dossier = button(t("🗂 Dossier"), "dossier.show", cluster_id, year)
-        main, links = dossier if code is PeriodCode.YEAR_END else home_button(t), [download, edit]
+        is_next = code is PeriodCode.YEAR_END and not details.coming_id
+        main, links = dossier if is_next else home_button(t), [download, edit]
     if details.meeting_id:
         links.append(button(t("The meeting's minutes"), "rollcall.minutes", details.meeting_id))
     if units_report:
@@ -41,11 +47,11 @@ def render_report(
     status = Status(t("Has gaps"), "waiting") if has_gaps else Status(t("Ready"), "good")
     late = sum(unit.handed_in_at is None for unit in report.units) if units_report else 0
     layout = Layout(
-        name_report(code, year, t),
+        name_cluster_report(code, year, t),
         section=report.cluster_name,
         status=status if has_points else Status(t("Points not agreed yet"), "waiting"),
         body=join_lines(
-            t("It is written from the year's data. Shortcomings, causes and tasks are yours."),
+            t("The year's data are filled in. Achievements, shortcomings and tasks are yours."),
             late
             and t.n("%(count)s unit has not reported", "%(count)s units have not reported", late),
         ),

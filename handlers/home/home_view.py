@@ -13,7 +13,7 @@ from handlers.home.overview import describe_next_calendar_step, write_overview
 from handlers.home.reader_facts import Situation
 from handlers.home.recent_decisions import offer_repairs
 from handlers.home.tasks.correction_tasks import list_correction_tasks, warn_of_overtaken_honours
-from handlers.home.tasks.dossier_tasks import list_review_wrap_up_tasks
+from handlers.home.tasks.dossier_tasks import list_report_tasks, list_review_wrap_up_tasks
 from handlers.home.tasks.handover_tasks import list_handover_tasks
 from handlers.home.tasks.head_tasks import (
     find_upcoming_review,
@@ -165,6 +165,7 @@ def _list_tasks(situation: Situation, news: Task | None) -> Iterator[Task]:
     yield from list_consent_requests(situation)
     if situation.is_head or (situation.seat.finishes and situation.leads(situation.calendar.year)):
         yield from list_head_tasks(situation)
+    yield from list_report_tasks(situation)
     yield from list_unit_tasks(situation)
     yield from corrections.awaited
     yield from list_review_wrap_up_tasks(situation)

@@ -125,7 +125,7 @@ def render_meetings_menu(ways: MenuFacts, t: Translator) -> Screen:
     buttons = _list_meeting_buttons(ways, t)
     if has_right(ways.seat, Right.RUN):
         buttons.append(button(t("Quick vote"), "quick.new", ways.cluster_id))
-        buttons.append(button(t("📅 Day of the conference"), "schedule.show", ways.cluster_id))
+        buttons.append(button(t("Calendar"), "calendar.show", ways.cluster_id))
     return _render_menu(t("Conferences, votes"), ways, "meetings", buttons, t)
 
 

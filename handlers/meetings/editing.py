@@ -18,7 +18,6 @@ from handlers.meetings.meeting import (
     list_invitees,
     list_overrun_warnings,
     load_editable_meeting,
-    load_pre_meeting_deadlines,
     preview_invitation,
     show_meeting,
 )
@@ -52,6 +51,7 @@ from models.people.queries.members import member_units
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.tables import EvidenceKind
 from models.shared.refusals import UnknownButton
+from models.year.queries.calendar import year_calendar
 from models.year.rules.steps import at_hour, review_year
 
 
@@ -67,10 +67,11 @@ def ask_meeting_kind_and_start(
     day = planned_day(turn.session, cluster_id, kind, year)
     offers = suggest_start_times(day, turn.now)
     planned = offers[0] if offers and day and offers[0] <= at_hour(day) else None
-    schedule = load_pre_meeting_deadlines(turn, cluster_id, kind, year)
-    if schedule.adopted_at and schedule.conference_at and schedule.conference_at > turn.now:
-        planned, offers = schedule.conference_at, [schedule.conference_at]
     last = suggest_repetition(turn.session, cluster_id, kind, year, turn.now)
+    calendar = year_calendar(turn.session, cluster_id, year, turn.now)
+    if dated := calendar.find_dated_start(kind, turn.now):
+        planned, offers = dated, [dated]
+        last = replace(last, starts_at=dated) if last else None
     return meeting_view.ask_start_time(cluster_id, kind, offers, planned, turn.t, last)
 
 

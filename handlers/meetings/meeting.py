@@ -37,6 +37,7 @@ from models.people.queries.members import list_reachable_people, member_units
 from models.shared.refusals import UnknownButton
 from models.voting.queries.agenda import is_linked
 from models.voting.queries.conferences.substitutes import add_proxy
+from models.year.queries.calendar import find_working_year, year_calendar
 from models.year.queries.review_deadlines import REVIEW_OF, load_current_schedule
 from models.year.rules.review_deadlines import Schedule, propose_deadlines
 from models.year.rules.steps import review_year
@@ -52,9 +53,17 @@ def list_meetings(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     like = (
         find_next_repeatable_meeting(turn.session, cluster_id, years, turn.now) if is_head else None
     )
+    dated = _find_next_dated_meeting(turn, cluster_id) if is_head else None
     return view.render_list(
-        cluster_id, name, meetings, page, turn.now, turn.t, runs=is_head, like=like
+        cluster_id, name, meetings, page, turn.now, turn.t, runs=is_head, like=like, dated=dated
     )
+
+
+def _find_next_dated_meeting(turn: Turn, cluster_id: int) -> tuple[datetime, MeetingKind] | None:
+    year = find_working_year(turn.session, cluster_id, turn.today)
+    calendar = year_calendar(turn.session, cluster_id, year, turn.now)
+    starts = ((calendar.find_dated_start(kind, turn.now), kind) for kind in MeetingKind)
+    return min(((at, kind) for at, kind in starts if at), default=None)
 
 
 # -- one meeting ------------------------------------------------------------------------------

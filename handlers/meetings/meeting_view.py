@@ -80,8 +80,9 @@ def render_list(
     *,
     runs: bool,
     like: Repeated | None = None,
+    dated: tuple[datetime, MeetingKind] | None = None,
 ) -> Screen:
-    """Render the meetings, upcoming ones first. `like` offers the head to repeat the last one."""
+    """Render the meetings, upcoming ones first; offer the next `dated` one or a repetition."""
     current = select_page(meetings, page, MEETINGS_PER_PAGE, "meeting.list", cluster_id)
     empty = (
         t("No meeting has been prepared yet.")
@@ -104,9 +105,20 @@ def render_list(
         ),
         section=t("Meetings"),
     )
-    new = button(t("Prepare a meeting"), "meeting.new", cluster_id, style="" if like else "primary")
+    coming = _make_repeat_button(like, t) if like else None
+    if dated and not (like and like.starts_at <= dated[0]):
+        starts_at, kind = dated
+        label = t(
+            "Invite: %(meeting)s, %(day)s",
+            meeting=format_meeting_kind(kind, t),
+            day=t.date(starts_at),
+        )
+        coming = button(label, "meeting.make", cluster_id, kind.value, starts_at, style="primary")
+    new = button(
+        t("Prepare a meeting"), "meeting.new", cluster_id, style="" if coming else "primary"
+    )
     rows = make_rows(
-        like is not None and _make_repeat_button(like, t),
+        coming is not None and coming,
         runs and new,
         *current.turning,
         home_button(t),
@@ -168,7 +180,7 @@ def ask_start_time(
     args = (cluster_id, kind.value)
     layout = Layout(
         format_meeting_kind(kind, t),
-        question=t("When does the meeting begin?"),
+        question="" if [*offers] == [planned] else t("When does the meeting begin?"),
         footnote=t(
             "Press a time, or type it: 15/12 14:00 or 15/12/2026 8:00. Without an hour it is 08:00."
         ),

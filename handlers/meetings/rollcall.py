@@ -314,7 +314,7 @@ def _show_latest_notes(turn: Turn, meeting_id: int) -> Screen:
     return view.render_notes(state, len(state.said), turn.t)  # a page past the end is the last
 
 
-@on.text("rollcall.said", kind=OwnDraft())
+@on.text("rollcall.said", kind=OwnDraft(is_stored=True))
 def add_note(turn: Turn, meeting_id: int) -> Screen:
     """Add the typed note to the minutes."""
     act.add_discussion_note(turn.session, turn.me, meeting_id, turn.text, turn.now)

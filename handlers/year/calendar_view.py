@@ -258,7 +258,7 @@ def _list_action_rows(calendar: YearCalendar, reader: CalendarReader, t: Transla
     route = "year.start" if reader.carries_over else "calendar.making"
     links = collect(
         button(t("Open another step"), "calendar.others", *key, role="link"),
-        bool(calendar.scheduled)
+        (reader.may_run or bool(calendar.scheduled))
         and button(
             t("Conference and deadlines"), "schedule.show", calendar.cluster_id, role="link"
         ),

@@ -1,6 +1,7 @@
 """The head gives the day of a conference, and adopts the deadlines proposed for it."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
@@ -16,7 +17,7 @@ from models.people.access import Right
 from models.scoring.tables import PeriodCode
 from models.shared.dates import end_of_day, local_date
 from models.shared.refusals import UnknownButton
-from models.year.queries.calendar import find_working_year
+from models.year.queries.calendar import find_working_year, year_calendar
 from models.year.queries.review_deadlines import REVIEW_OF, load_current_schedule
 from models.year.refusals import ConferenceTooSoon
 
@@ -37,10 +38,13 @@ def show_conference_deadlines(turn: Turn, cluster_id: int) -> Screen:
     access.seat_in(turn.me, cluster_id)
     year = find_working_year(turn.session, cluster_id, turn.today)
     is_head = access.may(turn.me, cluster_id, Right.RUN, year)
-    for code in REVIEW_OF:
+    calendar = year_calendar(turn.session, cluster_id, year, turn.now)
+    for code, review in REVIEW_OF.items():
         schedule = load_current_schedule(turn.session, cluster_id, year, code)
+        if dated := calendar.find_dated_start(review.kind, turn.now):
+            schedule = replace(schedule, conference_at=dated)
         at = schedule.conference_at
-        # A day of the calendar without an hour is no conference that anybody has set.
+        # A default day has no hour.
         is_set = at and (schedule.deadlines or (is_head and at != end_of_day(local_date(at))))
         if at and at > turn.now and is_set:
             return view.render_conference_deadlines(

@@ -85,6 +85,8 @@ def render_proposed_deadlines(
         ),
         footnote=join_lines(
             code is PeriodCode.YEAR_END and t("The dossier is sent after the conference."),
+            code is PeriodCode.MID_YEAR
+            and t("At mid-year, appraisal and objections are optional."),
             proposal.issues_calendar
             and t("The year's calendar comes into force; past steps bind nobody."),
             t("The units will be told. For another day or hour, type it."),

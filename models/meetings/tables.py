@@ -65,6 +65,10 @@ class Meeting(Table, table=True):
     skipped_steps: list[str] = Field(
         default_factory=list, sa_column=Column(JSON, nullable=False, server_default="[]")
     )
+    held_steps: dict[str, str] = Field(
+        default_factory=dict, sa_column=Column(JSON, nullable=False, server_default="{}")
+    )
+    """When each step without a vote, such as the report, ended; in ISO format."""
 
 
 class HallCode(Table, table=True):

@@ -404,6 +404,10 @@ class PointsMissing(Refusal):
     )
 
 
+class AppraisalNeeded(Refusal):
+    words = "This period cannot end with the self-scores alone. Please go on to the appraisal."
+
+
 class CrossOpen(Refusal):
     words = "Cross-scoring is still open. Please close it first."
 

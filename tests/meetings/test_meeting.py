@@ -67,6 +67,7 @@ def test_each_field_of_a_meeting_is_copied_to_its_repetition_or_left_out_on_purp
     fresh = (
         "id made_by made_at called_at version time_version cancelled_at cancelled_why closed_at"
         " roll_opened_at roll_until discussion conclusion minutes_no step_order skipped_steps"
+        " held_steps"
     )
 
     assert set(Meeting.model_fields) == {*COPIED_FIELDS, *derived.split(), *fresh.split()}

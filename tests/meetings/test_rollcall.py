@@ -189,8 +189,8 @@ async def test_the_head_ticks_names_corrects_and_ends(stage):
     assert len(meeting.stays()) == 1
 
     await head.tap("✍️ Ghi ý kiến")
-    await head.enter("Cục Thống kê: đề nghị giảm số nội dung chấm điểm")
-    await head.enter("nhầm")
+    await head.send("Cục Thống kê: đề nghị giảm số nội dung chấm điểm")
+    await head.send("nhầm")
     await head.tap("🗑 Bỏ ý kiến cuối")
     await head.tap("◀️ Về danh sách")
     await head.tap("📄 Dự thảo biên bản")

@@ -84,12 +84,12 @@ def read_dossier(cluster, year):
 
 
 def read_archive(content):
-    """Return a dossier's papers by their numbers. Several count minutes are read as one."""
+    """Return a dossier's papers by their numbers. Several minutes of a kind are read as one."""
     archive, papers = ZipFile(BytesIO(content)), {}
     for name in archive.namelist():
         number, paper = int(name[:2]), Paper(name, archive.read(name))
         if number in papers:
-            assert number == COUNT_MINUTES, archive.namelist()
+            assert number in (MINUTES, COUNT_MINUTES), archive.namelist()
             paper.text = f"{papers[number].text}\n{paper.text}"
             paper.is_dotted |= papers[number].is_dotted
         papers[number] = paper

@@ -52,6 +52,8 @@ async def open_cluster(plan, url, folder, *, joins=True):
             user = await cluster.join(unit)
             await user.follow()
             await user.run_errands()
+        if plan.preparatory:
+            await cluster.date_preparatory_meeting()
         if plan.has_all_features:
             stage.do(switch_everything_on)
         yield cluster
@@ -121,6 +123,14 @@ class Cluster:
         await user.press(user.browser.main_button, {"code": self._codes[unit]})
         self.users.append(user)
         return user
+
+    async def date_preparatory_meeting(self):
+        """Let the head type its day into the calendar. Everything else must follow from that."""
+        head = self.users[0]
+        await head.go_home()
+        await head.tap("Hội nghị, bình xét", "Lịch năm", "Họp trù bị", "Đổi ngày")
+        await head.send(self.plan.preparatory)
+        await head.press(head.browser.main_button)
 
     async def live_until(self, day):
         """Let everybody do what they are led to, until the morning of that day."""

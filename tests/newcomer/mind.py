@@ -27,6 +27,7 @@ TABLE = (
 )
 CLAIMS_FIFTEEN = r"[^✓]*Tổ chức phong trào thi đua 15\b"
 """The row of that table's last item, while it has no answer."""
+ACHIEVEMENTS = "Các đơn vị đã xây dựng 12 mô hình thi đua mới."
 SLIPS = {
     "Cục Thuế": "Cục Thuể",
     "Cục Thống kê": "Cục Thồng kê",
@@ -121,6 +122,7 @@ class Mind:
             ("– Đồng ý: bao nhiêu", lambda _: f"{len(plan.units)} 0 0"),
             ("^Địa danh", lambda _: "Thanh Hóa"),
             ("^Số (tờ trình|biên bản|báo cáo)", lambda _: "05"),
+            ("^Kết quả nổi bật", lambda _: ACHIEVEMENTS),
             ("^Tồn tại, hạn chế", lambda _: "Một số đơn vị gửi báo cáo còn chậm."),
             ("^Nguyên nhân", lambda _: "Cán bộ làm công tác thi đua đều kiêm nhiệm."),
             ("^Phương hướng, nhiệm vụ", lambda _: "Phát động thi đua ngay từ đầu năm."),

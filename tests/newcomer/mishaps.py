@@ -7,7 +7,7 @@ from enum import Enum, auto
 class Moment(Enum):
     """A screen at the end of a year, known by words that stand on it."""
 
-    REVIEW = "Xem xét, thống nhất, bản 1 .*Bảng tổng hợp điểm"
+    REVIEW = "Xem xét, thống nhất .*Bảng tổng hợp điểm"
     TABLE = r"\d\. Bảng điểm .*Biểu quyết thông qua"
     HONOURS = r"\d\. Bình xét khen thưởng (?!Đề nghị sửa).*Mở bình xét"
     ELECTION = "giới thiệu đơn vị nào làm Cụm trưởng"

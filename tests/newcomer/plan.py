@@ -34,6 +34,8 @@ class Plan:
     has_all_features: bool = False
     name: str = "Cụm thi đua số 10"
     conference: str = "07/01/2027"
+    preparatory: str = ""
+    """The day of the first year's preparatory meeting, if there is one."""
     successors: tuple[str, ...] = ()
     """Next year's head and deputy; else the two units after the present head."""
     honours: tuple[tuple[str, str], ...] = ()
@@ -63,6 +65,8 @@ def draw_plan(seed):
         has_all_features=rng.random() < 1 / 3,
         conference=rng.choice(("29/12/2026", "07/01/2027")),
     )
+    if seed % 4 == 2:
+        plan = replace(plan, preparatory="15/01/2027", conference="21/01/2027")
     nights_off = range(rng.randrange(OFF_EVERY), 1000, OFF_EVERY)
     mishaps = draw_mishaps(plan, Random(MISHAP_SEEDS + seed))  # noqa: S311 - repeatable
     return replace(plan, mishaps=mishaps, nights_off=nights_off)

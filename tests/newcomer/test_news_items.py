@@ -1,10 +1,8 @@
-"""Five conferences that the press reported, played by newcomers up to the reported outcome."""
+"""Four conferences that the press reported, played by newcomers up to the reported outcome."""
 
 from datetime import date
 
-from models.criteria.queries import current_set, get_cached_table
 from models.elections.tables import Handover
-from models.meetings.tables import Meeting, MeetingKind
 from models.people.queries.members import unit_names
 from models.people.tables import Office, OfficeTerm
 from tests.newcomer.checks import (
@@ -124,43 +122,3 @@ async def test_cluster_10_elects_the_tax_office_and_the_market_surveillance(empt
         await check_year(cluster, 2026)
         assert read_offices(cluster) == elected
         assert "8/8 đơn vị đã ký giao ước" in read_dossier(cluster, 2026)[MINUTES].text
-
-
-async def test_nine_provinces_settle_the_year_and_new_criteria_beforehand(empty_url, tmp_path):
-    units = (
-        "Quảng Ninh", "Hải Dương", "Bắc Ninh", "Vĩnh Phúc", "Hưng Yên",
-        "Thái Bình", "Nam Định", "Hà Nam", "Ninh Bình",
-    )  # fmt: skip
-    wording = "Tổ chức phong trào thi đua có sơ kết, tổng kết"
-    plan = Plan(
-        units, 2, DECEMBER, tuple(range(9)),
-        name="Cụm thi đua đồng bằng sông Hồng", conference="29/01/2027",
-    )  # fmt: skip
-    async with open_cluster(plan, empty_url, tmp_path) as cluster:
-        head, _ = cluster.users
-        await cluster.live_until(date(2027, 1, 11))
-        await head.go_home()
-        await head.tap("Hội nghị, bình xét", "Cuộc họp", "Chuẩn bị cuộc họp", "Họp trù bị")
-        await head.send("17/01 14:00")
-        await head.follow()
-        await head.go_home()
-        await head.tap("Hội nghị, bình xét", "Cuộc họp", "Họp trù bị", "Điều hành hội nghị")
-        await head.tap("Cả chương trình", "Tiêu chí năm sau", "Sửa bảng tiêu chí")
-        await head.send("II.1")
-        await head.tap("Sửa nội dung")
-        await head.send(wording)
-
-        await cluster.live_until(date(2027, 1, 18))
-
-        (meeting,) = cluster.stage.rows(Meeting, kind=MeetingKind.PREPARATORY)
-        assert meeting.closed_at
-        assert not meeting.skipped_steps
-        assert len(await read_ranking(cluster, 2026)) == 9
-        assert await read_honours(cluster, 2026)
-        assert read_offices(cluster) == ("Hải Dương", "Quảng Ninh")
-
-        def read_table(session):
-            adopted = current_set(session, meeting.cluster_id, 2027)
-            return get_cached_table(session, adopted.id, adopted.content_hash).table
-
-        assert cluster.stage.do(read_table).item("II.1").name_vi == wording

@@ -599,12 +599,12 @@ async def test_only_those_who_owe_a_step_are_asked_for_it(either_stage):
         "plan",
         "signing",
         "registration",
-        "guidance",
         "dossier",
         "handover",
     }
     assert "mid_report" not in steps_by_unit[next(iter(heads))], "a sheet has a duty of its own"
 
+    year.moves(YearStep.GUIDANCE, end_of_day(date(year.year, 10, 22)))
     year.does(lambda s, head: _tick(s, head, year, YearStep.GUIDANCE))
     year.does(lambda s, head: _tick(s, head, year, YearStep.PLAN))
     stage.do(lambda s: _tick(s, year.member(s), year, YearStep.REGISTRATION))
@@ -634,7 +634,7 @@ async def test_steps_before_the_calendar_was_in_force_are_not_asked_for_and_othe
     stage.clock.advance(datetime(2027, 4, 30, 3, 0, tzinfo=UTC) - stage.clock())
 
     # The head of the year before carries the office on.
-    heads = frozenset({"plan", "signing", "guidance", "dossier", "handover"})
+    heads = frozenset({"plan", "signing", "dossier", "handover"})
     both = {frozenset({"registration"}), heads | {"registration"}}
     assert set(map(frozenset, after.owed().values())) == both
 

@@ -1,10 +1,12 @@
 """The dossier follows the meeting whose minutes it holds."""
 
-from datetime import date
+from datetime import date, time
 
+from models.meetings.actions.review_deadlines import adopt_schedule, propose_schedule
 from models.people.tables import EmulationYear
+from models.scoring.tables import PeriodCode
 from models.shared.dates import end_of_day, local_date
-from models.year.rules.steps import YearStep
+from models.year.rules.steps import YearStep, at_hour
 from tests.home.home_helpers import begins
 from tests.year.calendar_helpers import IN_FORCE, Year, opens
 from tests.year.following import press_main
@@ -75,3 +77,41 @@ async def test_putting_the_calendar_in_force_offers_last_years_dates_in_order(st
     assert await press_main(head) == "year.begin"
     review, dossier, _ = read_days(year)
     assert review == date(2027, 12, 22) < dossier < date(2028, 1, 10)
+
+
+JANUARY_MEETING = at_hour(date(2027, 1, 17), time(14))
+
+
+def date_january_meetings(stage):
+    year = Year(stage, 2026)
+    year.moves(YearStep.YEAR_REVIEW, end_of_day(date(2027, 1, 21)))
+    year.moves(YearStep.PREPARATORY, JANUARY_MEETING)
+    year.in_force()
+    return year
+
+
+def test_a_typed_preparatory_meeting_is_reminded_and_deadlines_end_before_it(flat):
+    year = date_january_meetings(flat)
+    assert "preparatory" in begins(year)
+
+    def adopt(session, head):
+        args = (session, head, year.cluster_id, PeriodCode.YEAR_END, at_hour(date(2027, 1, 22)))
+        proposal = propose_schedule(*args, flat.clock())
+        adopt_schedule(*args, proposal.fingerprint, flat.clock())
+        assert local_date(max(proposal.deadlines.values())) == date(2027, 1, 14)
+
+    year.does(adopt)
+
+    assert year.state(YearStep.PREPARATORY).at == JANUARY_MEETING
+    assert "preparatory" in begins(year)
+
+
+async def test_typed_dates_are_not_asked_for_again(either_stage):
+    year, head = date_january_meetings(either_stage), await either_stage.head()
+
+    await head.send("/start")
+    assert "Chọn ngày hội nghị" not in head.card + "".join(head.buttons)
+    await head.tap_data(f"schedule.show:{year.cluster_id}")
+    assert "21/01/2027" in head.card
+    await head.tap_data(f"meeting.list:{year.cluster_id}")
+    assert head.data("Mời dự").endswith("preparatory:20270117T0700Z")

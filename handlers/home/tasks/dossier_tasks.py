@@ -1,13 +1,13 @@
-"""The papers that the head issues after a review: the mid-year report, and the year's dossier."""
+"""The head's papers of a review: the report before its meeting, and the dossier after it."""
 
 from collections.abc import Iterator
 
 from handlers.dossier.dossier_view import name_dossier
-from handlers.formatting import name_report
-from handlers.home.reader_facts import Situation
+from handlers.formatting import name_cluster_report
+from handlers.home.reader_facts import SOON, Situation
 from handlers.home.tasks.task import Task, make_task_from_button
 from handlers.screen import button
-from models.dossier.queries.dossier import has_own_minutes
+from models.dossier.queries.dossier import has_own_minutes, read_details
 from models.dossier.queries.paper_details import load_details
 from models.dossier.rules.paper_details import PaperDetail
 from models.meetings.tables import MeetingKind
@@ -19,6 +19,24 @@ from models.year.queries.review_deadlines import REVIEW_OF, build_schedules
 from models.year.rules.steps import review_year
 
 _MID_YEAR_MONTHS = range(5, 10)
+_REPORT_OF = {review.kind: code for code, review in REVIEW_OF.items()}
+
+
+def list_report_tasks(here: Situation) -> Iterator[Task]:
+    """Lead the head to the report that a meeting will soon hear, once the sheets are in."""
+    for row in here.survey.records.meetings if here.chairs else ():
+        code = _REPORT_OF.get(row.kind)
+        is_near = not row.closed_at and here.now < row.starts_at <= here.now + SOON
+        if not (code and is_near and row.cluster_id == here.cluster_id):
+            continue
+        periods, half = here.get_records(row.year).periods, Half(row.cluster_id, row.year, code)
+        if any(period.period is code and period.stage is Stage.SCORING for period in periods):
+            continue
+        if here.leads(row.year) and load_details(here.turn.session, half, None).lacks_report_texts:
+            yield make_task_from_button(
+                button(name_cluster_report(code, row.year, here.t), "report.review", *half),
+                body=here.t("To be presented at %(when)s.", when=here.t.moment(row.starts_at)),
+            )
 
 
 def list_review_wrap_up_tasks(here: Situation) -> Iterator[Task]:
@@ -62,15 +80,14 @@ def _list_conference_to_hold(situation: Situation, year: int) -> Iterator[Task]:
 
 
 def _list_mid_year_report(situation: Situation) -> Iterator[Task]:
-    """Offer the report until the head has been asked for its number; then the menu has it."""
+    """Offer the report and the minutes until the head has been asked for their numbers."""
     today, code = situation.turn.today, PeriodCode.MID_YEAR
     if today.month not in _MID_YEAR_MONTHS or not _is_reviewed(situation, today.year, code):
         return
-    details = load_details(
-        situation.turn.session, Half(situation.cluster_id, today.year, code), None
-    )
-    if PaperDetail.MID_REPORT_NO in details.unasked:
-        label = name_report(code, today.year, situation.t)
+    half = Half(situation.cluster_id, today.year, code)
+    unasked = read_details(situation.turn.session, half, situation.now).unasked
+    if PaperDetail.MID_REPORT_NO in unasked or PaperDetail.MINUTES_NO in unasked:
+        label = name_cluster_report(code, today.year, situation.t)
         yield make_task_from_button(
             button(label, "report.review", situation.cluster_id, today.year, code.value)
         )

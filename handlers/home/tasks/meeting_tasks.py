@@ -35,6 +35,7 @@ from models.voting.queries.tellers import paper_counts
 from models.voting.queries.witnessing import find_session_to_witness, list_hand_lists
 from models.voting.rules.paper_count_and_lots import is_counted_by_hand
 from models.voting.tables import MotionState, ReviewSession
+from models.year.queries.calendar import MEETING_OF
 from models.year.queries.review_deadlines import REVIEW_OF
 
 _WITH_PAPERS = {review.kind for review in REVIEW_OF.values()}
@@ -243,16 +244,14 @@ def _list_meetings(situation: Situation, row: Row[Any] | None) -> Iterator[Task]
             )
     if row is not None or not situation.chairs or not situation.calendar.planned_at:
         return
-    for review in REVIEW_OF.values():
-        step = situation.calendar.state(review.conference)
-        if not step.done and local_date(step.at) == today:
+    for step, kind in MEETING_OF.items():
+        state = situation.calendar.state(step)
+        if (
+            not (state.done or situation.calendar.is_optional(state))
+            and local_date(state.at) == today
+        ):
             yield make_task_from_button(
-                button(
-                    t("Run today's conference"),
-                    "chair.new",
-                    situation.cluster_id,
-                    review.kind.value,
-                )
+                button(t("Run today's conference"), "chair.new", situation.cluster_id, kind.value)
             )
 
 

@@ -1,6 +1,7 @@
 """The head's checklists before the first self-scoring of a year."""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from datetime import timedelta
 
 from markupsafe import Markup
@@ -163,18 +164,23 @@ def make_setup_task(here: Situation, code: PeriodCode, schedule: Schedule) -> Ta
     turn, calendar = here.turn, here.calendar
     t, cluster_id, year = turn.t, calendar.cluster_id, calendar.year
     opening = button(t("🗓 Open a self-scoring period"), "period.due", cluster_id, year, code.value)
-    if due_at := schedule.get_planned(Milestone.SCORING, turn.now):
+    sheets, conference = calendar.state(STEP_OF[code]), calendar.state(REVIEW_OF[code].conference)
+    dating = button(t("📅 Set the day of the conference"), "schedule.show", cluster_id)
+    if (conference.is_chosen or conference.link) and conference.starts_at > turn.now:
+        if calendar.planned_at:
+            schedule = replace(schedule, conference_at=conference.starts_at)
+        else:  # adopting the deadlines puts the calendar in force
+            args = (cluster_id, code.value, conference.starts_at)
+            dating = button(t("Look at the deadlines"), "schedule.propose", *args)
+    typed_due = sheets.at if sheets.is_chosen and sheets.at > turn.now else None
+    if due_at := schedule.get_planned(Milestone.SCORING, turn.now) or typed_due:
         grace = schedule.fit_grace_days(due_at, DEFAULT_GRACE_DAYS)
         opening = button(
             opening.label, "period.preview", cluster_id, year, code.value, due_at, grace
         )
     table = _check_table(here)
     steps = (
-        (
-            schedule.conference_at is not None,
-            t("Day of the conference"),
-            button(t("📅 Set the day of the conference"), "schedule.show", cluster_id),
-        ),
+        (schedule.conference_at is not None, t("Day of the conference"), dating),
         table,
         _check_invitations(here),
         (False, t("Self-scoring"), opening),

@@ -9,12 +9,13 @@ from handlers.field_kinds import ForOthers
 from handlers.scoring.period_changes import time_limits_view as view
 from handlers.scoring.period_changes.common import read_period_state, show_board, warn_of_date
 from handlers.scoring.score_table.ranking import show_table
-from handlers.scoring.score_table.stage_changes import confirm_next_step
+from handlers.scoring.score_table.stage_changes import confirm_closing, confirm_next_step
 from handlers.scoring.sheets.on_behalf.proxy_offer import offer_proxy_sheet_entry
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.scoring import access
 from models.scoring.actions.time_limits import end_timer, set_timer
+from models.scoring.queries.score_table.self_scores import can_skip_appraisal
 from models.scoring.queries.time_limits import STAGES_OF, Timer, get_chosen_deadline, list_limits
 from models.scoring.rules.stages import Stage
 from models.shared.dates import parse_moment
@@ -81,8 +82,11 @@ def set_new_time_limit(turn: Turn, period_id: int, name: str, until: datetime) -
 @on.act("timer.end")
 def end_time_limit_now(turn: Turn, period_id: int, name: str) -> Screen:
     """End the time at once, and show the step that it held up."""
-    stage = access.period_to_finish(turn.session, turn.me, period_id).stage
+    period = access.period_to_finish(turn.session, turn.me, period_id)
+    stage = period.stage
     end_timer(turn.session, turn.me, period_id, _read_timer(name), turn.now)
+    if stage is Stage.SCORING and can_skip_appraisal(turn.session, period, turn.now):
+        return confirm_closing(turn, period_id)
     if stage is Stage.SCORING:
         notice = turn.t("✅ Self-scoring is closed; appraisal begins.")
         return show_table(turn, period_id).with_notice(notice)

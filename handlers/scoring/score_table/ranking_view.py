@@ -77,7 +77,6 @@ def render_table(
             any(row.honour for row in listed.rows) and t("→ marks the honour that is proposed"),
         ),
     )
-    version = t(", version %(number)s", number=state.version) if state.version else ""
     own = next((row for row in state.rows if row.unit_id == own_unit_id), None)
     sensitive = state.sensitive and t(
         "Another fair way of adding up the cross-scores would propose other units. Please look at "
@@ -88,7 +87,7 @@ def render_table(
         context=join_with_dots(
             period_of(state.period, t), is_provisional and t("provisional ranks")
         ),
-        status=Status(state.stage.said(t) + version, "good" if state.stage.is_fixed else "waiting"),
+        status=Status(state.stage.said(t), "good" if state.stage.is_fixed else "waiting"),
         due=describe_objection_time(state, t),
         figure=_make_own_figure(state, own, t) if own and not is_head else None,
         body=_qualify_table(state, t),

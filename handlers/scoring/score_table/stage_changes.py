@@ -23,10 +23,15 @@ from models.people import access as people_access
 from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions import stage_changes
+from models.scoring.actions.score_table.self_scores import publish_self_scores
 from models.scoring.queries.period import PeriodState, period_state
 from models.scoring.queries.progress_board import load_board
 from models.scoring.queries.score_table.ranking import objections_in, score_table
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
+from models.scoring.queries.score_table.self_scores import (
+    can_skip_appraisal,
+    was_appraised_last_year,
+)
 from models.scoring.queries.time_limits import Timer, list_limits
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
@@ -75,7 +80,13 @@ def confirm_closing(turn: Turn, period_id: int) -> Screen:
         screen = time_limits_view.ask_new_time_limit(progress.period, Timer.SHEETS, limits, turn.t)
     else:
         missing = tuple(row.short_name for row in progress.owing)
-        screen = view.confirm_closing(load_period_state(turn, period), missing, turn.t)
+        screen = view.confirm_closing(
+            load_period_state(turn, period),
+            missing,
+            turn.t,
+            can_skip=can_skip_appraisal(turn.session, period, turn.now),
+            usually_appraises=was_appraised_last_year(turn.session, period),
+        )
     return offer_proxy_sheet_entry(turn, period, screen)
 
 
@@ -85,6 +96,13 @@ def close_scoring(turn: Turn, period_id: int) -> Screen:
     stage_changes.close_scoring(turn.session, turn.me, period_id, turn.now)
     notice = turn.t("✅ Self-scoring is closed; appraisal begins.")
     return show_table(turn, period_id).with_notice(notice)
+
+
+@on.act("agreeing.summed")
+def close_without_appraisal(turn: Turn, period_id: int) -> Screen:
+    """Close a mid-year period and publish the units' own points."""
+    publish_self_scores(turn.session, turn.me, period_id, turn.now)
+    return show_table(turn, period_id).with_notice(turn.t("📣 The result has been published."))
 
 
 @on.show("agreeing.next")

@@ -1,6 +1,7 @@
 """The confirmations and letters of the steps from self-scores to a published result."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import datetime
 
 from markupsafe import Markup
@@ -65,8 +66,15 @@ def offer_back_to_score_table(period_id: int, t: Translator) -> tuple[Button, ..
     return make_back_row(t("◀️ Back to the table"), "ranking.show", period_id, 0)
 
 
-def confirm_closing(period: PeriodState, missing: tuple[str, ...], t: Translator) -> Screen:
-    """Ask before self-scoring is closed, naming the units without a sheet."""
+def confirm_closing(
+    period: PeriodState,
+    missing: tuple[str, ...],
+    t: Translator,
+    *,
+    can_skip: bool = False,
+    usually_appraises: bool = False,
+) -> Screen:
+    """Ask before self-scoring is closed; with `can_skip`, also whether an appraisal follows."""
     unranked = missing and t(
         "Without a sheet, and therefore without a rank: %(units)s.", units=t.joined(missing)
     )
@@ -77,8 +85,19 @@ def confirm_closing(period: PeriodState, missing: tuple[str, ...], t: Translator
         body=t("Sheets can then no longer be withdrawn, and appraisal begins."),
         entries=list_warnings(unranked),
     )
+    ways = [button(t("✅ Close self-scoring"), "agreeing.closed", period.period_id)]
+    if can_skip:
+        publish = button(
+            t("Close and publish the self-scores"), "agreeing.summed", period.period_id
+        )
+        route = "agreeing.closed" if period.stage is Stage.SCORING else "appraisal.show"
+        appraise = button(t("Close, then appraise and vote"), route, period.period_id)
+        ways = [appraise, publish] if usually_appraises else [publish, appraise]
+        body = t("At mid-year the units' own points are enough, unless the cluster wants more.")
+        layout = replace(layout, body=body)
     rows = (
-        (button(t("✅ Close self-scoring"), "agreeing.closed", period.period_id, style="primary"),),
+        (replace(ways[0], style="primary"),),
+        *((replace(way, role="link"),) for way in ways[1:]),
         make_back_row(t("◀️ Not yet"), "board.show", period.period_id, 0),
     )
     return compose(layout, rows, route=pack("agreeing.close", period.period_id), is_dialog=True)

@@ -21,7 +21,7 @@ from handlers.screen import (
     to_plain_text,
 )
 from handlers.turn import Turn
-from handlers.voting.conference import step_panels
+from handlers.voting.conference import spoken_panels, step_panels
 from handlers.voting.conference.back_to_chair import set_meeting_to_return_to
 from handlers.voting.conference.criteria_panel import render_criteria_step_panel
 from handlers.voting.conference.election_panel import render_election_panel
@@ -59,6 +59,10 @@ from models.voting.rules.conference import StepKind, StepProgress
 
 _PANELS: dict[StepKind, Callable[[StepContext], Panel]] = {
     StepKind.ROLL: step_panels.render_roll_call_panel,
+    StepKind.REPORT: spoken_panels.render_report_panel,
+    StepKind.DISCUSSION: spoken_panels.render_discussion_panel,
+    StepKind.DECISIONS: spoken_panels.render_decisions_panel,
+    StepKind.TASKS: spoken_panels.render_tasks_panel,
     StepKind.TABLE: render_scores_panel,
     StepKind.HONOURS: render_honours_panel,
     StepKind.ELECTION: render_election_panel,

@@ -20,6 +20,10 @@ def list_step_names(
     """Return the titles of all steps, as this kind of cluster calls them."""
     return {
         StepKind.ROLL: t("Roll call"),
+        StepKind.REPORT: t("Presentation of the report"),
+        StepKind.DISCUSSION: t("Discussion by the units"),
+        StepKind.DECISIONS: t("Announcing the preparatory meeting's results"),
+        StepKind.TASKS: t("Tasks of the second half-year"),
         StepKind.TABLE: t("The scores"),
         StepKind.APPROVAL: t("Approval of the scores"),
         StepKind.CRITERIA: t("Next year's criteria"),

@@ -23,12 +23,12 @@ from models.voting.queries.minutes import load_minutes
 
 
 @on.show("rollcall.minutes", needs="file")
-def send_minutes(turn: Turn, meeting_id: int) -> Screen:
+def send_minutes(turn: Turn, meeting_id: int, with_annex: bool = False) -> Screen:
     """Send the minutes as drafted from what has happened so far."""
     state = load_roll_as_keeper(turn, meeting_id)
     screen = view.render_attendance(state, 0, turn.now, turn.t)
     table, dates = _find_reviewed_table(turn, state), _find_correction_dates(turn, state)
-    return screen.with_files(*make_minutes_files(turn, state, table, *dates))
+    return screen.with_files(*make_minutes_files(turn, state, table, *dates, with_annex=with_annex))
 
 
 def make_minutes_files(
@@ -37,14 +37,17 @@ def make_minutes_files(
     table: ScoreTable | None,
     corrected_on: date | None = None,
     sent_on: date | None = None,
+    *,
+    with_annex: bool = False,
 ) -> list[File]:
     """Return the minutes with these agreed points as Word and PDF.
 
     With both dates they say that they correct the minutes that were sent.
     """
     minutes = load_minutes(turn.session, state, turn.now)
-    minutes = replace(minutes, corrected_on=corrected_on, sent_on=sent_on)
-    paper = minutes_paper(minutes, turn.t, table)
+    if sent_on and view.get_meeting_day(state) <= sent_on:  # else these were never sent
+        minutes = replace(minutes, corrected_on=corrected_on, sent_on=sent_on)
+    paper = minutes_paper(minutes, turn.t, table, with_annex=with_annex)
     name = partial(
         build_file_name, "bien-ban", state.cluster_name, f"{view.get_meeting_day(state):%Y-%m-%d}"
     )

@@ -36,6 +36,7 @@ from handlers.voting.papers.later_corrections import (
     explain_corrected_table,
     list_later_events,
 )
+from handlers.voting.papers.preparatory_decisions import add_decisions
 from handlers.voting.papers.resolution import (
     add_resolutions,
     cite_checkpoint,
@@ -50,6 +51,7 @@ from models.meetings.tables import Reply
 from models.people.tables import Office
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.rules.stages import TableApproval
+from models.scoring.tables import PeriodCode
 from models.voting.queries.conferences.proceedings import HeldStep
 from models.voting.queries.minutes import REVIEWS, Minutes
 from models.voting.rules.conference import StepKind
@@ -73,10 +75,13 @@ def render_minutes_pdf(
     return render_pdf(build_minutes_paper(state, t, table), t, now)
 
 
-def build_minutes_paper(state: Minutes, t: Translator, table: ScoreTable | None = None) -> Official:
+def build_minutes_paper(
+    state: Minutes, t: Translator, table: ScoreTable | None = None, *, with_annex: bool = True
+) -> Official:
     """Write the minutes: place, attendance, quorum, programme, points and votes.
 
-    `table` holds the points that were agreed, if the meeting is about any.
+    `table` holds the points that were agreed, if the meeting is about any. Without the annex, the
+    codes for checking stand in the footer.
     """
     roll = state.roll
     head = _make_letterhead(state)
@@ -89,6 +94,8 @@ def build_minutes_paper(state: Minutes, t: Translator, table: ScoreTable | None 
         paper.heading(f"{next(parts)}. {to_paper_text(t('BUSINESS'))}")
         for line in contents:
             paper.say(line)
+    if state.preparation:
+        add_decisions(paper, state.preparation, next(parts), t)
     if table is not None:
         _add_agreed_points(paper, state, table, next(parts), t)
         _note_later_honours(paper, table, state.proceedings.later_honours, t)
@@ -100,28 +107,22 @@ def build_minutes_paper(state: Minutes, t: Translator, table: ScoreTable | None 
     if held:
         paper.heading(f"{next(parts)}. {to_paper_text(t('RESULTS OF VOTES AND BALLOTS'))}")
         add_resolutions(paper, held, t, state.named)
-    conclusions = _list_conclusions(state, t)
-    lacks_conclusion = roll.kind in REVIEWS and not state.conclusion
-    if conclusions or lacks_conclusion:
-        paper.heading(f"{next(parts)}. {to_paper_text(t('CONCLUSIONS'))}")
-    for line in conclusions:
-        paper.say(line)
-    if lacks_conclusion:
-        paper.blank(3)
+    _add_conclusions(paper, state, next(parts), t)
     add_reopenings(paper, state, t)
     _add_ending(paper, state, list_later_events(state, results, table, t), t)
     paper.signatures(_list_signers(state, t))
     paper.recipients(to_paper_text(t("Recipients:")), list_recipients(state.issuing, t))
-    annex = [
-        (t("Course of the meeting"), _list_timeline(state, t)),
-        (t("The score table"), score_table_words.list_provenance(table, t) if table else []),
-        (t("How the votes were entered"), list_vote_notes(held, t)),
-        (
-            t("Codes for checking"),
-            [cite_checkpoint(checkpoint, t) for checkpoint in state.checkpoints],
-        ),
-    ]
-    add_audit_annex(paper, annex, t)
+    codes = [cite_checkpoint(checkpoint, t) for checkpoint in state.checkpoints]
+    if with_annex:
+        annex = [
+            (t("Course of the meeting"), _list_timeline(state, t)),
+            (t("The score table"), score_table_words.list_provenance(table, t) if table else []),
+            (t("How the votes were entered"), list_vote_notes(held, t)),
+            (t("Codes for checking"), codes),
+        ]
+        add_audit_annex(paper, annex, t)
+    elif codes:
+        paper.foot(" ".join(codes))
     return paper
 
 
@@ -185,6 +186,17 @@ def _list_timeline(state: Minutes, t: Translator) -> list[str]:
     return timeline
 
 
+def _add_conclusions(paper: Official, state: Minutes, part: str, t: Translator) -> None:
+    conclusions = _list_conclusions(state, t)
+    lacks_conclusion = state.roll.kind in REVIEWS and not state.conclusion
+    if conclusions or lacks_conclusion:
+        paper.heading(f"{part}. {to_paper_text(t('CONCLUSIONS'))}")
+    for line in conclusions:
+        paper.say(line)
+    if lacks_conclusion:
+        paper.blank(3)
+
+
 def _list_conclusions(state: Minutes, t: Translator) -> list[str]:
     """List what came of the agreement, an election left half done, and the chair's own words."""
     held, conclusions = state.proceedings, []
@@ -197,9 +209,11 @@ def _list_conclusions(state: Minutes, t: Translator) -> list[str]:
     for office in held.skipped_offices if StepKind.ELECTION in kinds else ():
         name = office_name(office, state.issuing.kind, t)
         conclusions.append(t("The meeting held no vote on the %(office)s.", office=name))
+    if state.tasks:
+        conclusions.append(t("The meeting agreed on these tasks for the second half-year:"))
     return [
         *map(to_paper_text, conclusions),
-        *filter(None, map(str.strip, state.conclusion.splitlines())),
+        *filter(None, map(str.strip, f"{state.tasks}\n{state.conclusion}".splitlines())),
     ]
 
 
@@ -209,6 +223,8 @@ def _add_agreed_points(
     """Add the table of agreed points, with the proposed honours if there are any."""
     proposed = any(row.honour for row in table.rows)
     title = t("AGREED POINTS, PROPOSED HONOURS") if proposed else t("AGREED POINTS")
+    if table.period.code is PeriodCode.MID_YEAR and table.period.review_due_at is None:
+        title = t("THE UNITS' SELF-SCORES")
     if table.approval is TableApproval.OUTDATED:
         title = t("POINTS CHANGED AFTER THE VOTE, NOT APPROVED")
     paper.heading(f"{part}. {to_paper_text(title)}")

@@ -24,6 +24,17 @@ from models.shared.issued_papers import list_editions
 from models.shared.refusals import UnknownButton
 from models.shared.topic_names import cluster_topic
 
+_PREPARATORY_COLUMNS = {
+    PaperDetail.PREPARATORY_NO: "minutes_no",
+    PaperDetail.PREPARATORY_CONCLUSION: "conclusion",
+}
+_MEETING_COLUMNS = {
+    PaperDetail.VENUE: "place",
+    PaperDetail.MINUTES_NO: "minutes_no",
+    PaperDetail.CONCLUSION: "conclusion",
+    **_PREPARATORY_COLUMNS,
+}
+
 
 def set_detail(
     session: Session,
@@ -45,8 +56,9 @@ def set_detail(
         raise UnknownButton
     value = read_detail(detail, text)
     cluster = session.get_one(Cluster, cluster_id)
-    meeting = session.get(Meeting, details.meeting_id) if details.meeting_id else None
-    if meeting and detail is PaperDetail.MINUTES_NO:
+    meeting_id = details.preparatory_id if detail in _PREPARATORY_COLUMNS else details.meeting_id
+    meeting = session.get(Meeting, meeting_id) if meeting_id else None
+    if meeting and detail in (PaperDetail.MINUTES_NO, PaperDetail.PREPARATORY_NO):
         serial = find_serial(value, f"{MINUTES_CODE}-{cluster.short_name}")
         if serial in list_taken_serials(session, meeting):
             raise MinutesNumberTaken(value)
@@ -61,8 +73,8 @@ def set_detail(
     match detail:
         case PaperDetail.PLACE | PaperDetail.COUNCIL:
             setattr(cluster, detail, value)
-        case PaperDetail.VENUE | PaperDetail.MINUTES_NO | PaperDetail.CONCLUSION:
-            setattr(meeting, "place" if detail is PaperDetail.VENUE else detail, value)
+        case _ if detail in _MEETING_COLUMNS:
+            setattr(meeting, _MEETING_COLUMNS[detail], value)
         case PaperDetail.MID_REPORT_NO | PaperDetail.SECRETARY:
             setattr(draft, detail, value)
         case PaperDetail.SUBMISSION_NO | PaperDetail.REPORT_NO:

@@ -12,6 +12,7 @@ from models.dossier.rules.dossier import PaperKind
 from models.dossier.tables import Dossier, DossierPaper
 from models.honours.queries.honours import GONE, ProposedHonour, list_proposals, year_honours
 from models.honours.tables import HonourState
+from models.meetings.queries.meeting import ROLL_AFTER
 from models.meetings.tables import Meeting, MeetingKind
 from models.people import access
 from models.people.access import Actor, Right, may
@@ -26,6 +27,7 @@ from models.shared.audit import Audit
 from models.shared.dates import local_date
 from models.shared.issued_papers import Edition, list_editions, list_files
 from models.shared.tables import select_columns
+from models.voting.queries.conferences.programme import find_preparatory_meeting
 from models.voting.queries.minutes import (
     REVIEWS,
     list_count_papers,
@@ -36,6 +38,7 @@ from models.voting.queries.motion import list_session_motions
 from models.voting.rules.motion import MotionKind, read_options
 from models.voting.tables import Motion, MotionState, ReviewSession, is_revote_of
 from models.year.queries.half_years import Half
+from models.year.queries.review_deadlines import REVIEW_OF
 
 
 @dataclass(frozen=True, slots=True)
@@ -223,6 +226,7 @@ def _drafts(
     period = find_period(session, cluster_id, year, PeriodCode.YEAR_END)
     agreed = agreed_version(session, cluster_id, year) is not None
     meeting = _review(session, cluster_id, year, now)
+    preparatory = find_preparatory_meeting(session, meeting) if meeting else None
     counted, waiting = _counts(session, cluster_id, year, now)
     return {
         PaperKind.SUBMISSION: (proposed, 0, ()),
@@ -231,7 +235,7 @@ def _drafts(
         PaperKind.MINUTES: (
             meeting is not None,
             int(meeting is not None and meeting.closed_at is None),
-            (meeting.id,) if meeting else (),
+            tuple(held.id for held in (meeting, preparatory) if held),
         ),
         PaperKind.COUNT: (bool(counted), len(waiting), (*waiting, *counted)),
         PaperKind.PROPOSALS: (proposed, 0, ()),
@@ -244,9 +248,20 @@ def read_details(session: Session, half: Half, now: datetime) -> PaperDetails:
     meeting = _review(session, half.cluster_id, half.year, now, kinds)
     day = local_date(meeting.starts_at if meeting else now)
     secretary = load_issuer(session, half.cluster_id, day, half.year).secretary
-    return load_details(
-        session, half, meeting.id if meeting else None, lacks_secretary=not secretary
+    details = load_details(
+        session,
+        half,
+        meeting.id if meeting else None,
+        lacks_secretary=not secretary,
+        preparatory=find_preparatory_meeting(session, meeting) if meeting else None,
     )
+    coming = (
+        select(Meeting.id)
+        .filter_by(cluster_id=half.cluster_id, year=half.year, kind=REVIEW_OF[half.code].kind)
+        .filter_by(cancelled_at=None, closed_at=None)
+        .where(col(Meeting.called_at).is_not(None), Meeting.starts_at > now - ROLL_AFTER)
+    )
+    return replace(details, coming_id=session.exec(coming).first())
 
 
 def has_own_minutes(session: Session, cluster_id: int, year: int) -> bool:
@@ -270,7 +285,10 @@ def _review(
     now: datetime,
     kinds: Sequence[MeetingKind] = REVIEWS,
 ) -> Meeting | None:
-    """Find the review meeting for the minutes: the latest with a session, else the latest."""
+    """Find the review meeting for the minutes: the latest with a session, else the latest.
+
+    A conference takes the place of the preparatory meeting that it has followed.
+    """
     query = (
         select(Meeting, ReviewSession.id)
         .outerjoin(
@@ -289,7 +307,10 @@ def _review(
     )
     rows = list(session.exec(query).all())
     best = max(rows, key=lambda row: (row[1] is not None, row[0].starts_at), default=None)
-    return best[0] if best else None
+    if best is None:
+        return None
+    followers = (row[0] for row in rows if find_preparatory_meeting(session, row[0]) is best[0])
+    return next(followers, best[0])
 
 
 def belongs_in_dossier(motions: Sequence[Motion]) -> bool:

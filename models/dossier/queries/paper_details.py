@@ -6,7 +6,13 @@ from datetime import date
 
 from sqlmodel import Session, col, select
 
-from models.dossier.rules.paper_details import REPORT_TEXTS, PaperDetail, find_serial, suggest_place
+from models.dossier.rules.paper_details import (
+    REPORT_DETAILS,
+    REPORT_TEXTS,
+    PaperDetail,
+    find_serial,
+    suggest_place,
+)
 from models.dossier.tables import DossierDraft
 from models.meetings.tables import Meeting
 from models.people.tables import Cluster
@@ -35,6 +41,10 @@ class PaperDetails:
     """The numbers that the papers of the sent dossier bear."""
     renumbered: frozenset[str] = frozenset()
     """Those of them that the head has given anew."""
+    preparatory_id: int | None = None
+    """The preparatory meeting, if `meeting_id` is the conference that followed it."""
+    coming_id: int | None = None
+    """The called meeting that is to hear the report, until it is over."""
 
     def drop_sent_numbers(self) -> "PaperDetails":
         """Return the details for papers that are issued now, which need numbers of their own."""
@@ -48,8 +58,24 @@ class PaperDetails:
 
     @property
     def unasked(self) -> tuple[PaperDetail, ...]:
-        """The unknown details that the head has not been asked for."""
-        return tuple(detail for detail in self.lacking if self.name(detail) not in self.left_blank)
+        """The unknown details that the head has not been asked for; a due report's come alone."""
+        unasked = (detail for detail in self.lacking if self._is_unasked(detail))
+        return tuple(
+            detail for detail in unasked if detail in REPORT_DETAILS or not self.is_report_due
+        )
+
+    @property
+    def lacks_report_texts(self) -> bool:
+        """Whether the head has still to be asked for one of her own parts of the report."""
+        return any(self._is_unasked(detail) for detail in REPORT_TEXTS)
+
+    @property
+    def is_report_due(self) -> bool:
+        """Whether a meeting waits for the report to be written."""
+        return self.coming_id is not None and self.lacks_report_texts
+
+    def _is_unasked(self, detail: PaperDetail) -> bool:
+        return not self.values.get(detail) and self.name(detail) not in self.left_blank
 
     def name(self, detail: PaperDetail) -> str:
         """Return the detail's name in `left_blank`; each review asks for itself."""
@@ -61,7 +87,12 @@ def _name_detail(half: Half, detail: PaperDetail) -> str:
 
 
 def load_details(
-    session: Session, half: Half, meeting_id: int | None, *, lacks_secretary: bool = False
+    session: Session,
+    half: Half,
+    meeting_id: int | None,
+    *,
+    lacks_secretary: bool = False,
+    preparatory: Meeting | None = None,
 ) -> PaperDetails:
     """Return the details of a review's papers, with those of its meeting if one was held."""
     cluster = session.get_one(Cluster, half.cluster_id)
@@ -78,11 +109,14 @@ def load_details(
         }
     else:
         values[PaperDetail.MID_REPORT_NO] = draft.mid_report_no
+    if preparatory is not None:
+        values[PaperDetail.PREPARATORY_NO] = preparatory.minutes_no
+        values[PaperDetail.PREPARATORY_CONCLUSION] = preparatory.conclusion
     if meeting_id is not None:
         meeting = session.get_one(Meeting, meeting_id)
         values[PaperDetail.MINUTES_NO] = meeting.minutes_no
         values |= {PaperDetail.VENUE: meeting.place, PaperDetail.CONCLUSION: meeting.conclusion}
-    if half.code is PeriodCode.YEAR_END and (lacks_secretary or draft.secretary):
+    if (meeting_id or half.code is PeriodCode.YEAR_END) and (lacks_secretary or draft.secretary):
         values[PaperDetail.SECRETARY] = draft.secretary
     for detail in REPORT_TEXTS:
         values[detail] = draft.report_texts.get(_name_detail(half, detail), "")
@@ -98,6 +132,7 @@ def load_details(
             if name in values
         },
         frozenset(draft.renumbered),
+        preparatory.id if preparatory else None,
     )
 
 
@@ -125,7 +160,14 @@ def suggest_details(session: Session, details: PaperDetails, today: date) -> dic
     }
     if details.meeting_id is not None:
         meeting = session.get_one(Meeting, details.meeting_id)
-        suggestions[PaperDetail.MINUTES_NO] = _find_next(list_taken_serials(session, meeting))
+        taken = list_taken_serials(session, meeting)
+        if PaperDetail.PREPARATORY_NO in details.lacking:
+            preparatory = session.get_one(Meeting, details.preparatory_id)
+            number = _find_next(list_taken_serials(session, preparatory))
+            suggestions[PaperDetail.PREPARATORY_NO] = number
+            if local_date(preparatory.starts_at).year == local_date(meeting.starts_at).year:
+                taken.add(int(number))
+        suggestions[PaperDetail.MINUTES_NO] = _find_next(taken)
     return suggestions
 
 

@@ -16,11 +16,15 @@ class PaperDetail(StrEnum):
     SUBMISSION_NO = "submission_no"
     REPORT_NO = "report_no"
     MID_REPORT_NO = "mid_report_no"
+    PREPARATORY_NO = "prep_no"
+    """Of the preparatory meeting's minutes, once a conference has followed it."""
+    PREPARATORY_CONCLUSION = "prep_conclusion"
     MINUTES_NO = "minutes_no"
     VENUE = "venue"
     CONCLUSION = "conclusion"
     SECRETARY = "secretary"
     """Asked for only where none is known; papers are ready without it."""
+    ACHIEVEMENTS = "achievements"
     SHORTCOMINGS = "shortcomings"
     CAUSES = "causes"
     TASKS = "tasks"
@@ -33,13 +37,28 @@ NUMBERS = frozenset(
         PaperDetail.REPORT_NO,
         PaperDetail.MID_REPORT_NO,
         PaperDetail.MINUTES_NO,
+        PaperDetail.PREPARATORY_NO,
     }
 )
 DOSSIER_NUMBERS = (PaperDetail.SUBMISSION_NO, PaperDetail.REPORT_NO)
 """The numbers of the papers that a correction issues anew, under its own date."""
-REPORT_TEXTS = (PaperDetail.SHORTCOMINGS, PaperDetail.CAUSES, PaperDetail.TASKS)
+REPORT_TEXTS = (
+    PaperDetail.ACHIEVEMENTS,
+    PaperDetail.SHORTCOMINGS,
+    PaperDetail.CAUSES,
+    PaperDetail.TASKS,
+)
 """The parts of a report that no data can give."""
-LONG_TEXTS = frozenset({PaperDetail.CONCLUSION, *REPORT_TEXTS})
+REPORT_DETAILS = frozenset(
+    {
+        PaperDetail.PLACE,
+        PaperDetail.COUNCIL,
+        PaperDetail.REPORT_NO,
+        PaperDetail.MID_REPORT_NO,
+        *REPORT_TEXTS,
+    }
+)
+LONG_TEXTS = frozenset({PaperDetail.PREPARATORY_CONCLUSION, PaperDetail.CONCLUSION, *REPORT_TEXTS})
 NUMBER_LIMIT = 40
 CONCLUSION_LIMIT = 3000
 LINE_LIMITS = {

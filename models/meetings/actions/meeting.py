@@ -39,7 +39,7 @@ from models.meetings.rules import (
     signing_year,
     usual_answer_by,
 )
-from models.meetings.tables import Invitee, Meeting, MeetingKind, MeetingPaper
+from models.meetings.tables import Invitee, Meeting, MeetingKind, MeetingPaper, Reply
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import (
@@ -391,10 +391,19 @@ def change_meeting(
     log_meeting_change(session, me, meeting, "changed", now, old=_written(old), new=_written(fresh))
     if meeting.called_at is not None:
         _tell_change(session, meeting, old, now)
+        _keep_own_answer(session, me, meeting)
     invalidate_meeting_screens(session, me, meeting)
     if meeting.called_at is not None:
         recheck_reminders(session, meeting.cluster_id, now)
     return True
+
+
+def _keep_own_answer(session: Session, me: Actor, meeting: Meeting) -> None:
+    """Let the head's own acceptance hold for the time that she has just chosen."""
+    unit_id = access.seat_in(me, meeting.cluster_id).unit_id
+    own = session.get(Invitee, (meeting.id, unit_id)) if unit_id else None
+    if own is not None and own.reply is Reply.COMES:
+        own.seen_version = meeting.version
 
 
 def _check_order(meeting: Meeting, fresh: Changes, now: datetime) -> None:

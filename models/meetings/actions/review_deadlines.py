@@ -72,13 +72,23 @@ def propose_schedule(
     return ScheduleProposal(
         year,
         conference_at,
-        _propose_remaining(period, conference_at, now),
+        _propose_remaining(period, _find_scoring_session(calendar, code, conference_at, now), now),
         moves_meeting=called is not None and called.starts_at != conference_at,
         moves_period=period is not None,
         issues_calendar=calendar.planned_at is None,
         keeps_office=me_then is not None and access.may(me_then, cluster_id, Right.RUN, year),
         leaving=tuple(name for unit, name in calendar.units.items() if unit not in staying),
     )
+
+
+def _find_scoring_session(
+    calendar: YearCalendar, code: PeriodCode, conference_at: datetime, now: datetime
+) -> datetime:
+    """Return when the scores are agreed: at a preparatory meeting if one is dated in time."""
+    state = calendar.state(YearStep.PREPARATORY)
+    is_dated = code is PeriodCode.YEAR_END and (state.is_chosen or state.link is not None)
+    is_in_time = state.starts_at < conference_at and propose_deadlines(state.starts_at, now)
+    return state.starts_at if is_dated and is_in_time else conference_at
 
 
 def _propose_remaining(period: Period | None, conference_at: datetime, now: datetime) -> Deadlines:
@@ -183,6 +193,11 @@ def _list_dates(
             YearStep.DOSSIER: dossier,
             YearStep.HANDOVER: max(plan[YearStep.HANDOVER], dossier),
         }
+        # A date that the head has typed stays, as long as it is on its side of the conference.
+        for step, is_before in ((YearStep.PREPARATORY, True), (YearStep.DOSSIER, False)):
+            state = calendar.state(step)
+            if state.is_chosen and (state.starts_at <= proposal.conference_at) == is_before:
+                del steps[step]
     dates = {step.value: at for step, at in steps.items() if step not in calendar.done}
     return dates | {review.get_code(milestone): at for milestone, at in deadlines.items()}
 
@@ -197,11 +212,11 @@ def _store_dates(
     if before == dates:
         return False
     for code, at in dates.items():
-        session.merge(
-            CalendarStep(
-                cluster_id=cluster_id, year=year, code=code, at=at, by=me.person_id, set_at=now
-            )
+        row = CalendarStep(
+            cluster_id=cluster_id, year=year, code=code, at=at, by=me.person_id, set_at=now
         )
+        row.is_chosen = any(x.is_chosen and (x.step, x.at) == (code, at) for x in calendar.steps)
+        session.merge(row)
     write_audit_entry(
         session,
         now,

@@ -121,6 +121,8 @@ def _owing(survey: Survey) -> Iterator[_Owing]:
         met, suggested = list_done_steps(year, row.year), list_suggested_steps(year, *key)
         if year.agreements:  # the head's part is done, and the units owe their signatures
             met |= {YearStep.SIGNING}
+        if (*key, YearStep.GUIDANCE.value) not in year.chosen:
+            met |= {YearStep.GUIDANCE}
         for step in _ASKED:
             if step is YearStep.REGISTRATION and row.cluster_id not in registering:
                 continue

@@ -113,6 +113,7 @@ class _Known:
     list_heads: Callable[[int, int], Heads]
     schedules: Schedules
     suggested: Mapping[Key, frozenset[YearStep]]
+    chosen: frozenset[tuple[int, int, str]]
 
 
 def list_duties(
@@ -144,6 +145,7 @@ def list_duties(
         survey.list_heads,
         build_schedules(records.dates, called),
         {key: list_suggested_steps(clusters[key[0]], *key) for key in years},
+        records.chosen,
     )
     begun = [duty for row in planned for duty in _of_year(row, known)]
     return [*begun, *(duty for row in periods for duty in _of_period(row, known, now))]
@@ -219,10 +221,11 @@ def _of_year(row: Row[Any], known: _Known) -> Iterator[Duty]:
         else:
             what, needed = Begin.MEETING, UNITS_ARE_CALLED
             there = (*key, MEETING_OF[step]) in known.called
-            there = there or (
-                step is YearStep.PREPARATORY
-                and bool(adopted_at or key in known.reviewed or find_unordered(plan))
+        if step is YearStep.PREPARATORY:
+            is_expected = (*key, step.value) in known.chosen or not (
+                adopted_at or find_unordered(plan)
             )
+            there = there or key in known.reviewed or not is_expected
         at = plan[step]
         if there or at <= row.planned_at:
             continue

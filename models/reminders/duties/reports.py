@@ -14,13 +14,14 @@ from models.shared.dates import end_of_day, local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import fetch_prepared
 from models.year.queries.calendar import PERIOD_OF, group_dates
+from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.queries.suggested_dates import list_suggested_steps
 from models.year.rules.steps import YearStep, usual_moment
 
 COMES_NEAR = timedelta(days=30)
 """How long before its deadline a report becomes a duty."""
 STILL_ASKED = timedelta(days=45)
-"""How long after its deadline a report remains a duty, unless the dossier is sent first."""
+"""How long after its deadline a report remains a duty, at most until its meeting or dossier."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,11 +63,13 @@ def list_duties(
     ]
     records = survey.records
     sent = {(row.cluster_id, row.year) for row in records.dossiers}
+    held = {(row.cluster_id, row.year, row.kind) for row in records.meetings if row.closed_at}
     given = {(row.cluster_id, row.year, row.period, row.unit_id) for row in records.reports}
     return [
         _duty(request, row.unit_id)
         for request in asked
         if (request.cluster_id, request.year) not in sent
+        and (request.cluster_id, request.year, REVIEW_OF[request.code].kind) not in held
         for row in records.members
         if row.cluster_id == request.cluster_id
         and row.from_on <= local_date(request.due_at)

@@ -244,12 +244,17 @@ def lock_agreed_table(
         raise ObjectionsUntil(period.review_due_at)
     if waiting := _waiting(session, period_id, ExchangeKind.OBJECTION):
         raise ObjectionsWaiting(waiting)
+    lock_present_points(session, me, period, now)
+    _moved(session, me, period, "agreed", now, delivery=delivery)
+
+
+def lock_present_points(session: Session, me: Actor, period: Period, now: datetime) -> None:
+    """Lock and store the table as it is. The caller has checked the right. Raises PointsMissing."""
     content = serialize_score_table(session, period, now)
     if lacking := sum(unit["submitted"] and unit["final"] is None for unit in content["units"]):
         raise PointsMissing(lacking)
     period.stage, period.locked_at = Stage.LOCKED, now
     store_agreed_table(session, me, period, content, now)
-    _moved(session, me, period, "agreed", now, delivery=delivery)
 
 
 def publish_table(

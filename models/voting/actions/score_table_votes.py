@@ -11,6 +11,7 @@ from models.scoring import access
 from models.scoring.actions import stage_changes
 from models.scoring.actions.time_limits import end_timer
 from models.scoring.queries.score_table.ranking import objections_in
+from models.scoring.queries.score_table.reopening import was_published
 from models.scoring.queries.time_limits import Timer
 from models.scoring.refusals import ApprovalOutdated, PointsMissing
 from models.scoring.rules.stages import Stage, TableApproval
@@ -18,7 +19,7 @@ from models.scoring.tables import Period
 from models.shared.dates import local_date
 from models.voting.actions.vote_messages import make_table_params
 from models.voting.queries.agenda import is_running
-from models.voting.queries.provisional_results import require_final_year
+from models.voting.queries.provisional_results import list_provisional, require_final_year
 from models.voting.queries.score_table_votes import find_approval, find_voted_period
 from models.voting.tables import Motion, ReviewSession
 
@@ -85,3 +86,23 @@ def lock_approved_table(session: Session, me: Actor, period: Period, now: dateti
     if not is_disputed and find_approval(session, period) is TableApproval.APPROVED:
         with suppress(PointsMissing):
             lock_table(session, me, period.id, now, after_vote=True)
+
+
+def find_table_to_republish(session: Session, motion: Motion) -> Period | None:
+    """Return the period whose published result was corrected for this vote, and hold its row lock.
+
+    When: as `find_table_to_lock`.
+    """
+    period = find_voted_period(session, motion)
+    if period is None or not was_published(session, period.id):
+        return None
+    session.refresh(period, with_for_update=True)
+    return period
+
+
+def republish_approved_table(session: Session, me: Actor, period: Period, now: datetime) -> None:
+    """Publish a corrected table again once its approval is final. The caller checks the right."""
+    is_final = not list_provisional(session, period.cluster_id, period.year)
+    is_approved = find_approval(session, period) is TableApproval.APPROVED
+    if period.stage is Stage.LOCKED and is_approved and is_final:
+        stage_changes.publish_table(session, me, period.id, now)

@@ -11,6 +11,8 @@ class StepKind(StrEnum):
     """What a meeting does, in the usual order."""
 
     ROLL = "roll"
+    REPORT = "report"
+    DISCUSSION = "discussion"
     TABLE = "table"
     APPROVAL = "approval"
     """The vote within TABLE, formerly a step. If it is skipped, the table is locked without it."""
@@ -18,6 +20,10 @@ class StepKind(StrEnum):
     ELECTION = "election"
     CRITERIA = "criteria"
     """Next year's criteria."""
+    DECISIONS = "decisions"
+    """The conference hears what the preparatory meeting has decided."""
+    TASKS = "tasks"
+    """The tasks of the second half-year."""
     AGREEMENT = "agreement"
     OTHER = "other"
     """Quick votes, and motions that belong to no other step."""
@@ -27,6 +33,10 @@ class StepKind(StrEnum):
     def is_movable(self) -> bool:
         """Whether it can be skipped or moved: roll call always comes first, and closing last."""
         return self not in (StepKind.ROLL, StepKind.CLOSE)
+
+
+SPOKEN_STEPS = frozenset({StepKind.REPORT, StepKind.DISCUSSION, StepKind.DECISIONS, StepKind.TASKS})
+"""The steps that leave no vote or signature, so that the chair says when they are over."""
 
 
 class StepProgress(StrEnum):

@@ -396,6 +396,9 @@ def move_step(
     require_order(calendar, changes)
     for change in changes:
         _write(session, me, calendar, change, now)
+    session.flush()  # a step that had its usual date has only just got a row
+    if stored := session.get(CalendarStep, (cluster_id, year, step.value)):
+        stored.is_chosen = True
     if row.planned_at is not None:
         _tell(session, me, calendar, step, changes, now)
     invalidate_year_screens(session, me, cluster_id)

@@ -16,7 +16,7 @@ from models.people.tables import ClusterKind, EmulationYear, Office
 from models.scoring.rules.periods import end_of_week, usual_due
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode
-from models.shared.dates import local_date
+from models.shared.dates import end_of_day, local_date
 from models.shared.tables import CLUSTERS, YEARS, fetch_prepared, select_columns
 from models.year.queries.calendar_rows import Rows, YearRecords, load_records
 from models.year.queries.progress import find_coming_term, list_done_steps
@@ -31,6 +31,7 @@ from models.year.rules.steps import (
     Who,
     YearStep,
     appraisal_due,
+    at_hour,
     find_unordered,
     first_and_last_day,
     fit_unused_steps,
@@ -97,6 +98,14 @@ class StepState:
     """Whether it counts as done only because the year has gone on without it."""
     is_suggested: bool = False
     """Whether its date is a default that nobody chose, and so is never overdue."""
+    is_chosen: bool = False
+    """Whether the head has typed its date."""
+
+    @property
+    def starts_at(self) -> datetime:
+        """When a meeting on this date begins: at the usual hour, unless one was given."""
+        day = local_date(self.at)
+        return at_hour(day) if self.at == end_of_day(day) else self.at
 
     @property
     def usual(self) -> UsualDate:
@@ -146,11 +155,23 @@ class YearCalendar:
     """Steps that do not apply: of disabled features, or a preparatory meeting never held."""
 
     def is_optional(self, state: StepState) -> bool:
-        """Return whether the year-end schedule omits this step unless the head begins it."""
-        left_out = state.step in (YearStep.CROSS, YearStep.PREPARATORY) and state.link is None
+        """Return whether the year goes on without this step unless the head dates or begins it."""
+        if state.link or state.is_chosen:
+            return False
+        if state.step is YearStep.GUIDANCE:
+            return True
+        left_out = state.step in (YearStep.CROSS, YearStep.PREPARATORY)
         return left_out and (
             YearStep.YEAR_REVIEW in self.scheduled or bool(find_unordered(self.plan))
         )
+
+    def find_dated_start(self, kind: MeetingKind, now: datetime) -> datetime | None:
+        """Return the start of a coming meeting that the head has dated but not called yet."""
+        for state in self.steps:
+            is_dated = state.is_chosen or state.step in self.scheduled
+            if MEETING_OF.get(state.step) is kind and is_dated and not state.link:
+                return state.starts_at if state.starts_at > now else None
+        return None
 
     @property
     def has_preparatory(self) -> bool:
@@ -319,7 +340,7 @@ def _steps(records: YearRecords, cluster_id: int, year: int, now: datetime) -> l
     for row in records.reports:
         told.setdefault(STEP_OF[row.period], set()).add(row.unit_id)
     finished, suggested = list_done_steps(records, year), list_suggested_steps(records, *key)
-    states = []
+    states, typed = [], records.chosen
     for step in YearStep:
         link, at, over = _linked(step, periods, meetings, now)
         scored = link is not None and step in PERIOD_OF  # then the sheets say who has done it
@@ -337,7 +358,10 @@ def _steps(records: YearRecords, cluster_id: int, year: int, now: datetime) -> l
             is_suggested = False
         is_skipped = done and step in _SKIPPABLE and link is None and step not in told
         done_by = frozenset(done_units) & units
-        states.append(StepState(step, at, usual_at, done, done_by, link, is_skipped, is_suggested))
+        is_chosen = (*key, step.value) in typed
+        states.append(
+            StepState(step, at, usual_at, done, done_by, link, is_skipped, is_suggested, is_chosen)
+        )
     return _date_dossier(states, chosen, year, planned=planned)
 
 

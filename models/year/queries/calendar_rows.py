@@ -54,6 +54,13 @@ class YearRecords:
         """The years whose calendar is in force."""
         return [row for row in self.years if row.planned_at]
 
+    @property
+    def chosen(self) -> frozenset[tuple[int, int, str]]:
+        """The cluster, year and code of each step whose date the head has typed."""
+        return frozenset(
+            (row.cluster_id, row.year, row.code) for row in self.dates if row.is_chosen
+        )
+
     def narrow(self, cluster_id: int, year: int) -> "YearRecords":
         """Return the records of one cluster and year."""
         keys = ((cluster_id, year), (cluster_id, None))
@@ -137,7 +144,13 @@ _PARTS = {
     "years": _select_yearly(
         EmulationYear, EmulationYear.theme, EmulationYear.planned_at, EmulationYear.is_tentative
     ),
-    "dates": _select_yearly(CalendarStep, CalendarStep.code, CalendarStep.at, CalendarStep.set_at),
+    "dates": _select_yearly(
+        CalendarStep,
+        CalendarStep.code,
+        CalendarStep.at,
+        CalendarStep.set_at,
+        CalendarStep.is_chosen,
+    ),
     "done": _select_yearly(StepDone, StepDone.code, StepDone.unit_id),
     "periods": _select_yearly(
         Period,

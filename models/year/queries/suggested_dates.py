@@ -1,18 +1,29 @@
 """Find the dates of a calendar that nobody chose. They remind, but are never overdue."""
 
+from models.meetings.tables import MeetingKind
 from models.year.queries.calendar_rows import YearRecords
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.review_deadlines import Milestone
-from models.year.rules.steps import YearStep, is_usual, place_dossier, usual_plan
+from models.year.rules.steps import YearStep, find_unordered, is_usual, place_dossier, usual_plan
 
 
 def list_suggested_steps(records: YearRecords, cluster_id: int, year: int) -> frozenset[YearStep]:
-    """Return the steps whose date is only a default; none once the head has issued the calendar."""
+    """Return the steps whose date is only a default; none once the head has issued the calendar.
+
+    The steps that follow the conference bind nobody either, if it is called for after their dates.
+    """
     key = (cluster_id, year)
-    if any((row.cluster_id, row.year) == key and not row.is_tentative for row in records.planned):
-        return frozenset()
     stored = {row.code: row.at for row in records.dates if (row.cluster_id, row.year) == key}
     plan = {step: stored.get(step.value, at) for step, at in usual_plan(year).items()}
+    overtaken = frozenset(
+        step
+        for row in records.meetings
+        if (row.cluster_id, row.year, row.kind) == (*key, MeetingKind.YEAR_END)
+        for step in (YearStep.HANDOVER, *find_unordered(plan))
+        if plan[step] < row.starts_at
+    )
+    if any((row.cluster_id, row.year) == key and not row.is_tentative for row in records.planned):
+        return overtaken
     suggested = {step for step, at in plan.items() if is_usual(step, year, at)}
     # These follow the conference and its deadlines by themselves.
     if plan[YearStep.DOSSIER] == place_dossier(plan, year, has_preparatory=False):
@@ -24,4 +35,4 @@ def list_suggested_steps(records: YearRecords, cluster_id: int, year: int) -> fr
     for review in REVIEW_OF.values():
         if review.get_code(Milestone.OBJECTIONS) in stored:  # the head has adopted its deadlines
             suggested -= {review.conference, *review.steps.values()}
-    return frozenset(suggested)
+    return overtaken | suggested

@@ -37,6 +37,15 @@ def send_stranger(session):
     session.exec(select(Presence).filter_by(unit_id=2)).one().name = STRANGER
 
 
+def play_mid_year(play):
+    scoring.open_period(play, "SK6")
+    scoring.submit_sheets(play)
+    play.head.press("agreeing.summed:1")
+    with play.preparing():
+        play.head.press("chair.begin:1:mid_year", "chair.all:*")
+    play.head.press("chair.held:*")
+
+
 def play_chair(play):
     head = play.head
     play.database.do(lambda session: edit_honours(session, waive_votes))

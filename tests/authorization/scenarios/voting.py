@@ -280,6 +280,7 @@ def play_honours(play):
     head.press(f"dossier.finished:{paper}", f"dossier.again:{paper}", f"dossier.draft:{paper}")
     head.press("dossier.details:1:2026", "dossier.detail:1:2026:TK:report_no")
     head.type("dossier.typed:1:2026:TK:report_no", "5")
+    head.type("dossier.written:1:2026:TK:achievements", keep=False)
     head.press("dossier.answer:1:2026:TK:submission_no:1")
     head.fill("dossier.filled:1:2026:TK:1", {"report_no": "6"})
     head.press("dossier.number:1:2026", keep=False)

@@ -137,9 +137,6 @@ class Year(Gatherings):
             self._ask(now, cluster, code, day_end(date(YEAR, month, day)), cluster.units[:1])
         due = day_end(date(YEAR, 3, 31))
         self._ask(now, cluster, "registration", due, cluster.units)
-        self._ask(
-            now, cluster, "guidance", day_end(date(YEAR, 10, 20)), cluster.units[:1], do=False
-        )
         self._to_begin(now, cluster)
         self._ask(now, cluster, "handover", day_end(date(YEAR + 1, 1, 31)), cluster.units[:1])
         if now < due and self.rng.random() < 0.25:
@@ -247,8 +244,6 @@ class Year(Gatherings):
         for unit in cluster.units:
             self._sheet(period_state, unit).born(now, due, grace_over(due))
             self._later(self._submit, cluster, now, due, period_state, unit)
-        if code == PeriodCode.YEAR_END:
-            self._step("guidance", cluster.units[0]).done(now)
         self._begun(now, cluster, "year_report" if code == PeriodCode.YEAR_END else "mid_report")
         self._closable(now, cluster, period_state)
         if self.rng.random() < 0.15:

@@ -39,10 +39,11 @@ def is_dotted(content):
 
 
 async def write_own_parts(head):
-    """Answer the report's three questions, the first of which is on the screen."""
+    """Answer the report's four questions, the first of which is on the screen."""
+    await head.send("Có 12 mô hình mới")
     await head.tap("Dùng gợi ý")
     for text in ("Cán bộ kiêm nhiệm", "Phát động từ đầu năm"):
-        await head.enter(text)
+        await head.send(text)
 
 
 async def list_dotted(year):
@@ -71,7 +72,7 @@ async def test_a_paper_is_ticked_exactly_when_its_file_has_no_dots(either_stage)
         ("tasks", "Phát động từ đầu năm", []),
     ):
         await year.act(f"dossier.detail:{year.key}:TK:{detail}")
-        await (head.send if detail == "place" or detail.endswith("_no") else head.enter)(text)
+        await head.send(text)
         assert await list_dotted(year) == dotted, detail
 
     papers = {n: read_text(content) for n, content in by_number(head.files[-1][1]).items()}
@@ -105,7 +106,7 @@ async def test_a_secretary_who_is_known_is_not_asked_for(stage):
     stage.do(lambda s: s.add(Account(channel="telegram", user_id=900, person_id=officer.person_id)))
     await year.act(f"dossier.show:{year.key}")
 
-    assert "Điền 8 thông tin" in year.phone.buttons[0]
+    assert "Điền 9 thông tin" in year.phone.buttons[0]
 
 
 async def test_four_presses_lead_from_the_dossier_to_the_handover(stage):
@@ -116,7 +117,7 @@ async def test_four_presses_lead_from_the_dossier_to_the_handover(stage):
         assert len(head.tree.xpath("//*[@id='card']//button[starts-with(@value, 'dossier.')]")) == 1
         await head.tap("Hồ sơ đề nghị khen thưởng năm 2026")
 
-        await head.tap("Điền 9 thông tin")
+        await head.tap("Điền 10 thông tin")
         suggested = [field.value.strip() for field in head.asked()]
         assert suggested[:4] == ["Thanh Hóa", "01", "01", "02"]
         await head.fill_in(minutes_no="1", report_no="chưa có")
@@ -141,13 +142,13 @@ async def test_a_skipped_detail_is_not_asked_again_but_named_before_sending(stag
     year = await close_conference(stage)
     head = year.phone
     await year.act(f"dossier.show:{year.key}")
-    for label in ("Điền 9", *["Dùng gợi ý"] * 2, "Để trống", "Dùng gợi ý", *["Để trống"] * 5):
+    for label in ("Điền 10", *["Dùng gợi ý"] * 2, "Để trống", "Dùng gợi ý", *["Để trống"] * 6):
         await head.tap(label)
     assert head.buttons[0] == "📦 Tải hồ sơ để trình ký"
     await head.tap("Tải hồ sơ để trình ký")
     await head.tap("Ghi nhận đã gửi hồ sơ")
 
-    assert "Báo cáo tổng kết · ⏳ Thiếu 4 thông tin · số báo cáo, tồn tại" in head.card
+    assert "Báo cáo tổng kết · ⏳ Thiếu 5 thông tin · số báo cáo, kết quả" in head.card
     assert "Biên bản họp bình xét · ⏳ Thiếu kết luận" in head.card
     assert "Tờ trình" not in head.card
     await head.tap("Hôm nay")
@@ -168,8 +169,8 @@ async def test_a_change_after_the_download_asks_for_a_new_one(stage):
 
     year.voted("Hải quan", MERIT)
     await year.act(f"dossier.show:{year.key}")
-    await year.phone.tap("Cấp số biên bản kiểm phiếu")
-    assert "Tải hồ sơ để trình ký" in year.phone.buttons[0]
+    await year.phone.tap("Tải hồ sơ để trình ký")
+    assert "6/6 văn bản sẵn sàng" in year.phone.card, "the download numbers the count minutes"
     second = await year.download(f"results.number:{year.id}")
     assert "Số: 03/BB-CTĐ10" in read_text(second), "the meeting's minutes have number 02"
 
@@ -268,9 +269,9 @@ async def test_home_leads_from_the_mid_year_review_to_its_report(stage):
     stage.do(move_to_july)
     stage.clock.advance(july + timedelta(hours=2) - stage.clock())
     home = draw(stage, head, "home.show")
-    assert home.rows[0][0].label == "Báo cáo sơ kết 6 tháng đầu năm 2026"
+    assert home.rows[0][0].label == "Báo cáo sơ kết chung năm 2026"
     await head.tap_data(home.rows[0][0].to)
-    for label in ("Điền 6 thông tin", *["Dùng gợi ý"] * 3):
+    for label in ("Điền 8 thông tin", *["Dùng gợi ý"] * 3, "Để trống"):
         await head.tap(label)
     await write_own_parts(head)
     await head.tap("Tải báo cáo")

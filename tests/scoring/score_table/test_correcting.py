@@ -132,9 +132,8 @@ async def test_a_sent_score_is_corrected_voted_on_again_and_sent_again(stage):
     hand = Counted(head)
     await hand.tap(await go_home(head), "Mở bỏ phiếu")
     review.decide(stage.rows(Motion)[-1].id)
-    assert await go_home(head) == "Công bố lại kết quả"
-    await hand.tap("Công bố lại", "Công bố")
-    assert hand.taps == 4
+    assert read_period(stage).stage is Stage.PUBLISHED
+    assert hand.taps == 2
     assert await go_home(head) == "Đính chính hồ sơ"
 
     await head.tap_data(f"rollcall.minutes:{review.meeting.id}")
@@ -212,8 +211,6 @@ async def test_after_the_handover_each_head_gets_the_steps_that_she_can_take(sta
     assert not [label for label in former.buttons if "Công bố" in label]
     await Counted(successor).tap("Biểu quyết lại", "Mở bỏ phiếu")
     review.decide(stage.rows(Motion)[-1].id)
-    assert await go_home(former) == await go_home(successor) == "Công bố lại kết quả"
-    await Counted(former).tap("Công bố lại", "Công bố")
     assert await go_home(former) == await go_home(successor) == "Đính chính hồ sơ"
 
 

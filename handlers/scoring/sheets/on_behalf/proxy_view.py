@@ -39,6 +39,7 @@ from models.scoring.queries.progress_board import Board
 from models.scoring.queries.sheets.sheet import SheetStatus, SheetView
 from models.scoring.rules.stages import Stage
 from models.scoring.rules.totals_only import WHOLE, collapse_parts, list_scorable
+from models.scoring.tables import PeriodCode
 from models.shared.dates import local_date
 from models.shared.topic_names import board_topic
 
@@ -77,7 +78,9 @@ def list_units(state: Board, page: int, t: Translator, own_unit_id: int | None =
         else "",
     )
     onward = []
-    if is_complete:
+    if is_complete and state.period.code is PeriodCode.MID_YEAR:
+        onward = [button(t("Close self-scoring"), "agreeing.close", period_id)]
+    elif is_complete:
         onward = [button(t("Close self-scoring and appraise"), "appraisal.begin", period_id)]
     elif own_rows and not waiting:
         onward = [button(t("📋 The unit's sheet"), "sheet.show", own_rows[0].sheet_id)]

@@ -10,7 +10,7 @@ from models.elections.queries.election import OFFICE_OF, find_elected_unit, list
 from models.elections.refusals import TermDays, WinnerLeft
 from models.elections.rules.terms_of_office import usual_term
 from models.meetings.actions.meeting import invalidate_meeting_screens, log_meeting_change
-from models.meetings.actions.rollcall import end_meeting, lock_ongoing_meeting
+from models.meetings.actions.rollcall import end_meeting, find_check_in_window, lock_ongoing_meeting
 from models.people.access import Actor, Right, may, require
 from models.scoring.rules.stages import Stage, TableApproval
 from models.shared.dates import local_date
@@ -26,7 +26,7 @@ from models.voting.queries.motion import find_last_agenda_position, list_unit_id
 from models.voting.queries.provisional_results import require_final_year
 from models.voting.queries.score_table_votes import find_approval
 from models.voting.refusals import StillOpen
-from models.voting.rules.conference import StepKind, StepProgress
+from models.voting.rules.conference import SPOKEN_STEPS, StepKind, StepProgress
 from models.voting.tables import Motion, MotionState
 
 
@@ -46,6 +46,24 @@ def skip_step(
     if step.state is StepProgress.PENDING:
         meeting.skipped_steps = [*meeting.skipped_steps, step.kind.value]
         log_meeting_change(session, me, meeting, "step-skipped", now, new=step.kind.value)
+        invalidate_meeting_screens(session, me, meeting)
+
+
+def finish_spoken_step(
+    session: Session, me: Actor, meeting_id: int, kind: StepKind, now: datetime
+) -> None:
+    """Note that a step without a vote is over. Repeating it changes nothing.
+
+    Who: the head. Refuses: UnknownButton for any other step, RollNotOpened, and what
+    `lock_ongoing_meeting` refuses.
+    """
+    meeting = lock_ongoing_meeting(session, me, meeting_id, Right.RUN)
+    if kind not in SPOKEN_STEPS:
+        raise UnknownButton
+    find_check_in_window(meeting)
+    if kind not in meeting.held_steps:
+        meeting.held_steps = {**meeting.held_steps, kind.value: now.isoformat()}
+        log_meeting_change(session, me, meeting, "step-held", now, new=kind.value)
         invalidate_meeting_screens(session, me, meeting)
 
 

@@ -1,4 +1,4 @@
-"""A meeting's progress. Only order and skipping are stored; the rest is derived.
+"""A meeting's progress. Order, skipping and steps without a vote are stored; the rest is derived.
 
 Nothing here checks rights, and the motions include drafts, which only the office may see.
 """
@@ -32,13 +32,14 @@ from models.voting.queries.conferences.programme import (
     find_reviewed_period,
     group_by_step,
     list_motions,
+    list_spoken_steps,
 )
 from models.voting.queries.motion import find_repetition, map_meeting_voters
 from models.voting.queries.opening import load_voting_rules
 from models.voting.queries.score_table_votes import find_approval
 from models.voting.queries.secret_ballot_access import excludes_any_voter
 from models.voting.refusals import NotClosed
-from models.voting.rules.conference import StepKind, StepProgress, order_steps
+from models.voting.rules.conference import SPOKEN_STEPS, StepKind, StepProgress, order_steps
 from models.voting.rules.motion import USUAL_BALLOT, MotionKind, VotingForm
 from models.voting.rules.tally import read_count
 from models.voting.rules.voting_method import Manner
@@ -253,7 +254,8 @@ def was_locked(session: Session, period: Period) -> bool:
 
 def _list_steps(session: Session, conference: Conference) -> list[Step]:
     meeting = conference.meeting
-    groups = group_by_step(meeting, conference.period, list_motions(session, meeting_id=meeting.id))
+    held = list_motions(session, meeting_id=meeting.id)
+    groups = group_by_step(meeting, conference.period, held, list_spoken_steps(session, meeting))
     steps = {
         kind: Step(kind, number, StepProgress.PENDING, tuple(motions))
         for number, (kind, motions) in enumerate(groups.items(), 1)
@@ -321,7 +323,12 @@ def _has_every_unit_answered(_session: Session, conference: Conference, _step: S
     return agreement is not None and all(unit.signed is not None for unit in agreement.units)
 
 
+def _was_held(_session: Session, conference: Conference, step: Step) -> bool:
+    return step.kind in conference.meeting.held_steps
+
+
 _IS_DONE: dict[StepKind, Callable[[Session, Conference, Step], bool]] = {
+    **dict.fromkeys(SPOKEN_STEPS, _was_held),
     StepKind.ROLL: _had_quorum,
     StepKind.TABLE: _is_table_settled,
     StepKind.HONOURS: _are_honours_proposed,

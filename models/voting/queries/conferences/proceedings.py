@@ -102,7 +102,7 @@ def _divide_offices(
 
 
 def _list_locks(session: Session, conference: Conference) -> list[datetime]:
-    if conference.period is None:
+    if conference.period is None or conference.period.is_self_scored:
         return []
     return [*session.exec(select(TableVersion.at).filter_by(period_id=conference.period.id))]
 
@@ -111,6 +111,8 @@ def _list_events(
     session: Session, conference: Conference, locks: list[datetime], until: datetime
 ) -> Iterator[HeldStep]:
     meeting, agreement = conference.meeting, conference.agreement
+    for kind, ended_at in meeting.held_steps.items():
+        yield HeldStep(StepKind(kind), datetime.fromisoformat(ended_at))
     yield from _list_votes(conference, until)
     yield from (HeldStep(StepKind.TABLE, at) for at in locks)
     if conference.find_step(StepKind.HONOURS):

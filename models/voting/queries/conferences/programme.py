@@ -9,12 +9,15 @@ from itertools import count
 
 from sqlmodel import Session, col, select
 
+from models.dossier.queries.paper_details import load_details
+from models.dossier.rules.paper_details import REPORT_TEXTS
 from models.meetings.tables import Meeting, MeetingKind
 from models.scoring.queries.period import find_period
 from models.scoring.tables import Period, PeriodCode
 from models.voting.queries.motion import find_repetition
-from models.voting.rules.conference import StepKind, classify_motion, order_steps
+from models.voting.rules.conference import SPOKEN_STEPS, StepKind, classify_motion, order_steps
 from models.voting.tables import Motion, MotionState, ReviewSession
+from models.year.queries.half_years import Half
 
 REVIEWED = {
     MeetingKind.MID_YEAR: PeriodCode.MID_YEAR,
@@ -24,7 +27,7 @@ REVIEWED = {
 """The period whose points a meeting is about."""
 
 _SCORED = {StepKind.TABLE, StepKind.HONOURS}
-"""Steps that need a period that was scored here."""
+"""Steps that need a period that was scored here, and is not settled by its self-scores."""
 _USUAL_STEPS = {
     MeetingKind.SIGNING: {StepKind.AGREEMENT},
     MeetingKind.MID_YEAR: {StepKind.TABLE},
@@ -40,6 +43,40 @@ def find_reviewed_period(session: Session, meeting: Meeting) -> Period | None:
     return find_period(session, meeting.cluster_id, meeting.year, code) if code else None
 
 
+def find_review(meeting: Meeting) -> Half:
+    """Return the review that a mid-year, preparatory or year-end meeting belongs to."""
+    return Half(meeting.cluster_id, meeting.year, REVIEWED[meeting.kind])
+
+
+def find_preparatory_meeting(session: Session, meeting: Meeting) -> Meeting | None:
+    """Return the last preparatory meeting that was held before a year-end conference."""
+    if meeting.kind is not MeetingKind.YEAR_END:
+        return None
+    query = (
+        select(Meeting)
+        .filter_by(cluster_id=meeting.cluster_id, year=meeting.year, kind=MeetingKind.PREPARATORY)
+        .where(col(Meeting.cancelled_at).is_(None), col(Meeting.roll_opened_at) < meeting.starts_at)
+    )
+    return session.exec(query.order_by(col(Meeting.starts_at).desc())).first()
+
+
+def list_spoken_steps(session: Session, meeting: Meeting) -> set[StepKind]:
+    """Return a meeting's steps without a vote; of a closed one, those that it came to.
+
+    A conference that decides everything in one sitting hears the report if that was written here.
+    """
+    steps = {kind for kind in SPOKEN_STEPS if kind in (*meeting.held_steps, *meeting.skipped_steps)}
+    if meeting.closed_at or meeting.kind not in (MeetingKind.MID_YEAR, MeetingKind.YEAR_END):
+        return steps
+    with_report = steps | {StepKind.REPORT, StepKind.DISCUSSION}
+    if meeting.kind is MeetingKind.MID_YEAR:
+        return with_report | {StepKind.TASKS}
+    if find_preparatory_meeting(session, meeting):
+        return with_report | {StepKind.DECISIONS}
+    texts = load_details(session, find_review(meeting), None).values
+    return with_report if any(texts[part] for part in REPORT_TEXTS) else steps
+
+
 def list_motions(session: Session, **of_sessions: int) -> Sequence[Motion]:
     """List the motions of the sessions with these column values, except sessions given up."""
     sessions = select(ReviewSession.id).filter_by(dropped_at=None, **of_sessions)
@@ -48,15 +85,20 @@ def list_motions(session: Session, **of_sessions: int) -> Sequence[Motion]:
 
 
 def group_by_step(
-    meeting: Meeting, period: Period | None, motions: Iterable[Motion]
+    meeting: Meeting,
+    period: Period | None,
+    motions: Iterable[Motion],
+    spoken: Iterable[StepKind] = (),
 ) -> dict[StepKind, list[Motion]]:
     """Map a meeting's steps, in the order of their numbers, to their motions."""
-    usual = _USUAL_STEPS[meeting.kind] - (set() if period else _SCORED)
+    usual = _USUAL_STEPS[meeting.kind] - (
+        set() if period and not period.is_self_scored else _SCORED
+    )
     groups: dict[StepKind, list[Motion]] = {}
     for motion in motions:
         kind = classify_motion(motion.kind, motion.subject)
         groups.setdefault(kind if kind in usual else StepKind.OTHER, []).append(motion)
-    return {kind: groups.get(kind, []) for kind in order_steps({*usual, *groups}, ())}
+    return {kind: groups.get(kind, []) for kind in order_steps({*usual, *groups, *spoken}, ())}
 
 
 def number_votes(
@@ -77,7 +119,8 @@ def number_votes(
     for motion in motions:
         if motion.state is MotionState.VOID and (again := find_repetition(motions, motion)):
             earlier[again.id] = motion.id
-    steps = group_by_step(meeting, find_reviewed_period(session, meeting), motions)
+    period = find_reviewed_period(session, meeting)
+    steps = group_by_step(meeting, period, motions, list_spoken_steps(session, meeting))
     for step_number, step_motions in enumerate(steps.values(), 1):
         candidates = (f"{step_number}.{index}" for index in count(1))
         free = (number for number in candidates if number not in numbers.values())

@@ -1,0 +1,32 @@
+"""What a preparatory meeting has decided, as the conference announces and minutes it."""
+
+from handlers.documents.paper_content import Official, to_paper_text
+from handlers.i18n import Translator
+from handlers.voting.papers.corrections import add_corrections
+from handlers.voting.papers.resolution import describe_votes, drop_table_versions
+from models.voting.queries.minutes import Preparation
+
+
+def list_decisions(preparation: Preparation, t: Translator) -> list[str]:
+    """Word each decision with its votes."""
+    results = drop_table_versions(preparation.results, 0, t)
+    return [f"- {describe_votes(result, (), t)}" for result in results]
+
+
+def add_decisions(paper: Official, preparation: Preparation, part: str, t: Translator) -> None:
+    """Add the part of a conference's minutes that takes up the preparatory meeting."""
+    paper.heading(f"{part}. {to_paper_text(t('RESULTS OF THE PREPARATORY MEETING'))}")
+    day = t.date(preparation.held_at)
+    lead = t("The preparatory meeting was held on %(day)s.", day=day)
+    if preparation.number:
+        lead = t(
+            "The preparatory meeting was held on %(day)s (minutes No. %(number)s).",
+            day=day,
+            number=preparation.number,
+        )
+    paper.say(to_paper_text(lead))
+    if preparation.results:
+        paper.point(to_paper_text(t("Decided before this conference:")), bold=False)
+    for result, line in zip(preparation.results, list_decisions(preparation, t), strict=True):
+        paper.say(line)
+        add_corrections(paper, t, result)

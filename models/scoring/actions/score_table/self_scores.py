@@ -1,0 +1,32 @@
+"""End a mid-year period with the units' own points, on which no honour rests."""
+
+from datetime import datetime
+
+from sqlmodel import Session
+
+from models.people.access import Actor
+from models.scoring import access
+from models.scoring.actions import stage_changes
+from models.scoring.actions.score_table.versions import begin_version, freeze_targets
+from models.scoring.queries.score_table.self_scores import can_skip_appraisal
+from models.scoring.refusals import AppraisalNeeded
+from models.scoring.rules.stages import Stage
+
+
+def publish_self_scores(session: Session, me: Actor, period_id: int, now: datetime) -> None:
+    """Close self-scoring and publish its points, without appraisal, objections or a vote.
+
+    Who: the cluster's head. Repeating it changes nothing. Refuses: AppraisalNeeded, PointsMissing,
+    NotForYou, NotYourCluster.
+    """
+    period = access.period_to_finish(session, me, period_id, lock=True)
+    if period.is_self_scored:
+        return
+    if not can_skip_appraisal(session, period, now):
+        raise AppraisalNeeded
+    if period.stage is Stage.SCORING:
+        stage_changes.close_scoring(session, me, period_id, now)
+    freeze_targets(session, period)
+    begin_version(session, period, now)
+    stage_changes.lock_present_points(session, me, period, now)
+    stage_changes.mark_published(session, me, period, now)

@@ -1,0 +1,75 @@
+"""A mid-year review hears a report and needs no vote."""
+
+import pytest
+
+from models.meetings.tables import Meeting, MeetingKind
+from models.scoring.actions.score_table.self_scores import publish_self_scores
+from models.scoring.refusals import AppraisalNeeded
+from models.scoring.rules.stages import Stage
+from models.scoring.tables import Period, PeriodCode, TableVersion
+from models.shared.refusals import UnknownButton
+from models.voting.actions.conferences.conference import finish_spoken_step
+from models.voting.rules.conference import StepKind
+from models.voting.tables import Motion
+from tests.late_starter.late_starter_helpers import read_word
+from tests.scoring.way import PeriodDriver
+from tests.voting.conference.chairing import BACK, Hall
+from tests.year.calendar_helpers import Year
+
+OPINION = "Kho bạc đề nghị tổ chức học tập kinh nghiệm trong quý III"
+TASK = "Các đơn vị hoàn thành giải ngân vốn đầu tư công trong năm"
+
+
+def make_period_mid_year(session):
+    session.get_one(Period, 1).code = PeriodCode.MID_YEAR
+
+
+def test_only_a_mid_year_period_ends_with_its_self_scores_and_only_once(flat):
+    PeriodDriver(flat).submit_all()
+
+    def publish():
+        Year(flat).does(lambda session, head: publish_self_scores(session, head, 1, flat.clock()))
+
+    with pytest.raises(AppraisalNeeded):
+        publish()
+    flat.do(make_period_mid_year)
+    publish()
+    publish()
+
+    assert flat.rows(Period)[0].stage is Stage.PUBLISHED
+    assert len(flat.rows(TableVersion)) == 1
+
+
+async def test_a_mid_year_review_is_report_discussion_and_tasks(either_stage):
+    stage, head = either_stage, await either_stage.head()
+    PeriodDriver(stage).submit_all(but=(7,))
+    hall = Hall(stage, head)
+    stage.do(make_period_mid_year)
+    stage.do(
+        lambda session: session.get_one(Meeting, 1).sqlmodel_update(
+            {"kind": MeetingKind.MID_YEAR, "programme": ""}
+        )
+    )
+    await head.send("/start")
+    await head.tap_data("timer.end:1:sheets", hall.card.message_id)
+    await hall.tap("Chốt và công bố điểm tự chấm")
+    await hall.arrive()
+    await hall.follow("Có mặt đủ 8")
+    assert hall.action == "Soạn báo cáo chung"
+    with pytest.raises(UnknownButton):
+        Year(stage).does(
+            lambda session, me: finish_spoken_step(session, me, 1, StepKind.TABLE, stage.clock())
+        )
+
+    await hall.tap("Đã trình bày", "Ghi ý kiến")
+    await head.send(OPINION)
+    await hall.tap(BACK, "Kết thúc thảo luận", "Sửa nhiệm vụ")
+    await head.send(TASK)
+    await hall.tap(BACK)
+    await hall.follow("Đã thống nhất nhiệm vụ", "Bế mạc")
+
+    minutes = read_word(head.files[-2][1])
+    for line in ("2. Trình bày báo cáo.", "4. Nhiệm vụ 6 tháng", OPINION, "ĐIỂM TỰ CHẤM", TASK):
+        assert line in minutes
+    assert "08:10" in minutes.partition("Địa điểm")[0], "the roll was called ten minutes late"
+    assert not stage.rows(Motion)
