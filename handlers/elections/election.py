@@ -14,7 +14,6 @@ from handlers.turn import Turn
 from handlers.voting.casting.witnessing import write_counted_hands
 from handlers.voting.corrections.revote_buttons import offer_revote
 from handlers.voting.words import extend_letter
-from models.elections.actions import election as act
 from models.elections.queries.election import Election, load_election
 from models.elections.refusals import TermDays, TwoDaysNeeded
 from models.elections.rules.terms_of_office import MONTHS_AT_MOST, check_term
@@ -23,7 +22,7 @@ from models.people.access import Right
 from models.people.refusals import ConsentNeeded
 from models.shared.dates import ZONE, local_date, parse_moment
 from models.shared.refusals import DateInPast, UnknownButton
-from models.voting.actions.corrections.decision_guard import guard_term
+from models.voting.actions.corrections.guarded_changes import record_chosen_term
 from models.voting.tables import Motion, is_set_aside
 
 Days = tuple[date, date]
@@ -102,14 +101,13 @@ def record_term(turn: Turn, motion_id: int, first_day: str, last_day: str, short
     """Record the term on screen. `shorten`: the head has seen that it ends other terms early."""
     days = (_read_day(first_day), _read_day(last_day))
     try:
-        guard_term(turn.session, turn.me, motion_id, days, turn.now)
+        is_new = record_chosen_term(
+            turn.session, turn.me, motion_id, days, turn.now, shorten=shorten
+        )
     except ConsentNeeded as needed:
         # A chair returns to her own screen, where only the notice is shown.
         notice = turn.t("The term is recorded once another unit has confirmed these days.")
         return request_consent(turn, needed).with_notice(notice)
-    is_new = act.record_elected_term(
-        turn.session, turn.me, motion_id, days, turn.now, shorten=shorten
-    )
     notice = turn.t("✅ The term has been recorded. All units are being told.")
     if not is_new:
         notice = turn.t("The term of this election is recorded already.")

@@ -29,7 +29,7 @@ from models.scoring.rules.evidence import parse_decision
 from models.shared.refusals import WhyNeeded
 from models.shared.text import checked_reason
 from models.voting.actions.corrections.cancelling import needs_second_office, withdraw_honour
-from models.voting.actions.corrections.decision_guard import guard_award_refusal
+from models.voting.actions.corrections.guarded_changes import record_refused_honour
 from models.voting.tables import Motion
 
 # -- one proposal -----------------------------------------------------------------------------
@@ -128,10 +128,9 @@ def _preview_withdrawal(turn: Turn, proposal_id: int, reason: str) -> Screen:
 def record_rejection(turn: Turn, proposal_id: int) -> Screen:
     """Record that the honour was not awarded, with the typed reason, or ask for consent to that."""
     try:
-        guard_award_refusal(turn.session, turn.me, proposal_id, turn.text)
+        record_refused_honour(turn.session, turn.me, proposal_id, turn.text, turn.now)
     except ConsentNeeded as needed:
         return request_consent(turn, needed)
-    act.record_award_refusal(turn.session, turn.me, proposal_id, turn.text, turn.now)
     notice = turn.t("✅ Recorded. The unit is being told.")
     return show_proposal(turn, proposal_id).with_notice(notice)
 

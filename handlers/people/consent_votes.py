@@ -7,7 +7,7 @@ from typing import Any
 from markupsafe import Markup
 from sqlmodel import Session
 
-from handlers.formatting import office_name
+from handlers.formatting import office_name, period_name
 from handlers.i18n import Translator
 from handlers.screen import Rows, button, join_lines, shorten_names, to_plain_text
 from models.criteria.tables import CriteriaSet
@@ -15,6 +15,7 @@ from models.honours.tables import HonourProposal
 from models.people.queries.members import unit_names
 from models.people.rules.consent import ConsentKind
 from models.people.tables import Cluster, ConsentRequest, Office
+from models.scoring.tables import Period
 from models.shared.dates import local_date
 from models.voting.rules.motion import read_terms
 from models.voting.rules.strictness import count_fewest_in_favour
@@ -29,6 +30,12 @@ def describe_vote_request(session: Session, request: ConsentRequest, t: Translat
     details = request.details
     if request.kind is ConsentKind.CRITERIA:
         return _describe_criteria(session, details, t)
+    if request.kind is ConsentKind.PERIOD:
+        period = session.get_one(Period, details["period"])
+        return t(
+            "Cancel the self-scoring for %(period)s. What the units have entered no longer counts.",
+            period=period_name(period.code, period.year, t),
+        )
     if request.kind is ConsentKind.TERM:
         return _describe_term(session, request, t)
     if request.kind is ConsentKind.LOWER_RULE:
@@ -54,6 +61,9 @@ def offer_next_step(session: Session, request: ConsentRequest, t: Translator) ->
     if request.kind is ConsentKind.CRITERIA:
         args = (request.cluster_id, session.get_one(CriteriaSet, request.details["set"]).year)
         return ((button(t("Go on with the new table"), "criteria.show", *args, style="primary"),),)
+    if request.kind is ConsentKind.PERIOD:
+        label = t("🗓 Open a self-scoring period")
+        return ((button(label, "period.new", request.cluster_id, style="primary"),),)
     return ()
 
 

@@ -11,6 +11,7 @@ from handlers.home.reader_facts import Situation
 from handlers.home.tasks.task import Task, make_duty_task, make_task_from_button
 from handlers.i18n import Translator
 from handlers.layout import Figure, Layout, ProgressBar, Status
+from handlers.people.consent_summary import describe_change
 from handlers.reminders.duty_view import describe_time_left
 from handlers.scoring.appraising.explanations_view import list_appraisal_buttons
 from handlers.scoring.sheets.on_behalf.proxy_words import describe_proxy
@@ -43,11 +44,12 @@ def list_consent_requests(here: Situation) -> Iterator[Task]:
             and turn.me.person_id in find_approvers(turn.session, request, turn.today)
         ]
     ):
-        title = t("A change of representatives waits for your answer.")
+        body = describe_change(turn.session, requests[0], t)
         action = button(
             t("👤 See the request (%(count)s)", count=len(requests)), "consent.show", requests[0].id
         )
-        yield Task(Layout(title, status=Status(t("New"), "waiting")), action)
+        status = Status(t("New"), "waiting")
+        yield Task(Layout(t("Your confirmation is needed"), status=status, body=body), action)
 
 
 def list_unit_tasks(here: Situation) -> Iterator[Task]:

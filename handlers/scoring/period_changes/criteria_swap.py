@@ -20,7 +20,6 @@ from handlers.scoring.period_changes.common import (
 )
 from handlers.screen import Screen
 from handlers.turn import Turn
-from models.criteria.actions import adopt_draft
 from models.criteria.queries import load_editable, require_version
 from models.criteria.tables import CriteriaSet
 from models.people.access import Right
@@ -31,7 +30,7 @@ from models.scoring.actions.criteria_swap import swap_table
 from models.scoring.queries.criteria_swap import find_period_for_draft, plan_swap
 from models.scoring.tables import Period
 from models.shared.dates import end_of_working_day
-from models.voting.actions.corrections.decision_guard import guard_criteria
+from models.voting.actions.corrections.guarded_changes import adopt_criteria
 from models.year.rules.review_deadlines import Milestone
 
 DAYS_TO_RESUBMIT = 2
@@ -133,10 +132,9 @@ def adopt_and_swap(
     """Adopt the draft and swap to it as it was previewed, or do neither."""
     period = access.lock_period_with_right(turn.session, turn.me, period_id, Right.RUN)
     try:
-        guard_criteria(turn.session, turn.me, set_id, turn.now)
+        adopt_criteria(turn.session, turn.me, set_id, turn.now, stamp)
     except ConsentNeeded as needed:
         return request_consent(turn, needed)
-    adopt_draft(turn.session, turn.me, set_id, turn.now, stamp)
     due_at = _find_deadline(turn, period)
     return apply_criteria_table_swap(turn, period_id, fingerprint, due_at, same)
 

@@ -19,6 +19,11 @@ def describe_corrections(result: Result, t: Translator) -> list[Markup]:
     paragraphs = [
         Markup(" ").join(_list_sentences(result, named, t)) for named in result.corrections
     ]
+    if result.rule_confirmed_by is not None:
+        who = result.rule_confirmed_by or t("The administrator")
+        paragraphs.insert(
+            0, t("%(who)s has agreed to a lower quorum or majority than the usual one.", who=who)
+        )
     if result.replaces_why:
         again = _cite_replaced_vote(result.replaced, t)
         paragraphs.insert(0, Markup(" ").join((again, state_reason(result.replaces_why, t))))

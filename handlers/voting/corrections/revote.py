@@ -116,6 +116,10 @@ def ask_mistake(turn: Turn, motion_id: int) -> Screen:
         )
     if vote.is_election or has_other_units:
         choices.append(button(t("Wrong unit"), "revote.choose", motion_id, Mistake.UNIT))
+    if vote.is_election and len(vote.result.options) > 1:
+        choices.append(
+            button(t("A nominee has withdrawn"), "revote.choose", motion_id, Mistake.WITHDRAWN)
+        )
     if plan and plans.list_other_honours(vote, plan):
         choices.append(button(t("Wrong honour"), "revote.choose", motion_id, Mistake.HONOUR))
     choices.append(button(t("Votes cast or entered wrongly"), "revote.preview", motion_id))
@@ -141,6 +145,8 @@ def ask_replacement(turn: Turn, motion_id: int, name: str, page: PageNumber = 0)
     title, context = t("Which honour is right?"), vote.winners
     if mistake is Mistake.SCORE:
         title, context = t("Which unit is to be proposed now?"), vote.result.title
+    elif mistake is Mistake.WITHDRAWN:
+        title, context = t("Which unit has withdrawn?"), vote.result.title
     elif mistake.changes_unit:
         title = t("Which unit is the right one?")
         context = t("In place of: %(earlier)s", earlier=vote.winners)
@@ -156,7 +162,7 @@ def ask_replacement(turn: Turn, motion_id: int, name: str, page: PageNumber = 0)
     everybody = button(t("All units stand"), "revote.preview", motion_id, name, ALL_UNITS)
     rows = (
         *current_page.turning,
-        *as_links(everybody if vote.is_election else None),
+        *as_links(everybody if vote.is_election and mistake.changes_unit else None),
         _offer_back(t, "revote.ask", motion_id),
     )
     return compose(layout, rows, route=current_page.route, is_dialog=True)
@@ -165,6 +171,8 @@ def ask_replacement(turn: Turn, motion_id: int, name: str, page: PageNumber = 0)
 def _list_replacements(vote: EarlierVote, mistake: Mistake) -> Sequence[tuple[str, Entry]]:
     """Pair each unit or honour that can be chosen with what stands for it in a button."""
     t = vote.turn.t
+    if mistake is Mistake.WITHDRAWN:
+        return [(str(option.unit_id), Entry(option.label)) for option in vote.result.options]
     if vote.is_election:
         members = (member for member in plans.list_nominees(vote) if member.name != vote.winners)
         return [(str(member.unit_id), Entry(member.name)) for member in members]

@@ -45,6 +45,8 @@ class Mistake(StrEnum):
     HONOUR = "honour"
     SCORE = "score"
     """The unit was right until a score was corrected."""
+    WITHDRAWN = "gone"
+    """A nominee has withdrawn, and the others stand again."""
 
     @property
     def changes_unit(self) -> bool:
@@ -138,6 +140,11 @@ def plan_question(vote: EarlierVote, mistake: Mistake, choice: str) -> NewQuesti
     """Return the new question; `choice` names the right unit or honour. Raises UnknownButton."""
     motion = vote.motion
     same = NewQuestion(motion.title, dict(motion.subject), read_options(motion.options))
+    if mistake is Mistake.WITHDRAWN:
+        others = tuple(option for option in same.options if str(option.unit_id) != choice)
+        if not vote.is_election or len(others) == len(same.options):
+            raise UnknownButton
+        same = replace(same, options=others)
     if vote.is_election:
         return _plan_election(vote, same, choice if mistake.changes_unit else "")
     if mistake is Mistake.COUNT or (choice == SAME_UNIT and can_keep_unit(vote)):
@@ -191,6 +198,7 @@ def state_usual_reason(mistake: Mistake, t: Translator) -> str:
         Mistake.UNIT: t("The wrong unit was put to the vote"),
         Mistake.SCORE: t("The points were corrected after the vote"),
         Mistake.HONOUR: t("The wrong honour was put to the vote"),
+        Mistake.WITHDRAWN: t("A nominee has withdrawn"),
     }[mistake].unescape()
 
 

@@ -35,9 +35,8 @@ from models.shared.dates import end_of_day, parse_moment
 from models.shared.refusals import DateInPast, UnknownButton
 from models.voting.actions import counting
 from models.voting.actions import open_votes as open_vote_actions
-from models.voting.actions import opening as act
 from models.voting.actions.conferences.voting_method import apply_manner, remember_manner
-from models.voting.actions.corrections.decision_guard import guard_voting_rule
+from models.voting.actions.corrections.guarded_changes import open_under_rule
 from models.voting.actions.witnessing import count_or_ask
 from models.voting.queries.ballot import ballot_state
 from models.voting.queries.motion import motion_for, session_for
@@ -241,8 +240,7 @@ def open_selected_motions(
         return _render_preview(turn, state, plan)
     args = state.session_id, dict(plan.versions), plan.closes_at(turn.now)
     try:
-        guard_voting_rule(turn.session, turn.me, state.session_id, plan.versions, turn.now)
-        act.open_motions(
+        open_under_rule(
             turn.session,
             turn.keys,
             turn.me,

@@ -224,10 +224,10 @@ def _point_to(request: ConsentRequest) -> dict[str, int | None]:
 def _log(
     session: Session, request: ConsentRequest, verb: str, person_id: int | None, now: datetime
 ) -> None:
-    cluster_id = request.cluster_id
-    write_audit_entry(
-        session, now, verb, f"consent:{request.id}", cluster_id=cluster_id, person_id=person_id
-    )
+    # The details of a request about a seat are personal, and must stay erasable.
+    asked = {"kind": request.kind.value, **(request.details if request.kind.is_about_vote else {})}
+    who = {"cluster_id": request.cluster_id, "person_id": person_id}
+    write_audit_entry(session, now, verb, f"consent:{request.id}", new=asked, **who)
     _redraw(session, request)
 
 

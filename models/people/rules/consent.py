@@ -35,10 +35,12 @@ class ConsentKind(StrEnum):
     """Record that the higher level has refused an honour that a vote has passed."""
     TERM = "term"
     """Record days that take much of its term from an elected unit."""
+    PERIOD = "period"
+    """Cancel a scoring period in which other units have answered."""
 
     @property
     def is_about_vote(self) -> bool:
-        """Whether it touches what units decide by vote; `units` is then the asker's own."""
+        """Whether it touches the units' votes or answers; `units` is then the asker's own."""
         return self in (
             ConsentKind.CANCEL,
             ConsentKind.WITHDRAW,
@@ -46,6 +48,7 @@ class ConsentKind(StrEnum):
             ConsentKind.CRITERIA,
             ConsentKind.NOT_AWARDED,
             ConsentKind.TERM,
+            ConsentKind.PERIOD,
         )
 
 

@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
+from sqlalchemy import func
 from sqlmodel import Session, col, select
 
 from models.meetings.rules import is_among_guests
@@ -18,6 +19,7 @@ from models.meetings.tables import Presence
 from models.people.access import Actor, list_own_unit_ids
 from models.people.queries.members import map_unit_codes
 from models.record.rules import hash_value
+from models.shared.audit import Audit
 from models.shared.messaging_tables import Card
 from models.shared.tables import CLUSTERS, fetch_prepared, select_columns
 from models.voting.queries.conferences.presence import map_stays_of_others
@@ -195,10 +197,21 @@ def was_in_room(session: Session, me: Actor, motion: Motion, unit_id: int) -> bo
     is_voter = session.get_one(Elector, (motion.id, unit_id)).person_id == me.person_id
     if not stays:  # the head must not silence a unit by striking it from the roll afterwards
         return is_voter
+    if any(stay.person_id == me.person_id for stay in stays):
+        return True
+    # Nor by renaming its attendee or its voter: every name since the vote's opening counts.
+    opening = select(func.min(Audit.id)).filter_by(
+        thing=f"motion:{motion.id}", verb="motion-opened"
+    )
+    since = select(Audit).where(Audit.id > opening.scalar_subquery())
+    of_stay = since.filter_by(thing=f"meeting:{meeting_id}", verb="named", unit_id=unit_id)
+    of_person = since.filter_by(thing=f"person:{me.person_id}", verb="renamed")
+    attendees = [stay.name for stay in stays] + [entry.old for entry in session.exec(of_stay)]
+    own_names = [me.name] + [entry.old["name"] for entry in session.exec(of_person) if entry.old]
     return any(
-        stay.person_id == me.person_id
-        or (is_among_guests(me.name, stay.name) if stay.name else is_voter)
-        for stay in stays
+        is_among_guests(own, names) if names else is_voter
+        for names in attendees
+        for own in own_names
     )
 
 

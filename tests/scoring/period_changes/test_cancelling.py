@@ -20,6 +20,7 @@ from models.scoring.tables import (
     Sheet,
     SheetState,
 )
+from models.voting.actions.corrections.guarded_changes import cancel_scoring
 from tests.scoring.period_changes.steps import (
     UNIT,
     WHY,
@@ -34,6 +35,7 @@ from tests.scoring.period_changes.steps import (
 )
 from tests.scoring.sheets.submission_helpers import presses
 from tests.scoring.way import PeriodDriver
+from tests.voting.corrections.repair_helpers import confirm_from_home, join_deputy
 
 
 @pytest.mark.by_page_too
@@ -45,6 +47,8 @@ async def test_a_cancelled_period_leaves_every_screen_and_can_be_opened_again(st
     assert f"Đang chấm: {UNIT} (1/32)" in head.card
 
     await head.tap("Đồng ý hủy")
+    assert stage.period().stage is Stage.SCORING
+    await confirm_from_home(await join_deputy(stage))
     assert stage.period() is None
     assert not list_duties(way)
     assert was_told(unit, "Đã hủy đợt")
@@ -53,6 +57,16 @@ async def test_a_cancelled_period_leaves_every_screen_and_can_be_opened_again(st
         await head.tap(label)
     assert [row.stage for row in stage.rows(Period)] == [Stage.CANCELLED, Stage.SCORING]
     assert len(stage.rows(Entry)) == 1
+
+
+async def test_the_head_alone_cancels_a_period_in_which_only_she_has_answered(stage):
+    await stage.joins(UNIT)
+    way = PeriodDriver(stage)
+    as_head(way, sheet_act.record_answer, way.sheet_of("Cục Thuế"), "1", "95", None)
+
+    as_head(way, cancel_scoring, way.period_id)
+
+    assert stage.period() is None
 
 
 async def test_buttons_of_a_cancelled_period_touch_neither_it_nor_its_successor(stage):

@@ -1,5 +1,6 @@
 """What the units have decided changes only by a new vote, or with a second office."""
 
+import re
 from dataclasses import replace
 from datetime import date, timedelta
 
@@ -12,6 +13,8 @@ from models.honours.refusals import BallotNeeded
 from models.honours.rules.honour_plan import make_honour
 from models.honours.tables import HonourState
 from models.people.refusals import ConsentNeeded
+from models.shared.audit import Audit
+from models.voting.actions.corrections import guarded_changes
 from models.voting.actions.corrections.decision_guard import guard_criteria, guard_voting_rule
 from models.voting.actions.corrections.revoting import declare_revote
 from models.voting.actions.motion import change_motion
@@ -19,9 +22,11 @@ from models.voting.refusals import AlreadyBeingVoted, AlreadyDecided, NotRepeata
 from models.voting.rules.motion import Base, MotionKind, MotionTerms, Op, Threshold, VotingForm
 from models.voting.rules.motion_edits import MotionPart
 from models.voting.tables import Motion, MotionState
+from tests.architecture_helpers import ROOT
 from tests.criteria.rules.criteria_tables import sample_document
 from tests.elections.election_helpers import Elections
 from tests.honours.honours_helpers import DECISION, FLAG, TWO, Honours
+from tests.late_starter.late_starter_helpers import read_word
 from tests.meetings.meetings import living
 from tests.people.consents import sees
 from tests.record.record_helpers import checked
@@ -175,6 +180,28 @@ async def test_a_vote_below_the_clusters_rule_waits_for_the_deputy(stage):
     with refused(stage, ConsentNeeded):
         sitting.by(guard_voting_rule, sitting.id, [still_lower])
 
+    sitting.cast_all(election, *["yes"] * 8)
+    sitting.close_early(election)
+    await head.tap_data(f"results.minutes:{sitting.id}")
+    (minutes,) = (read_word(data) for name, data in head.files if name.endswith(".docx"))
+    assert re.search(r"Quản lý thị trường[\w ]* đã đồng ý áp dụng", minutes)
+
+
+def test_no_screen_calls_an_action_behind_its_guard():
+    plain = {
+        "open_motions",
+        "adopt_draft",
+        "carry_over",
+        "record_award_refusal",
+        "record_elected_term",
+        "cancel_period",
+    }
+    assert plain <= vars(guarded_changes).keys()
+    call = re.compile(rf"\b({'|'.join(plain)})\(\s*(turn\.)?session")
+
+    paths = (ROOT / "handlers").rglob("*.py")
+    assert [path.name for path in paths if call.search(path.read_text("utf-8"))] == []
+
 
 def draft_criteria(sitting, **changes):
     sitting.stage.clock.advance(timedelta(minutes=1))
@@ -196,6 +223,8 @@ async def test_a_slip_in_voted_criteria_is_mended_with_the_deputy(stage):
     await confirm_from_home(deputy)
 
     assert stage.rows(CriteriaSet, id=mended)[0].state is SetState.ADOPTED
+    (entry,) = stage.rows(Audit, thing=f"criteria:{mended}", verb="second-office")
+    assert entry.unit_id == sitting.unit("Quản lý thị trường")
 
 
 def test_a_vote_without_a_draft_keeps_the_last_criteria(stage):
@@ -258,3 +287,17 @@ async def test_the_call_and_the_ballot_say_what_is_repeated_and_why(stage):
     assert sees(member, said)
     await presses(member, f"ballot.show:{second}")
     assert said in living(member)
+
+
+async def test_a_repeated_election_drops_the_nominee_who_has_withdrawn(stage):
+    head, sitting = await stage.head(), SessionDriver(stage)
+    winner, *others = options = sitting.unit_options("Thống kê", "Kho bạc", "Hải quan")
+    election = sitting.add(MotionKind.HEAD, options=options, subject={"year": 2027})
+    hold_vote(sitting, election, [winner.key] * 8)
+
+    await head.tap_data(f"revote.ask:{election}")
+    for label in ("xin rút", "Thống kê", "Mở bầu lại"):
+        await head.tap(label)
+
+    (revote,) = stage.rows(Motion, replaces_id=election, state=MotionState.OPEN)
+    assert [option["unit_id"] for option in revote.options] == [unit.unit_id for unit in others]

@@ -137,6 +137,18 @@ async def test_an_absent_leaders_dispute_is_noted_and_annuls_nothing(either_stag
     assert "mới có kết quả tạm thời" in checked(either_stage)
 
 
+async def test_renaming_the_attendee_afterwards_does_not_silence_the_voter(either_stage):
+    room, _ = await open_room(either_stage, "Kho bạc")
+    room.by(mark_unit_present, room.meeting.id, room.unit("Kho bạc"), 0)
+    (stay,) = either_stage.rows(Presence, unit_id=room.unit("Kho bạc"))
+    motion = count_hands(room, open_election(room, "Cục Thuế"))
+    room.by(name_guest, room.meeting.id, stay.id, "Lê Văn Thay")
+
+    room.by(dispute_hand, motion, stay.unit_id, who="Kho bạc")
+
+    assert room.motion(motion).state is MotionState.VOID
+
+
 async def test_deleting_a_paper_count_does_not_spare_the_consent_to_cancel(stage):
     room, _ = await open_room(stage)
     motion = room.add(form=VotingForm.PAPER)

@@ -29,11 +29,15 @@ from models.people.access import (
     list_own_unit_ids,
     unit_for,
 )
-from models.people.queries.consent import has_other_people
+from models.people.queries.consent import find_seconding_unit, has_other_people
 from models.people.queries.members import member_units
 from models.people.refusals import ConsentNeeded
 from models.people.rules.consent import WAITS_FOR, ConsentKind, ConsentState, SeatChange
 from models.people.tables import Cluster, ConsentRequest, OfficeTerm
+from models.scoring.access import lock_period_with_right
+from models.scoring.actions.period_helpers import lock_sheets, require_running
+from models.scoring.tables import Entry, Sheet
+from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.refusals import WhyNeeded
 from models.shared.text import checked_reason
@@ -45,6 +49,7 @@ from models.voting.queries.decisions import (
 from models.voting.queries.motion import list_session_motions, motion_for, session_for
 from models.voting.queries.opening import load_voting_rules
 from models.voting.queries.provisional_results import require_final_vote
+from models.voting.queries.rule_consents import SECONDED
 from models.voting.queries.voted_criteria import differs_from_voted_criteria
 from models.voting.refusals import AlreadyBeingVoted, AlreadyDecided, RevoteWeaker
 from models.voting.rules.motion import MotionKind, MotionTerms, VotingForm, read_terms, usual_terms
@@ -92,11 +97,11 @@ def _refuse_parallel_votes(session: Session, drafts: Sequence[Motion]) -> None:
 
 def guard_voting_rule(
     session: Session, me: Actor, session_id: int, motion_ids: Collection[int], now: datetime
-) -> None:
+) -> dict[int, ConsentRequest]:
     """Demand a second office before a matter is put to a vote below the cluster's own rule.
 
-    Who: the head, before `open_motions`. A consent holds for its session, for a week. Refuses:
-    NotForYou, NotYourCluster, ConsentNeeded.
+    Who: the head, before `open_motions`. A consent holds for its session, for a week. Returns the
+    consent for each draft that needs one. Refuses: NotForYou, NotYourCluster, ConsentNeeded.
     """
     agenda = session_for(session, me, session_id, Right.RUN, lock=True)
     drafts = [
@@ -106,31 +111,35 @@ def guard_voting_rule(
         and motion.state is MotionState.DRAFT
         and list_matters(session, motion)
     ]
+    consents: dict[int, ConsentRequest] = {}
     if not drafts:
-        return
+        return consents
     rule = usual_terms(
         MotionKind.DOCUMENT, load_voting_rules(session, agenda.cluster_id, agenda.year)
     )
     entitled = len(member_units(session, agenda.cluster_id, local_date(now)))
     for draft in drafts:
         terms = read_terms(draft.terms)
-        if is_weaker(terms, rule, entitled) and all(
-            is_weaker(terms, allowed, entitled)
-            for allowed in _list_allowed_terms(session, agenda, now)
-        ):
+        if not is_weaker(terms, rule, entitled):
+            continue
+        for consent in _list_rule_consents(session, agenda, now):
+            if not is_weaker(terms, read_terms(consent.details["terms"]), entitled):
+                consents[draft.id] = consent
+        if draft.id not in consents:
             guard_decisions(session, drafts, entitled, now)  # so that nobody is asked in vain
             details = {"session": session_id, **_describe_lowering(terms, rule, entitled)}
             require_second_office(session, me, agenda.cluster_id, ConsentKind.LOWER_RULE, details)
+    return consents
 
 
-def _list_allowed_terms(
+def _list_rule_consents(
     session: Session, agenda: ReviewSession, now: datetime
-) -> list[MotionTerms]:
+) -> list[ConsentRequest]:
     given = select(ConsentRequest).filter_by(
         cluster_id=agenda.cluster_id, kind=ConsentKind.LOWER_RULE, state=ConsentState.GIVEN
     )
     return [
-        read_terms(request.details["terms"])
+        request
         for request in session.exec(given.where(ConsentRequest.at > now - WAITS_FOR))
         if request.details["session"] == agenda.id
     ]
@@ -227,6 +236,36 @@ def guard_term(
 def _rests_on_vote(session: Session, term: OfficeTerm) -> bool:
     """Tell whether a term was given by an election that still stands."""
     return term.motion_id is not None and not is_set_aside(session.get_one(Motion, term.motion_id))
+
+
+def guard_answers(session: Session, me: Actor, period_id: int) -> None:
+    """Demand a second office before a period is cancelled in which another unit has answered.
+
+    Drafts count too, or the head could return the submitted sheets first. Refuses: NotForYou,
+    NotYourCluster, PeriodCancelled, WrongStage, ConsentNeeded.
+    """
+    period = lock_period_with_right(session, me, period_id, Right.RUN)
+    require_running(period)
+    lock_sheets(session, period)
+    has_answer = select(Entry.sheet_id).where(Entry.sheet_id == Sheet.id).exists()
+    answered = session.exec(select(Sheet.unit_id).where(Sheet.period_id == period_id, has_answer))
+    if {*answered} - list_own_unit_ids(me, period.cluster_id):
+        details = {"period": period_id}
+        require_second_office(session, me, period.cluster_id, ConsentKind.PERIOD, details)
+
+
+def log_second_office(session: Session, consent: ConsentRequest, thing: str, now: datetime) -> None:
+    """Write into the audit log of a changed thing who has confirmed that change."""
+    write_audit_entry(
+        session,
+        now,
+        SECONDED,
+        thing,
+        person_id=consent.decided_by,
+        unit_id=find_seconding_unit(session, consent, local_date(now)) or None,
+        cluster_id=consent.cluster_id,
+        new={"request": consent.id, "kind": consent.kind.value},
+    )
 
 
 def require_second_office(

@@ -17,9 +17,11 @@ from models.people.refusals import ConsentNeeded, NotForYou, NotYourCluster, Req
 from models.people.rules.consent import ConsentKind
 from models.people.rules.unit_change import UnitRequest
 from models.people.tables import ConsentRequest, Mandate
+from models.scoring.actions.cancelling import cancel_period
 from models.shared.dates import local_date
 from models.voting.actions.agenda import appoint_proxy
 from models.voting.actions.corrections.cancelling import cancel_votes, withdraw_honour
+from models.voting.actions.corrections.decision_guard import log_second_office
 from models.voting.actions.units.membership import change_units
 from models.voting.actions.units.trial_reset import restart_cluster
 from models.voting.actions.voters.late_voters import admit_late_voter
@@ -80,6 +82,10 @@ def _change_decision(
             withdraw_honour(session, asker, details["proposal"], details["why"], now, request)
         case ConsentKind.CRITERIA:
             adopt_draft(session, asker, details["set"], now, details["stamp"])
+            log_second_office(session, request, f"criteria:{details['set']}", now)
+        case ConsentKind.PERIOD:
+            cancel_period(session, asker, details["period"], now)
+            log_second_office(session, request, f"period:{details['period']}", now)
         case ConsentKind.NOT_AWARDED:
             record_award_refusal(session, asker, details["proposal"], details["why"], now)
         case ConsentKind.TERM:
