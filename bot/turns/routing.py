@@ -42,7 +42,6 @@ from handlers.screen import Button, Screen
 from handlers.turn import Turn
 from handlers.voting.conference.back_to_chair import keep_way_back, strip_return_route
 from handlers.voting.conference.chair import return_to_chair_screen
-from models.people.rules.zalo_posts import reword_call_for_vote
 from models.shared.messaging_tables import Card
 from models.shared.refusals import (
     FileKindUnknown,
@@ -161,8 +160,7 @@ def _handle_typed_request(turn: Turn, event: Event, card: Card) -> HandlerResult
         )
     if not card.asks and home.looks_like_invitation_code(event.text):
         return None
-    text = reword_call_for_vote(event.text) if event.from_group else event.text
-    typed, place = replace(turn, text=text), _describe_place(turn, card)
+    typed, place = replace(turn, text=event.text), _describe_place(turn, card)
     try:
         reply = interpret_text(typed, place)
     except NotUnderstood:

@@ -11,8 +11,10 @@ from handlers.intents.interpretation import Request, read_as_intent
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
-from handlers.intents.request import LONGEST, read_as_request
+from handlers.intents.request import LONGEST, extract_meaningful_words, read_as_request
 from handlers.turn import Turn
+from models.people.rules.zalo_posts import CALLS_FOR_VOTE
+from models.shared.text import fold_text
 from models.voting.rules.quick_vote import split_vote_lines
 
 LONGEST_DICTATED = 3000
@@ -34,7 +36,7 @@ _SAME_MATTER = (
 
 def read_message(turn: Turn, text: str, last: LastQuestion, intent: str = "") -> list[Request]:
     """Return the one or two requests of a message; `intent` is what its writer chose."""
-    facts = Facts(turn)
+    facts, text = Facts(turn), _reword_call_for_vote(text)
     if vote := _read_vote_with_options(facts, text, last):
         return [vote]
     if len(text) > LONGEST:
@@ -45,6 +47,14 @@ def read_message(turn: Turn, text: str, last: LastQuestion, intent: str = "") ->
         return pair or _read_questions(facts, sentence, last)
     chosen = next((mark_slots(facts, x.text) for x in pair if intent in x.intents), sentence)
     return [read_as_intent(facts, chosen, last, intent)]
+
+
+def _reword_call_for_vote(text: str) -> str:
+    """Turn “cho anh em biểu quyết …” into the plain order, if a question follows it."""
+    call = CALLS_FOR_VOTE.match(fold_text(text))
+    question = text.split(maxsplit=len(call[0].split()))[-1] if call else ""
+    has_question = extract_meaningful_words(question[:LONGEST])[1:]
+    return f"mở biểu quyết: {question}" if has_question else text
 
 
 def _read_vote_with_options(facts: Facts, text: str, last: LastQuestion) -> Request | None:

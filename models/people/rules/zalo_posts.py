@@ -126,7 +126,7 @@ _REQUESTS = {
     GroupQuestion.PERSONAL: r"/(?:huy|chot|kiemphieu|bophieu|giahan|nop|tucham|nhacviec)\b",
     GroupQuestion.CHOICE: rf"(?:(?!ai |chua |nhung )\w+ ){{0,6}}{_AGREE}(?: a| nhe)?[^\w?]*$",
 }
-_CALLS_FOR_VOTE = re.compile(
+CALLS_FOR_VOTE = re.compile(
     rf"cho (?:anh (?:chi )?em|moi nguoi|cac don vi|ca cum|ca khoi) {_VOTE}:?(?= \w)"
 )
 _CHOOSES = re.compile(rf"\b(?:{_AGREE}|{_ME} (?:chon|bau)|(?:bau|bo phieu) cho)\b")
@@ -138,18 +138,12 @@ def read_request(text: str) -> GroupQuestion | None:
     return next((kind for kind, pattern in _REQUESTS.items() if re.match(pattern, folded)), None)
 
 
-def reword_call_for_vote(text: str) -> str:
-    """Turn “cho anh em biểu quyết …” into the plain order; leave any other text as it is."""
-    call = _CALLS_FOR_VOTE.match(fold_text(text))
-    return f"mở biểu quyết: {text.split(maxsplit=len(call[0].split()))[-1]}" if call else text
-
-
 def read_question(text: str, *, is_mention: bool) -> GroupQuestion | None:
     """Classify a message to the bot. None is for a mere remark in reply to a post, such as “ok”."""
     if request := read_request(text):
         return request
     folded = fold_text(text)
-    if _CALLS_FOR_VOTE.match(folded):
+    if CALLS_FOR_VOTE.match(folded):
         return GroupQuestion.NEW_VOTE
     if _CHOOSES.search(folded) and not _ASKS.search(folded):
         return GroupQuestion.CHOICE
