@@ -38,6 +38,8 @@ from models.shared.refusals import Refusal
 
 AT_WORK = timedelta(minutes=10)
 """A reminder does not close the open question of a person who has written within this time."""
+FETCHING_PAPER = timedelta(hours=1)
+"""For so long, a letter with a task of its own does not replace the request for a photo."""
 NEWS_ROOM, SHORTEST_NEWS = 800, 250
 """The characters that a message's letters share, and the least that one of them gets."""
 _BLANK = Screen(Markup())
@@ -139,6 +141,7 @@ def prepare_message(turn: Turn, card: Card, news: Sequence[News], *, can_reply: 
     if can_reply and (step := _render_chair_screen(turn, card, news)):
         return _ask(turn, card, before, step.with_notice(text))
     is_aside = all(map(_asks_nothing, news)) and _awaits_file_or_choice(card, before, turn.now)
+    is_aside = is_aside or (_is_fetching_paper(card, turn.now) and not _list_disputes(news))
     if is_aside or _is_at_work(card, before, news[-1], turn.now):
         card.screen = before.interrupt().store_in(card.screen)
         has_task = news[-1].letter is None or _find_main_route(news[-1].letter)
@@ -221,6 +224,12 @@ def _asks_nothing(item: News) -> bool:
     if item.letter is None or _list_disputes([item]):
         return False
     return not item.route or _find_main_route(item.letter).startswith("results.")
+
+
+def _is_fetching_paper(card: Card, now: datetime) -> bool:
+    """Say whether a photo was asked for a while ago. A sheet's items take one without asking."""
+    is_asked = bool(card.takes) and not card.route.startswith("sheet.")
+    return is_asked and card.used_at is not None and now < card.used_at + FETCHING_PAPER
 
 
 def _awaits_file_or_choice(card: Card, before: Prompt, now: datetime) -> bool:

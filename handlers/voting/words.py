@@ -1,6 +1,6 @@
 """Motions and votes in words: kinds, titles, rules, and what is missing or unwise."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime
 from typing import Protocol
@@ -366,3 +366,10 @@ def extend_letter(letter: Screen, *, footnote: str) -> Screen:
     layout = letter.layout or Layout("", body=letter.text)
     layout = replace(layout, footnote=join_paragraphs(layout.footnote, footnote))
     return compose(layout, letter.rows, tells=letter.tells)
+
+
+def warn_of_printing(forms: Iterable[VotingForm], t: Translator) -> Markup:
+    """Tell somebody in Zalo, before a vote on paper opens, that its ballots need a computer."""
+    if VotingForm.PAPER not in forms:
+        return Markup()
+    return t("🖨 The ballots are printed from the page on a computer; Zalo cannot send them.")

@@ -69,6 +69,21 @@ async def test_from_the_reminder_to_the_receipt_without_leaving_zalo(stage, kind
     assert len(chat.messages) - reminder <= 20  # the receipt's copy on the page may ring once
 
 
+async def test_a_letter_with_a_task_leaves_the_request_for_a_photo_open(stage):
+    chat, head = await at_first_item(stage), await stage.head()
+    await chat.send("minh chứng")
+    await stage.later(minutes=20)
+    await head.send("thông báo cho các đơn vị: mai mang theo con dấu")
+    await head.tap("Gửi thông báo")
+    await stage.later(minutes=1)
+
+    assert "con dấu" in chat.last
+
+    await chat.send("", picture())
+
+    assert proven(stage) == ["I.1.1"]
+
+
 async def test_a_clear_request_opens_its_screen_but_handing_in_needs_the_code(stage):
     chat = await at_first_item(stage)
     await chat.send("95")

@@ -26,7 +26,7 @@ from handlers.voting.open_votes import opening_view as view
 from handlers.voting.open_votes.decided_matter_view import render_reason_question
 from handlers.voting.open_votes.opening_plan import OpeningPlan, get_vote_opening_plan
 from handlers.voting.open_votes.opening_warnings import needs_roll_call
-from handlers.voting.words import join_unit_names
+from handlers.voting.words import join_unit_names, warn_of_printing
 from models.people import access
 from models.people.access import Right
 from models.people.queries.members import list_representatives
@@ -127,7 +127,9 @@ def _render_preview(turn: Turn, state: Opening, plan: OpeningPlan) -> Screen:
             end_of_day(turn.today + timedelta(days=DEFAULT_DAYS)),
         ),
     ]
-    return view.render_preview(state, plan, offers, turn.now, turn.t)
+    screen = view.render_preview(state, plan, offers, turn.now, turn.t)
+    printing = warn_of_printing((draft.form for draft in plan.list_chosen(state)), turn.t)
+    return screen.with_notice(printing) if printing and turn.by_zalo else screen
 
 
 @on.act("voting.until")
