@@ -7,6 +7,7 @@ import json
 from contextlib import suppress
 from dataclasses import asdict, dataclass, field, replace
 from datetime import datetime
+from itertools import pairwise
 from typing import Any
 
 from markupsafe import Markup
@@ -47,8 +48,10 @@ from models.reminders.requested import (
     list_duties_to_snooze,
     list_pending_reminders,
 )
+from models.shared.dates import to_local_time
 from models.shared.duties import Duty, DutyKind
 from models.shared.refusals import DateInPast, Refusal, StaleCard
+from models.shared.text import fold_text
 from models.voting.queries.secrecy import has_open_secret, is_secret
 from models.year.refusals import NothingPending
 
@@ -97,15 +100,17 @@ def serve_reminder_request(
     if len(turn.text) > _LONGEST:
         return None
     sentence = Sentence.read(turn.text)
-    if parsing.asks_to_cancel(sentence) or parsing.asks_for_list(sentence):
-        return None if _may_be_answer(turn, place) else _offer_list(turn, place, sentence)
+    move = parsing.read_move(sentence)
+    if move or parsing.asks_to_cancel(sentence) or parsing.asks_for_list(sentence):
+        if _may_be_answer(turn, place):
+            return None
+        return (move and _move_reminder(turn, place, *move)) or _offer_list(turn, place, sentence)
     request = parsing.read_reminder_request(turn.text, lambda: Facts(turn).units)
     if request is None:
         may_amend = REMINDER in turn.kept and not is_command
         return _amend_draft(turn, place, sentence) if may_amend else None
-    if request.text and _is_secret_ballot(turn, place):
-        return None
-    if not (is_command or request.is_explicit) and _may_be_answer(turn, place):
+    is_answer = not (is_command or request.is_explicit) and _may_be_answer(turn, place)
+    if is_answer or (request.text and _is_secret_ballot(turn, place)):
         return None
     return _apply_time(turn, _begin_draft(turn, place, request), request.when)
 
@@ -123,12 +128,43 @@ def _is_secret_ballot(turn: Turn, place: TypingPlace) -> bool:
     return (has_open_secret if name == "ballot.list" else is_secret)(turn.session, int(args[0]))
 
 
+def _move_reminder(turn: Turn, place: TypingPlace, name: Sentence, when: Sentence) -> Screen | None:
+    """Give a new time to the one reminder whose hour or words are named; None if it is unclear."""
+    pending = list_pending_reminders(turn.session, turn.me.person_id, turn.now)
+    hours = [hour.to_time() for hour in name.list_values(times.HOUR)]
+    pairs = set(pairwise(fold_text(name.typed).split()))
+    named = [
+        reminder
+        for reminder in pending
+        if to_local_time(reminder.at).time() in hours
+        or pairs.intersection(pairwise(fold_text(reminder.text).split()))
+    ]
+    candidates = named if named or hours else pending
+    if len(candidates) != 1:
+        return None
+    reminder, whom = candidates[0], candidates[0].addressees or Addressees(0)
+    draft = replace(
+        _note_origin(turn, place),
+        text=reminder.text,
+        at=reminder.at.isoformat(),
+        cluster=whom.cluster,
+        units=[*whom.units],
+        things=[*whom.things],
+        letter_id=reminder.letter_id,
+    )
+    return _apply_time(turn, draft, when)
+
+
 def _offer_list(turn: Turn, place: TypingPlace, sentence: Sentence) -> Reply | None:
     """Lead to the pending reminders, where a press cancels one."""
     if place.route == _QUESTION and parsing.asks_to_cancel(sentence):
         return leave_reminder(turn)
     pending = list_pending_reminders(turn.session, turn.me.person_id, turn.now)
-    if not pending and not parsing.asks_for_list(sentence) and not sentence.find("lời nhắc|hẹn"):
+    if (
+        (COMMAND in turn.kept or not pending)
+        and not parsing.asks_for_list(sentence)
+        and not sentence.find("lời nhắc|hẹn")
+    ):
         return None  # it is about the cluster's schedule, or about a command's draft
     if not place.holds_input:
         return "reminders.pending"
@@ -197,7 +233,9 @@ def _amend_draft(turn: Turn, place: TypingPlace, sentence: Sentence) -> Screen |
     if not is_asked or control or grammar.is_question(sentence):
         return None
     lacks_words = draft.moment and draft.moment > turn.now and not (draft.text or draft.cluster)
-    return _advance(turn, replace(draft, text=turn.text.strip())) if lacks_words else None
+    if not lacks_words or _is_secret_ballot(turn, replace(place, route=draft.origin)):
+        return None
+    return _advance(turn, replace(draft, text=turn.text.strip()))
 
 
 def _apply_time(turn: Turn, draft: Draft, when: Sentence) -> Screen:

@@ -37,6 +37,10 @@ OWN = [
     ("remind me tomorrow at 3pm to sign", "10/11 15:00", "sign"),
     ("nhắc tôi nộp trước 17h", None, "nộp trước 17h"),
     ("tuần sau nhắc tôi đóng dấu", None, "đóng dấu"),
+    ("để chiều thứ 4 làm, 2 rưỡi gọi chú nhé", "11/11 14:30", ""),
+    ("giờ này ngày mai nhắc tôi", "10/11 08:30", ""),
+    ("khi nào rảnh nhắc bác", None, ""),
+    ("4h nhắc tôi sáng mai họp", "09/11 16:00", "sáng mai họp"),
     ("lát nữa nhắc tôi", None, ""),
     ("nhắc tôi sau", None, ""),
 ]
@@ -44,6 +48,8 @@ FOR_UNITS = [
     ("8h thứ hai nhắc ai chưa nộp", (), Matter.ANY, ""),
     ("8h sáng thứ hai nhắc các đơn vị gửi báo cáo bản giấy", (), None, "gửi báo cáo bản giấy"),
     ("nhắc các đơn vị chưa bỏ phiếu vào 8h ngày 16/11", (), Matter.BALLOT, ""),
+    ("8h 16/11 trường nào chưa nộp thì nhắc hộ tôi", (), Matter.ANY, ""),
+    ("8h 16/11 nhắc các phường mang dấu", (), None, "mang dấu"),
     ("8h 16/11 nhắc Kho bạc nộp bảng", (4,), Matter.SHEET, ""),
     ("8h 16/11 nhắc ai chưa nộp bảng thì gọi cho tôi", (), Matter.SHEET, "gọi cho tôi"),
 ]
@@ -59,6 +65,7 @@ OTHERS = [
     "bị nhắc nhở 2 lần ngày 5/10",
     "để mai tôi nhắc anh ấy",
     "tạm ngưng nhắc tôi 1 tuần",
+    "dời hạn sang 25/11 rồi nhắc ai chưa nộp",
     "nhắc mọi người một tiếng",
     "còn hai hôm thôi, giục cả khối",
     "mai họp rồi mà nhiều nơi chưa hồi âm, nhắc giúp chị",

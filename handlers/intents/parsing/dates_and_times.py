@@ -4,9 +4,9 @@ import re
 from datetime import date, datetime, time, timedelta
 
 from handlers.intents.parsing.sentence import Sentence, compile_pattern
-from models.shared.dates import local_date, parse_moment, read_hour, to_local_time
+from models.shared.dates import ZONE, local_date, parse_moment, read_hour, to_local_time
 from models.shared.number_words import SMALL_NUMBER, read_small_number
-from models.shared.refusals import DateInPast, NotADate
+from models.shared.refusals import DateInPast, NoSuchDay, NotADate
 from models.shared.text import fold_text
 from models.shared.time_parsing import Hour
 
@@ -169,6 +169,7 @@ _DELAYS = (
     rf"{_COUNT} (?:tiếng(?: đồng hồ)?|hours?){_HALF}",
 )
 _EVENT = r"(?:(?:khi|ngày|giờ|hết|đến|cuộc|buổi) )*(?:hạn(?: nộp| chót| cuối)?|họp|hội nghị)"
+_DAY_MINUTES = 24 * 60
 _AMOUNT = f"(?:{SPAN}|{MINUTES})"
 
 
@@ -181,6 +182,14 @@ def mark_reminder_times(sentence: Sentence) -> Sentence:
         .mark(rf"(?:mỗi|hằng|hàng|every) (?:ngày|tuần|tháng|day|{_PART}|{_WEEKDAY})", REPEATED, str)
         .mark(rf"(?:ngày|tuần|{_PART}) nào cũng|định kỳ", REPEATED, str)
         .mark("ngày mốt", DAY, str)
+        .mark(
+            "giờ này tuần (?:sau|tới)|tuần (?:sau|tới) giờ này",
+            MINUTES,
+            lambda _: _WEEK_DAYS * _DAY_MINUTES,
+        )
+        .mark(
+            "giờ này (?:ngày )?mai|(?:ngày )?mai (?:tầm )?giờ này", MINUTES, lambda _: _DAY_MINUTES
+        )
     )
     timed = (
         mark_times(sentence)
@@ -193,7 +202,8 @@ def mark_reminder_times(sentence: Sentence) -> Sentence:
         .mark(
             r"hôm (?:qua|kia|khác|sau|ấy|đó)|(?:lát|tí|chút|xíu|mấy hôm) nữa|lát|tuần này|lúc khác"
             rf"|(?:đầu|giữa) (?:{VAGUE}|tuần|tháng)|(?:gần|sắp) (?:đến |tới |hết )?hạn"
-            rf"|(?:(?<=xhour )|(?<=sáng )|(?<=chiều ))qua$|tuần trước|(?:khi|lúc) nào rảnh",
+            rf"|(?:(?<=xhour )|(?<=sáng )|(?<=chiều ))qua$|tuần trước|"
+            r"(?:khi|lúc|hôm) (?:nào )?(?:rảnh|tiện)|hôm nào (?:đó|đấy)",
             VAGUE,
             str,
         )
@@ -251,7 +261,8 @@ def adds_to_time(time_so_far: Sentence, phrase: Sentence) -> bool:
         return False  # “sáng mai nhắc tôi 2h chiều đi họp”
     kinds = (f"{DAY}|{SPAN}", HOUR, PART)
     repeats = any(time_so_far.find(kind) and phrase.find(kind) for kind in kinds)
-    return not repeats and not (time_so_far.find(HOUR) and phrase.find(PART))
+    has_part = any(hour.part for hour in time_so_far.list_values(HOUR))
+    return not repeats and not (has_part and phrase.find(PART))
 
 
 def read_reminder_time(
@@ -302,7 +313,9 @@ def _read_next_day_at(wording: str, hour: time, now: datetime) -> datetime:
     """Read a day at an hour; on Monday at noon, “8h thứ hai” is next Monday."""
     try:
         return _read_day_at(wording, hour, now)
-    except DateInPast:
+    except (NotADate, NoSuchDay):
+        raise NoSuchDay(wording) from None
+    except DateInPast as passed:
         if not compile_pattern(_WEEKDAY).fullmatch(wording):
-            raise
+            raise DateInPast(datetime.combine(local_date(passed.moment), hour, ZONE)) from None
     return _read_day_at(f"{wording} tới", hour, now)

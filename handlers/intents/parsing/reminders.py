@@ -13,7 +13,7 @@ from handlers.intents.definitions import UNIT
 from handlers.intents.parsing import dates_and_times as times
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.names import mark_units
-from handlers.intents.parsing.sentence import Sentence
+from handlers.intents.parsing.sentence import Sentence, compile_pattern
 from models.people.queries.members import MemberUnit
 
 
@@ -51,20 +51,25 @@ _VERB = (
     r"(?:(?:đặt|tạo|cài|lên|hẹn|thêm|gửi)(?: giúp| hộ| cho)?(?: tôi| em| chị| anh| mình)?"
     r"(?: một| 1)?(?: lịch| giờ| lời| hẹn| cái| tin)? )?"
     r"(?:nhắc(?: nhở| việc(?! này| đó)| hẹn)?|đôn đốc|giục|remind)|set a reminder"
-    r"|(?:báo|nhắn|gọi|kêu)(?=(?: lại)?(?: cho)? (?:tôi|mình)(?! biết))"
     r"|(?:gửi )?thông báo(?= (?:cho |tới |đến )?(?:các|tất|cả|toàn))"
 )
 _ASK = rf"(?:{_VERB})(?: lại| giúp| hộ| cho)*(?: (?P<me>{_ME}))?"
+_CALL_ME = rf"(?:báo|nhắn(?: tin)?|gọi|kêu|hú|réo|ới)(?: lại)?(?: cho)? (?P<me>{_ME})(?! biết| là)"
+"""Other verbs ask for a reminder only together with a time."""
+_KIND_OF_UNIT = (
+    r"(?:đơn vị|thành viên|cơ quan|bên|nơi|chỗ|xã(?: phường)?|phường|huyện|tỉnh|sở(?: ngành)?|ngành"
+    r"|phòng(?: ban)?|ban|trường|trạm|cục|hội|trung tâm|bệnh viện|đồng chí|người)"
+)
 _EVERYBODY = (
-    r"(?:(?:tất cả|toàn bộ|toàn thể|các|những|mấy|mọi|hết) )*"
-    r"(?:đơn vị|thành viên|bên(?= nào| chưa))"
-    r"(?: thành viên| nào| trong cụm| trong khối)*|(?:cả|toàn) (?:cụm|khối)|mọi người|tất cả"
-    r"|(?:các )?anh (?:chị )?em|các đồng chí|(?:những )?(?:ai|người(?= chưa))"
-    r"|(?:các|những|mấy) \S+(?: nào)?(?= chưa| còn)|everyone|everybody|(?:all |the )+units"
+    rf"(?:(?:(?:tất cả|toàn bộ|toàn thể|các|những|mấy|mọi|hết|[0-9]+) )+{_KIND_OF_UNIT}|đơn vị"
+    rf"|{_KIND_OF_UNIT}(?= nào| chưa| còn))(?: thành viên| nào| trong cụm| trong khối)*"
+    r"|(?:cả|toàn) (?:cụm|khối)|tất cả|(?:các )?anh (?:chị )?em|(?:những )?ai"
+    r"|everyone|everybody|(?:all |the )+units"
 )
 _ADDRESSEES = rf"^(?:tới |đến )?(?:{_EVERYBODY}|(?:bên )?{UNIT}(?: (?:, |và |với )?{UNIT})*)"
 _MISSING = (
-    r"^(?:(?:mà|nếu|đến|tới|lúc|khi|đó|đấy|ấy|vẫn|còn|nào|ai|đơn vị|,) )*(?:chưa|thiếu|nợ|chậm)"
+    r"^(?:(?:mà|nếu|đến|tới|lúc|khi|đó|đấy|ấy|vẫn|còn|nào|ai|đơn vị|,) )*"
+    r"(?:chưa|thiếu|nợ|chậm|còn lại)"
 )
 _MATTERS = {
     Matter.BALLOT: r"bỏ phiếu|biểu quyết|bình chọn|bầu|vote",
@@ -84,11 +89,12 @@ _CLOSING = (
 _OPENING = (
     rf"{_CLOSING}|{_ME}|ơi|à|dạ|vâng|ok|ừ|thôi|thì|để|hãy|xin|nhờ|bạn|làm ơn|vui lòng|muốn|cần|rồi"
     r"|hẹn(?: giờ| lịch)?|đặt lịch|có thể|tự động|hệ thống|đừng quên|cho|đồng chí|chào|phiền|hẵng"
+    r"|nếu|mà"
 )
 _LEAD_IN = r"[,;:]|là|rằng|nhớ|về việc|to"
 _BUSY = r"đang|bận|chưa rảnh|để sau|chưa làm được|mệt|(?:hay|sợ) quên"
 _NO_MATTER = (
-    r"(?:việc|cái|vụ|chuyện) (?:này|đó|ấy)|lại|sau|tiếp|làm|nữa|lần|một|cái|luôn|later|again"
+    r"(?:việc|cái|vụ|chuyện) (?:này|đó|ấy)|lại|sau|tiếp|làm|nữa|lần|một|cái|luôn|để|later|again"
 )
 _NO_REQUEST = (
     r"(?:đừng(?! quên| x)|không|khỏi|bớt|ngừng|ngưng|dừng(?! x)|tắt|dont|stop)(?: (?!x)\w+){0,2}$"
@@ -120,7 +126,13 @@ def read_reminder_request(
         "(?:nhắc|giục|đốc).* (?:giúp|hộ)"
     )
     if not is_for_me:
-        named = mark_units(after, load_units())
+        if subject := before.find(
+            rf"(?P<units>(?:{_EVERYBODY}) (?:vẫn |còn |mà )*(?:chưa|thiếu).*?)(?: thì)?$"
+        ):
+            # “… xã nào chưa gửi thì nhắc” names the units first.
+            after = replace(after, tokens=before.extract(subject, "units").tokens + after.tokens)
+            before = before.cut(0, before.locate(subject)[0])
+        named = after if after.find(_ADDRESSEES) else mark_units(after, load_units())
         if named.drop(f"^{_TIME_PHRASE}").find(_ADDRESSEES):
             return None if grammar.is_yes_no_question(after) else _read_for_units(before, named)
     return _read_own(before, verb, after, is_for_me=is_for_me)
@@ -128,13 +140,15 @@ def read_reminder_request(
 
 def _split_at_verb(sentence: Sentence) -> tuple[Sentence, Sentence, Sentence] | None:
     """Cut out “nhắc tôi” before any time is marked, since without diacritics “tôi” is “tối”."""
-    match = sentence.find(_ASK)
+    match = sentence.find(_ASK) or sentence.find(_CALL_ME)
     if match is None:
         return None
     start, stop = sentence.locate(match)
     following = sentence.cut(stop, stop + 1).typed
     is_name = following.istitle() and following.isalpha() and following not in ("Thứ", "Chủ")
     if match["me"] and is_name and not sentence.cut(start, stop).find("tôi|mình|me"):
+        if not sentence.find(_ASK):
+            return None
         stop -= 1  # “nhắc chị Lan”
     after = sentence.cut(stop).drop(rf"(?<!sau )(?<!trước )một tiếng(?=(?: (?:{_CLOSING}))*$)")
     before, after = map(times.mark_reminder_times, (sentence.cut(0, start), after))
@@ -153,6 +167,8 @@ def _read_own(
     is_question = grammar.is_question(after) or grammar.asks_for_facts(before)
     if verb.find("^(?:đặt|tạo|hẹn|set)"):
         is_request = bool(when.tokens or not verb.find("set")) and (is_timed or not is_question)
+    elif verb.find(_CALL_ME) and not verb.find("tôi|mình") and words:
+        is_request = is_timed and is_direct and not (is_question or after.find("họp|vắng|bận"))
     elif not is_for_me:
         is_about_schedule = verb.find("cài") or when.find(times.REPEATED)
         is_plain = is_timed and is_direct and not (is_question or after.find("rồi"))
@@ -162,7 +178,9 @@ def _read_own(
     elif when.tokens:
         is_request = not is_question and bool(is_direct or verb.find("nhắc"))
     else:
-        is_other = is_question or after.find(_ASKS_TO_BE_TOLD) or verb.find("báo|nhắn|gọi|việc")
+        is_other = (
+            is_question or after.find(_ASKS_TO_BE_TOLD) or not verb.find("nhắc(?! việc)|remind")
+        )
         is_request = is_direct and not (is_other or (before.find("thôi") and not after.find("sau")))
     if not is_request:
         return None
@@ -196,7 +214,8 @@ def _take_time(before: Sentence, after: Sentence) -> tuple[Sentence, Sentence, S
             continue
         start, stop = part.locate(match, "time")
         phrase, lead = part.cut(start, stop), part.cut(0, start)
-        is_of_event = side and when.tokens and lead.find("họp|hội nghị")
+        is_of_event = side and when.tokens and part.find("họp|hội nghị")
+        is_of_event = is_of_event and (start or when.find(times.HOUR))
         is_other = lead.find(_BEFORE_OTHER_TIME) or (is_of_event and not when.find(times.AHEAD))
         if is_other or not times.adds_to_time(when, phrase):
             continue
@@ -215,7 +234,7 @@ def _read_for_units(before: Sentence, after: Sentence) -> ReminderRequest | None
     units = after.cut(0, len(after.tokens) - len(rest.tokens)).list_values(UNIT)
     if not _is_direct(before):  # an earlier clause gives the reason, with a time of its own
         before = before.drop("^.*[,;]")
-    if before.find(f"(?:hạn|dời|họp) .*(?:{_TIME})"):  # it is the time of another command
+    if before.find(f"(?:hạn|dời|họp|thêm) .*(?:{_TIME})"):  # it is the time of another command
         return None
     when, _, words = _take_time(before, rest)
     if not before.find(_TIME_BEFORE_VERB):
@@ -266,12 +285,27 @@ def read_time_alone(text: str) -> Sentence | None:
     return sentence if is_alone else None
 
 
+def read_move(sentence: Sentence) -> tuple[Sentence, Sentence] | None:
+    """Split “lùi cái nhắc 3h sang 4h” into the words that name a reminder, and its new time."""
+    if not (
+        sentence.find(f"{_NOUN}|giờ nhắc|^\\S+ nhắc")
+        and sentence.find("đổi|dời|lùi|chuyển|hoãn|sửa")
+    ):
+        return None
+    for joint in compile_pattern("sang|thành|đến|tới|qua|xuống|lên").finditer(sentence.line):
+        start, stop = sentence.locate(joint)
+        if when := read_time_alone(sentence.cut(stop).typed):
+            return times.mark_reminder_times(sentence.cut(0, start)), when
+    return None
+
+
 def asks_to_cancel(sentence: Sentence) -> bool:
     """Say whether a sentence asks to cancel a reminder."""
     return bool(
         sentence.find(
             rf"^(?:(?:{_OPENING}) )*(?:(?:hủy|xóa|bỏ|cancel|delete)(?: (?!phiếu)\S+){{0,3}}? "
-            rf"(?:{_NOUN}|nhắc|hẹn)|(?:khỏi|không cần|không phải|đừng) nhắc(?: .+)? nữa)"
+            rf"(?:{_NOUN}|nhắc|hẹn))|(?:khỏi|không|đừng)(?: cần| phải)? nhắc(?: .+)? nữa"
+            rf"|(?:{_NOUN}) .*(?:hủy|xóa|bỏ)(?: (?:{_CLOSING}))*$"
         )
     )
 
