@@ -46,6 +46,7 @@ from handlers.on import FORMS as FORMS
 from handlers.on import GROUP_LETTERS as GROUP_LETTERS
 from handlers.on import IDEMPOTENT_ACTS as IDEMPOTENT_ACTS
 from handlers.on import LETTERS as LETTERS
+from handlers.on import LIGHT_ACTS as LIGHT_ACTS
 from handlers.on import NEEDS as NEEDS
 from handlers.on import ROUTES as ROUTES
 from handlers.on import FollowUp as FollowUp

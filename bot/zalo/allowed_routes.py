@@ -14,7 +14,7 @@ from sqlmodel import Session
 from handlers.home import zalo_view as view
 from handlers.home.home import show_home
 from handlers.route import get_route_name
-from handlers.routing_tables import ACTS, IDEMPOTENT_ACTS, NEEDS, ROUTES
+from handlers.routing_tables import ACTS, IDEMPOTENT_ACTS, LIGHT_ACTS, NEEDS, ROUTES
 from handlers.screen import Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
 from models.shared.refusals import Refusal
@@ -23,19 +23,11 @@ from models.voting.queries.secrecy import has_open_secret, is_open_secret, is_se
 
 HOME = "home.show"
 OFFERED = frozenset({*ROUTES, *ACTS, *IDEMPOTENT_ACTS} - NEEDS.keys())
-_LIGHT = re.compile(
-    r"(ask|evidence|filing|home|invited|join|reminders|settings|sheetfiles)\.\w+"
-    r"|(sheet|report|ballot)\.(?!submit|withdraw|given|cast)\w+"
-    r"|\w+\.(remind|pick|undo)"
-    r"|chair\.(rules|add)|meeting\.make|voting\.all"
-    r"|rollcall\.(here|leave)|hands\.object|announce\.seen|ways\.code"
-)
-"""Actions that only remind, or change the writer's own draft or reply, which she can put right.
+BINDING = frozenset(OFFERED - ROUTES.keys() - LIGHT_ACTS)
+"""An action binds unless it is declared light, so a new one is guarded against slips.
 
-`ballot.tap` is among them because a letter never casts by it: the choice is read back first.
+`ballot.tap` is light because a letter never casts by it: the choice is read back first.
 """
-BINDING = frozenset(name for name in OFFERED - ROUTES.keys() if not _LIGHT.fullmatch(name))
-"""Every other action binds, so a new one is guarded against slips and repeated letters."""
 
 _BALLOT = re.compile(r"ballot\.(\w+):([0-9]{1,9})(?::|$)")
 

@@ -131,7 +131,7 @@ def _show_recipients(turn: Turn, draft: AnnouncementDraft, page: int) -> Screen:
     return draft_view.render_recipients(draft, members, page, turn.t)
 
 
-@on.act("announce.pick")
+@on.act("announce.pick", light=True)
 def set_unit_as_recipient(
     turn: Turn, cluster_id: int, unit_id: int, chosen: bool, page: int = 0
 ) -> Screen:
@@ -247,7 +247,7 @@ def send_attachment(turn: Turn, announcement_id: int) -> Screen:
     )
 
 
-@on.act("announce.seen", idempotent=True)
+@on.act("announce.seen", idempotent=True, light=True)
 def confirm_receipt(turn: Turn, announcement_id: int) -> Screen:
     """Record that the person's units have received the announcement."""
     act.confirm_announcement(turn.session, turn.me, announcement_id, turn.now)
@@ -255,7 +255,7 @@ def confirm_receipt(turn: Turn, announcement_id: int) -> Screen:
     return show_announcement(turn, announcement_id).with_notice(notice)
 
 
-@on.act("announce.remind")
+@on.act("announce.remind", light=True)
 def remind_unconfirmed(turn: Turn, announcement_id: int) -> Screen:
     """Remind the units that have not confirmed."""
     count = act.remind_units(turn.session, turn.me, announcement_id, turn.now)

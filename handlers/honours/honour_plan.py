@@ -178,7 +178,7 @@ def record_honour_proposals(turn: Turn, cluster_id: int, year: int) -> Screen:
     return _record_proposals(turn, cluster_id, year, picks)
 
 
-@on.act("honours.pick")
+@on.act("honours.pick", light=True)
 def record_honour(turn: Turn, cluster_id: int, year: int, code: str, unit_id: int) -> Screen:
     """Serve the button of earlier versions that proposed one unit."""
     return _record_proposals(turn, cluster_id, year, [(unit_id, code)])

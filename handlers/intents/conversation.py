@@ -177,7 +177,7 @@ def _keeps_confirmation(facts: Facts, place: TypingPlace, request: Request) -> b
     return request.is_answered or not facts.votes  # any other text may be somebody's choice
 
 
-@on.act("ask.keep")
+@on.act("ask.keep", light=True)
 def use_text_as_answer(
     turn: Turn, digest: str, *, answers: Mapping[str, on.Handler] = on.ANSWERS
 ) -> Screen:
@@ -203,7 +203,7 @@ def show_suggested_actions(turn: Turn) -> Screen:
     return render_offers(replace(turn, text=text), replace(request, is_sure=False))
 
 
-@on.act("ask.take")
+@on.act("ask.take", light=True)
 def take_up_command(turn: Turn, intent: str = "") -> Screen:
     """Read the stored text again as the command that its writer chose, and fill in its card."""
     _, text = turn.kept.get(TYPED, ("", ""))
@@ -214,7 +214,7 @@ def take_up_command(turn: Turn, intent: str = "") -> Screen:
     return serve_without_opening(replace(turn, text=text), chosen)
 
 
-@on.act("ask.run")
+@on.act("ask.run", light=True)
 def run_confirmed_command(turn: Turn, digest: str) -> Screen:
     """Run the command on the card, and go on to the message's second request."""
     command, receipt, link = confirmation.run_command(turn, digest)

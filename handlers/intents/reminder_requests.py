@@ -378,7 +378,7 @@ def leave_reminder(turn: Turn) -> Screen:
     return _reply(turn, draft, turn.t("All right, nothing has been done."), [])
 
 
-@on.act("ask.when")
+@on.act("ask.when", light=True)
 def choose_reminder_time(turn: Turn, at: datetime) -> Screen:
     """Go on with one of the offered times."""
     return _advance(turn, replace(_load_draft(turn), at=at.isoformat()))
@@ -399,7 +399,7 @@ def schedule_for_units(turn: Turn, digest: str) -> Screen:
     return _reply(turn, replace(draft, letter_id=letter_id), join_lines(receipt, replaced), [])
 
 
-@on.act("ask.unremind", idempotent=True)
+@on.act("ask.unremind", idempotent=True, light=True)
 def take_reminder_back(turn: Turn, letter_id: int) -> Screen:
     """Cancel a reminder from its receipt, and stay at the question that it interrupted."""
     listed = requested.cancel_reminder(turn, letter_id)

@@ -86,7 +86,7 @@ def copy_meeting_to_draft(turn: Turn, earlier_id: int, starts_at: datetime) -> S
     return preview_invitation(turn, meeting_id).with_notice(notice)
 
 
-@on.act("meeting.make")
+@on.act("meeting.make", light=True)
 def create_draft(turn: Turn, cluster_id: int, kind: MeetingKind, starts_at: datetime) -> Screen:
     """Create a draft with this start. A second press shows the same draft."""
     title = propose_title(kind, act.find_meeting_year(kind, starts_at), turn.t)
@@ -309,7 +309,7 @@ def show_invitee_picker(turn: Turn, meeting_id: int, page: PageNumber = 0) -> Sc
     return view.render_unit_picker(state, members, chosen, page, turn.t)
 
 
-@on.act("meeting.pick")
+@on.act("meeting.pick", light=True)
 def set_unit_invited(
     turn: Turn, meeting_id: int, unit_id: int, invited: bool, page: PageNumber = 0
 ) -> Screen:

@@ -114,7 +114,7 @@ def _load_answerable(
     return state, own
 
 
-@on.act("invited.comes", idempotent=True)
+@on.act("invited.comes", idempotent=True, light=True)
 def accept_invitation(
     turn: Turn, meeting_id: int, version: int, unit_id: int | None = None
 ) -> Screen:
@@ -139,7 +139,7 @@ def confirm_replacing_substitute(
     return view.confirm_replacing_substitute(state, own, turn.t)
 
 
-@on.act("invited.instead")
+@on.act("invited.instead", light=True)
 def answer_leader_attends(
     turn: Turn, meeting_id: int, version: int, unit_id: int | None = None
 ) -> Screen:
@@ -172,7 +172,7 @@ def _record_answer(
     return screen.with_notice(notice)
 
 
-@on.act("invited.vote", idempotent=True)
+@on.act("invited.vote", idempotent=True, light=True)
 def keep_or_give_vote(turn: Turn, meeting_id: int, unit_id: int, keeps: bool) -> Screen:
     """Let the leader keep the unit's vote, or leave it to the substitute after all."""
     substitutes.keep_or_give_vote(turn.session, turn.me, meeting_id, unit_id, turn.now, keeps=keeps)
@@ -312,7 +312,7 @@ def confirm_invitation_answer(
     return view.confirm_invitation_answer(state, own, _read_draft(turn, meeting_id), turn.t)
 
 
-@on.act("invited.send")
+@on.act("invited.send", light=True)
 def send_invitation_answer(
     turn: Turn, meeting_id: int, version: int, unit_id: int | None = None
 ) -> Screen:

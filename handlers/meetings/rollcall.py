@@ -106,7 +106,7 @@ def end_meeting(turn: Turn, meeting_id: int) -> Screen:
 # -- arriving and leaving -------------------------------------------------------------------------
 
 
-@on.act("rollcall.here", idempotent=True)
+@on.act("rollcall.here", idempotent=True, light=True)
 def report_presence(turn: Turn, meeting_id: int, unit_id: int, earlier_stays: int) -> Screen:
     """Report that the person's unit is present. This also works from a letter."""
     stay = act.check_in(turn.session, turn.me, meeting_id, unit_id, earlier_stays, turn.now)
@@ -155,7 +155,7 @@ def confirm_departure(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
     return unit_attendance_view.confirm_departure(state, unit, unit.here, turn.t, has_hand=has_hand)
 
 
-@on.act("rollcall.leave")
+@on.act("rollcall.leave", light=True)
 def note_departure(
     turn: Turn, meeting_id: int, unit_id: int, presence_id: int, before_vote: bool = False
 ) -> Screen:

@@ -17,7 +17,7 @@ from models.voting.actions.agenda import is_unit_leader
 from models.voting.actions.voters.substitutes import invite_delegate
 
 
-@on.act("invited.code")
+@on.act("invited.code", light=True)
 def send_delegate_code(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
     """Show the unit's answer with a message that lets its substitute join."""
     session, t = turn.session, turn.t

@@ -111,7 +111,7 @@ def show_pending_reminders(turn: Turn) -> Screen:
     return compose(layout, (*rows, make_home_row(t)), route="reminders.pending")
 
 
-@on.act("reminders.cancel", idempotent=True)
+@on.act("reminders.cancel", idempotent=True, light=True)
 def cancel_reminder(turn: Turn, letter_id: int) -> Screen:
     """Cancel one of the person's reminders, and list the others."""
     reminder = act.cancel_reminder(turn.session, turn.me, letter_id, turn.now)

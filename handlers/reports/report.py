@@ -90,7 +90,7 @@ def _count_remindable(turn: Turn, half: Half) -> int:
     return sum(duty.thing == subject for duty in book.duties)
 
 
-@on.act("report.remind")
+@on.act("report.remind", light=True)
 def remind_of_reports(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> Screen:
     """Remind everybody whose report is missing, at most once a day."""
     _check_half(turn, cluster_id, year, code)
@@ -136,7 +136,7 @@ def _load_goal_results(turn: Turn, report: ReportState) -> str:
     return view.format_goal_results(goals.unit(report.unit_id).goals, turn.t)
 
 
-@on.act("report.goals")
+@on.act("report.goals", light=True)
 def copy_goal_results(
     turn: Turn, cluster_id: int, year: int, code: PeriodCode, unit_id: int, last_part: str = ""
 ) -> Screen:
@@ -195,7 +195,7 @@ def append_to_part(
     return show_report(turn, cluster_id, year, code, unit_id, part).with_notice(notice)
 
 
-@on.act("report.clear")
+@on.act("report.clear", light=True)
 def clear_report_section(
     turn: Turn, cluster_id: int, year: int, code: PeriodCode, unit_id: int, part: str
 ) -> Screen:
@@ -253,7 +253,7 @@ def hand_in_file(turn: Turn, cluster_id: int, year: int, code: PeriodCode, unit_
     return show_report(turn, cluster_id, year, code, unit_id).with_notice(notice)
 
 
-@on.act("report.drop")
+@on.act("report.drop", light=True)
 def remove_file(turn: Turn, cluster_id: int, year: int, code: PeriodCode, unit_id: int) -> Screen:
     """Remove the file from the unit's report."""
     act.remove_report_file(

@@ -39,21 +39,21 @@ def _show_changed_settings(turn: Turn) -> Screen:
     return show_settings(_reload_person(turn))
 
 
-@on.act("settings.language")
+@on.act("settings.language", light=True)
 def set_language(turn: Turn, locale: str) -> Screen:
     """Set the person's language."""
     act.choose_language(turn.session, turn.me, locale)
     return _show_changed_settings(turn)
 
 
-@on.act("settings.loud")
+@on.act("settings.loud", light=True)
 def set_notice_style(turn: Turn, loud: bool) -> Screen:
     """Choose between notices that stay (`loud`) and short toasts."""
     act.choose_loudness(turn.session, turn.me, loud=loud)
     return _show_changed_settings(turn)
 
 
-@on.act("settings.seat")
+@on.act("settings.seat", light=True)
 def set_current_seat(turn: Turn, mandate_id: int) -> Screen:
     """Switch to another of the person's seats."""
     act.switch_active_seat(turn.session, turn.me, mandate_id)
@@ -85,7 +85,7 @@ def show_quiet_hours(turn: Turn) -> Screen:
     return view.render_quiet_hours(load_quiet_hours(turn.session, turn.me.person_id), turn.t)
 
 
-@on.act("settings.rest")
+@on.act("settings.rest", light=True)
 def set_quiet_hours(turn: Turn, from_hour: int, to_hour: int) -> Screen:
     """Set the hours at which the person's quiet time begins and ends."""
     act.choose_quiet_hours(turn.session, turn.me, from_hour, to_hour)
@@ -100,7 +100,7 @@ def show_time_zone(turn: Turn) -> Screen:
     )
 
 
-@on.act("settings.clocks")
+@on.act("settings.clocks", light=True)
 def reset_time_zone(turn: Turn) -> Screen:
     """Set the time zone to that of Vietnam."""
     act.choose_zone(turn.session, turn.me, HOME_ZONE.key, turn.now)

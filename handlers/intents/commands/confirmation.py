@@ -225,7 +225,7 @@ def read_slot(turn: Turn, slot: CommandSlot) -> Screen:
     return render_command(facts, fill_slot(facts, command, slot, turn.text))
 
 
-@on.act("ask.fill")
+@on.act("ask.fill", light=True)
 def choose_slot_value(turn: Turn, slot: CommandSlot, value: str) -> Screen:
     """Fill the slot that was asked for with an offered unit or day."""
     facts, command = load_command(turn)

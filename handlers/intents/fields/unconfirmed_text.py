@@ -221,14 +221,14 @@ def load_proposal(turn: Turn, key: str, digest: str) -> TextProposal:
     return proposal
 
 
-@on.act(view.CONFIRM)
+@on.act(view.CONFIRM, light=True)
 def confirm_proposal(turn: Turn, digest: str) -> Screen:
     """Give the proposed text to its field, in place of any draft."""
     proposal = load_proposal(turn, PROPOSAL, digest)
     return _run_handler(replace(turn, text=proposal.text), proposal.asks)
 
 
-@on.act(view.APPEND)
+@on.act(view.APPEND, light=True)
 def append_proposal(turn: Turn, digest: str) -> Screen:
     """Add the proposed text below the field's draft."""
     proposal = load_proposal(turn, PROPOSAL, digest)
@@ -236,7 +236,7 @@ def append_proposal(turn: Turn, digest: str) -> Screen:
     return _run_handler(replace(turn, text=text), proposal.asks)
 
 
-@on.act(view.DROP)
+@on.act(view.DROP, light=True)
 def drop_proposal(turn: Turn, digest: str) -> Screen:
     """Forget the proposed text, and ask the question again."""
     question = render_question(turn, load_proposal(turn, PROPOSAL, digest).route)

@@ -72,7 +72,7 @@ def _check_place(sheet: SheetView, part_index: int, page: int) -> PartPage:
     return PartPage(part_index, page)
 
 
-@on.act("sheet.rest")
+@on.act("sheet.rest", light=True)
 def confirm_rest(
     turn: Turn, sheet_id: int, part_index: int, page: PageNumber, batch: int
 ) -> Screen:
@@ -102,7 +102,7 @@ def confirm_rest(
     return add_follow_ups(screen, ((undo,),)).with_notice(notice)
 
 
-@on.act("sheet.unrest")
+@on.act("sheet.unrest", light=True)
 def undo_rest(turn: Turn, sheet_id: int, batch: int) -> Screen:
     """Take back the answers that one press has confirmed, and show their list again."""
     codes = act.undo_batch(turn.session, turn.me, sheet_id, batch, turn.now)
@@ -116,7 +116,7 @@ def undo_rest(turn: Turn, sheet_id: int, batch: int) -> Screen:
     return replace(render_step(turn, sheet, place), unasked=True).with_notice(notice)
 
 
-@on.act("sheet.singly")
+@on.act("sheet.singly", light=True)
 def go_item_by_item(turn: Turn, sheet_id: int, part_index: int, page: PageNumber) -> Screen:
     """Ask the items one after the other, from this list on."""
     turn = _choose_way(turn, sheet_id, item_by_item=True)
@@ -136,7 +136,7 @@ def _choose_way(turn: Turn, sheet_id: int, *, item_by_item: bool) -> Turn:
     return replace(turn, person=replace(turn.me, item_by_item=item_by_item))
 
 
-@on.act("sheet.none")
+@on.act("sheet.none", light=True)
 def declare_extras(turn: Turn, sheet_id: int) -> Screen:
     """Remember that there are no further bonuses or penalties, and go on."""
     act.declare_extras(turn.session, turn.me, sheet_id, turn.now)

@@ -25,7 +25,7 @@ from models.scoring.queries.sheets.sheet import ItemState, SheetView, my_sheet
 from models.shared.refusals import StaleCard
 
 
-@on.act("sheet.set")
+@on.act("sheet.set", light=True)
 def save_choice(
     turn: Turn,
     sheet_id: int,
@@ -52,7 +52,7 @@ def save_choice(
     return confirm_and_advance(turn, sheet_id, saved).with_notice(notice)
 
 
-@on.act("sheet.step")
+@on.act("sheet.step", light=True)
 def save_plus_minus_count(
     turn: Turn, sheet_id: int, number: int, answer: str, expected_version: int
 ) -> Screen:
@@ -62,7 +62,7 @@ def save_plus_minus_count(
     return render_item(turn, sheet, get_item_code(sheet, number))
 
 
-@on.act("sheet.goal")
+@on.act("sheet.goal", light=True)
 def copy_goal_result(
     turn: Turn, sheet_id: int, number: int, result: str, expected_version: int
 ) -> Screen:
@@ -78,7 +78,7 @@ def copy_goal_result(
     return confirm_and_advance(turn, sheet_id, saved)
 
 
-@on.act("sheet.midyear")
+@on.act("sheet.midyear", light=True)
 def copy_midyear_answer(turn: Turn, sheet_id: int, number: int, expected_version: int) -> Screen:
     """Answer an item as at mid-year, with its note and evidence, and go on."""
     code = get_item_code(load_sheet(turn, sheet_id), number)
@@ -86,7 +86,7 @@ def copy_midyear_answer(turn: Turn, sheet_id: int, number: int, expected_version
     return confirm_and_advance(turn, sheet_id, saved)
 
 
-@on.act("sheet.reuse")
+@on.act("sheet.reuse", light=True)
 def copy_midyear_attachments(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Give an item its mid-year note and evidence, and leave its answer alone."""
     code = get_item_code(load_sheet(turn, sheet_id), number)
@@ -151,7 +151,7 @@ def _find_step_after(sheet: SheetView, saved: act.Saved) -> Step:
     return None if was_slip and not sheet.missing() else place
 
 
-@on.act("sheet.undo")
+@on.act("sheet.undo", light=True)
 def undo_answer(turn: Turn, sheet_id: int, audit_id: int) -> Screen:
     """Undo the person's last change, and show its item."""
     code = act.undo_answer(turn.session, turn.me, sheet_id, audit_id, turn.now)

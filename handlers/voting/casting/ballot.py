@@ -195,7 +195,7 @@ def explain_secrecy(turn: Turn, motion_id: int, unit_id: int) -> Screen:
     return view.explain_secrecy(state, unit_id, turn.t, by_page=turn.by_page)
 
 
-@on.act("ballot.read", idempotent=True)
+@on.act("ballot.read", idempotent=True, light=True)
 def acknowledge_secrecy(turn: Turn, motion_id: int, unit_id: int | None = None) -> Screen:
     """Open the ballot from the explanation that released versions showed before the first one."""
     act.acknowledge_secrecy(turn.session, turn.me, turn.now)
@@ -250,7 +250,7 @@ def _load_paper_of_method(turn: Turn, motion_id: int, unit_id: int, method: Meth
     return paper
 
 
-@on.act("ballot.tap", idempotent=True)
+@on.act("ballot.tap", idempotent=True, light=True)
 def cast_tapped_choice(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
     """Cast a named vote's one choice from any message. The head goes on to the turnout."""
     states = list_ballots_beside(turn.session, turn.me, motion_id, turn.now)
@@ -289,7 +289,7 @@ def _cast_marks(
     return tuple(updated if other is state else other for other in states)
 
 
-@on.act("ballot.pick")
+@on.act("ballot.pick", light=True)
 def pick_option(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
     """Pick one answer, one option or nobody, and read the choice back."""
     paper = _load_paper(turn, motion_id, unit_id)
@@ -314,7 +314,7 @@ def _read_back(paper: BallotPaper, uncast: Uncast) -> Screen:
     return paper.confirming(uncast)
 
 
-@on.act("ballot.toggle")
+@on.act("ballot.toggle", light=True)
 def toggle_option(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
     """Mark or unmark one of several options; never more than there are seats."""
     paper = _load_paper_of_method(turn, motion_id, unit_id, Method.CHOOSE)
@@ -327,7 +327,7 @@ def toggle_option(turn: Turn, motion_id: int, unit_id: int, token: str) -> Scree
     return paper.choosing(replace(previous, marks=marks, nonce=""))
 
 
-@on.act("ballot.rank")
+@on.act("ballot.rank", light=True)
 def rank_option(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
     """Put an option at the next place, or take the last one back; read a full ranking back."""
     paper = _load_paper_of_method(turn, motion_id, unit_id, Method.RANK)

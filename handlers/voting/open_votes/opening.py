@@ -169,7 +169,7 @@ def ask_motions(turn: Turn, session_id: int, page: PageNumber = 0) -> Screen:
     return opening_lists_view.ask_motions(state, _load_plan(turn, state), page, turn.t)
 
 
-@on.act("voting.pick")
+@on.act("voting.pick", light=True)
 def toggle_motion_to_open(
     turn: Turn, session_id: int, motion_id: int, wanted: bool, page: PageNumber = 0
 ) -> Screen:
@@ -185,7 +185,7 @@ def toggle_motion_to_open(
     return opening_lists_view.ask_motions(state, replace(plan, versions=versions), page, turn.t)
 
 
-@on.act("voting.all")
+@on.act("voting.all", light=True)
 def pick_all_motions(turn: Turn, session_id: int, wanted: bool, page: PageNumber = 0) -> Screen:
     """Put all drafts into the plan, or none."""
     state = _load_opening(turn, session_id)
@@ -382,7 +382,7 @@ def _find_open_board(turn: Turn, motion_id: int) -> VoteBoard | None:
     return state if state.progress.is_open else None
 
 
-@on.act("voting.remind")
+@on.act("voting.remind", light=True)
 def remind_voters(turn: Turn, motion_id: int) -> Screen:
     """Remind the units that have not voted on this motion or on one opened with it."""
     open_vote_actions.remind_voters(turn.session, turn.me, motion_id, turn.now)

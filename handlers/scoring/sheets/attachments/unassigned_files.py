@@ -164,7 +164,7 @@ def attach_to_typed_item(turn: Turn, sheet_id: int) -> Screen:
     return _attach_files(turn, sheet_id, item.code)
 
 
-@on.act("filing.put")
+@on.act("filing.put", light=True)
 def attach_to_chosen_item(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Attach the waiting files to the item whose button was pressed."""
     item = _load_sheet(turn, sheet_id).loaded.item_by_number(number)
@@ -200,7 +200,7 @@ def _attach_files(turn: Turn, sheet_id: int, code: str) -> Screen:
     return evidence.acknowledge_evidence(turn, sheet_id, attached)
 
 
-@on.act("filing.signed")
+@on.act("filing.signed", light=True)
 def attach_as_signed(turn: Turn, sheet_id: int, position: int = 0) -> Screen:
     """Attach the waiting files to the whole sheet, as its signed copy or another paper."""
     files = {file["sha256"]: file["name"] for file in _get_held_files(turn.kept, sheet_id)}
@@ -209,7 +209,7 @@ def attach_as_signed(turn: Turn, sheet_id: int, position: int = 0) -> Screen:
     return sheet_files.attach_signed_copy(turn, sheet_id, files, position)
 
 
-@on.act("filing.report")
+@on.act("filing.report", light=True)
 def hand_in_as_report(turn: Turn, sheet_id: int) -> Screen:
     """Hand in the one waiting file as the unit's report, and go back to the check or receipt."""
     status, files = _load_sheet(turn, sheet_id).status, _get_held_files(turn.kept, sheet_id)
