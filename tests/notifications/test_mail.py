@@ -69,6 +69,17 @@ def code_in(server, address=ADDRESS):
     return server.arrivals.of(address)[-1].subject.partition(": ")[2]
 
 
+async def test_a_requested_reminder_is_mailed_even_at_night_without_its_words(stage, url, post):
+    visitor = await with_mail(stage, url, post)
+    await visitor.say("10h tối nhắc tôi xin chữ ký")
+    await until(stage, 9, 22)
+    await stage.later(seconds=GATHERED.seconds)
+
+    _code, mail = post.arrivals.of(ADDRESS)
+    assert "Lời nhắc đã hẹn lúc 22:00 thứ Hai 09/11" in mail.subject
+    assert "chữ ký" not in mail.subject + mail.text
+
+
 async def test_an_address_is_confirmed_by_the_code_that_was_sent_there(stage, url, post):
     visitor = await Visitor(stage, url).joins("Kho bạc")
 

@@ -4,22 +4,18 @@ from datetime import timedelta
 
 import pytest
 
-from bot.notifications.queue import NotificationQueue
 from models.announcements.tables import Announcement
 from models.people.refusals import NotForYou
-from models.people.tables import AddressKind, Mandate, NotificationAddress
+from models.people.tables import Mandate
 from models.personal_data import erase_person, load_personal_data
 from models.reminders.actions import requested as act
-from models.reminders.actions.notifications import GATHERED
 from models.reminders.actions.schedules import snooze_duties_until
 from models.reminders.refusals import ReminderNotPending, SnoozeOver, TooManyReminders
 from models.reminders.requested import Addressees
 from models.shared.messaging_tables import Letter, LetterState
 from models.shared.refusals import DateInPast
-from tests.notifications.mail_helpers import PAGE
 from tests.page.visitor import Visitor, served
 from tests.people.consents import actor, confirm_latest, invite
-from tests.reminders.passing_on_helpers import moves_to_the_page
 from tests.reminders.reminding_helpers import reminded, until
 from tests.scoring.sheets.submission_helpers import submits
 from tests.zalo.zalo_chat_helpers import answered, at_first_item, notified, start
@@ -99,22 +95,6 @@ async def test_zalo_keeps_the_item_open_and_gets_promised_and_early_reminders(st
         await notified(stage)
         assert [words in text for text in chat.received[count:]] == [True]
     assert len(stage.rows(Letter, kind="remind", state=LetterState.SENT)) == 2
-
-
-async def test_mail_alerts_at_the_promised_time_but_never_carries_her_words(stage):
-    member = await stage.joins("Kho bạc")
-    await member.send("10h tối nhắc tôi xin chữ ký")
-    person_id = actor(member).person_id
-    address = NotificationAddress(person_id=person_id, kind=AddressKind.MAIL, address="kb@tinh.vn")
-    stage.do(lambda session: session.add(address))
-    moves_to_the_page(stage, member)
-    await until(stage, 9, 22)
-    queue = NotificationQueue(stage.rng, PAGE, [AddressKind.MAIL])
-
-    (mail,) = stage.do(lambda session: queue.claim_due(session, stage.clock() + GATHERED, 5))
-
-    assert "Lời nhắc đã hẹn lúc 22:00 thứ Hai 09/11" in mail.content.text
-    assert "chữ ký" not in mail.content.text + mail.content.subject
 
 
 async def test_a_successor_is_asked_for_a_channel_and_gets_no_promise_without_one(stage):
