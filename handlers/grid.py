@@ -15,6 +15,8 @@ from handlers.turn import Turn, Upload
 from models.shared.refusals import FileNotExpected, Refusal, UnknownButton
 
 Column = Literal["name", "maximum", "answer", "points", "evidence", "note"]
+ITEM_LINE = "item"
+"""Names a pasted value that stands at the item itself, and so may be its result or its points."""
 
 
 def make_change_digest(*parts: object) -> str:
@@ -135,6 +137,14 @@ class CellCorrection:
     label: str
 
 
+@dataclass(frozen=True, slots=True)
+class PastedReading:
+    """What to save for the value at an item's line, and what the row would then say."""
+
+    value: str
+    label: str
+
+
 class NotSavedError(Exception):
     """An edit is rolled back. After a doubt or a conflict the person may insist on it."""
 
@@ -152,6 +162,8 @@ class Grid(ABC):
     """One person's worksheet during one transaction. Opening it checks their right to see it."""
 
     subtotal_column: ClassVar[Column] = "points"
+    pasted_column: ClassVar[Column | None] = None
+    """The column whose pasted values are shown as `read_pasted` reads them."""
     opens_detail: ClassVar[bool] = False
     """The detail of the current row is shown without being asked for."""
     may_move: ClassVar[bool] = False
@@ -202,6 +214,10 @@ class Grid(ABC):
 
     def read_detail(self, _key: str) -> RowDetail:
         """Return what is shown beside a row, where the grid has the column `evidence`."""
+        raise UnknownButton
+
+    def read_pasted(self, _key: str, _values: Mapping[str, str]) -> list[PastedReading]:
+        """Return how a row's pasted values are read: in one way, or as a result and as points."""
         raise UnknownButton
 
     @abstractmethod

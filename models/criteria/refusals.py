@@ -36,7 +36,7 @@ class NoTableFound(Refusal):
 class UnknownLevel(Refusal):
     text: str
     levels: int
-    words = "Please press one of the levels, or type its number from 1 to %(levels)s."
+    words = "Please choose one of the %(levels)s levels, or type the points."
 
 
 @dataclass(eq=False)

@@ -24,13 +24,19 @@ class Visitor:
         return next(payload for payload in payloads if payload.startswith(prefix))
 
     async def press(self, payload):
+        tap = self.phone.tap_data(payload, self.read_card().message_id)
+        await self._count(payload.partition(":")[0], tap)
+
+    async def send(self, text):
+        await self._count(text, self.phone.send(text))
+
+    async def _count(self, name, request):
         """Count the statements from storing the update to marking it as done."""
-        message_id = self.read_card().message_id
         with record_statements(self.stage.database.engine) as statements:
-            await self.phone.tap_data(payload, message_id)
+            await request
         assert "⚠️" not in self.phone.card
         done = [sql.startswith("UPDATE inbox") for sql in statements].index(True)
-        self.counts[payload.partition(":")[0]] = done + 1
+        self.counts[name] = done + 1
 
 
 async def answer_item(stage):

@@ -64,7 +64,7 @@ def test_a_field_without_a_kind_gets_the_safest(monkeypatch):
         ("I.1", "chín mươi lăm phần trăm", True),
         ("I.2", "120 tỷ đồng", True),
         ("I.2", "12 trên 15", True),
-        ("II.1", "hoàn thành tốt", True),
+        ("II.1", "hoàn thành tốt", False),
         ("III.3", "không vi phạm", True),
         ("I.5", "không giao", True),
         ("I.1", "năm 2025 đạt 85%", False),

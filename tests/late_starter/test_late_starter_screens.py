@@ -57,7 +57,8 @@ async def test_a_count_among_several_answers_is_read_back_as_points(users):
     member = users[1]
     await member.tap(HOME, "Bắt đầu tự chấm")
     await member.phone.send("\n".join(f"{number}=2" for number in range(1, 9)))
-    assert "bị trừ 2 lần, còn 11/12 điểm" in member.phone.card
+    await member.phone.tap("Là kết quả")
+    assert "× 2 → 11/12 điểm" in member.phone.card
 
 
 async def test_only_a_unit_that_has_joined_is_said_to_be_told(head):

@@ -31,9 +31,14 @@ def proven(stage):
 # -- the sheet ------------------------------------------------------------------------------------
 
 PARTS = (
-    "2=120/100\n3=95\n4=105/100\n5=1\n6=12/12\n7=0\n8=0\n9=98\n10=1\n11=85\n12=đạt\n13=0\n14=đạt",
-    "15=1; 16=0; 17=đạt, 18=2; 19=1; 20=1; 21=0; 22=50/50",
-    "23=0\n24=4\n25=2\n26=1\n27=0\n28=1\n29=10\n30=0\n31=0\n32=100",
+    (
+        "2=120/100\n3=95\n4=105/100\n5=60\n6=12/12\n7=không\n8=không\n9=98\n10=40\n11=85\n12=đạt\n"
+        "13=không\n14=đạt"
+    ),
+    (
+        "15=1; 16=0; 17=đạt, 18=2; 19=1; 20=1; 21=0; 22=50/50\n"
+        "23=0\n24=4\n25=2\n26=1\n27=0\n28=1\n29=10\n30=0\n31=0\n32=100"
+    ),
 )
 
 
@@ -47,8 +52,9 @@ async def test_from_the_reminder_to_the_receipt_without_leaving_zalo(stage, kind
 
     await chat.send("95")
     await chat.send("mục I.1.1: Báo cáo số 12", picture())
-    for lines in PARTS:
-        assert "Chưa lưu" not in await chat.send(lines)
+    assert "Chưa lưu" not in await chat.send(PARTS[0])
+    assert "điểm hay kết quả" in await chat.send(PARTS[1])
+    await chat.choose("Là kết quả")
     await chat.choose("nộp")
 
     assert chat.key("ộp") == "A"

@@ -36,10 +36,10 @@ function forget(edit) {
 }
 
 /** Remember a field's text. Once it is `finished`, the next `send` posts it. */
-export function record(field, finished) {
+export function record(field, finished, confirmed = false) {
   const { name, value } = field;
   const edit = edits.get(name) ?? { name, label: field.getAttribute("aria-label"), seen: dom.stampOf(field).value };
-  keep(edit, { value, finished, entry: null, fault: null, confirmed: false });
+  keep(edit, { value, finished, entry: null, fault: null, confirmed });
 }
 
 /** Post a field that the person has left. */

@@ -1,11 +1,13 @@
 // A column pasted from a spreadsheet. Nothing tells whether it includes heading rows, so the
-// likeliest alignment is shown value by value and saved only once the person agrees.
+// likeliest alignment is shown value by value and saved only once the person agrees. The server
+// reads the answers of a sheet, so that a number means here what it means in the chat.
 
-import { FIELD, form, make, rowOf, showValue, words } from "./grid-dom.js";
+import { FIELD, form, gridUrl, make, rowOf, showValue, words } from "./grid-dom.js";
 import { record, send } from "./grid-edits.js";
 
 const panel = document.getElementById("paste");
-const { alignment, column, apply } = panel.elements;
+const { alignment, column, meaning, apply } = panel.elements;
+let pairs = [];
 
 /** Split tab-separated text into lines of cells. A quoted cell may hold tabs and line breaks. */
 export function parseTable(text) {
@@ -20,46 +22,69 @@ export function parseTable(text) {
 
 const fold = (text) => text.normalize("NFC").toLowerCase().replace(/\.$/, "");
 
+const isReadByServer = (field) => field.closest("td").className === panel.dataset.column;
+
 /** For each alignment, the places that the pasted lines would go to. */
 function listAlignments(start, pasted) {
   const selector = start.name.endsWith(".target") ? `${FIELD}[name$=".target"]` : `.${start.closest("td").className} ${FIELD}`;
   const all = [...form.querySelectorAll("tbody tr")].map((line) => ({
-    field: line.querySelector(selector),
+    // An item that has only counts below it takes its points in the first of them.
+    field: (isReadByServer(start) && line.querySelector("th") ? rowOf(line) : line).querySelector(selector),
+    hasCell: Boolean(line.querySelector(selector)),
     code: line.querySelector("th")?.textContent,
     name: (line.querySelector(".name span, .name textarea") ?? line.cells[0]).textContent,
     isHeading: rowOf(line).matches(".heading"),
   }));
   const byCode = new Map(all.filter((place) => place.code).map((place) => [fold(place.code), place]));
-  const first = all.findIndex((place) => place.field === start);
+  const first = all.findIndex((place) => place.hasCell && place.field === start);
+  const item = all.findIndex((place) => place.field === start);
   // A heading has no cell to click, so a column copied from its top begins above the cursor.
-  let top = first;
-  while (all[top - 1]?.isHeading && pasted[first - top]?.[column.value] === "") top -= 1;
+  const findTop = (from) => {
+    let top = from;
+    while (all[top - 1]?.isHeading && pasted[from - top]?.[column.value] === "") top -= 1;
+    return top;
+  };
   return {
     codes: pasted.map((cells) => cells.length > 1 && byCode.get(fold(cells[0]))),
-    lines: all.slice(top),
-    rows: all.slice(top).filter((place) => place.code),
-    items: all.slice(first).filter((place) => place.code && !place.isHeading),
-    cells: all.slice(first).filter((place) => place.field),
+    lines: all.slice(findTop(first)),
+    rows: all.slice(findTop(item)).filter((place) => place.code),
+    items: all.slice(item).filter((place) => place.code && !place.isHeading),
+    cells: all.slice(first).filter((place) => place.hasCell),
   };
 }
 
 function guessAlignment(alignments, values) {
   if (alignments.codes.some(Boolean)) return "codes";
+  // An item's points and its first count would go to the same cell.
+  const fits = (places, n) => places[n]?.field && !(values[n + 1] && places[n + 1]?.field === places[n].field);
   const countMisfits = (places) =>
-    places.length === values.length ? -1 : values.filter((value, n) => value && !places[n]?.field).length;
+    places.length === values.length ? -1 : values.filter((value, n) => value && !fits(places, n)).length;
   return ["lines", "rows", "items", "cells"].sort((a, b) => countMisfits(alignments[a]) - countMisfits(alignments[b]))[0];
 }
 
-function findChoice(field, text) {
-  const options = [...(field?.options ?? [])];
-  return options.find((option) => fold(option.text) === fold(text)) ?? options.find((option) => option.value === text);
+const keyOf = ({ place }) => rowOf(place.field).dataset.key;
+const isItemLine = ({ place }) => place.code && !place.field.name.endsWith(".target");
+
+/** Give each row's pair its `readings`: one, or the result and the points. */
+async function fetchReadings(pairs) {
+  const fields = pairs.map((pair) => [isItemLine(pair) ? `v.${keyOf(pair)}.item` : pair.place.field.name, pair.value]);
+  const reply = await fetch(`${gridUrl()}/dan`, { method: "POST", body: new URLSearchParams(fields), headers: { "X-Fragment": "1" } });
+  const byRow = await reply.json();
+  for (const pair of pairs) {
+    pair.readings = byRow[keyOf(pair)];
+    delete byRow[keyOf(pair)];
+  }
 }
 
-function drawPair({ value, place }) {
+const isAmbiguous = (pair) => pair.readings?.length > 1;
+const listMeant = ({ readings = [] }) => ({ results: readings.slice(0, 1), points: readings.slice(-1) })[meaning.value] ?? readings;
+
+function drawPair(pair) {
+  const { value, place } = pair;
   const label = place ? `${place.code ?? ""} ${place.name}` : "–";
-  const shown = findChoice(place?.field, value)?.text ?? value;
+  const shown = listMeant(pair).map((reading) => reading.label).join(` ${words.or} `) || value;
   const cell = place?.field ? make("b", {}, shown) : make("span", { className: "fault" }, `${value}: ${words.skipped}`);
-  return make("tr", {}, make("td", {}, label), make("td", { className: "number" }, cell));
+  return make("tr", {}, make("td", {}, label), make("td", { className: pair.readings ? "" : "number" }, cell));
 }
 
 function showPanel(isShown) {
@@ -70,32 +95,46 @@ function showPanel(isShown) {
 function preview(start, pasted) {
   const width = pasted.reduce((most, cells) => Math.max(most, cells.length), 0);
   const readValues = () => pasted.map((cells) => cells[column.value] ?? "");
-  let pairs = [];
+  let filled = [];
+  let isRead = false;
   column.length = 0;
   for (let n = 0; n < width; n += 1) column.add(new Option(n + 1, n, false, true));
   column.parentElement.hidden = width === 1;
   alignment.value = guessAlignment(listAlignments(start, pasted), readValues());
-  panel.onchange = () => {
+  meaning.value = "";
+  const draw = (...lines) => panel.lastElementChild.replaceWith(make("table", { className: "table" }, ...lines));
+  const align = async () => {
     const places = listAlignments(start, pasted)[alignment.value];
-    const filled = readValues().map((value, n) => ({ value, place: places[n] })).filter(({ value }) => value);
-    pairs = filled.filter(({ place }) => place?.field);
-    panel.lastElementChild.replaceWith(make("table", { className: "table" }, ...filled.map(drawPair)));
+    filled = readValues().map((value, n) => ({ value, place: places[n] })).filter(({ value }) => value);
+    const asked = filled.filter(({ place }) => place?.field);
+    pairs = asked;
+    isRead = false;
+    apply.textContent = "…";
+    draw();
+    const hasFailed = isReadByServer(start) && (await fetchReadings(asked).then(() => false, () => true));
+    if (asked !== pairs) return; // a later paste or alignment has overtaken this one
+    isRead = !hasFailed;
+    meaning.required = pairs.some(isAmbiguous);
+    meaning.parentElement.hidden = !meaning.required;
     apply.textContent = words.pasteCount.replace("{}", pairs.length);
+    draw(...(isRead ? filled.map(drawPair) : [make("caption", { className: "fault" }, `${words.notSaved} ${words.pressAgain}`)]));
   };
+  panel.onchange = (event) => (event.target === meaning ? draw(...filled.map(drawPair)) : align());
   panel.onreset = () => {
     showPanel(false);
     start.focus();
   };
   panel.onsubmit = (event) => {
     event.preventDefault();
-    for (const { value, place: { field } } of pairs) {
-      showValue(field, findChoice(field, value)?.value ?? value);
-      record(field, true);
+    if (!isRead) return align();
+    for (const pair of pairs) {
+      showValue(pair.place.field, listMeant(pair)[0]?.value || pair.value);
+      record(pair.place.field, true, isAmbiguous(pair));
     }
     send();
     panel.reset();
   };
-  panel.onchange();
+  align();
   showPanel(true);
   apply.focus();
 }

@@ -71,6 +71,7 @@ class Grids:
         return [
             Route("/bang/{route}", self.show),
             Route("/bang/{route}", self.save, methods=["POST"]),
+            Route("/bang/{route}/dan", self.preview_paste, methods=["POST"]),
             Route("/bang/{route}/moi", self.list_stamps),
             Route("/bang/{route}/dong", self.show_rows),
             Route("/bang/{route}/muc/{key}", self.show_detail),
@@ -107,6 +108,20 @@ class Grids:
         template = "grid/detail.html" if _is_script(request) else "grid/detail_page.html"
         values = {"detail": detail, "files": files, **_describe_frame(turn, route)}
         return respond_with_html(render_template(template, turn.t, **values))
+
+    async def preview_paste(self, request: Request) -> Response:
+        """Send the readings of pasted values by row. Nothing is saved."""
+        await self._admit(request)
+        async with open_form(request, max_fields=MAX_FIELDS, max_bytes=MAX_BODY) as form:
+            edits = read_edits(form)
+
+        def read(turn: Turn) -> dict[str, object]:
+            grid = open_grid(turn, request.path_params["route"])
+            return {
+                edit.key: [*map(asdict, grid.read_pasted(edit.key, edit.values))] for edit in edits
+            }
+
+        return JSONResponse(await self._reader.read(request, read))
 
     async def save(self, request: Request) -> Response:
         """Save the changed rows of a form. Those that fail come back with their reasons.

@@ -48,7 +48,7 @@ class SubtractView(KindView):
             state.answer.counts.get(violation.code, 0) if state.answer else 0
             for violation in counted
         ]
-        nothing = state.answer is not None and not any(counts)
+        nothing = state.answer is not None and state.answer.points is None and not any(counts)
         rows: list[tuple[SuggestedAnswer, ...]] = [
             (SuggestedAnswer(t("✅ Nothing happened"), "0", chosen=nothing),)
         ]

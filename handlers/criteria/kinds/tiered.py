@@ -35,7 +35,7 @@ class TieredView(KindView):
         return tuple(
             (
                 SuggestedAnswer(
-                    f"{n}. {t.pick(tier.vi, tier.en)} · {t.points(tier.points)}",
+                    f"{t.pick(tier.vi, tier.en)} · {t.points(tier.points)}",
                     str(n),
                     chosen=chosen == n,
                 ),

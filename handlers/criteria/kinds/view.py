@@ -23,7 +23,7 @@ from models.scoring.queries.sheets.sheet import ItemState
 
 @dataclass(frozen=True, slots=True)
 class SuggestedAnswer:
-    """A suggested answer: choosing it is the same as typing `typed`.
+    """A suggested answer: `typed` is in the notation of `parse_answer`.
 
     `stays`: there may be more to say, so the item stays in view.
     """

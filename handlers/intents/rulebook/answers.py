@@ -139,7 +139,7 @@ def _suppose(facts: Facts, table: CriteriaTable, item: Item, number: int, figure
         return join_lines(why, _explain_item(facts, table, item, number))
     working = compute_item_points(item, answer, assigned_target=target)
     result = Markup("{} {}").format(
-        format_answer(item, answer, t), format_calculation(item, working, t)
+        format_answer(item, answer, t), format_calculation(item, working, t, answer)
     )
     return join_lines(_name(facts, item), result, t("This is only a trial: nothing is saved."))
 

@@ -17,7 +17,11 @@ from handlers.paging import list_neighbour_buttons, select_page
 from handlers.route import pack
 from handlers.scoring.buttons import make_back_row, make_sheet_part_button, set_button_role
 from handlers.scoring.layouts import join_with_dots, name_item
-from handlers.scoring.sheets.item_view import format_answer, mark_confirmed_together
+from handlers.scoring.sheets.item_view import (
+    format_answer,
+    mark_confirmed_together,
+    mark_stated_points,
+)
 from handlers.scoring.sheets.on_behalf.proxy_words import describe_entry_on_behalf, offer_files
 from handlers.scoring.sheets.submitting.submission_view import describe_lateness
 from handlers.scoring.typed_points_view import write_fewer_points
@@ -363,6 +367,7 @@ def _list_item(item: AppraisedItem, t: Translator) -> Entry:
         status=make_mark_status(item, t),
         note=join_with_dots(
             mark_confirmed_together(item.state, t),
+            mark_stated_points(item.state, t),
             pieces and t("Evidence: %(count)s", count=pieces),
             any(exchange.waits for exchange in item.exchanges) and t("waiting"),
         ),

@@ -12,6 +12,7 @@ from handlers.scoring.sheets.item_view import (
     describe_declaration,
     explain_scoring,
     mark_confirmed_together,
+    mark_stated_points,
     name_required_evidence,
 )
 from handlers.screen import button, join_lines
@@ -104,6 +105,7 @@ class AppraisalGrid(SheetGrid):
         columns["evidence"] = self.count_evidence(appraised.state)
         hint = join_lines(
             mark_confirmed_together(appraised.state, t),
+            mark_stated_points(appraised.state, t),
             appraised.computed and t("Enter the result; points follow once the unit is told."),
             appraised.scored_by and t("🏛 Scored by %(body)s", body=appraised.scored_by),
             appraised.waits and t("A question or an explanation awaits its answer."),

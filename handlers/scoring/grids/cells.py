@@ -1,12 +1,20 @@
 """An item's answer as cells, and those cells as the text that would be typed in the chat."""
 
 from collections.abc import Mapping
+from decimal import Decimal
 
 from handlers.criteria.sheetbook.layout import list_level_labels, list_met_labels
 from handlers.grid import Cell, write_number
 from handlers.i18n import Translator
 from handlers.screen import to_plain_text
-from models.criteria.rules.answers import Answer, read_times, says_not_assigned
+from models.criteria.rules.answers import (
+    IN_POINTS,
+    Answer,
+    is_measured_in_points,
+    read_times,
+    says_not_assigned,
+)
+from models.criteria.rules.items import find_stated_points
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.kinds.measured import Measured
 from models.criteria.rules.partial_answers import lacks_target
@@ -37,11 +45,23 @@ def make_cells(state: ItemState, t: Translator) -> dict[str, Cell]:
         return {"result": _make_result(state, t), **_make_target(state, t), **cells}
     if answer.not_assigned:
         cells[item.counted[0].code] = Cell("count0", NOT_ASSIGNED)
+    elif answer.points is not None:
+        cells[item.counted[0].code] = Cell("count0", _write_points(item, answer.points, t))
     return cells
+
+
+def _write_points(item: Item, points: Decimal, t: Translator) -> str:
+    figure = write_number(points, t)
+    if is_measured_in_points(item):
+        return f"{figure} {IN_POINTS}"
+    return to_plain_text(t("%(points)s points", points=figure))
 
 
 def _make_result(state: ItemState, t: Translator) -> Cell:
     item, value = state.item, format_answer_for_cell(state.answer or Answer(), t)
+    points = state.answer.points if state.answer else None
+    if points is not None:
+        value = _write_points(item, points, t)
     if choices := _list_choices(item, t):
         if item.na_allowed:
             choices.append((NOT_ASSIGNED, to_plain_text(t("Not assigned"))))
@@ -50,6 +70,8 @@ def _make_result(state: ItemState, t: Translator) -> Cell:
         if item.counts_once and state.answer and state.answer.count:
             value = "1"
         return Cell("result", value, choices=tuple(choices))
+    if points is not None:
+        return Cell("result", value)
     if isinstance(item.rule, Measured):
         return Cell("result", value.partition("/")[0], item.unit)
     return Cell("result", value, t("points") if item.is_given else item.unit or t("times"))
@@ -74,6 +96,13 @@ def _list_choices(item: Item, t: Translator) -> list[tuple[str, str]]:
     return [("0", to_plain_text(t("nothing happened")))] if item.kind is RuleKind.SUBTRACT else []
 
 
+def edit_cells(state: ItemState, edits: Mapping[str, str], t: Translator) -> dict[str, str]:
+    """Return an item's cells by name, with these edits. Any edit replaces stated points."""
+    is_stated = state.answer is not None and state.answer.points is not None
+    cells = make_cells(state, t).values()
+    return {cell.name: edits.get(cell.name, "" if is_stated else cell.value) for cell in cells}
+
+
 def combine_cells_into_answer(item: Item, values: Mapping[str, str]) -> str:
     """Return the answer that the cells give together; empty if they take it back.
 
@@ -83,6 +112,8 @@ def combine_cells_into_answer(item: Item, values: Mapping[str, str]) -> str:
     result = values.get("result", "")
     if any(map(says_not_assigned, (result, *counts))):
         return NOT_ASSIGNED
+    if find_stated_points(item, first := values.get("result", values.get("count0", ""))):
+        return first
     if result and values.get("target") and "/" not in result:
         measure, semicolon, rest = result.partition(";")
         result = f"{measure.strip()}/{values['target']}{semicolon}{rest}"

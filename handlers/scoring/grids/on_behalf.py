@@ -8,7 +8,7 @@ from handlers.grid import Cell, Column, Edit, Row, Summary, make_change_digest, 
 from handlers.layout import Figure, Status
 from handlers.scoring.grids.base import SheetGrid, make_key
 from handlers.scoring.grids.cells import format_answer_for_cell
-from handlers.scoring.sheets.item_view import format_answer
+from handlers.scoring.sheets.item_view import format_answer, is_in_points
 from handlers.scoring.sheets.on_behalf.proxy import is_saved, open_draft, preview_draft
 from handlers.screen import button
 from handlers.turn import Turn
@@ -92,7 +92,9 @@ class ProxyGrid(SheetGrid):
             )
             points = None if answer.not_assigned else working.points
             value = write_number(points, self.t) or format_answer_for_cell(answer, self.t)
-            columns["answer"] = format_answer(item, answer, self.t)
+            columns["answer"] = (
+                "" if is_in_points(item, answer) else format_answer(item, answer, self.t)
+            )
         columns["points"] = Cell("points", value)
         columns["note"] = Cell("note", self.draft.notes.get(item.code, ""))
         return Row(make_key(item), item.code, columns, hint=self.draft.warnings.get(item.code, ""))

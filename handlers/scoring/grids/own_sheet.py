@@ -6,13 +6,16 @@ from decimal import Decimal
 from functools import cached_property
 
 from handlers.criteria.kinds.view import format_unit_suffix, get_target
+from handlers.documents.paper.typesetting import unescape_text
 from handlers.formatting import period_of, quote
 from handlers.grid import (
+    ITEM_LINE,
     Cell,
     CellCorrection,
     Column,
     Edit,
     NotSavedError,
+    PastedReading,
     Row,
     RowDetail,
     Summary,
@@ -20,7 +23,7 @@ from handlers.grid import (
 )
 from handlers.layout import Figure, Status
 from handlers.scoring.grids.base import SheetGrid, make_key
-from handlers.scoring.grids.cells import combine_cells_into_answer, make_cells
+from handlers.scoring.grids.cells import combine_cells_into_answer, edit_cells, make_cells
 from handlers.scoring.grids.row_buttons import list_presses, serve_press
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.sheets.answer_confirmation_view import explain_how_answer_was_read
@@ -34,18 +37,27 @@ from handlers.scoring.sheets.item_hints_view import (
 from handlers.scoring.sheets.item_view import (
     describe_violation,
     explain_scoring,
+    explain_stating_points,
     format_answer,
     mark_confirmed_together,
+    mark_stated_points,
     name_required_evidence,
 )
 from handlers.scoring.sheets.submitting.submission_view import describe_approval, describe_lateness
+from handlers.scoring.sheets.typed_lines_view import describe_reading
 from handlers.screen import button, join_lines, to_plain_text
 from handlers.turn import Upload
 from models.criteria.refusals import UnknownLevel, YesOrNoNeeded
-from models.criteria.rules.answers import PERCENT
+from models.criteria.rules.answers import IN_POINTS, PERCENT
 from models.criteria.rules.kinds import RuleKind
-from models.criteria.rules.partial_answers import lacks_target, read_lone_amount, write_amount
+from models.criteria.rules.partial_answers import (
+    lacks_target,
+    read_lone_amount,
+    read_lone_count,
+    write_amount,
+)
 from models.criteria.rules.plausibility import find_doubt, replace_result
+from models.criteria.rules.readings import list_readings
 from models.criteria.rules.table import CriteriaTable, Item
 from models.scoring import access
 from models.scoring.actions.sheets import evidence
@@ -54,6 +66,7 @@ from models.scoring.queries.sheets.claims import find_claim
 from models.scoring.queries.sheets.evidence import find_reused_evidence
 from models.scoring.queries.sheets.sheet import ItemState, SheetRows, SheetView, sheet_view
 from models.scoring.tables import SheetState
+from models.shared.refusals import Refusal
 
 CHOICE_FITS = 16
 """Characters that a closed list shows; a longer choice is repeated under the item."""
@@ -62,6 +75,7 @@ CHOICE_FITS = 16
 class OwnGrid(SheetGrid):
     """Answers, notes and evidence, for those who speak for the unit."""
 
+    pasted_column = "answer"
     _has_changed = False
 
     def open(self, *, lock: bool) -> None:
@@ -204,8 +218,8 @@ class OwnGrid(SheetGrid):
 
     def _write_hint(self, state: ItemState) -> str:
         t, item, target = self.t, state.item, get_target(state)
-        if state.answer and state.answer.points is not None:
-            return t("Points as written in the unit's table; no result was stated.")
+        if mark := mark_stated_points(state, t):
+            return mark
         if state.complete and state.points is None:
             return t("→ computed for the whole cluster after the deadline")
         if state.not_assigned:
@@ -226,6 +240,7 @@ class OwnGrid(SheetGrid):
         ]
         text = join_lines(
             explain_scoring(state, t),
+            explain_stating_points(item, t),
             item.na_allowed and t("If it was not assigned, enter “không giao”."),
             name_required_evidence(self.view, state, t),
         )
@@ -235,8 +250,9 @@ class OwnGrid(SheetGrid):
     def write(self, edit: Edit, values: Mapping[str, str]) -> None:
         state = self.view.items[self.find_item(edit.key).code]
         if answered := [value for name, value in edit.values.items() if name != "note"]:
-            if values.get("target") == "" and (known := self._find_known_target(state)):
-                values = {**values, "target": write_amount(known.value)}
+            values = {**values, **self._edit_cells(state, edit.values)}
+            if not edit.confirmed:
+                self._check_meaning(state, edit.values)
             text = combine_cells_into_answer(state.item, values)
             if not text and any(answered):
                 raise NotSavedError(self.t("Enter the result too."))
@@ -245,14 +261,61 @@ class OwnGrid(SheetGrid):
                 and not values["target"]
             ):
                 raise NotSavedError(self._ask_for_target(state.item))
-            if text and edit.values.keys() & {"result", "target"} and not edit.confirmed:
-                self._check_plausible(state, values["result"], text)
+            is_new_result = edit.values.keys() & {"result", "target"} or "result" not in values
+            if text and is_new_result and not edit.confirmed:
+                self._check_plausible(state, values.get("result", ""), text)
             try:
                 self._has_changed |= act.enter_answer(self.desk, state.item, text)
             except (UnknownLevel, YesOrNoNeeded) as refusal:  # worded for buttons and typing
                 raise NotSavedError(self.t("Open the cell's list and choose.")) from refusal
         if values["note"] != state.note:
             self._has_changed |= act.enter_note(self.desk, state.item, values["note"])
+
+    def _edit_cells(self, state: ItemState, edits: Mapping[str, str]) -> dict[str, str]:
+        values = edit_cells(state, edits, self.t)
+        if values.get("target") == "" and (known := self._find_known_target(state)):
+            values["target"] = write_amount(known.value)
+        return values
+
+    def _check_meaning(self, state: ItemState, edits: Mapping[str, str]) -> None:
+        """Offer to save a number as points if it is an unlikely result, or cannot be one."""
+        t, cell = self.t, next(iter(make_cells(state, self.t).values()))
+        text = edits.get(cell.name, "")
+        *results, points = list_readings(state.item, text, state.target, is_asked=True)
+        if cell.choices or points == text:
+            return
+        stated = describe_reading(self.view, state, points, t)
+        correction = CellCorrection(
+            cell.name, points, to_plain_text(t("Save %(value)s", value=stated))
+        )
+        if not results:
+            raise NotSavedError(t("Is “%(read)s” meant?", read=stated), "refused", correction)
+        result = self._describe_edits(state, edits)
+        raise NotSavedError(
+            t("%(read)s or %(likely)s?", read=result, likely=stated), "doubt", correction
+        )
+
+    def read_pasted(self, key: str, values: Mapping[str, str]) -> list[PastedReading]:
+        state = self.view.items[self.find_item(key).code]
+        if ITEM_LINE not in values:
+            return [PastedReading("", self._describe_edits(state, values))]
+        item, cell = state.item, next(iter(make_cells(state, self.t).values()))
+        text = values[ITEM_LINE]
+        chosen = [value for value, label in cell.choices if label.casefold() == text.casefold()]
+        readings = chosen[:1] or list_readings(item, text, state.target)
+        if read_lone_count(item, text):  # nothing tells which violation it would count
+            readings = [text + IN_POINTS]
+        return [
+            PastedReading(reading, self._describe_edits(state, {**values, cell.name: reading}))
+            for reading in readings
+        ]
+
+    def _describe_edits(self, state: ItemState, edits: Mapping[str, str]) -> str:
+        try:
+            text = combine_cells_into_answer(state.item, self._edit_cells(state, edits))
+        except Refusal as refusal:
+            return unescape_text(refusal.said(self.t))
+        return unescape_text(describe_reading(self.view, state, text, self.t)) if text else ""
 
     def finish_writing(self) -> None:
         if self._has_changed:
@@ -286,7 +349,8 @@ class OwnGrid(SheetGrid):
             likely = t.points(doubt.likely) + format_unit_suffix(item)
             label = to_plain_text(t("Save %(value)s", value=likely))
             correction = CellCorrection("result", replace_result(typed, doubt.likely), label)
-            question = t("%(read)s or %(likely)s?", read=reading, likely=likely)
+            meant = describe_reading(self.view, state, replace_result(answer, doubt.likely), t)
+            question = t("%(read)s or %(likely)s?", read=reading, likely=meant)
             raise NotSavedError(question, "doubt", correction)
 
     def attach(self, key: str, upload: Upload) -> None:

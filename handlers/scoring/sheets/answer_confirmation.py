@@ -19,9 +19,10 @@ from handlers.scoring.sheets.saving import (
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.criteria.rules import partial_answers
-from models.criteria.rules.answers import LINE_LIMIT
+from models.criteria.rules.answers import IN_POINTS, LINE_LIMIT
 from models.criteria.rules.items import parse_answer
 from models.criteria.rules.plausibility import Doubt, find_doubt, replace_result
+from models.criteria.rules.readings import list_readings
 from models.criteria.rules.sentence_answers.answers import (
     list_choices,
     read_worded_answer,
@@ -81,7 +82,7 @@ def _keep_answers(state: ItemState, figures: list[str]) -> list[str]:
     return [
         figure
         for figure in figures
-        if len(figure) <= _CHOICE_LENGTH
+        if len(figure.removesuffix(IN_POINTS)) <= _CHOICE_LENGTH
         and partial_answers.is_answer(state.item, figure, state.target)
     ][:_CHOICES]
 
@@ -97,10 +98,24 @@ def ask_before_saving(turn: Turn, sheet_id: int, key: str, text: str) -> Screen 
     sheet = load_sheet(turn, sheet_id)
     state = find_state(sheet, key)
     item, target = state.item, state.target
+    if question := _propose_readings(turn, sheet, state, text):
+        return question
     is_whole = sheet.status.editable and partial_answers.is_answer(item, text, target)
     if not is_whole or find_doubt(item, text, target):
         return None
     return _propose_typed_answer(turn, sheet, state, text, text)
+
+
+def _propose_readings(turn: Turn, sheet: SheetView, state: ItemState, text: str) -> Screen | None:
+    """Offer what a number may stand for; None if it is plainly the result that was asked for."""
+    readings = list_readings(state.item, text, state.target, is_asked=True)
+    if readings == [text] or not sheet.status.editable:
+        return None
+    answers = [parse_answer(state.item, reading, state.target) for reading in readings]
+    figures = [partial_answers.write_answer(state.item, answer) for answer in answers]
+    if figures[1:]:
+        return _offer_figures(turn, sheet, state, figures)
+    return _propose_answer(turn, sheet, state, figures[0], is_doubtful=False)
 
 
 def _propose_typed_answer(
@@ -148,9 +163,11 @@ def _propose_answer(
 
 
 def confirm_doubtful_answer(turn: Turn, sheet_id: int, number: int, text: str, seen: int) -> Screen:
-    """Read an implausible answer back; show the item if there is nothing left to confirm."""
+    """Read an ambiguous or implausible answer back; show the item if it is neither."""
     sheet = load_sheet(turn, sheet_id)
     code = get_item_code(sheet, number)
+    if question := _propose_readings(turn, sheet, sheet.items[code], text):
+        return question
     doubt = find_doubts(sheet, [(str(number), text)]).get(code)
     if doubt is None or not sheet.status.editable:
         return render_item(turn, sheet, code)

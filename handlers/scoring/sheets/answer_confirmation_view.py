@@ -14,6 +14,9 @@ from handlers.scoring.buttons import make_secondary_button, set_button_role
 from handlers.scoring.sheets.item_view import (
     explain_points,
     format_answer,
+    format_resulting_points,
+    format_scored_answer,
+    is_in_points,
     lay_out_item,
     name_file_target,
 )
@@ -70,7 +73,7 @@ def confirm_answer(view: SheetView, code: str, t: Translator) -> Markup:
             result = t("<b>%(points)s</b> points", points=t.points(working.points))
         if working.unproven or working.below_floor or any(times for _, times, _ in working.taken):
             result += explain_points(item, working, t)
-        if not item.is_given and answer.points is None:  # there the points are the answer
+        if not is_in_points(item, answer):
             result = format_answer(item, answer, t) + " → " + result
     return Markup("✓ {}: {}").format(code, result)
 
@@ -110,6 +113,8 @@ def propose_answer(
         asks = pack("sheet.typed", view.status.sheet_id, state.number, state.version)
         return replace(screen, asks=asks).with_notice(sentence)
     item_args = (view.status.sheet_id, state.number)
+    points = format_resulting_points(item, answer, state.target, t, view.status.late_days)
+    new = format_answer(item, answer, t) if points else new
     label = t("Yes, save: %(answer)s", answer=new)
     save_args = (*item_args, written, state.version)
     is_risky = is_doubtful and state.answer is not None and state.complete
@@ -123,9 +128,10 @@ def propose_answer(
     if state.answer and state.complete:
         question = t(
             "Replace the saved %(old)s by <b>%(new)s</b>? Nothing has changed yet.",
-            old=_describe_proposed(view, item, state.answer, t),
+            old=format_answer(item, state.answer, t),
             new=new,
         )
+    question = join_lines(question, points and t("That gives %(points)s.", points=points))
     if remark:
         unsaved = t(
             "“%(text)s” is kept only if you save it as the note.", text=to_plain_text(remark)
@@ -145,11 +151,9 @@ def make_remark_key(number: int | str) -> str:
 
 
 def _describe_proposed(view: SheetView, item: Item, answer: Answer, t: Translator) -> Markup:
-    """Format an answer; the points of a penalty say that they are taken away."""
-    text, penalties = format_answer(item, answer, t), view.loaded.table.deductions
-    is_in_points = item.is_given or answer.points is not None
-    is_penalty = penalties is not None and item in penalties.items
-    return t("minus %(points)s", points=text) if is_penalty and is_in_points else text
+    return format_scored_answer(
+        item, answer, view.items[item.code].target, t, view.status.late_days
+    )
 
 
 def offer_figures(
@@ -159,22 +163,27 @@ def offer_figures(
     item, item_args = state.item, (view.status.sheet_id, state.number)
     choices = [
         button(
-            figure if item.tiers else _describe_proposed(view, item, answer, t),
+            _describe_proposed(view, item, answer, t),
             "sheet.set",
             *item_args,
             write_answer(item, answer),
             state.version,
         )
-        for figure, answer in answers.items()
+        for answer in answers.values()
     ]
     question = join_lines(
         describe_present_answer(view, state, t),
-        t(
+        t("Which of these do you mean?")
+        if item.tiers or any(answer.points is not None for answer in answers.values())
+        else t(
             "You named several figures. Which is the result of %(year)s?",
             year=str(view.status.period.year),
         ),
     )
-    rows = (*set_button_role("choice", [choices]), (button(t("No"), "sheet.item", *item_args),))
+    rows = (
+        *set_button_role("choice", [[choice] for choice in choices]),
+        (button(t("No"), "sheet.item", *item_args),),
+    )
     route = pack("sheet.propose", *item_args, OR.join(answers))
     return replace(_cover_item(screen, view, state, question, rows, t), route=route)
 
@@ -204,7 +213,7 @@ def confirm_doubtful_answer(
     question = t("I read this as <b>%(answer)s</b>. Is that right?", answer=reading)
     choices = [button(t("Yes, save it"), "sheet.meant", *item_args, expected_version, 0)]
     if doubt.likely is not None:
-        likely = format_answer(state.item, replace(doubt.answer, actual=doubt.likely), t)
+        likely = _describe_proposed(view, state.item, replace(doubt.answer, actual=doubt.likely), t)
         question = t(
             "Did you mean <b>%(likely)s</b> or <b>%(answer)s</b>?", likely=likely, answer=reading
         )
@@ -248,4 +257,4 @@ def explain_how_answer_was_read(state: ItemState, doubt: Doubt, t: Translator) -
             result=t.points(answer.actual),
             target=t.points(answer.target),
         )
-    return format_answer(state.item, answer, t)
+    return format_scored_answer(state.item, answer, state.target, t)

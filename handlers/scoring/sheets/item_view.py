@@ -17,7 +17,7 @@ from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.kinds.rule import Compared, Working
 from models.criteria.rules.table import Item
 from models.scoring.queries.sheet_deadlines import item_due
-from models.scoring.queries.sheets.sheet import ItemState, SheetView
+from models.scoring.queries.sheets.sheet import ItemState, SheetView, compute_automatic_values
 from models.scoring.rules.evidence import asked_types
 from models.shared.points import ZERO, round_points
 
@@ -49,18 +49,30 @@ def is_in_points(item: Item, answer: Answer) -> bool:
     return (item.is_given and not answer.not_assigned) or answer.points is not None
 
 
+def format_resulting_points(
+    item: Item, answer: Answer, target: Decimal | None, t: Translator, late_days: int = 0
+) -> Markup:
+    """Format the points of an unsaved answer; empty if it has none, or says them itself."""
+    automatic = compute_automatic_values(late_days)
+    working = compute_item_points(item, answer, automatic=automatic, assigned_target=target)
+    is_said = is_in_points(item, answer) and working.points == working.raw
+    if is_said or working.points is None or working.not_assigned or not working.answered:
+        return NO_WORDS
+    return _sign_points(item, t("%(points)s points", points=t.points(working.points)), t)
+
+
 def format_scored_answer(
-    item: Item, answer: Answer, target: Decimal | None, t: Translator
+    item: Item, answer: Answer, target: Decimal | None, t: Translator, late_days: int = 0
 ) -> Markup:
     """Format an unsaved answer with the points that it gives: “6 sáng kiến → 10 điểm”."""
-    working = compute_item_points(item, answer, assigned_target=target)
     text = format_answer(item, answer, t)
-    if working.points is None or working.not_assigned or not working.answered:
-        return text
-    points = t("%(points)s points", points=t.points(working.points))
-    if item.kind is RuleKind.DEDUCTION:
-        points = t("minus %(points)s", points=points)
-    return points if is_in_points(item, answer) else text + " → " + points
+    if points := format_resulting_points(item, answer, target, t, late_days):
+        return text + " → " + points
+    return _sign_points(item, text, t) if is_in_points(item, answer) else text
+
+
+def _sign_points(item: Item, points: Markup, t: Translator) -> Markup:
+    return t("minus %(points)s", points=points) if item.kind is RuleKind.DEDUCTION else points
 
 
 def format_stated_answer(state: ItemState, t: Translator) -> Markup:
@@ -104,8 +116,12 @@ def _format_counts(item: Item, answer: Answer, t: Translator) -> Markup:
     return Markup("; ").join(counts) if counts else t("nothing happened")
 
 
-def format_calculation(item: Item, working: Working, t: Translator) -> Markup:
-    """Format an item's points with their calculation, as an official would write it down."""
+def format_calculation(
+    item: Item, working: Working, t: Translator, answer: Answer | None = None
+) -> Markup:
+    """Format an item's points with their calculation; empty if the `answer` is these points."""
+    if answer and is_in_points(item, answer) and working.points == working.raw:
+        return NO_WORDS
     if working.not_assigned:
         return t("→ left out of the total")
     if working.pending or working.points is None:
@@ -118,7 +134,7 @@ def explain_points(item: Item, working: Working, t: Translator) -> Markup:
     """Return the calculation in brackets, to follow the points; empty if there is none."""
     steps = _explain_rate(item, working, t)
     for violation, times, taken in working.taken:
-        if times:
+        if times and violation.auto_from:
             steps.append(
                 t(
                     "%(what)s × %(times)s: −%(taken)s",
@@ -127,6 +143,8 @@ def explain_points(item: Item, working: Working, t: Translator) -> Markup:
                     taken=t.points(taken),
                 )
             )
+        elif times and working.rate is not None:  # the answer beside it names the violation
+            steps.append(Markup("−{}").format(t.points(taken)))
     together = sum((taken for _, _, taken in working.taken), ZERO)
     if item.taken_max is not None and together > item.taken_max:
         steps.append(t("together at most −%(taken)s", taken=t.points(item.taken_max)))
@@ -261,15 +279,28 @@ def describe_declaration(
     answer = format_stated_answer(state, t)
     return join_lines(
         t("Declared: <b>%(answer)s</b>", answer=answer),
-        working.answered and format_calculation(state.item, working, t),
-        state.answer
-        and state.answer.points is not None
-        and t("Points as written in the unit's table; no result was stated."),
+        working.answered and format_calculation(state.item, working, t, state.answer),
+        mark_stated_points(state, t),
         mark_confirmed_together(state, t).capitalize(),
         *list_note_lines(state, t),
         t("📎 Evidence: %(count)s", count=state.proof.pieces),
         asked,
         warn_no_evidence(state, t),
+    )
+
+
+def mark_stated_points(state: ItemState, t: Translator) -> Markup:
+    """Say that the item's rule has not computed its points; empty if it has."""
+    is_stated = state.answer is not None and state.answer.points is not None
+    return t("Points stated by the unit, not computed.") if is_stated else NO_WORDS
+
+
+def explain_stating_points(item: Item, t: Translator) -> Markup:
+    """Say how to state the points of an item whose rule does not fit; empty where nobody can."""
+    if item.is_given or isinstance(item.rule, Compared) or not item.max:
+        return NO_WORDS
+    return t(
+        "If the rule does not fit, type the points: “%(points)s points”.", points=t.points(item.max)
     )
 
 

@@ -18,7 +18,11 @@ from handlers.route import pack
 from handlers.scoring.buttons import make_back_row, set_button_role
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.sheets.attachments.unassigned_files_view import pack_file_route
-from handlers.scoring.sheets.item_view import ITEMS_PER_PAGE, format_answer
+from handlers.scoring.sheets.item_view import (
+    ITEMS_PER_PAGE,
+    format_answer,
+    is_in_points,
+)
 from handlers.scoring.sheets.next_step import (
     PartPage,
     Step,
@@ -338,8 +342,9 @@ def _describe_row(
     elif points < item.max:
         value += f"/{format_standard_points(item, t)}"
     midyear = claim and _recall_midyear(view, state, t, unless=answer)
-    is_in_points = item.is_given or answer.points is not None
-    return value, join_with_dots(not is_in_points and format_answer(item, answer, t), midyear)
+    return value, join_with_dots(
+        not is_in_points(item, answer) and format_answer(item, answer, t), midyear
+    )
 
 
 def _describe_open_item(view: SheetView, state: ItemState, t: Translator) -> Markup:

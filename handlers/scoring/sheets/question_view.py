@@ -23,6 +23,7 @@ from handlers.scoring.sheets.item_hints_view import (
 from handlers.scoring.sheets.item_view import (
     explain_late_evidence,
     explain_scoring,
+    explain_stating_points,
     format_answer,
     format_calculation,
     lay_out_item,
@@ -82,6 +83,7 @@ def ask_item(
     previous = view.loaded.item_by_number(answered)
     rules = join_lines(
         explain_scoring(state, t),
+        status.editable and (by_page or is_edit) and explain_stating_points(state.item, t),
         name_required_evidence(view, state, t),
         goal and goal.name and _name_goal(goal, t),
         _name_author(state, t),
@@ -192,16 +194,9 @@ def describe_present_answer(view: SheetView, state: ItemState, t: Translator) ->
     if state.answer is None:
         return NO_WORDS
     working = explain_item_points(view, state.item.code)
-    if (
-        working
-        and working.points is not None
-        and state.item.kind is RuleKind.SUBTRACT
-        and any(state.answer.counts.values())
-    ):
-        # The calculation names each violation already.
-        return t("Stored") + " " + format_calculation(state.item, working, t)
     saved = t("Saved: <b>%(answer)s</b>", answer=format_answer(state.item, state.answer, t))
-    return saved + " " + format_calculation(state.item, working, t) if working else saved
+    calculation = working and format_calculation(state.item, working, t, state.answer)
+    return saved + " " + calculation if calculation else saved
 
 
 def _offer_goal(view: SheetView, state: ItemState, goal: GoalOffer | None, t: Translator) -> Rows:

@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import Any
 
 from handlers.i18n import Translator
-from handlers.scoring.grids.cells import combine_cells_into_answer, make_cells
+from handlers.scoring.grids.cells import combine_cells_into_answer, edit_cells, make_cells
 from handlers.scoring.sheets.item_view import describe_violation, list_form_fields
 from handlers.screen import InputField, to_plain_text
 from models.scoring.queries.sheets.sheet import ItemState, SheetView
@@ -56,9 +56,8 @@ def write_lines(view: SheetView, filled: Mapping[str, str], t: Translator) -> st
 
 def _combine(state: ItemState, texts: Mapping[str, str], t: Translator) -> str:
     """Combine an item's fields with what is stored; what cannot be combined is refused later."""
-    stored = {cell.name: cell.value for cell in make_cells(state, t).values()}
-    first = next(iter(stored))
-    values = stored | {name or first: text for name, text in texts.items()}
+    first = next(iter(make_cells(state, t).values())).name
+    values = edit_cells(state, {name or first: text for name, text in texts.items()}, t)
     try:
         return combine_cells_into_answer(state.item, values) or "?"
     except Refusal:

@@ -19,20 +19,22 @@ from handlers.scoring.sheets.saving import (
 )
 from handlers.scoring.sheets.typed_lines import (
     MAX_TYPED_LENGTH,
-    confirm_risky_lines,
-    save_lines,
+    save_typed_lines,
 )
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.criteria.refusals import AnswerNotRead, TargetNeeded
 from models.criteria.rules import partial_answers
+from models.criteria.rules.kinds import MEASURED
 from models.criteria.rules.sentence_answers.answers import is_bare_answer, write_example
+from models.scoring.access import own_sheet
 from models.scoring.actions.sheets import sheet as act
+from models.scoring.queries.sheets.sheet import load_sheet_table
 from models.scoring.refusals import UnknownItem
 from models.shared.points import strip_hidden_characters
 from models.shared.refusals import NotANumber, Refusal, UnknownButton
 
-_FIGURES = re.compile(r"[0-9\s.,;:/%+-]*")
+_FIGURES = re.compile(r"[0-9\s.,;:/%+-]*(?:[0-9] ?điểm)?(?: ạ)?")
 _ITEM_WORD = re.compile(r"^\s*(?:mục|muc|số|so|item)\s+", re.IGNORECASE)
 
 
@@ -42,13 +44,14 @@ def _is_bare_answer(turn: Turn, sheet_id: int, key: str = "") -> bool:
     worded = [pair for pair in lines or [(key, turn.text)] if not _FIGURES.fullmatch(pair[1])]
     if not worded:
         return True
-    sheet = load_sheet(turn, sheet_id)
-    items = [(sheet.loaded.find(code), text) for code, text in worded]
+    opened = own_sheet(turn.session, turn.me, sheet_id, turn.today)
+    table = load_sheet_table(turn.session, opened, draft=True)
+    items = [(table.find(code), text) for code, text in worded]
     if lines:  # one that cannot be read is refused, and must not hold up the others
         items = [
             (item, text)
             for item, text in items
-            if item and partial_answers.is_answer(item, text, sheet.items[item.code].target)
+            if item and partial_answers.is_answer(item, text, opened.targets.get(item.code))
         ]
     return all(item and is_bare_answer(item, text) for item, text in items)
 
@@ -70,7 +73,7 @@ def save_typed_answer(
     which nobody chose to edit.
     """
     if pairs := turn.parse_pairs(MAX_TYPED_LENGTH):
-        return confirm_risky_lines(turn, sheet_id) or save_lines(turn, sheet_id, pairs)
+        return save_typed_lines(turn, sheet_id, pairs)
     if not key:  # the overview or a part is on screen, where a number opens its item
         sheet = load_sheet(turn, sheet_id)
         item = sheet.loaded.find(_ITEM_WORD.sub("", turn.text).strip(" ."))
@@ -116,7 +119,7 @@ def _save_or_ask(
 ) -> Screen:
     """Save a typed answer; ask first if it is only a part of one, or looks like a slip."""
     try:
-        saved = act.answer_if_plausible(
+        saved = act.answer_if_clear(
             turn.session, turn.me, sheet_id, key, text, expected_version, turn.now
         )
     except Refusal as refusal:  # raised before anything is written
@@ -127,10 +130,16 @@ def _save_or_ask(
             return question
         if isinstance(refusal, NotANumber):
             state = find_state(load_sheet(turn, sheet_id), key)
-            if (state.item.is_given and "%" in text) or any(map(str.isalpha, text)):
-                raise AnswerNotRead(
-                    strip_hidden_characters(text), write_example(state.item, state.target)
-                ) from None
+            if (state.item.kind not in MEASURED and "%" in text) or any(map(str.isalpha, text)):
+                example = write_example(state.item, state.target)
+                if "%" in text and not state.item.is_given and state.item.kind not in MEASURED:
+                    # The rule may have been misread, and stated points are the way around it.
+                    example = turn.t(
+                        "%(result)s or %(points)s points",
+                        result=example,
+                        points=turn.t.points(state.item.max),
+                    )
+                raise AnswerNotRead(strip_hidden_characters(text), example) from None
         raise
     if saved:
         return confirm_and_advance(turn, sheet_id, saved)

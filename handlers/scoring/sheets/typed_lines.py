@@ -1,5 +1,6 @@
 """Save several answers at once: lines such as `3=8`, or the page's form of all items."""
 
+from contextlib import suppress
 from dataclasses import replace
 
 from markupsafe import Markup
@@ -10,25 +11,26 @@ from handlers.scoring.sheets import (
 )
 from handlers.scoring.sheets import sheet_view as view
 from handlers.scoring.sheets.answer_confirmation import ask_for_rest, find_doubts
-from handlers.scoring.sheets.answer_confirmation_view import OR
+from handlers.scoring.sheets.answer_confirmation_view import OR, confirm_answer
 from handlers.scoring.sheets.loading import find_state, load_sheet
 from handlers.scoring.sheets.next_step import find_page, has_items_to_confirm_together
 from handlers.scoring.sheets.part import confirm_rest, render_step
 from handlers.scoring.sheets.proposed_answers import ProposedAnswers, propose_answers
 from handlers.scoring.sheets.saving import confirm_and_advance, save_answer
 from handlers.scoring.sheets.sheet import show_sheet
+from handlers.scoring.sheets.typed_lines_view import ask_meaning
 from handlers.screen import Screen, join_lines, to_plain_text
 from handlers.turn import Turn
 from models.criteria.refusals import TargetNeeded
 from models.criteria.rules import partial_answers
-from models.criteria.rules.kinds import RuleKind
-from models.criteria.rules.readings import Meaning
+from models.criteria.rules.answers import IN_POINTS
+from models.criteria.rules.readings import Meaning, list_readings
 from models.scoring.actions.sheets import sheet as act
+from models.scoring.queries.sheets.sheet import SheetView
 from models.scoring.refusals import AnswerIncomplete, TargetFieldEmpty
-from models.shared.points import ZERO
 from models.shared.refusals import Refusal
 
-COUNTS_SHOWN = 8
+RECEIPTS_SHOWN = 8
 ERRORS_SHOWN = 5
 """How many unreadable lines are named; a text with more is probably not a list of answers."""
 MAX_TYPED_LENGTH = 250_000
@@ -39,10 +41,78 @@ MAX_TYPED_LENGTH = 250_000
 def save_form(turn: Turn, sheet_id: int) -> Screen:
     """Save the page's form of all items, and show it again with the refused values in place."""
     lines = sheet_fields.write_lines(load_sheet(turn, sheet_id), turn.filled, turn.t)
-    turn = replace(turn, text=lines)
+    return _read_and_save(turn, sheet_id, lines, is_form=True)
+
+
+def save_typed_lines(turn: Turn, sheet_id: int, pairs: list[tuple[str, str]]) -> Screen:
+    """Save lines such as `3=8`; ask first if they are ambiguous, implausible or cost points."""
+    if len(pairs) == 1:  # the usual one needs no view of the sheet before it is saved
+        with suppress(Refusal):  # raised before anything is written, and explained below
+            if saved := act.answer_if_clear(
+                turn.session, turn.me, sheet_id, *pairs[0], None, turn.now
+            ):
+                return confirm_and_advance(turn, sheet_id, saved)
+    return _read_and_save(turn, sheet_id, turn.text)
+
+
+def _read_lines(turn: Turn, sheet: SheetView, lines: str, *, is_form: bool) -> dict[str, list[str]]:
+    """Return the readings of each line by its key. A form's choices are no typed numbers."""
+    readings = {}
+    for key, text in replace(turn, text=lines).parse_pairs(MAX_TYPED_LENGTH):
+        item = sheet.loaded.find(key)
+        if item is None or (is_form and item.tiers):
+            readings[key] = [text]
+        else:
+            readings[key] = list_readings(
+                item, text, sheet.items[item.code].target, is_asked=is_form
+            )
+    return readings
+
+
+def ask_what_numbers_mean(
+    turn: Turn, sheet: SheetView, lines: str, *, is_form: bool = False
+) -> Screen | None:
+    """Ask once whether the lines' numbers are results or points; None if that changes nothing."""
+    ambiguous = [
+        (find_state(sheet, key), readings)
+        for key, readings in _read_lines(turn, sheet, lines, is_form=is_form).items()
+        if readings[1:]
+    ]
+    if not (ambiguous and sheet.status.editable):
+        return None
+    return replace(ask_meaning(sheet, ambiguous, turn.t), kept={"numbers": lines, "whole": is_form})
+
+
+@on.show("sheet.numbers")
+def show_ambiguous_lines(turn: Turn, sheet_id: int) -> Screen:
+    """Ask again whether the typed numbers are results or points."""
+    lines, is_form = turn.kept_text("numbers"), bool(turn.kept.get("whole"))
+    question = ask_what_numbers_mean(turn, load_sheet(turn, sheet_id), lines, is_form=is_form)
+    return question or show_sheet(turn, sheet_id)
+
+
+@on.act("sheet.mean")
+def save_lines_as(turn: Turn, sheet_id: int, meaning: Meaning) -> Screen:
+    """Save the typed lines, with their ambiguous numbers as results or as points."""
+    if not (lines := turn.kept_text("numbers")):
+        return show_sheet(turn, sheet_id)
+    return _read_and_save(turn, sheet_id, lines, meaning, is_form=bool(turn.kept.get("whole")))
+
+
+def _read_and_save(
+    turn: Turn, sheet_id: int, lines: str, meaning: Meaning | None = None, *, is_form: bool = False
+) -> Screen:
+    sheet = load_sheet(turn, sheet_id)
+    if not meaning and (question := ask_what_numbers_mean(turn, sheet, lines, is_form=is_form)):
+        return question
+    pairs = [
+        (key, meaning.choose(readings) if meaning else readings[0])
+        for key, readings in _read_lines(turn, sheet, lines, is_form=is_form).items()
+    ]
+    turn = replace(turn, text="\n".join(map("=".join, pairs)))
     if question := confirm_risky_lines(turn, sheet_id):
-        return replace(question, kept={**question.kept, "whole": True})
-    return save_lines(turn, sheet_id, turn.parse_pairs(MAX_TYPED_LENGTH), is_form=True)
+        return replace(question, kept={**question.kept, "whole": is_form})
+    return save_lines(turn, sheet_id, pairs, is_form=is_form)
 
 
 def confirm_risky_lines(turn: Turn, sheet_id: int) -> Screen | None:
@@ -108,7 +178,7 @@ def save_lines(
     errors = (
         turn.t(
             "⚠️ Not saved: “%(line)s”. %(why)s",
-            line=to_plain_text(f"{key}={text}"),
+            line=to_plain_text(f"{key}={text.removesuffix(IN_POINTS)}"),
             why=refusal.said(turn.t),
         )
         for key, text, refusal in refused[:ERRORS_SHOWN]
@@ -118,7 +188,7 @@ def save_lines(
         turn, sheet_id
     )
     screen = screen.with_notice(
-        join_lines(confirmation, *_describe_counts(turn, sheet_id, saved_keys), *errors)
+        join_lines(confirmation, *_list_receipts(turn, sheet_id, saved_keys), *errors)
     )
     return replace(screen, fields=sheet_fields.mark_refused_fields(screen.fields, refused, turn.t))
 
@@ -149,22 +219,12 @@ def _point_to_questions(
     return reworded
 
 
-def _describe_counts(turn: Turn, sheet_id: int, keys: set[str]) -> list[Markup]:
-    """Name the points left by the faults just counted: a count is easily mistaken for points."""
+def _list_receipts(turn: Turn, sheet_id: int, keys: set[str]) -> list[Markup]:
+    """Give the points of the saved answers; of a long list, first those that fall short."""
     sheet, t = load_sheet(turn, sheet_id), turn.t
-    warnings = [
-        t(
-            "⚠️ %(code)s: counted %(times)s times, which leaves %(points)s/%(max)s points.",
-            code=code,
-            times=times,
-            points=t.points(state.points or ZERO),
-            max=t.points(state.item.max),
-        )
-        for code, state in sheet.items.items()
-        if state.item.kind is RuleKind.SUBTRACT
-        and keys & {code, str(state.number)}
-        and state.answer
-        and (times := sum(state.answer.counts.values()))
-    ]
-    more = len(warnings) - COUNTS_SHOWN
-    return [*warnings[:COUNTS_SHOWN], t("… and %(more)s more", more=more)] if more > 0 else warnings
+    states = sorted((find_state(sheet, key) for key in keys), key=lambda state: state.number)
+    more = len(states) - RECEIPTS_SHOWN
+    if more > 0:
+        states.sort(key=lambda state: state.points == state.item.max)
+    receipts = [confirm_answer(sheet, state.item.code, t) for state in states[:RECEIPTS_SHOWN]]
+    return [*receipts, t("… and %(more)s more", more=more)] if more > 0 else receipts

@@ -42,7 +42,7 @@ def parse_answer(item: Item, text: str, assigned_target: Decimal | None = None) 
     line = one_line(text, LINE_LIMIT)
     if says_not_assigned(line):
         answer = Answer(not_assigned=True)
-    elif figure := _find_stated_points(item, line):
+    elif figure := find_stated_points(item, line):
         answer = _state_points(item, figure)
     else:
         answer = _read(item, line, assigned_target)
@@ -50,9 +50,9 @@ def parse_answer(item: Item, text: str, assigned_target: Decimal | None = None) 
     return answer
 
 
-def _find_stated_points(item: Item, line: str) -> str:
+def find_stated_points(item: Item, line: str) -> str:
     """Return the figure of a line that only states the item's points; else an empty text."""
-    match = _STATED.fullmatch(strip_wording(line))
+    match = _STATED.fullmatch(strip_wording(line)) if len(line) <= LINE_LIMIT else None
     # “Bị 2 điểm” are points that were lost.
     if match is None or is_asked(line) or re.search(r"\b(bi|vi pham)\b", fold_text(line)):
         return ""

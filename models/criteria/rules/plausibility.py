@@ -16,6 +16,8 @@ HIGHEST_LIKELY_RATE = 3
 """A percentage above this multiple of its target has probably lost its decimal comma."""
 OTHER_UNIT_RATE = 100
 """An amount from this multiple of its target is probably in another unit: đồng for millions."""
+LIKELY_PERCENTAGE = 50
+"""From here, a count of violations is probably a share of the plan."""
 _DAY_AND_MONTH = re.compile(r"^\D*(0?[1-9]|[12][0-9]|3[01])/(0?[1-9]|1[0-2])\D*$")
 _OUT_OF = re.compile(r"(?<=[0-9]) (?:tr[eê]n|out of|of) ", re.IGNORECASE)
 _YES_OR_NO = frozenset({"khong", "khong co", "chua", "chua co", "dat", "duoc", "dung", "not"})
@@ -41,7 +43,9 @@ def find_doubt(item: Item, typed: str, assigned_target: Decimal | None = None) -
         return Doubt(answer) if is_vague else None
     target = target_for(item, answer, assigned_target)
     if not answer.actual or not target:
-        return None
+        return (
+            Doubt(answer) if max(answer.counts.values(), default=0) >= LIKELY_PERCENTAGE else None
+        )
     if item.unit != PERCENT:
         return Doubt(answer) if answer.actual >= target * OTHER_UNIT_RATE else None
     if _DAY_AND_MONTH.search(typed):

@@ -10,17 +10,18 @@ from contextlib import suppress
 from decimal import Decimal
 from enum import StrEnum
 
-from models.criteria.rules.answers import IN_POINTS, Answer, is_measured_in_points
+from models.criteria.rules.answers import IN_POINTS, LINE_LIMIT, Answer, is_measured_in_points
 from models.criteria.rules.items import compute_item_points, parse_answer, read_points
 from models.criteria.rules.kinds import COUNTING, MEASURED, RuleKind
 from models.criteria.rules.kinds.rule import Working
 from models.criteria.rules.partial_answers import read_lone_amount, read_lone_count, write_amount
+from models.criteria.rules.sentence_answers.answers import is_asked as is_question
 from models.criteria.rules.sentence_answers.levels import read_level
 from models.criteria.rules.spoken_answers import strip_wording
 from models.criteria.rules.table import Item
 from models.shared.refusals import NotANumber, Refusal
 
-_NUMBER = re.compile(r"[-−–+]?\d{1,6}(?:[.,]\d{1,2})?")
+_NUMBER = re.compile(r"[-−–+]?\d{1,6}(?:[.,，．]\d{1,2})?")
 _HALF = Decimal("0.5")
 
 
@@ -44,7 +45,7 @@ def list_readings(
     the text replies to the item's own question, so a likely result is not doubted. A reading may
     still be incomplete or invalid.
     """
-    number = strip_wording(text)
+    number = strip_wording(text) if len(text) <= LINE_LIMIT and not is_question(text) else ""
     if is_measured_in_points(item):
         number = number.removesuffix("diem").strip()
     if item.is_given or not _NUMBER.fullmatch(number):

@@ -117,8 +117,11 @@ def play_sheet(play):
         leader.type("sheet.typed:2:1:0", "950")
     leader.press("sheet.meant:2:1:0:1", keep=False)
     with play.preparing():
-        leader.type("sheet.typed:2", "I.1=10\nI.2=1\nI.3=1")
+        leader.type("sheet.typed:2", "I.1=10%\nI.2=1\nI.3=1")
     leader.press("sheet.sure:2")
+    with play.preparing():
+        leader.type("sheet.typed:2", "I.1=40")
+    leader.press("sheet.mean:2:points", keep=False)
     leader.type("sheet.noted:2:2")
     leader.press("sheet.unnote:2:2")
     leader.upload("workbook.take:2", make_filled_table(), "xlsx")

@@ -207,3 +207,35 @@ def document_of(*rows):
         "sections": [{"code": "I", "name_vi": "Nhiệm vụ", "max": base, "children": items}],
         "grades": small_document()["grades"],
     }
+
+
+def make_rows_of_every_kind():
+    """Return items whose points are small enough to be taken for a level, a count or a share."""
+    levels = [("Giải nhất", 3), ("Hoàn thành tốt", 1), ("Không có", 0)]
+    faults = [
+        {"code": code, "vi": name, "points": 2}
+        for code, name in (("a", "Vắng họp"), ("b", "Gửi chậm"))
+    ]
+    plan = {"unit": "%", "max": 10}
+    rows = {
+        "Hội thi": {
+            "kind": "tiered",
+            "max": 3,
+            "tiers": [{"vi": name, "points": points} for name, points in levels],
+        },
+        "Đoàn kết": {"kind": "points", "max": 10},
+        "Sáng kiến": {"kind": "count", "max": 10, "unit": "sáng kiến", "params": {"per_unit": 2}},
+        "Giải ngân": {"kind": "proportional", **plan, "params": {"target": 100}},
+        "Quy chế": {"kind": "binary", "max": 5},
+        "Dự họp": {"kind": "subtract", "max": 6, "violations": faults[:1]},
+        "Nền nếp": {"kind": "subtract", "max": 6, "violations": faults},
+        "Thu ngân sách": {
+            "kind": "target_leader",
+            **plan,
+            "params": {"target": 100, "share_at_target": 0.8},
+        },
+    }
+    return [
+        {"code": f"I.{number}", "name_vi": name, **row}
+        for number, (name, row) in enumerate(rows.items(), 1)
+    ]

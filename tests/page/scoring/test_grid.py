@@ -131,7 +131,7 @@ async def test_an_implausible_value_is_read_back_and_saved_only_when_confirmed(o
     grid = await office.open()
 
     assert await grid.save(FIRST, result="950") == {
-        "why": "950% hay 95%?",
+        "why": "950% → 100 điểm hay 95% → 95 điểm?",
         "kind": "doubt",
         "correction": {"cell": "result", "value": "95", "label": "Lưu 95%"},
     }
@@ -174,7 +174,7 @@ async def test_without_scripts_every_button_saves_and_refused_text_comes_back(of
     await grid.submit(grid.edit(FIRST, result="950") | grid.edit(COUNTED, note=note) | {"next": 1})
 
     assert (grid.answer.status_code, grid.value(FIRST)) == (422, "950")
-    assert "950% hay 95%?" in grid.row(FIRST).text_content()
+    assert "950% → 100 điểm hay 95% → 95 điểm?" in grid.row(FIRST).text_content()
     assert grid.value(COUNTED, "note") == office.read_entries()[COUNTED].note == note
 
     await grid.submit(grid.edit(FIRST, result="95") | {"next": 1})

@@ -128,7 +128,7 @@ async def test_a_phone_stays_in_the_chat_and_a_pc_can_go_there(page):
 
 async def test_a_slip_is_read_back_and_stops_the_hand_in_until_it_is_settled(stage, page):
     await enter(page, FIRST, "950")
-    await expect(row(page, FIRST)).to_contain_text("Chưa lưu: 950% hay 95%?")
+    await expect(row(page, FIRST)).to_contain_text("Chưa lưu: 950% → 100 điểm hay 95% →")
     await page.reload()
     await page.get_by_role("button", name="Kiểm tra và nộp").click()
     await expect(cell(page, FIRST)).to_be_focused()
@@ -400,7 +400,7 @@ async def test_the_appraiser_has_each_items_evidence_beside_it(stage, way, page)
 async def test_the_result_column_of_our_own_workbook_pastes_back(stage, page):
     unit = await stage.joins(UNIT, Role.OFFICER)
     await unit.tap_data(f"sheet.show:{page.sheet_id}")
-    await unit.send("1=98\n2=120/100\n3=95; 2\n4=56/50\n5=2\n6=12/12\n7=1 0\n12=đạt")
+    await unit.send("1=98\n2=120/100\n3=95; 2\n4=56/50\n5=mức 2\n6=12/12\n7=1 0\n12=đạt")
     await unit.tap_data(f"workbook.get:{page.sheet_id}")
     workbook = load_workbook(BytesIO(unit.files[-1][1]), data_only=True).worksheets[0]
     workbook["G9"] = 125
@@ -409,6 +409,7 @@ async def test_the_result_column_of_our_own_workbook_pastes_back(stage, page):
     await expect(cell(page, SECOND, "target")).to_have_value("100", timeout=15_000)
     await cell(page, FIRST).focus()
     await page.evaluate(PASTE, "\n".join(column))
+    await page.get_by_label("điểm hay kết quả").select_option(label="Là kết quả")
     await page.get_by_role("button", name=re.compile(r"Dán \d+ ô")).click()
 
     await expect(cell(page, SECOND)).to_have_value("125")
@@ -433,3 +434,18 @@ async def test_an_opened_vote_comes_up_and_what_is_being_typed_is_kept(stage, pa
     sitting.cast(motion, UNIT, "yes")
 
     await expect(line).to_be_hidden(timeout=15_000)
+
+
+async def test_a_column_that_may_be_points_is_asked_about_once(stage, page):
+    await cell(page, FIRST).focus()
+    await page.evaluate(PASTE, "I.1.3\t35\nI.2.1\t0\nI.2.3\t20")
+    third = page.locator("#paste tr", has_text=THIRD)
+    await expect(third).to_contain_text("hoặc 35 điểm")
+    await page.get_by_role("button", name="Dán 3 ô").click()
+    await page.get_by_label("điểm hay kết quả").select_option(label="Là điểm")
+    await expect(third.locator("b")).to_have_text("35 điểm")
+    assert not stage.rows(Entry)
+
+    await page.get_by_role("button", name="Dán 3 ô").click()
+    await expect_saved(page, "55")
+    await expect(cell(page, "I.2.3", "count0")).to_have_value("20 điểm")

@@ -58,6 +58,12 @@ class Worksheet:
         self.answer = await self.post(self.edit(code, **cells))
         return self.answer.json()["faults"].get(self.key(code))
 
+    async def preview_paste(self, values):
+        """Return the readings of values that are pasted at their items, by code."""
+        fields = {f"v.{self.key(code)}.item": value for code, value in values.items()}
+        answer = await self.wire.post(f"{self.url}/dan", data=fields, headers=IN_PLACE)
+        return {code: answer.raise_for_status().json()[self.key(code)] for code in values}
+
     async def ask_for_news(self, ballot=""):
         """Ask as the script does: the answer is held while this tab is up to date."""
         seen = self.tree.get_element_by_id("grid").get("data-revision")

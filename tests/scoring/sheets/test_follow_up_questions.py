@@ -138,6 +138,7 @@ async def test_a_second_question_that_does_not_apply_shows_its_item(stage, route
 async def test_bonuses_and_penalties_are_asked_for_after_the_last_item(stage):
     phone = await at_item(stage, 1)
     await phone.send(REST)
+    await phone.tap("Là kết quả")
     await go_to(phone, 1)
     await phone.tap("95%")
 

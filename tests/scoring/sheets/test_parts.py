@@ -139,7 +139,7 @@ async def test_a_repeated_press_or_word_does_not_confirm_the_next_part(stage):
 
 async def test_a_press_on_an_outdated_list_saves_nothing(stage):
     colleague = await at_first_part(stage, Role.OFFICER)
-    await colleague.send("5=2")
+    await colleague.send("5=mức 2")
     phone = await at_first_part(stage)
     press = phone.data("6 mục còn lại")
     await colleague.send("hoàn tác")
@@ -191,6 +191,7 @@ async def test_undo_takes_back_the_correction_and_not_the_earlier_confirmation(s
 async def test_the_check_names_the_greatest_losses_and_leads_to_all(stage):
     phone = await at_first_part(stage)
     await phone.send("I.1.1=9,5\nI.2.1=2\nII.2.1=3\nII.2.2=2\nII.2.3=1")
+    await phone.tap("Là kết quả")
     await phone.tap_data(f"sheet.check:{sheet_of(phone)}")
 
     assert "1 mục đạt tối đa" in phone.card
@@ -313,7 +314,7 @@ async def test_a_cluster_can_require_item_by_item(stage):
 async def test_the_appraiser_sees_what_was_confirmed_together(stage):
     way = PeriodDriver(stage)
     phone, head, sheet = await at_first_part(stage), await stage.head(), way.sheet_of(UNIT)
-    await phone.send("5=2")
+    await phone.send("5=mức 2")
     await phone.send("đạt hết")
     await phone.tap_data(f"sheet.check:{sheet}")
     await phone.tap("Vẫn nộp")

@@ -83,7 +83,7 @@ async def test_a_new_result_keeps_the_deductions_that_were_stated(stage):
 async def test_a_typed_line_that_takes_points_is_read_back_first(stage):
     phone = await at_item(stage, 1)
     await phone.tap("95%")
-    await phone.send("1=8")
+    await phone.send("1=8%")
 
     assert "95 → 0 điểm" in phone.card
     assert entries(stage, phone)["I.1.1"].answer["actual"].startswith("95")
@@ -182,16 +182,16 @@ async def test_no_violations_is_answered_with_one_press(stage):
     assert "✓ I.2." in phone.card
 
 
-async def test_a_level_is_chosen_by_button_number_or_words(stage):
+async def test_a_level_is_chosen_by_its_button_or_its_points(stage):
     phone = await at_item(stage, 1)
     sheet = sheet_of(phone)
     await phone.tap_data(f"sheet.item:{sheet}:5")
-    await phone.tap("1. ")
+    await phone.tap("xuất sắc")
 
     assert "✓ I.2." in phone.card
 
     await phone.tap_data(f"sheet.item:{sheet}:5")
-    await phone.send("2")
+    await phone.send("50")
     await phone.tap("Đúng, lưu")
 
     assert entries(stage, phone)["I.2.1"].answer == {"tier": 2}

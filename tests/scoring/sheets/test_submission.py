@@ -81,7 +81,7 @@ async def test_everyone_of_the_unit_gets_the_receipt_once(stage):
 @pytest.mark.telegram
 async def test_the_receipt_has_six_lines_however_much_is_amiss(stage):
     phone = await at_item(stage, 1)
-    await phone.send("1=95\nB.4=2")
+    await phone.send("1=95\nB.4=2 lần")
     await stage.later(days=17)
     await to_check(phone)
     await phone.tap(SUBMIT)

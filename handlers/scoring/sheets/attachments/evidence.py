@@ -16,11 +16,13 @@ from handlers.screen import Button, Screen, button, join_lines
 from handlers.turn import Turn, Upload
 from models.criteria.queries import get_cached_table
 from models.criteria.rules.partial_answers import is_answer, read_lone_amount
+from models.criteria.rules.readings import list_readings
+from models.criteria.rules.sentence_answers.answers import is_bare_answer
 from models.people.refusals import NotForYou
 from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions.sheets import evidence as act
-from models.scoring.actions.sheets.sheet import answer_if_plausible
+from models.scoring.actions.sheets.sheet import answer_if_clear
 from models.scoring.queries.cross_scores import find_own_cross_task
 from models.scoring.queries.sheets.evidence import (
     Piece,
@@ -133,7 +135,8 @@ def attach_file(
     file, text = convert_upload(turn.upload), turn.upload.caption
     state = sheet.items[_get_item_code(sheet, asked or number)]
     if sheet.status.editable and not result and (asked or state.answer is None):
-        if is_answer(state.item, text, state.target):
+        reading = list_readings(state.item, text, state.target, is_asked=True)[0]
+        if is_answer(state.item, reading, state.target) and is_bare_answer(state.item, text):
             version = seen if asked else state.version
             return _answer_with_file(turn, sheet_id, state, turn.upload, version)
         if amount := read_lone_amount(state.item, text, state.target):
@@ -157,7 +160,7 @@ def _answer_with_file(
         turn.session, turn.me, sheet_id, code, convert_upload(upload), "", turn.now
     )
     try:
-        saved = answer_if_plausible(
+        saved = answer_if_clear(
             turn.session, turn.me, sheet_id, str(state.number), text, expected_version, turn.now
         )
     except (

@@ -11,7 +11,10 @@ from handlers.paging import select_page
 from handlers.route import pack
 from handlers.scoring.buttons import make_back_row, make_secondary_button
 from handlers.scoring.sheet_workbook.reading import WorkbookChange
-from handlers.scoring.sheets.item_view import format_answer
+from handlers.scoring.sheets.item_view import (
+    format_answer,
+    format_resulting_points,
+)
 from handlers.scoring.sheets.submitting.submission_view import name_sheet
 from handlers.screen import (
     Button,
@@ -184,8 +187,12 @@ def _list_changes(view: SheetView, changes: Sequence[WorkbookChange], t: Transla
         if change.old != change.new:
             old, new = (_shorten_answer(item, answer, t) for answer in (change.old, change.new))
             name = to_plain_text(t.pick(item.name_vi, item.name_en), MAX_TEXT_LENGTH)
+            target, days = view.items[item.code].target, view.status.late_days
+            points = (
+                format_resulting_points(item, change.new, target, t, days) if change.new else ""
+            )
             entries.append(
-                Entry(Markup("{}: {} → <b>{}</b>").format(item.code, old, new), note=name)
+                Entry(Markup("{}: {} → <b>{}</b>").format(item.code, old, new), points, note=name)
             )
         if change.note_old != change.note_new:
             note = to_plain_text(change.note_new, MAX_TEXT_LENGTH) or t("(removed)")

@@ -13,7 +13,7 @@ from handlers.paging import select_page
 from handlers.route import pack
 from handlers.scoring.buttons import make_back_row, set_button_role
 from handlers.scoring.sheets.importing.filled_table_view import describe_mismatched_totals
-from handlers.scoring.sheets.item_view import format_answer
+from handlers.scoring.sheets.item_view import format_answer, format_scored_answer
 from handlers.scoring.sheets.on_behalf.proxy_draft import ProxyDraft
 from handlers.scoring.sheets.sheet_view import make_part_entry
 from handlers.scoring.sheets.submitting.submission_view import (
@@ -238,7 +238,9 @@ def _list_points(view: SheetView, draft: ProxyDraft, t: Translator) -> Iterator[
         )
     for code, state in view.items.items():
         if code in draft.answers and code not in full:
-            answer = to_plain_text(format_answer(state.item, draft.answers[code], t))
+            answer = format_scored_answer(
+                state.item, draft.answers[code], state.target, t, view.status.late_days
+            )
             yield Entry(to_plain_text(format_with_code(state.item, t)), note=answer)
 
 

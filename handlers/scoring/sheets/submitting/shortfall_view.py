@@ -8,7 +8,7 @@ from handlers.route import pack
 from handlers.scoring.buttons import go_back
 from handlers.scoring.layouts import name_item
 from handlers.scoring.sheets.answer_confirmation_view import TO_EDIT
-from handlers.scoring.sheets.item_view import ITEMS_PER_PAGE, format_answer
+from handlers.scoring.sheets.item_view import ITEMS_PER_PAGE, format_answer, is_in_points
 from handlers.screen import Screen, compose, to_plain_text
 from models.scoring.queries.sheets.sheet import ItemState, SheetView
 from models.shared.points import ZERO
@@ -58,7 +58,9 @@ def render_shortfalls(view: SheetView, page: int, t: Translator) -> Screen:
         Entry(
             name_item(state.item, t, 50),
             _format_points(state, t),
-            note=to_plain_text(format_answer(state.item, state.answer, t)) if state.answer else "",
+            note=to_plain_text(format_answer(state.item, state.answer, t))
+            if state.answer and not is_in_points(state.item, state.answer)
+            else "",
             to=pack("sheet.item", sheet_id, state.number, *TO_EDIT),
             short=state.item.code,
         )

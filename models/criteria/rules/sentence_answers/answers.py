@@ -6,6 +6,7 @@ itself. Anything else that holds a likely answer is only a proposal, which someb
 
 import re
 from decimal import Decimal
+from unicodedata import normalize
 
 from models.criteria.rules.answers import (
     IN_POINTS,
@@ -100,6 +101,9 @@ _NOT_ASSIGNED = re.compile(
 _ASSENT = frozenset(
     re.findall(r"\S+", "da ok vang u dung roi vay the phai chuan a nhe em chau do ,")
 )
+_POLITE = re.compile(r"^dạ,? |,? [ạa]?[.!]*$|[.!]+$")
+_MET_LABELS = ("đạt", "đã đạt", "không đạt", "chưa đạt", "có", "chưa", "x", "met", "not met")
+_NONE_LABELS = ("không", "không có", "không vi phạm", "không xảy ra", "không phát sinh", "none")
 _FULL = re.compile(r"\b100%|\b([0-9]+) (?:/|tren) \1\b")
 _LACKING = re.compile(r"\b(thieu|sap|hoan(?! thanh| tat)|ky toi|dang (lam|chuan bi)|bo do)\b")
 
@@ -200,27 +204,47 @@ def split_off_remark(item: Item, text: str) -> str:
 def is_bare_answer(item: Item, text: str) -> bool:
     """Say whether a text holds an answer alone, with its unit and courtesies at most.
 
-    Words of the item's name do not count: “kế hoạch 10 bài” repeats them and states no result.
+    That is a label as it stands, or a figure that no word but a lead-in precedes: “thứ hai” and
+    “lần 2” count nothing. Words of the item's name do not count: “kế hoạch 10 bài” is no result.
     """
     if is_asked(text) or len(text) > _LONGEST:
         return False
     if _YEAR.search(fold_text(text)):
         return False
+    if says_not_assigned(strip_wording(text)) or _is_label(item, text):
+        return True
     try:
         words = split_sentence(text)
         for number in reversed(find_numbers(words)):
             words[number.start : number.stop] = ["0"]
     except Refusal:
         return False
-    rest = re.findall(r"[^\W\d]+", strip_wording(" ".join(words)))
-    names = fold_text(" ".join(list_names(item)[1:]))
-    if set(rest) <= {*re.findall(r"\w+", names), "diem", "lan", "na"}:
-        return True
-    if "0" in words and not item.tiers:
+    value = strip_wording(" ".join(words))
+    if not any(map(str.isdigit, text)) and _is_figure_of_speech(item, text):
         return False
-    # A level, a yes or a no has no figure that could be another year's or a target.
-    reading = read_worded_answer(item, text)
-    return says_not_assigned(text.strip()) or bool(reading and reading.is_sure)
+    names = fold_text(item.unit if item.tiers else " ".join(list_names(item)[1:]))
+    units = {*re.findall(r"\w+", names), "diem", "d", "lan", IN_POINTS}
+    return bool(re.match(r"\W*\d", value)) and units.issuperset(re.findall(r"[^\W\d]+", value))
+
+
+def _is_figure_of_speech(item: Item, text: str) -> bool:
+    """Say whether a number in words may be a rank, a name or a denial: “nhất”, “cô Ba”."""
+    is_chosen = item.tiers or item.kind is RuleKind.BINARY or item.counts_once
+    return bool(is_chosen or re.search(r"\b(nhất|nhì|cô|anh|chị|em)\b|^tư\b", text.lower()))
+
+
+def _is_label(item: Item, text: str) -> bool:
+    """Say whether a text is one of the item's choices, between “dạ” and “ạ” at most."""
+    typed = _POLITE.sub("", " ".join(normalize("NFC", text).lower().split()))
+    if item.tiers:
+        labels = [name for tier in item.tiers for name in (tier.vi, tier.en)]
+        labels += [f"mức {level}" for level in range(1, len(item.tiers) + 1)]
+    elif item.kind is RuleKind.BINARY or item.counts_once:
+        labels = [*_MET_LABELS, *_NONE_LABELS]
+    else:
+        labels = ["tối đa"] if item.is_given else [*_NONE_LABELS]
+    # Accents count where they were typed: “cô” is no “có”.
+    return any(typed in (label.lower().rstrip("."), fold_text(label)) for label in labels if label)
 
 
 def says_unknown(text: str) -> bool:
@@ -317,7 +341,7 @@ def _read_denial(line: str) -> Reading | None:
 def write_example(item: Item, target: Decimal | None) -> str:
     """Return an answer that fits the item, to show how one is typed."""
     if item.kind is RuleKind.SUBTRACT:
-        return "1" if len(item.counted) == 1 else "0"
+        return "1 lần" if len(item.counted) == 1 else "0"
     if isinstance(item.rule, Measured):
         amount = write_figure(target or item.target or Decimal(120))
         return "92,5" if item.unit == PERCENT else f"{amount} {item.unit}".strip()

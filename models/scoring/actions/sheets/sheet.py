@@ -15,6 +15,7 @@ from models.criteria.rules.answers import NOTE_LIMIT, Answer, from_json, to_json
 from models.criteria.rules.items import check_answer, compute_item_points, parse_answer
 from models.criteria.rules.plausibility import find_doubt
 from models.criteria.rules.points import Totals
+from models.criteria.rules.readings import list_readings
 from models.criteria.rules.table import Item
 from models.people.access import Actor
 from models.people.outbox import invalidate_screens
@@ -208,7 +209,7 @@ def record_answer(
     expected_version: int | None,
     now: datetime,
 ) -> Saved:
-    """Record a unit's answer to an item, given as typed text or as a button's text.
+    """Record a unit's answer to an item, given in the notation of `parse_answer`.
 
     Who: anybody who speaks for the unit. When: the sheet is not handed in and still accepted. Does:
     reads the text by the item's rule, replaces the earlier answer, works out points and totals,
@@ -236,12 +237,48 @@ def answer_if_plausible(
     return _answer(desk, key, text, expected_version)
 
 
-def _answer(desk: LockedSheet, key: str, text: str, expected_version: int | None) -> Saved:
+def answer_if_clear(
+    session: Session,
+    me: Actor,
+    sheet_id: int,
+    key: str,
+    text: str,
+    expected_version: int | None,
+    now: datetime,
+) -> Saved | None:
+    """Record a typed answer as `record_answer` does; return None if it needs a question first.
+
+    It does if it has two readings or looks like a typo. Without `expected_version` the item is not
+    on screen, so it also does if it lowers the points.
+    """
+    desk = lock_sheet_for_editing(session, me, sheet_id, now)
+    item = _find_item(desk, key)
+    target, is_asked = desk.targets.get(item.code), expected_version is not None
+    reading, *others = list_readings(item, text, target, is_asked=is_asked)
+    if others or find_doubt(item, reading, target):
+        return None
+    given = parse_answer(item, reading, target)
+    # The question asked for a result, so a bare number that cannot be one may be a slip.
+    if is_asked and reading != text and given.points is not None:
+        return None
+    entry = session.get(Entry, (sheet_id, item.code))
+    if entry and not is_asked and _loss(desk, {item.code: entry}, key, reading):
+        return None
+    return _record(desk, item, entry, _with_counts(entry, given), expected_version)
+
+
+def _find_item(desk: LockedSheet, key: str) -> Item:
     item = desk.loaded.find(key)
     if item is None:
         raise UnknownItem(key)
+    return item
+
+
+def _answer(desk: LockedSheet, key: str, text: str, expected_version: int | None) -> Saved:
+    item = _find_item(desk, key)
     given = parse_answer(item, text, desk.targets.get(item.code))
-    return _record(desk, item, _with_counts(desk, item, given), expected_version)
+    entry = desk.session.get(Entry, (desk.sheet.id, item.code))
+    return _record(desk, item, entry, _with_counts(entry, given), expected_version)
 
 
 def answer_many(
@@ -279,7 +316,7 @@ def enter_answer(desk: LockedSheet, item: Item, text: str) -> bool:
     entry, stored = desk.session.scalar(_ENTRY, {"sheet": desk.sheet.id, "code": item.code}), None
     if text:
         given = parse_answer(item, text, desk.targets.get(item.code))
-        stored = to_json(_with_counts(desk, item, given) if entry else given)
+        stored = to_json(_with_counts(entry, given))
     if stored == (entry.answer if entry else None):
         return False
     write_entry(desk, item.code, entry, stored, entry.note if entry else "", "answered")
@@ -316,22 +353,17 @@ def _load_entries(desk: LockedSheet) -> dict[str, Entry]:
 def _read_pair(
     desk: LockedSheet, entries: Mapping[str, Entry], key: str, text: str
 ) -> tuple[Item, Answer]:
-    item = desk.loaded.find(key)
-    if item is None:
-        raise UnknownItem(key)
+    item = _find_item(desk, key)
     given = parse_answer(item, text, desk.targets.get(item.code))
-    return item, _with_counts(desk, item, given) if item.code in entries else given
+    return item, _with_counts(entries.get(item.code), given)
 
 
-def _with_counts(desk: LockedSheet, item: Item, given: Answer) -> Answer:
+def _with_counts(entry: Entry | None, given: Answer) -> Answer:
     """Keep the item's earlier deduction counts if the new answer gives only a result.
 
     Typing "95; 0" clears them.
     """
-    if given.actual is None or given.counts or not item.counted:
-        return given
-    entry = desk.session.get(Entry, (desk.sheet.id, item.code))
-    if entry is None or entry.answer is None:
+    if given.actual is None or given.counts or entry is None or entry.answer is None:
         return given
     return replace(given, counts=from_json(entry.answer).counts)
 
@@ -357,7 +389,7 @@ def _loss(desk: LockedSheet, entries: Mapping[str, Entry], key: str, text: str) 
         return None
     target = desk.targets.get(item.code)
     try:
-        given = _with_counts(desk, item, parse_answer(item, text, target))
+        given = _with_counts(entry, parse_answer(item, text, target))
     except Refusal:
         return None
     before, after = (
@@ -383,16 +415,15 @@ def record_parsed_answer(
     Raises what `lock_sheet_for_editing` and `check_answer` raise, UnknownItem.
     """
     desk = lock_sheet_for_editing(session, me, sheet_id, now)
-    item = desk.loaded.find(code)
-    if item is None:
-        raise UnknownItem(code)
+    item = _find_item(desk, code)
     check_answer(item, given, desk.targets.get(item.code))
-    return _record(desk, item, given, expected_version)
+    return _record(desk, item, session.get(Entry, (sheet_id, item.code)), given, expected_version)
 
 
-def _record(desk: LockedSheet, item: Item, given: Answer, expected_version: int | None) -> Saved:
+def _record(
+    desk: LockedSheet, item: Item, entry: Entry | None, given: Answer, expected_version: int | None
+) -> Saved:
     stored = to_json(given)
-    entry = desk.session.get(Entry, (desk.sheet.id, item.code))
     saved = Saved(item.code, had_one=False)
     if entry is not None and entry.answer is not None:
         last = find_last_answer(desk.session, desk.sheet.id, desk.me.person_id, desk.now)
