@@ -107,7 +107,7 @@ from handlers.scoring.sheets.on_behalf import proxy, proxy_moving
 from handlers.scoring.sheets.submitting import approval, submission
 from handlers.voting import past_votes
 from handlers.voting.casting import ballot, show_of_hands, witnessing
-from handlers.voting.conference import chair, hall_codes, nominating, reopen
+from handlers.voting.conference import chair, hall_codes, nominating, reopen, score_votes
 from handlers.voting.corrections import revote, score_table_votes
 from handlers.voting.open_votes import (
     absent_voters,

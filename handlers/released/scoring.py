@@ -1,14 +1,15 @@
 """What `handlers.scoring` offered to scripts, and no longer uses itself."""
 
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from functools import partial
 
 from markupsafe import Markup
 
 from handlers.arguments import with_args
-from handlers.formatting import bold, format_highest_points, format_with_code
+from handlers.formatting import bold, format_highest_points, format_with_code, quote
 from handlers.i18n import Translator
-from handlers.layout import Layout
+from handlers.layout import Figure, Layout
 from handlers.scoring.appraising.appraisal_view import _list_item
 from handlers.scoring.appraising.appraised_item_view import confirm_answer, propose_points
 from handlers.scoring.appraising.explanations_view import list_points
@@ -16,6 +17,7 @@ from handlers.scoring.cross_scoring import cross_view
 from handlers.scoring.cross_scoring.cross_view import _lay_out_item, _lay_out_task
 from handlers.scoring.layouts import lay_out_news
 from handlers.scoring.period_changes.time_limits_view import list_time_left
+from handlers.scoring.score_table.correcting_view import ask_right_points
 from handlers.scoring.sheets.answer_confirmation import confirm_doubtful_answer
 from handlers.scoring.sheets.item_view import _qualify_item
 from handlers.scoring.sheets.loading import load_sheet
@@ -32,9 +34,11 @@ from handlers.screen import (
 )
 from handlers.turn import Turn
 from models.criteria.rules.settings import EvidenceType, PackagePiece
+from models.criteria.rules.table import Item
 from models.scoring.queries.appraisal import AppraisalView, AppraisedItem, ItemExchange
 from models.scoring.queries.cross_scores import CrossItem, TaskView
 from models.scoring.queries.period import PeriodState
+from models.scoring.queries.score_table.scores import TableRow
 from models.scoring.queries.sheets.sheet import ItemState, SheetView
 from models.scoring.queries.time_limits import Timer, UnitLimit
 from models.scoring.refusals import UnknownItem
@@ -188,3 +192,20 @@ def _format_paper(piece: PackagePiece, paper: EvidenceType, t: Translator) -> Ma
     if piece.signed_by_vi:
         line += t(", signed by: %(who)s", who=piece.signed_by_vi)
     return line if piece.required else line + t(" (if there is one)")
+
+
+def ask_agreed_points(row: TableRow, item: Item, number: int, t: Translator) -> Screen:
+    """Ask for the points that the conference has agreed, and the reason."""
+    return ask_right_points(row, item, number, Ruling(), t)
+
+
+def confirm_agreed_points(
+    row: TableRow, item: Item, number: int, typed: str, why: str, t: Translator
+) -> Screen:
+    """Read the agreed points back before they are recorded."""
+    editor = ask_right_points(row, item, number, Ruling(typed, why), t)
+    layout = Layout(format_with_code(item, t), row.name, figure=Figure(typed), body=quote(why))
+    save = button(
+        t("Make the correction"), "objections.record", row.sheet_id, number, style="primary"
+    )
+    return replace(editor, text=layout.to_text(), layout=layout, rows=((save,), *editor.rows))

@@ -77,6 +77,9 @@ class HallCode(Table, table=True):
     code_hash: str = Field(max_length=64, primary_key=True)
     meeting_id: int = Field(foreign_key="meeting.id", index=True)
     expires_at: datetime
+    sheet_id: int = Field(default=0, sa_column_kwargs={"server_default": "0"})
+    item_number: int = Field(default=0, sa_column_kwargs={"server_default": "0"})
+    """The sheet and its item that the chair has open; 0 for none."""
 
 
 class MeetingPaper(Table, table=True):

@@ -282,6 +282,12 @@ def any_sheet(session: Session, me: Actor, sheet_id: int, today: date) -> OpenSh
     return open_sheet
 
 
+def lock_sheet_for_vote(session: Session, sheet_id: int, today: date) -> OpenSheet | None:
+    """Lock a sheet and its period for a vote's result, which needs nobody's right."""
+    hold_period(session, sheet_id, alone=True)
+    return _open(session, sheet_id, today, lock=True)
+
+
 def load_sheet_for_evidence(session: Session, me: Actor, sheet_id: int, today: date) -> OpenSheet:
     """Return a sheet whose evidence the actor may see; `part_of_sheet` may limit the items."""
     open_sheet = _from_outside(session, me, sheet_id, today) or any_sheet(

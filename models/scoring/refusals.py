@@ -464,6 +464,10 @@ class ReopeningWaits(Refusal):
     words = "A request to reopen is already waiting for the second confirmation."
 
 
+class ChangeNeedsApproval(Refusal):
+    words = "This change needs a vote, or the head's request and a second office's confirmation."
+
+
 class PointsUnchanged(Refusal):
     words = "The item has these points already. Please type the right ones."
 

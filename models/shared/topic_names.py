@@ -78,3 +78,8 @@ def turnout_topic(motion_id: int) -> str:
 def announcement_topic(announcement_id: int) -> str:
     """Return the topic of an announcement's deliveries."""
     return f"announce:{announcement_id}"
+
+
+def hall_topic(meeting_id: int) -> str:
+    """Return the topic of what the chair shows on a meeting's hall screen."""
+    return f"hall:{meeting_id}"

@@ -608,3 +608,13 @@ class NoLongerATrial(Refusal):
         "This cluster has worked for more than a year, and starting again would archive all of it. "
         "Please correct what is wrong, or ask the administrator."
     )
+
+
+class NoScoringSession(Refusal):
+    words = "A change of points is put to the vote only during a meeting about these scores."
+
+
+class ScoreMotionFixed(Refusal):
+    words = (
+        "A motion to change points cannot be edited. Please delete it and enter the change anew."
+    )

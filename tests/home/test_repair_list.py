@@ -81,7 +81,7 @@ async def test_a_named_units_points_come_first_and_every_row_opens(either_stage)
 
     assert await say(head, "điểm của Kho bạc bị sai, cần sửa lại") == "repairs.list"
     routes = [head.data(label) for label in head.buttons]
-    await count_taps(head, head.buttons[0], "Sửa phần I", "Sửa I.1.1", Typed("90 vì cộng nhầm"))
+    await count_taps(head, head.buttons[0], "Sửa I.1.1", Typed("90 vì cộng nhầm"))
     assert "I.1.1: 99 → 90" in head.card
 
     names = [route.partition(":")[0] for route in routes]

@@ -23,10 +23,10 @@ function takeCodeFromLink() {
 /** Give the list the largest type in which all of it is on screen: nobody scrolls a projector. */
 function fit() {
   const main = hall().querySelector("main");
-  const list = main.querySelector("ul");
+  const list = main.querySelector("ul, table");
   for (let percent = LARGEST_PERCENT; list && percent >= SMALLEST_PERCENT; percent -= 3) {
     list.style.fontSize = `${percent}%`;
-    if (main.scrollHeight <= main.clientHeight && list.scrollWidth <= list.clientWidth) return;
+    if (main.scrollHeight <= main.clientHeight && list.scrollWidth <= list.clientWidth && main.scrollWidth <= main.clientWidth) return;
   }
 }
 

@@ -20,12 +20,12 @@ from handlers.screen import Button, button
 from models.people.tables import Office
 from models.scoring import access
 from models.scoring.actions import deadline_extension, period
-from models.scoring.actions.score_table import review
 from models.scoring.queries.progress_board import UnitRow, find_sheet_id
 from models.scoring.refusals import NoMoreTime
 from models.scoring.tables import Period
 from models.shared.dates import end_of_day, local_date
 from models.shared.refusals import StaleCard
+from models.voting.actions.conferences.scoring_session import propose_change
 from models.year.rules.review_deadlines import Milestone
 
 DAYS_TO_CORRECT = 3
@@ -359,6 +359,6 @@ class Object(_OfPeriod):
         sheet_id = find_sheet_id(turn.session, _get_period(facts, command).id, command.units[0])
         if item is None or sheet_id is None:
             raise StaleCard
-        review.object_to(turn.session, turn.me, sheet_id, item.code, command.text, turn.now)
+        propose_change(turn.session, turn.me, sheet_id, item.code, "", command.text, turn.now)
         receipt = t("📨 The objection has been received; its answer comes as a message.")
         return receipt, button(t("See the objections"), "objections.objections", command.subject)

@@ -1,26 +1,25 @@
-"""Correct one score of an agreed table: ask for it, show what follows, and have it confirmed."""
+"""The editor of one score in the open table: ask for it, show what follows, and make the change."""
 
 from collections.abc import Mapping
-from dataclasses import replace
+from contextlib import suppress
 from typing import Any
 
 from handlers import on
-from handlers.field_kinds import ForOthers
 from handlers.scoring.score_table import correcting_view as view
-from handlers.scoring.score_table.ranking import show_table
+from handlers.scoring.score_table.ranking import leads_period, show_table
 from handlers.scoring.score_table.stage_changes import load_period_state, load_unit_scores
+from handlers.scoring.typed_points import ANSWER_FIELD, check_reason, load_ruling, read_own_part
+from handlers.scoring.typed_points_view import say_unchanged
 from handlers.screen import Screen
 from handlers.turn import Turn
-from models.criteria.rules.kinds.rule import Compared
-from models.criteria.rules.table import Item
 from models.honours.queries.proposed import voted_honours
 from models.people.access import Actor, list_own_unit_ids, load_actor
 from models.people.tables import Person
 from models.scoring import access
 from models.scoring.access import OpenSheet
+from models.scoring.actions.score_table import review
 from models.scoring.actions.score_table.correcting import ask_correction
-from models.scoring.actions.score_table.review import get_table_item, read_change
-from models.scoring.queries.score_table.ranking import score_table
+from models.scoring.queries.score_table.ranking import Objection, find_objection
 from models.scoring.queries.score_table.reopening import (
     list_awaited_confirmers,
     list_joined_confirmers,
@@ -28,55 +27,58 @@ from models.scoring.queries.score_table.reopening import (
     may_correct_alone,
     waiting_reopening,
 )
-from models.scoring.queries.score_table.scores import Recognised, TableRow
-from models.scoring.refusals import PointsNeeded, PointsUnchanged, ReopeningWaits, WrongStage
-from models.scoring.rules.appraiser_replies import is_confirmation, parse_points_and_reason
-from models.scoring.rules.stages import Stage, TableApproval
+from models.scoring.queries.score_table.scores import TableRow
+from models.scoring.refusals import PointsNeeded, ReopeningWaits, WrongStage
+from models.scoring.rules.appraiser_replies import (
+    is_confirmation,
+    names_points,
+)
+from models.scoring.rules.stages import Stage, TableApproval, read_verdict
+from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points
 from models.scoring.tables import Period, PeriodCode, Reopening
 from models.scoring.visibility import build_reader
-from models.shared.refusals import UnknownButton
-from models.shared.text import checked_reason
+from models.shared.refusals import Refusal, UnknownButton
 from models.voting.actions.corrections.table_corrections import confirm_correction
+from models.voting.queries.conferences.scoring_session import (
+    find_scoring_meeting,
+)
 from models.voting.queries.score_table_votes import find_approval
 from models.year.queries.half_years import find_dossier_sent_day
 
 
-def _load_item(turn: Turn, sheet_id: int, number: int) -> tuple[OpenSheet, TableRow, Item]:
-    """Return a sheet of an agreed table, its row and its item counted from 1; only to the head."""
+def load_editable_item(
+    turn: Turn, sheet_id: int, number: int
+) -> tuple[OpenSheet, TableRow, JudgedItem]:
+    """Return a sheet, its row and an item: to the head, or under review to its appraiser."""
     opened = access.any_sheet(turn.session, turn.me, sheet_id, turn.today)
-    period = access.period_to_finish(turn.session, turn.me, opened.period.id)
-    if not period.stage.is_fixed:
+    period = opened.period
+    if period.stage.is_fixed:
+        access.period_to_finish(turn.session, turn.me, period.id)
+    elif not leads_period(turn, period):
+        access.appraised_sheet(turn.session, turn.me, sheet_id, turn.today)
+    if not period.stage.is_open:
         raise WrongStage(period.stage)
     state, row = load_unit_scores(turn, opened)
     if not 0 < number <= len(row.items):
         raise UnknownButton
-    return opened, row, state.table_for(row).items[number - 1]
+    table = state.table_for(row)
+    item = table.items[number - 1]
+    return opened, row, JudgedItem(table, item, row.items[item.code].final)
 
 
-def _weigh_change(
-    turn: Turn, opened: OpenSheet, item: Item, typed: str, reason: str, asker: Actor
-) -> view.ScoreChange:
-    """Work out what a change would do, without saving it."""
-    session, period, key = turn.session, opened.period, (opened.sheet.id, item.code)
-    change = read_change(session, opened, item, typed)
-    table = (
-        session,
-        period,
-        build_reader(session, turn.me, period, turn.today),
-        turn.now,
-        turn.today,
-    )
-    if change.points is None:
-        after = score_table(*table, results={key: Recognised(None, change.result, reason or "…")})
-    else:
-        after = score_table(*table, {key: change.points})
-    is_year_end = period.code is PeriodCode.YEAR_END
-    return view.ScoreChange(
-        score_table(*table),
-        after,
+def weigh_change(
+    turn: Turn, opened: OpenSheet, code: str, ruling: Ruling, asker: Actor
+) -> view.ChangeEffect:
+    """Work out what a change would do and who must approve it, without saving it."""
+    session, period = turn.session, opened.period
+    reader = build_reader(session, turn.me, period, turn.today)
+    tables = review.preview_change(session, reader, opened, code, ruling.value, turn.now)
+    is_year_end, is_head = period.code is PeriodCode.YEAR_END, leads_period(turn, period)
+    return view.ChangeEffect(
+        *tables,
         opened.sheet.id,
-        item,
-        reason,
+        review.get_table_item(session, opened, code),
+        ruling.reason,
         confirmers=list_joined_confirmers(session, period, asker, opened.sheet.unit_id, turn.today),
         needs_vote=find_approval(session, period) is not TableApproval.NONE,
         has_honours=is_year_end
@@ -84,57 +86,115 @@ def _weigh_change(
         is_sent=is_year_end
         and find_dossier_sent_day(session, period.cluster_id, period.year) is not None,
         is_alone=may_correct_alone(session, asker, period.cluster_id, period.year),
+        needs_approval=review.needs_approval(session, asker, opened, code, tables),
+        is_head=is_head,
+        is_chairing=is_head and find_scoring_meeting(session, period, turn.now) is not None,
     )
 
 
-@on.show("agreeing.correct")
-def ask_right_points(turn: Turn, sheet_id: int, number: int) -> Screen:
-    """Ask for an item's right points and the reason; show the request that waits, if one does."""
-    opened, row, item = _load_item(turn, sheet_id, number)
-    request = waiting_reopening(turn.session, opened.period.id)
-    if request and request.sheet_id:
-        notice = turn.t("One correction at a time: this one still waits.")
-        return show_request(turn, opened.period, request).with_notice(notice)
-    if request:
+def _read_proposal(objection: Objection) -> Ruling:
+    return Ruling(objection.typed, read_verdict(objection.said).reason or objection.said)
+
+
+def weigh_proposal(turn: Turn, objection: Objection) -> view.ChangeEffect | None:
+    """Work out what a waiting objection's points would do; None without possible points."""
+    if objection.typed and objection.waits:
+        with suppress(Refusal):  # its sheet may have been replaced since
+            opened = access.any_sheet(turn.session, turn.me, objection.sheet_id, turn.today)
+            return weigh_change(turn, opened, objection.code, _read_proposal(objection), turn.me)
+    return None
+
+
+def load_pressed_ruling(turn: Turn, exchange_id: int, *, is_as_proposed: bool) -> Ruling:
+    """Return the points and reason of a pressed button: an objection's own, or the typed ones."""
+    objection = find_objection(turn.session, exchange_id, turn.today) if is_as_proposed else None
+    return _read_proposal(objection) if objection else load_ruling(turn)
+
+
+def _show_waiting_request(turn: Turn, period: Period) -> Screen | None:
+    request = waiting_reopening(turn.session, period.id)
+    if request is None:
+        return None
+    if not request.sheet_id:
         raise ReopeningWaits
-    return view.ask_right_points(row, item, number, "", turn.t)
+    notice = turn.t("One correction at a time: this one still waits.")
+    return show_request(turn, period, request).with_notice(notice)
 
 
-@on.text("agreeing.corrected", kind=ForOthers(draft="why"))
+@on.show("agreeing.correct", "objections.change")
+def ask_right_points(turn: Turn, sheet_id: int, number: int) -> Screen:
+    """Ask for an item's points and the reason; in a locked table, show a request that waits."""
+    opened, row, judged = load_editable_item(turn, sheet_id, number)
+    waiting = _show_waiting_request(turn, opened.period) if opened.period.stage.is_fixed else None
+    return waiting or view.ask_right_points(row, judged.item, number, Ruling(), turn.t)
+
+
+@on.text("agreeing.corrected", "objections.changed", kind=ANSWER_FIELD)
 def read_right_points(turn: Turn, sheet_id: int, number: int) -> Screen:
-    """Read the typed points, the reason or both into the unsent request."""
-    _, _, item = _load_item(turn, sheet_id, number)
-    typed, reason = turn.kept_text("typed"), turn.kept_text("why")
-    if typed and reason and is_confirmation(turn.text):
+    """Read the typed points, the reason or both into the unsaved change."""
+    _, _, judged = load_editable_item(turn, sheet_id, number)
+    earlier, text = load_ruling(turn), read_own_part(turn, judged)
+    if earlier.value and earlier.reason and is_confirmation(text):
         notice = turn.t("Nothing is saved yet. If this is right, press the button.")
         return preview_request(turn, sheet_id, number).with_notice(notice)
-    reply = parse_points_and_reason(turn.text, computed=isinstance(item.rule, Compared))
-    if not (reply.value or typed):
+    if not (earlier.value or judged.is_computed or names_points(text)):
         raise PointsNeeded
-    reason = checked_reason(reply.reason) if reply.reason else reason
-    draft = {"typed": reply.value or typed, "why": reason}
-    return preview_request(replace(turn, kept=draft), sheet_id, number)
+    ruling = amend_points(earlier, text, judged)
+    if ruling is None:
+        return ask_right_points(turn, sheet_id, number).with_notice(say_unchanged(turn.t))
+    return preview_ruling(turn, sheet_id, number, ruling)
 
 
-@on.show("agreeing.correcting")
+@on.show("agreeing.correcting", "objections.rechanged")
 def preview_request(turn: Turn, sheet_id: int, number: int) -> Screen:
-    """Show the unsent request with its consequences, or ask for what it lacks."""
-    opened, row, item = _load_item(turn, sheet_id, number)
-    typed, reason = turn.kept_text("typed"), turn.kept_text("why")
-    if typed and read_change(turn.session, opened, item, typed).changes_nothing:
-        raise PointsUnchanged
-    if not (typed and reason):
-        return view.ask_right_points(row, item, number, typed, turn.t)
-    change = _weigh_change(turn, opened, item, typed, reason, turn.me)
-    return view.preview_request(change, number, typed, turn.t)
+    """Show the unsaved change again."""
+    return preview_ruling(turn, sheet_id, number, load_ruling(turn))
+
+
+def preview_ruling(turn: Turn, sheet_id: int, number: int, ruling: Ruling) -> Screen:
+    """Show an unsaved change with its consequences, or ask for what it lacks."""
+    opened, row, judged = load_editable_item(turn, sheet_id, number)
+    item, ruling = judged.item, check_reason(ruling)
+    if ruling.value:
+        review.check_proposed_points(turn.session, opened, item.code, ruling.value)
+    if not (ruling.value and ruling.reason):
+        return view.ask_right_points(row, item, number, ruling, turn.t)
+    change = weigh_change(turn, opened, item.code, ruling, turn.me)
+    return view.preview_request(change, ruling, turn.t)
+
+
+@on.act("objections.record")
+def record_change(
+    turn: Turn, sheet_id: int, number: int, exchange_id: int = 0, is_as_proposed: bool = False
+) -> Screen:
+    """Make the change on screen, which needs nobody's approval."""
+    opened, _, judged = load_editable_item(turn, sheet_id, number)
+    ruling = load_pressed_ruling(turn, exchange_id, is_as_proposed=is_as_proposed)
+    session, code, t = turn.session, judged.item.code, turn.t
+    if exchange_id:
+        review.accept_objection(
+            session, turn.me, exchange_id, ruling.value, ruling.reason, turn.now
+        )
+    else:
+        review.record_agreed_points(
+            session, turn.me, sheet_id, code, ruling.value, ruling.reason, turn.now
+        )
+    points = view.format_points(load_unit_scores(turn, opened)[1].items[code].final, t)
+    notice = t("✅ Recorded: %(points)s points.", points=points)
+    return show_table(turn, opened.period.id).with_notice(notice)
 
 
 @on.act("agreeing.request")
-def send_correction_request(turn: Turn, sheet_id: int, number: int) -> Screen:
-    """Ask a second office to confirm the correction on screen; with nobody to ask, make it."""
-    opened, _, item = _load_item(turn, sheet_id, number)
-    typed, reason = turn.kept_text("typed"), turn.kept_text("why")
-    ask_correction(turn.session, turn.me, sheet_id, item.code, typed, reason, turn.now)
+def send_correction_request(
+    turn: Turn, sheet_id: int, number: int, exchange_id: int = 0, is_as_proposed: bool = False
+) -> Screen:
+    """Ask a second office to confirm the change on screen; with nobody to ask, make it."""
+    opened, _, judged = load_editable_item(turn, sheet_id, number)
+    if waiting := _show_waiting_request(turn, opened.period):
+        return waiting
+    ruling = load_pressed_ruling(turn, exchange_id, is_as_proposed=is_as_proposed)
+    change = (sheet_id, judged.item.code, ruling.value, ruling.reason)
+    ask_correction(turn.session, turn.me, *change, turn.now, exchange_id or None)
     period, t = opened.period, turn.t
     request = waiting_reopening(turn.session, period.id)
     if request and may_confirm(turn.session, turn.me, period, request, turn.today):
@@ -148,12 +208,11 @@ def send_correction_request(turn: Turn, sheet_id: int, number: int) -> Screen:
     return show_table(turn, period.id).with_notice(notice)
 
 
-def preview_correction_effect(turn: Turn, request: Reopening) -> view.ScoreChange:
+def preview_correction_effect(turn: Turn, request: Reopening) -> view.ChangeEffect:
     """Work out what a waiting request for a correction would do."""
     opened = access.any_sheet(turn.session, turn.me, request.sheet_id or 0, turn.today)
-    item = get_table_item(turn.session, opened, request.code)
     asker = load_actor(turn.session, request.by, turn.today)
-    return _weigh_change(turn, opened, item, request.typed, request.why, asker)
+    return weigh_change(turn, opened, request.code, Ruling(request.typed, request.why), asker)
 
 
 def show_request(turn: Turn, period: Period, request: Reopening) -> Screen:
@@ -174,8 +233,9 @@ def confirm_requested_correction(turn: Turn, period_id: int, request_id: int) ->
     """Confirm the correction as the second office, which makes it."""
     confirm_correction(turn.session, turn.me, period_id, request_id, turn.now)
     notice = turn.t("✅ The points are corrected; every unit is being told.")
-    if turn.session.get_one(Reopening, request_id).by == turn.me.person_id:
-        notice = turn.t("✅ The points are corrected.")  # no other unit can be told
+    request = turn.session.get_one(Reopening, request_id)
+    if request.is_before_lock or request.by == turn.me.person_id:
+        notice = turn.t("✅ The points are corrected.")
     return show_table(turn, period_id).with_notice(notice)
 
 
@@ -190,7 +250,7 @@ def write_correction_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | N
         load_period_state(turn, opened.period),
         opened.unit_name,
         request,
-        turn.session.get_one(Person, request.confirmed_by).name,
+        turn.session.get_one(Person, request.confirmed_by).name if request.confirmed_by else "",
         turn.t,
         is_own=opened.sheet.unit_id in list_own_unit_ids(turn.me, opened.period.cluster_id),
     )

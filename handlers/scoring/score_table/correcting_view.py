@@ -1,4 +1,4 @@
-"""The screens and letters about correcting one score of an agreed table."""
+"""The screens and letters about changing one score of the open table."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -13,15 +13,19 @@ from handlers.layout import Entry, Figure, Layout, Status
 from handlers.route import pack
 from handlers.scoring.buttons import go_back, make_secondary_button
 from handlers.scoring.layouts import lay_out_news, name_item
+from handlers.scoring.score_table.ranking_view import name_honour
 from handlers.scoring.score_table.stage_changes_view import (
     offer_back_to_score_table,
     render_letter_with_table_link,
 )
-from handlers.screen import Screen, button, compose, join_lines
+from handlers.scoring.score_table.unit_result_view import list_layers
+from handlers.scoring.typed_points_view import store_ruling
+from handlers.screen import Button, Screen, button, compose, join_lines
 from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.table import Item
 from models.scoring.queries.period import PeriodState
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
+from models.scoring.rules.typed_points import Ruling
 from models.scoring.tables import Reopening
 from models.shared.topic_names import cluster_topic
 
@@ -30,7 +34,7 @@ OTHERS_SHOWN = 4
 
 
 @dataclass(frozen=True, slots=True)
-class ScoreChange:
+class ChangeEffect:
     """The table before and after one item's correction, and what rests on the table."""
 
     before: ScoreTable
@@ -45,6 +49,21 @@ class ScoreChange:
     is_sent: bool
     is_alone: bool = False
     """No other unit has ever joined, so the head needs no confirmation."""
+    needs_approval: bool = True
+    """It takes a vote or a second office."""
+    is_head: bool = True
+    is_chairing: bool = False
+
+    @property
+    def item_args(self) -> tuple[int, int]:
+        """The sheet's id and the item's number, as routes take them."""
+        return self.sheet_id, list(self.pair_rows()[0][0].items).index(self.item.code) + 1
+
+    @property
+    def points(self) -> tuple[Decimal | None, Decimal | None]:
+        """The item's points before and after."""
+        old, new = self.pair_rows()[0]
+        return old.items[self.item.code].final, new.items[self.item.code].final
 
     @property
     def period_id(self) -> int:
@@ -71,9 +90,11 @@ def name_change(code: str, old: Decimal | None, new: Decimal | None, t: Translat
     return t("%(code)s: %(old)s → %(new)s points", code=code, **points)
 
 
-def ask_right_points(row: TableRow, item: Item, number: int, typed: str, t: Translator) -> Screen:
-    """Ask for the right points and the reason; once points are `typed`, for the reason alone."""
-    if typed:
+def ask_right_points(
+    row: TableRow, item: Item, number: int, ruling: Ruling, t: Translator
+) -> Screen:
+    """Ask for the right points and the reason; once there are points, for the reason alone."""
+    if typed := ruling.value:
         question = t("Why is it to be %(points)s?", points=typed)
     elif isinstance(item.rule, Compared):
         question = t("Please type the recognised result and the reason: 108,5 because …")
@@ -86,6 +107,7 @@ def ask_right_points(row: TableRow, item: Item, number: int, typed: str, t: Tran
         name_item(item, t, 200),
         context=row.name,
         figure=Figure(format_points(row.items[item.code].final, t), caption),
+        entries=list_layers(row, item, t),
         question=question,
         section=t("Correct the points of %(unit)s", unit=row.short_name),
         placeholder=t("Reason") if typed else t("Correction and reason"),
@@ -96,18 +118,18 @@ def ask_right_points(row: TableRow, item: Item, number: int, typed: str, t: Tran
         ((details,), go_back(t, "ranking.unit", row.sheet_id, 0)),
         route=pack("agreeing.correcting", row.sheet_id, number),
         asks=pack("agreeing.corrected", row.sheet_id, number),
-        kept={"typed": typed} if typed else {},
+        kept=store_ruling(ruling) if typed or ruling.reason else {},
     )
 
 
-def _describe(change: ScoreChange, t: Translator, confirming: Entry | None = None) -> Correction:
-    (old, new), code = change.pair_rows()[0], change.item.code
+def _describe(change: ChangeEffect, t: Translator, confirming: Entry | None = None) -> Correction:
+    old, _ = change.pair_rows()[0]
     return Correction(
         t("Correct the points of %(unit)s", unit=old.short_name),
-        name_change(code, old.items[code].final, new.items[code].final, t),
+        name_change(change.item.code, *change.points, t),
         reason=change.reason,
         consequences=[
-            *_list_moves(change, t),
+            *list_moves(change, t),
             confirming,
             t("The units vote on the score table again") if change.needs_vote else None,
             t("The sent dossier needs a correction") if change.is_sent else None,
@@ -123,8 +145,8 @@ def _describe(change: ScoreChange, t: Translator, confirming: Entry | None = Non
     )
 
 
-def _list_moves(change: ScoreChange, t: Translator) -> Iterator[Entry]:
-    """Yield the unit's new total, and every rank and grade that moves."""
+def list_moves(change: ChangeEffect, t: Translator, others: int = OTHERS_SHOWN) -> Iterator[Entry]:
+    """Yield the unit's new total, and every honour, rank and grade that moves."""
     pairs = change.pair_rows()
     old, new = pairs[0]
     totals = f"{format_points(old.final, t)} → {format_points(new.final, t)}"
@@ -134,40 +156,94 @@ def _list_moves(change: ScoreChange, t: Translator) -> Iterator[Entry]:
             yield Entry(t("Grade of %(unit)s", unit=old.short_name), f"{old.grade} → {new.grade}")
     if not change.before.ranked:
         return
+    for old, new in pairs:
+        if old.honour != new.honour and not change.has_honours:
+            yield Entry(_describe_honour(change.after, old, new, t), warns=True)
     moved = [(old, new) for old, new in pairs if old.rank != new.rank]
-    for old, new in moved[: OTHERS_SHOWN + 1]:
+    for old, new in moved[: others + 1]:
         ranks = f"{old.rank or '–'} → {new.rank or '–'}"
         yield Entry(t("Rank of %(unit)s", unit=old.short_name), ranks)
-    if more := len(moved[OTHERS_SHOWN + 1 :]):
+    if more := len(moved[others + 1 :]):
         yield Entry(t.n("%(count)s more rank changes", "%(count)s more ranks change", more))
     if not moved:
         yield Entry(t("No rank changes"))
 
 
-def _name_confirmers(change: ScoreChange, t: Translator) -> Entry:
+def _describe_honour(table: ScoreTable, old: TableRow, new: TableRow, t: Translator) -> Markup:
+    honour, *earlier = (
+        name_honour(table, code, t).removeprefix("Đề nghị tặng ")
+        for code in (new.honour, old.honour)
+        if code
+    )
+    if earlier:
+        return t(
+            "%(unit)s is now suggested for %(honour)s instead of %(old)s",
+            unit=new.short_name,
+            honour=honour,
+            old=earlier[0],
+        )
+    if new.honour:
+        return t("%(unit)s is now suggested for %(honour)s", unit=new.short_name, honour=honour)
+    return t("%(unit)s is no longer suggested for %(honour)s", unit=new.short_name, honour=honour)
+
+
+def _name_confirmers(change: ChangeEffect, t: Translator) -> Entry:
     if not change.confirmers:
         return Entry(t("Nobody of a second office has joined to confirm it"), warns=True)
     return Entry(t("To be confirmed by %(units)s", units=t(" or ").join(change.confirmers)))
 
 
-def preview_request(change: ScoreChange, number: int, typed: str, t: Translator) -> Screen:
-    """Show the head what the correction entails; further text changes its points or reason."""
-    item = (change.sheet_id, number)
-    label = (
-        t("Make the correction") if change.is_alone else t("Correct it and ask for confirmation")
-    )
+def name_approval(change: ChangeEffect, t: Translator) -> Entry | None:
+    """Say whose approval a change needs; None if it needs nobody's."""
+    if change.is_alone or not change.needs_approval:
+        return None
+    if not change.is_head:
+        return Entry(
+            t("The units have voted on this item. Only the head can propose to change it."),
+            warns=True,
+        )
+    if change.is_chairing and change.confirmers:
+        units = t(" or ").join(change.confirmers)
+        return Entry(t("It needs a vote, or the confirmation of %(units)s", units=units))
+    return _name_confirmers(change, t)
+
+
+def list_change_buttons(
+    change: ChangeEffect, t: Translator, exchange_id: int = 0, *, is_as_proposed: bool = False
+) -> list[Button]:
+    """List the ways to make a change, the usual one first; `exchange_id` is its objection."""
+    args = (*change.item_args, *((exchange_id, int(is_as_proposed)) if exchange_id else ()))
+    is_requested = change.needs_approval and change.is_head
+    if is_as_proposed:
+        label = t("Accept it")
+    elif is_requested and not change.is_alone:
+        label = t("Correct it and ask for confirmation")
+    else:
+        label = t("Change now, for the minutes") if change.is_chairing else t("Make the correction")
+    make = button(label, "agreeing.request" if is_requested else "objections.record", *args)
+    if not change.is_chairing:
+        return [make]
+    vote = button(t("Put the change to the vote"), "scores.vote", *args)
+    is_disputable = is_as_proposed or (is_requested and not change.is_alone)
+    return [vote, make] if is_disputable else [make, vote]
+
+
+def preview_request(change: ChangeEffect, ruling: Ruling, t: Translator) -> Screen:
+    """Show what a change entails; further text changes its points or reason."""
+    first, *others = list_change_buttons(change, t)
     return preview_correction(
-        _describe(change, t, None if change.is_alone else _name_confirmers(change, t)),
-        button(label, "agreeing.request", *item),
+        _describe(change, t, name_approval(change, t)),
+        first,
         pack("ranking.unit", change.sheet_id, 0),
         t,
-        route=pack("agreeing.correcting", *item),
-        asks=pack("agreeing.corrected", *item),
-        kept={"typed": typed, "why": change.reason},
+        other_rows=tuple((other,) for other in others),
+        route=pack("agreeing.correcting", *change.item_args),
+        asks=pack("agreeing.corrected", *change.item_args),
+        kept=store_ruling(ruling),
     )
 
 
-def ask_second_office(change: ScoreChange, request_id: int, t: Translator) -> Screen:
+def ask_second_office(change: ChangeEffect, request_id: int, t: Translator) -> Screen:
     """Show a second office what the correction entails, for its yes or no."""
     period_id = change.period_id
     return preview_correction(
@@ -181,7 +257,7 @@ def ask_second_office(change: ScoreChange, request_id: int, t: Translator) -> Sc
     )
 
 
-def render_waiting(change: ScoreChange, t: Translator, *, may_drop: bool) -> Screen:
+def render_waiting(change: ChangeEffect, t: Translator, *, may_drop: bool) -> Screen:
     """Show a correction that waits for somebody else's confirmation."""
     correction, period_id = _describe(change, t), change.period_id
     layout = Layout(
@@ -197,7 +273,7 @@ def render_waiting(change: ScoreChange, t: Translator, *, may_drop: bool) -> Scr
     return compose(layout, rows, route=pack("agreeing.second", period_id))
 
 
-def render_correction_request(change: ScoreChange, t: Translator, *, decides: bool) -> Screen:
+def render_correction_request(change: ChangeEffect, t: Translator, *, decides: bool) -> Screen:
     """Announce a requested correction; a reader who `decides` gets a button for that."""
     period, unit = change.before.period, change.pair_rows()[0][0].short_name
     title = t("The head asks to correct the points of %(unit)s", unit=unit)
@@ -222,6 +298,8 @@ def render_corrected_letter(
     body = join_lines(
         name_change(request.code, request.old_points, request.new_points, t),
         t("Reason: %(why)s", why=request.why),
-        t("Done, confirmed by %(who)s", who=address_as_comrade(by, t)),
+        t("Done, confirmed by %(who)s", who=address_as_comrade(by, t))
+        if by
+        else t("The units have voted for this change."),
     )
     return render_letter_with_table_link(title, period, t, body)

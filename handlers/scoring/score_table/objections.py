@@ -1,6 +1,7 @@
-"""Objections to the open score table, their answers, and points that the conference agrees."""
+"""Objections to the open score table, the points that they propose, and their answers."""
 
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import replace
 from decimal import Decimal
 from typing import Any
@@ -10,16 +11,16 @@ from handlers.arguments import PageNumber
 from handlers.field_kinds import OwnDraft
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.score_table import objections_view as view
+from handlers.scoring.score_table.correcting import weigh_change, weigh_proposal
+from handlers.scoring.score_table.ranking import leads_period
 from handlers.scoring.score_table.ranking_view import label_score_layer
 from handlers.scoring.score_table.stage_changes import load_unit_scores
-from handlers.scoring.typed_points import ANSWER_FIELD, load_ruling, read_answer, read_own_part
-from handlers.scoring.typed_points_view import say_unchanged
+from handlers.scoring.typed_points import ANSWER_FIELD, load_ruling, read_answer
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.criteria.rules.items import parse_given_points
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item
-from models.people.access import Right, has_right
 from models.people.refusals import NotYourCluster
 from models.scoring import access
 from models.scoring.access import OpenSheet
@@ -28,12 +29,12 @@ from models.scoring.queries.score_table.ranking import Objection, find_objection
 from models.scoring.queries.score_table.scores import TableRow
 from models.scoring.queries.sheets.sheet import load_sheet_table
 from models.scoring.refusals import PointsNeeded
-from models.scoring.rules.appraiser_replies import names_points
-from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points
+from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_answer
 from models.scoring.visibility import build_reader
-from models.shared.refusals import UnknownButton
+from models.shared.refusals import Refusal, UnknownButton
 from models.shared.text import checked_reason
 from models.shared.topic_names import cluster_topic
+from models.voting.actions.conferences.scoring_session import propose_change
 
 
 def _load_item(turn: Turn, sheet_id: int, number: int) -> tuple[TableRow, Item]:
@@ -55,22 +56,31 @@ def ask_objection(turn: Turn, sheet_id: int, number: int) -> Screen:
 @on.text("objections.said", kind=OwnDraft("said"))
 def read_back_objection(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Read the typed objection back; the next button sends it."""
-    row, item = _load_item(turn, sheet_id, number)
-    return view.confirm_objection(row, item, number, checked_reason(turn.text), turn.t)
+    _, item = _load_item(turn, sheet_id, number)
+    opened = access.any_sheet(turn.session, turn.me, sheet_id, turn.today)
+    text, typed = checked_reason(turn.text), ""
+    with suppress(Refusal):  # a figure that cannot be the item's points stays a part of the text
+        ruling = amend_answer(Ruling(), text, _load_judged_item(turn, opened, item.code), "")
+        typed = ruling.value and act.check_proposed_points(
+            turn.session, opened, item.code, ruling.value
+        )
+    return confirm_objection(replace(turn, kept={"said": text, "typed": typed}), sheet_id, number)
 
 
 @on.show("objections.resaid")
 def confirm_objection(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Show the unsent objection again."""
     row, item = _load_item(turn, sheet_id, number)
-    return view.confirm_objection(row, item, number, turn.kept_text("said"), turn.t)
+    text, typed = turn.kept_text("said"), turn.kept_text("typed")
+    return view.confirm_objection(row, item, number, text, turn.t, typed)
 
 
 @on.act("objections.objected")
 def send_objection(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Send the objection on screen."""
     _, item = _load_item(turn, sheet_id, number)
-    act.object_to(turn.session, turn.me, sheet_id, item.code, turn.kept_text("said"), turn.now)
+    text, typed = turn.kept_text("said"), turn.kept_text("typed")
+    propose_change(turn.session, turn.me, sheet_id, item.code, typed, text, turn.now)
     period = access.any_sheet(turn.session, turn.me, sheet_id, turn.today).period
     notice = turn.t("📨 The objection has been received; its answer comes as a message.")
     return _render_list(turn, period.id).with_notice(notice)
@@ -115,8 +125,10 @@ def show_objection(turn: Turn, exchange_id: int) -> Screen:
     )
     reader = build_reader(turn.session, turn.me, opened.period, turn.today)
     may_answer = reader.may_appraise(opened.sheet)
-    is_head = any(has_right(seat, Right.RUN) for seat in reader.seats)
-    screen = view.render_objection(objection, item, points, t, answers=may_answer, runs=is_head)
+    is_head, change = leads_period(turn, opened.period), weigh_proposal(turn, objection)
+    screen = view.render_objection(
+        objection, item, points, t, answers=may_answer, runs=is_head, change=change
+    )
     return replace(screen, topic=cluster_topic(opened.period.cluster_id))
 
 
@@ -156,7 +168,11 @@ def confirm_answer(turn: Turn, exchange_id: int) -> Screen:
 def _render_answer(turn: Turn, objection: Objection, item: Item, ruling: Ruling) -> Screen:
     if ruling.lacks_points:
         return view.ask_accepted_points(objection, item, ruling.reason, turn.t)
-    return view.confirm_answer(objection, item, ruling.value, ruling.reason, turn.t)
+    change = None
+    if ruling.value and ruling.reason:
+        opened = access.any_sheet(turn.session, turn.me, objection.sheet_id, turn.today)
+        change = weigh_change(turn, opened, item.code, ruling, turn.me)
+    return view.confirm_answer(objection, item, ruling.value, ruling.reason, turn.t, change)
 
 
 @on.act("objections.send")
@@ -174,56 +190,6 @@ def decide_objection(turn: Turn, exchange_id: int) -> Screen:
     objection, _ = _load_objection(turn, exchange_id)
     notice = turn.t("📨 The answer has been recorded; the unit is being told.")
     return _render_list(turn, objection.period_id).with_notice(notice)
-
-
-def _load_item_to_change(turn: Turn, sheet_id: int, number: int) -> tuple[TableRow, Item]:
-    """Return a unit's row and item, only to those who appraise that sheet."""
-    access.appraised_sheet(turn.session, turn.me, sheet_id, turn.today)
-    return _load_item(turn, sheet_id, number)
-
-
-@on.show("objections.change")
-def ask_agreed_points(turn: Turn, sheet_id: int, number: int) -> Screen:
-    """Ask for the points that the conference has agreed for an item."""
-    row, item = _load_item_to_change(turn, sheet_id, number)
-    return view.ask_agreed_points(row, item, number, turn.t)
-
-
-@on.text("objections.changed", kind=ANSWER_FIELD)
-def read_agreed_points(turn: Turn, sheet_id: int, number: int) -> Screen:
-    """Read the typed points and their reason back; the next button records them."""
-    row, item = _load_item_to_change(turn, sheet_id, number)
-    opened = access.appraised_sheet(turn.session, turn.me, sheet_id, turn.today)
-    judged, earlier = _load_judged_item(turn, opened, item.code), load_ruling(turn)
-    text = read_own_part(turn, judged)
-    if not earlier.value and not names_points(text):
-        raise PointsNeeded
-    ruling = amend_points(earlier, text, judged)
-    if ruling is None:
-        return view.ask_agreed_points(row, item, number, turn.t).with_notice(say_unchanged(turn.t))
-    _check_points(judged, ruling)
-    reason = checked_reason(ruling.reason)
-    return view.confirm_agreed_points(row, item, number, ruling.value, reason, turn.t)
-
-
-@on.show("objections.rechanged")
-def confirm_agreed_points(turn: Turn, sheet_id: int, number: int) -> Screen:
-    """Show the unrecorded points and their reason again."""
-    row, item = _load_item_to_change(turn, sheet_id, number)
-    points, reason = turn.kept_text("typed"), turn.kept_text("why")
-    return view.confirm_agreed_points(row, item, number, points, reason, turn.t)
-
-
-@on.act("objections.record")
-def record_agreed_points(turn: Turn, sheet_id: int, number: int) -> Screen:
-    """Record the agreed points on screen, and say which points count now."""
-    row, item = _load_item_to_change(turn, sheet_id, number)
-    points, reason = turn.kept_text("typed"), turn.kept_text("why")
-    act.record_agreed_points(turn.session, turn.me, sheet_id, item.code, points, reason, turn.now)
-    row, item = _load_item(turn, sheet_id, number)
-    t, final = turn.t, row.items[item.code].final
-    notice = t("✅ Recorded: %(points)s points.", points="–" if final is None else t.points(final))
-    return view.ask_agreed_points(row, item, number, t).with_notice(notice)
 
 
 @on.letter("objected")

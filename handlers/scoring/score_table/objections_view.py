@@ -5,17 +5,26 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
-from handlers.formatting import format_highest_points, format_with_code, quote
+from handlers.formatting import format_with_code, quote
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, Status
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.scoring.buttons import go_back, make_back_row, make_secondary_button
 from handlers.scoring.layouts import join_with_dots, name_item
+from handlers.scoring.score_table.correcting_view import (
+    ChangeEffect,
+    format_points,
+    list_change_buttons,
+    list_moves,
+    name_approval,
+    name_change,
+)
 from handlers.scoring.score_table.unit_result_view import list_layers
 from handlers.scoring.typed_points_view import ask_for_points, store_ruling
 from handlers.screen import (
     NO_WORDS,
+    Button,
     Screen,
     button,
     compose,
@@ -38,7 +47,11 @@ def ask_objection(row: TableRow, item: Item, number: int, t: Translator) -> Scre
     layout = replace(
         _lay_out_item(t("Object"), row.name, item, t),
         entries=list_layers(row, item, t),
-        question=t("Please type what should be changed, and on what ground."),
+        question=join_lines(
+            t("Please type what should be changed, and on what ground."),
+            not isinstance(item.rule, Compared)
+            and t("To propose points: %(points)s because …", points=pick_example_points(item, t)),
+        ),
         footnote=t("Once sent, every unit of the cluster can read these words."),
         placeholder=t("Objection and its ground"),
     )
@@ -67,15 +80,23 @@ def _name_other_unit(objection: Objection, t: Translator) -> Markup:
     return t("On the points of %(unit)s", unit=to_plain_text(objection.unit, 100))
 
 
-def confirm_objection(row: TableRow, item: Item, number: int, text: str, t: Translator) -> Screen:
-    """Read the objection back before it is sent."""
+def confirm_objection(
+    row: TableRow, item: Item, number: int, text: str, t: Translator, typed: str = ""
+) -> Screen:
+    """Read the objection back before it is sent, with the points that it proposes."""
+    present = (
+        ""
+        if isinstance(item.rule, Compared)
+        else f"{format_points(row.items[item.code].final, t)} → "
+    )
+    proposal = (Entry(t("Proposed change"), present + typed),) if typed else ()
     args = (row.sheet_id, number)
     send = button(t("📨 Send the objection"), "objections.objected", *args, style="primary")
     return compose(
-        replace(_lay_out_item(t("Object"), row.name, item, t), body=quote(text)),
+        replace(_lay_out_item(t("Object"), row.name, item, t), body=quote(text), entries=proposal),
         ((send,), go_back(t, "ranking.item", *args)),
         route=pack("objections.resaid", *args),
-        kept={"said": text},
+        kept={"said": text, "typed": typed},
     )
 
 
@@ -120,15 +141,29 @@ def _make_status(objection: Objection, t: Translator) -> Status:
 
 
 def render_objection(
-    objection: Objection, item: Item, points: Markup, t: Translator, *, answers: bool, runs: bool
+    objection: Objection,
+    item: Item,
+    points: Markup,
+    t: Translator,
+    *,
+    answers: bool,
+    runs: bool,
+    change: ChangeEffect | None = None,
 ) -> Screen:
     """Show one objection, and ask for the answer if the reader `answers` for that sheet.
 
     Somebody else must answer an objection to the head's own points, so a reader who `runs` the
-    cluster is offered to appoint them.
+    cluster is offered to appoint them. `change` is what its proposed points would do.
     """
     asks = answers and objection.waits
     entries = [Entry(t("Points"), note=points)]
+    decisions: tuple[Button, ...] = ()
+    if change:
+        proposal = name_change(item.code, *change.points, t)
+        entries += [Entry(t("Proposed change"), proposal), *list_moves(change, t)]
+    if change and (answers or runs):
+        entries += filter(None, [name_approval(change, t)])
+        decisions = list_decisions(objection, change, t, may_decline=answers)
     if not objection.waits:
         entries.append(Entry(t("Answer to the objection"), note=objection.answer))
     layout = replace(
@@ -148,12 +183,23 @@ def render_objection(
         )
     back = go_back(t, "objections.objections", objection.period_id)
     team = (button(t("👥 Appoint who appraises"), "appraisal.team", objection.period_id),)
+    rows = (team, back) if runs and objection.waits and not answers else (back,)
     return compose(
         layout,
-        (team, back) if runs and objection.waits and not answers else (back,),
+        (*((decision,) for decision in decisions), *rows),
         route=pack("objections.objection", objection.exchange_id),
         asks=pack("objections.answer", objection.exchange_id) if asks else "",
     )
+
+
+def list_decisions(
+    objection: Objection, change: ChangeEffect, t: Translator, *, may_decline: bool
+) -> tuple[Button, ...]:
+    """List the answers to an objection that proposes points: vote, accept, decline."""
+    first, *others = list_change_buttons(change, t, objection.exchange_id, is_as_proposed=True)
+    if may_decline:
+        others.append(button(t("Decline it"), "objections.answered", objection.exchange_id))
+    return replace(first, style="primary"), *others
 
 
 def pick_example_points(item: Item, t: Translator) -> str:
@@ -174,13 +220,21 @@ def _explain_answering(item: Item, t: Translator) -> Markup:
     )
 
 
-def confirm_answer(objection: Objection, item: Item, typed: str, why: str, t: Translator) -> Screen:
+def confirm_answer(
+    objection: Objection,
+    item: Item,
+    typed: str,
+    why: str,
+    t: Translator,
+    change: ChangeEffect | None = None,
+) -> Screen:
     """Read the answer to an objection back before it is sent; ask for a missing reason."""
     verdict = t("Accept the objection") if typed else t("The points stay as they are.")
+    effects = filter(None, [*list_moves(change, t), name_approval(change, t)] if change else [])
     layout = replace(
         _lay_out_dispute(objection, item, t),
         body=quote(objection.said),
-        entries=(Entry(verdict, typed, note=why),),
+        entries=(Entry(verdict, typed, note=why), *effects),
         question="" if why else t("Please type the reason, which the unit will read."),
         footnote=_explain_correcting(t) if typed else _explain_answering(item, t),
         placeholder=t("Correction and reason"),
@@ -189,9 +243,14 @@ def confirm_answer(objection: Objection, item: Item, typed: str, why: str, t: Tr
         t("📨 Send the answer"), "objections.send", objection.exchange_id, style="primary"
     )
     back = go_back(t, "objections.objection", objection.exchange_id)
+    others: list[Button] = []
+    if change and change.is_head:
+        first, *others = list_change_buttons(change, t, objection.exchange_id)
+        if change.needs_approval and not change.is_alone:
+            send = replace(first, style="primary")
     return compose(
         layout,
-        ((send,), back) if why else (back,),
+        ((send,), *((other,) for other in others), back) if why else (back,),
         route=pack("objections.answered", objection.exchange_id),
         asks=pack("objections.answer", objection.exchange_id),
         kept=store_ruling(Ruling(typed, why)),
@@ -221,46 +280,6 @@ def ask_accepted_points(objection: Objection, item: Item, why: str, t: Translato
         route=pack("objections.answered", objection.exchange_id),
         asks=pack("objections.answer", objection.exchange_id),
         kept=store_ruling(Ruling("", why, lacks_points=True)),
-    )
-
-
-def ask_agreed_points(row: TableRow, item: Item, number: int, t: Translator) -> Screen:
-    """Ask for the points that the conference has agreed, and the reason."""
-    question = (
-        t("Please type the recognised result and the reason: 108,5 because …")
-        if isinstance(item.rule, Compared)
-        else t(
-            "Please type the agreed points (0 to %(max)s) and the reason: %(points)s because …",
-            max=format_highest_points(item, t),
-            points=pick_example_points(item, t),
-        )
-    )
-    layout = replace(
-        _lay_out_item(t("Agreed points"), row.name, item, t),
-        entries=list_layers(row, item, t),
-        question=question,
-        placeholder=t("Correction and reason"),
-    )
-    return compose(
-        layout,
-        (go_back(t, "ranking.item", row.sheet_id, number),),
-        route=pack("objections.change", row.sheet_id, number),
-        asks=pack("objections.changed", row.sheet_id, number),
-    )
-
-
-def confirm_agreed_points(
-    row: TableRow, item: Item, number: int, typed: str, why: str, t: Translator
-) -> Screen:
-    """Read the agreed points back before they are recorded."""
-    save = button(t("✅ Record"), "objections.record", row.sheet_id, number, style="primary")
-    layout = _lay_out_item(t("Agreed points"), row.name, item, t)
-    return compose(
-        replace(layout, figure=Figure(typed), body=quote(why)),
-        ((save,), go_back(t, "ranking.item", row.sheet_id, number)),
-        route=pack("objections.rechanged", row.sheet_id, number),
-        asks=pack("objections.changed", row.sheet_id, number),
-        kept=store_ruling(Ruling(typed, why)),
     )
 
 

@@ -12,13 +12,16 @@ from handlers.documents.file_names import build_file_name, name_period_in_file
 from handlers.documents.paper.letterhead import Letterhead, load_letterhead
 from handlers.documents.paper_content import make_deferred_template_pdf
 from handlers.field_kinds import OwnValue
+from handlers.formatting import PART_SHOWN
 from handlers.people.representatives_view import offer_unit_correction
+from handlers.scoring.buttons import make_back_row, set_button_role
 from handlers.scoring.papers.score_paper import TEMPLATE, build_score_paper_data
 from handlers.scoring.papers.score_picture import count_score_pictures, render_score_picture
 from handlers.scoring.period_changes.common import find_own_unit
 from handlers.scoring.score_table import ranking_view as view
 from handlers.scoring.score_table import unit_result_view
 from handlers.scoring.score_table.doubtful_honours import warn_of_doubtful_honours
+from handlers.scoring.score_table.session_view import render_items
 from handlers.scoring.score_table.stage_changes_view import list_next_steps
 from handlers.scoring.score_table.tie_breaks import apply_run_offs
 from handlers.scoring.score_workbook.book import build_score_workbook
@@ -44,11 +47,17 @@ from models.scoring.queries.score_table.ranking import (
 )
 from models.scoring.queries.score_table.reopening import list_corrections
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
+from models.scoring.queries.sheets.evidence import count_evidence
 from models.scoring.queries.sheets.sheet import list_item_history, sheet_view
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
 from models.scoring.visibility import Reader, build_reader
 from models.shared.refusals import UnknownButton
+from models.voting.queries.conferences.scoring_session import (
+    find_scoring_meeting,
+    is_in_scoring_session,
+    may_object,
+)
 from models.voting.queries.score_table_votes import find_approval, find_supporters
 from models.year.queries.review_deadlines import load_schedule
 
@@ -183,54 +192,72 @@ def _load_unit(turn: Turn, sheet_id: int) -> tuple[ScoreTable, TableRow, Reader]
 
 @on.show("ranking.unit")
 def show_unit(turn: Turn, sheet_id: int, page: PageNumber) -> Screen:
-    """Show one unit's rank and points, and the items that were changed."""
+    """Show one unit's result; to the head and in a scoring session, with all of its items."""
     state, row, _ = _load_unit(turn, sheet_id)
-    return _render_unit(turn, state, row, page)
+    period, t = turn.session.get_one(Period, state.period.period_id), turn.t
+    may_correct = state.stage.is_open and leads_period(turn, period)
+    if not (
+        row.submitted
+        and (may_correct or is_in_scoring_session(turn.session, turn.me, period, turn.now))
+    ):
+        return _render_unit(turn, state, row, page)
+    back = make_back_row(t("◀️ Back to the table"), "ranking.show", period.id, 0)
+    if may_correct and (meeting := find_scoring_meeting(turn.session, period, turn.now)):
+        back = make_back_row(t("Back to the conference"), "chair.show", meeting.id)
+    ways = (*set_button_role("menu", _list_unit_actions(turn, state, row)), back)
+    evidence = {
+        code: counts.pieces for code, counts in count_evidence(turn.session, sheet_id).items()
+    }
+    shown = None if turn.by_page else page
+    return render_items(
+        state, row, {} if row.proxy else evidence, shown, ways, t, may_correct=may_correct
+    )
 
 
-def _render_unit(turn: Turn, state: ScoreTable, row: TableRow, page: int) -> Screen:
+def _list_unit_actions(turn: Turn, state: ScoreTable, row: TableRow) -> Rows:
     cluster_id = state.period.cluster_id
     actions: Rows = ()
     if may(turn.me, cluster_id, Right.RUN, state.period.year) and not state.stage.is_fixed:
         actions = ((button(turn.t("⛔ Eligibility"), "agreeing.grounds", row.sheet_id),),)
     if may(turn.me, cluster_id, Right.RUN, state.period.year):
         actions += ((offer_unit_correction(cluster_id, row.unit_id, turn.t),),)
-    is_own = row.unit_id == find_own_unit(turn, cluster_id)
+    return actions
+
+
+def _render_unit(turn: Turn, state: ScoreTable, row: TableRow, page: int) -> Screen:
+    is_own = row.unit_id == find_own_unit(turn, state.period.cluster_id)
     return unit_result_view.render_unit(
         state,
         row,
         page,
-        actions,
+        _list_unit_actions(turn, state, row),
         turn.t,
         is_own=is_own,
         may_object=is_own and _may_object(turn, state),
         earlier=_read_earlier_tables(turn, state) if is_own else (),
-        may_correct=_may_correct(turn, state),
     )
 
 
-def _may_correct(turn: Turn, state: ScoreTable) -> bool:
-    """Return whether the table is agreed, and the reader can ask to correct a score in it."""
-    return state.stage.is_fixed and may(
-        turn.me, state.period.cluster_id, Right.RUN, state.period.year
-    )
+def leads_period(turn: Turn, period: Period) -> bool:
+    """Tell whether the reader is the head of a period's year."""
+    return may(turn.me, period.cluster_id, Right.RUN, period.year)
 
 
 @on.show("ranking.part")
-def list_items_to_correct(turn: Turn, sheet_id: int, index: int, page: PageNumber = 0) -> Screen:
-    """List a unit's items of one part, each leading to its correction."""
+def show_unit_at_part(turn: Turn, sheet_id: int, index: int, page: PageNumber = 0) -> Screen:
+    """Show a unit's items where a part begins. Only earlier messages have this button."""
     state, row, _ = _load_unit(turn, sheet_id)
-    if not 0 <= index < len(state.table_for(row).parts):
+    parts = state.table_for(row).parts
+    if not 0 <= index < len(parts):
         raise UnknownButton
-    if not _may_correct(turn, state):
-        return _render_unit(turn, state, row, 0)
-    return unit_result_view.render_part(state, row, index, page, turn.t)
+    return show_unit(
+        turn, sheet_id, sum(len(part.codes) for part in parts[:index]) // PART_SHOWN + page
+    )
 
 
 def _may_object(turn: Turn, state: ScoreTable) -> bool:
-    due_at = state.period.review_due_at
-    is_in_time = state.stage is Stage.REVIEW and (due_at is None or turn.now <= due_at)
-    return is_in_time and find_own_unit(turn, state.period.cluster_id) is not None
+    period = turn.session.get_one(Period, state.period.period_id)
+    return may_object(turn.session, turn.me, period, turn.now)
 
 
 def _read_earlier_tables(turn: Turn, state: ScoreTable) -> list[ScoreTable]:
@@ -286,13 +313,12 @@ def _list_item_actions(
     """Offer what the reader may do: object, record points, try points, see evidence and history."""
     t, opened = turn.t, access.any_sheet(turn.session, turn.me, sheet_id, turn.today)
     rows: list[tuple[Button, ...]] = []
-    if state.stage is Stage.REVIEW:
-        if _may_object(turn, state):
-            label = t("💬 Object")
-            rows.append((button(label, "objections.object", sheet_id, number, style="primary"),))
-        if reader.may_appraise(opened.sheet):
-            rows.append((button(t("✏️ Correct the points"), "objections.change", sheet_id, number),))
-    if _may_correct(turn, state):
+    if _may_object(turn, state):
+        rows.append(
+            (button(t("💬 Object"), "objections.object", sheet_id, number, style="primary"),)
+        )
+    may_review = state.stage is Stage.REVIEW and reader.may_appraise(opened.sheet)
+    if may_review or (state.stage.is_open and leads_period(turn, opened.period)):
         rows.append((button(t("✏️ Correct the points"), "agreeing.correct", sheet_id, number),))
     if state.stage is Stage.APPRAISAL and reader.may_appraise(opened.sheet):
         label = t("Appraise this item")

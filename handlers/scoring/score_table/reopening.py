@@ -120,7 +120,7 @@ def confirm_declining(turn: Turn, period_id: int) -> Screen:
 def decline_reopening_request(turn: Turn, period_id: int) -> Screen:
     """Drop the request, and leave the table as agreed."""
     stage_changes.drop_reopening(turn.session, turn.me, period_id, turn.now)
-    return show_table(turn, period_id).with_notice(turn.t("The table stays as agreed."))
+    return show_table(turn, period_id).with_notice(turn.t("The points stay as they are."))
 
 
 @on.letter("reopening")
@@ -131,6 +131,8 @@ def write_request_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
     if request is None:
         return None
     decides = may_confirm(turn.session, turn.me, period, request, turn.today)
+    if not (decides or period.stage.is_fixed):  # nothing that was agreed is at stake
+        return None
     if request.sheet_id:
         return render_correction_request(
             preview_correction_effect(turn, request), turn.t, decides=decides
@@ -143,7 +145,13 @@ def write_request_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
 def write_declined_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell the head that the table stays as agreed, unless another request has reopened it."""
     period = access.period_for(turn.session, turn.me, int(params["period"]))
-    if not period.stage.is_fixed:
+    if not (period.stage.is_fixed or params.get("is_change")):
         return None
     name = turn.session.get_one(Person, int(params["by"])).name
-    return view.render_declined_letter(load_period_state(turn, period), params["why"], name, turn.t)
+    return view.render_declined_letter(
+        load_period_state(turn, period),
+        params["why"],
+        name,
+        turn.t,
+        is_change=bool(params.get("is_change")),
+    )

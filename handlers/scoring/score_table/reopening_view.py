@@ -99,7 +99,7 @@ def confirm_declining(period: PeriodState, why: str, t: Translator) -> Screen:
         period,
         t,
         body=quote(why),
-        footnote=t("The table stays as agreed, and whoever asked is told."),
+        footnote=t("The points stay as they are, and whoever asked is told."),
     )
     period_id = period.period_id
     decline = button(t("Refuse the request"), "agreeing.dropped", period_id, style="primary")
@@ -130,8 +130,15 @@ def render_request_letter(period: PeriodState, why: str, t: Translator, *, decid
     return compose(lay_out_news(_name_request(t), period, t, body=quote(why)), ((decide,),))
 
 
-def render_declined_letter(period: PeriodState, why: str, by: str, t: Translator) -> Screen:
+def render_declined_letter(
+    period: PeriodState, why: str, by: str, t: Translator, *, is_change: bool = False
+) -> Screen:
     """Tell the head that another office or a colleague has declined the reopening."""
     declined = t("Declined by %(who)s. The request's reason was:", who=address_as_comrade(by, t))
-    body = join_paragraphs(declined, quote(why), t("The table stays as agreed."))
-    return render_letter_with_table_link(t("The score table is not reopened"), period, t, body)
+    body = join_paragraphs(declined, quote(why), t("The points stay as they are."))
+    title = (
+        t("The change of points is not confirmed")
+        if is_change
+        else t("The score table is not reopened")
+    )
+    return render_letter_with_table_link(title, period, t, body)

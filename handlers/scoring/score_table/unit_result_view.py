@@ -7,7 +7,6 @@ from decimal import Decimal
 from markupsafe import Markup
 
 from handlers.formatting import (
-    PART_SHOWN,
     format_highest_points,
     format_standard_points,
     format_with_code,
@@ -89,12 +88,10 @@ def render_unit(
     is_own: bool = False,
     may_object: bool = False,
     earlier: Sequence[ScoreTable] = (),
-    may_correct: bool = False,
 ) -> Screen:
     """Show a unit's rank and points, then the changed items with their reasons.
 
     `may_object`: a changed item leads straight to an objection. `earlier`: tables to compare with.
-    `may_correct`: changed items and parts lead to a correction.
     """
     changes, period_id = list_item_changes(state, row), state.period.period_id
     listed = select_page(changes, page, CHANGES_PER_PAGE, "ranking.unit", row.sheet_id)
@@ -102,11 +99,6 @@ def render_unit(
         _list_change(change, state.table_for(row), row.sheet_id, t, may_object=may_object)
         for change in listed.rows
     ]
-    if may_correct:
-        changed = [
-            _lead_to_correction(entry, row, change.number, t)
-            for entry, change in zip(changed, listed.rows, strict=True)
-        ]
     if changed:
         heading = t.n(
             "%(count)s item differs from the self-score",
@@ -124,7 +116,7 @@ def render_unit(
         ),
         status=make_rank_status(state, row, t),
         due=describe_objection_time(state, t),
-        figure=_make_total_figure(row, t),
+        figure=make_total_figure(row, t),
         body=join_lines(
             explain_grade(row, state, t),
             list_proposals(row, state, t),
@@ -134,7 +126,6 @@ def render_unit(
         entries=(
             *changed,
             *([late] if row.late_points else []),
-            *(_list_parts(state, row, t) if may_correct else ()),
             *_list_comparisons(state, row, earlier, t),
         ),
         details=Details(
@@ -144,7 +135,7 @@ def render_unit(
     )
     others = button(_name_other_items(state, row, changes, t), "ranking.items", row.sheet_id, 0)
     to_table = button(t("🏆 Score table"), "ranking.show", period_id, 0)
-    menu = (() if may_correct else (others,), (to_table,) if is_own else (), *ways)
+    menu = ((others,), (to_table,) if is_own else (), *ways)
     back = (
         go_home(t)
         if is_own
@@ -154,57 +145,8 @@ def render_unit(
     return compose(layout, rows, route=listed.route)
 
 
-def _lead_to_correction(entry: Entry, row: TableRow, number: int, t: Translator) -> Entry:
-    return replace(
-        entry,
-        to=pack("agreeing.correct", row.sheet_id, number),
-        action=t("Correct"),
-        short=t("Correct %(code)s", code=list(row.items)[number - 1]),
-    )
-
-
-def _list_parts(state: ScoreTable, row: TableRow, t: Translator) -> Iterator[Entry]:
-    """List a unit's parts; one of a single item leads straight to that item's correction."""
-    table = state.table_for(row)
-    for index, part in enumerate(table.parts):
-        entry = Entry(
-            to_plain_text(format_with_code(part, t)),
-            t.points(row.by_part.get(part.code, ZERO)),
-            to=pack("ranking.part", row.sheet_id, index, 0),
-            action=t("Correct"),
-            heading="" if index else t("Correct points, by part"),
-            short=t("Correct part %(code)s", code=part.code),
-        )
-        if len(part.codes) == 1:
-            (code,) = part.codes
-            number = table.codes.index(code) + 1
-            entry = replace(entry, to=pack("agreeing.correct", row.sheet_id, number))
-        yield entry
-
-
-def render_part(state: ScoreTable, row: TableRow, index: int, page: int, t: Translator) -> Screen:
-    """List the items of one part with the points that count, each to be corrected."""
-    table = state.table_for(row)
-    part = table.parts[index]
-    entries = [
-        _lead_to_correction(
-            Entry(name_item(item, t), _format_counted(row, item, t)), row, number, t
-        )
-        for number, item in enumerate(table.items, 1)
-        if item.code in part.codes and not row.items[item.code].not_assigned
-    ]
-    listed = select_page(entries, page, PART_SHOWN, "ranking.part", row.sheet_id, index)
-    layout = Layout(
-        to_plain_text(format_with_code(part, t), 200),
-        context=join_with_dots(period_of(state.period, t), row.listed_name),
-        entries=tuple(listed.rows),
-        section=t("Correct the points of %(unit)s", unit=row.short_name),
-    )
-    rows = (*listed.turning, go_back(t, "ranking.unit", row.sheet_id, 0))
-    return compose(layout, rows, route=listed.route)
-
-
-def _make_total_figure(row: TableRow, t: Translator) -> Figure | None:
+def make_total_figure(row: TableRow, t: Translator) -> Figure | None:
+    """Return a unit's total, with its self-score if that differs."""
     declared = row.layers.get(Layer.SELF)
     if row.final is None:
         return None if declared is None else Figure(t.points(declared), t("points self-scored"))
@@ -293,7 +235,7 @@ def render_other_items(state: ScoreTable, row: TableRow, page: int, t: Translato
     entries = [
         Entry(
             name_item(item, t),
-            _format_counted(row, item, t),
+            format_counted(row, item, t),
             to=pack("ranking.item", row.sheet_id, number),
             short=item.code,
         )
@@ -310,7 +252,8 @@ def render_other_items(state: ScoreTable, row: TableRow, page: int, t: Translato
     return compose(layout, rows, route=listed.route)
 
 
-def _format_counted(row: TableRow, item: Item, t: Translator) -> str:
+def format_counted(row: TableRow, item: Item, t: Translator) -> str:
+    """Format the points that count for an item, over its maximum."""
     scores = row.items[item.code]
     if scores.not_assigned:
         return t("not assigned")

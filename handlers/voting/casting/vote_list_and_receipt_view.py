@@ -20,6 +20,7 @@ from handlers.screen import (
     join_paragraphs,
     to_plain_text,
 )
+from handlers.voting.casting.score_words import describe_voted_points
 from handlers.voting.corrections.correction_words import state_reason
 from handlers.voting.criteria_changes import summarize_criteria_changes
 from handlers.voting.words import as_links, format_numbered_title, format_title
@@ -74,6 +75,7 @@ def describe_ballot(state: BallotState, line: RollLine, t: Translator) -> Layout
         due=until or "",
         body=join_lines(
             state.criteria and summarize_criteria_changes(state.criteria, t),
+            describe_voted_points(state, t),
             _describe_repeat(state, t),
         ),
         footnote=privacy,

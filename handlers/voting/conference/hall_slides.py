@@ -10,28 +10,45 @@ from sqlmodel import Session
 from handlers.formatting import describe_departure
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, ProgressBar, Status
+from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.papers.score_table_words import format_points
+from handlers.scoring.score_table.ranking_view import make_rank_status
+from handlers.scoring.score_table.session_view import (
+    tabulate_parts,
+)
+from handlers.screen import WideTable, join_lines
+from handlers.voting.casting.score_words import describe_score_motion
+from handlers.voting.conference.hall_scores import tabulate_shown_items
 from handlers.voting.conference.words import name_step
 from handlers.voting.outcome import results_words
 from handlers.voting.outcome.hands_words import describe_entered_vote_count
 from handlers.voting.outcome.results_view import list_votes, name_verdict
 from handlers.voting.words import format_deadline, format_title
 from models.elections.queries.election import OFFICE_OF
+from models.scoring.queries.score_table.ranking import objections_in
+from models.shared.dates import local_date
 from models.voting.queries.conferences.conference import Conference, Step
 from models.voting.queries.conferences.hall_screen import (
     choose_open_vote,
+    find_shown_item,
     list_last_ended,
     read_open_table,
+)
+from models.voting.queries.conferences.scoring_session import (
+    list_meeting_changes,
 )
 from models.voting.queries.open_votes import OnRoll
 from models.voting.queries.results import Result, load_motion_results
 from models.voting.rules.conference import StepKind, StepProgress
 from models.voting.rules.motion import YES, Base, Method, VotingForm, read_options
+from models.voting.rules.score_motion import CHANGE, read_score_motion
 from models.voting.tables import Motion, MotionState
 
 RESULT_STAYS = timedelta(minutes=2)
 """How long a result is shown before a step that has content of its own replaces it."""
 _OPTIONS_SHOWN = 6
+_UNITS_BY_PARTS = 14
+"""More units are listed with their totals alone, in columns."""
 _MAX_NAME_LENGTH = 100
 _RANKING_STEPS = frozenset({StepKind.TABLE, StepKind.HONOURS})
 
@@ -44,6 +61,14 @@ class Slide:
     entries_as: Literal["tiles", "chart"] = "chart"
     step: StepKind | None = None
     """The step of a result, which the meeting may have left already."""
+    table: WideTable | None = None
+    """Drawn in place of the entries; a row that is `mine` is marked."""
+
+    @property
+    def filled_columns(self) -> list[int]:
+        """The positions of the table's columns that are not empty throughout."""
+        rows = self.table.rows if self.table else ()
+        return sorted({index for row in rows for index, cell in enumerate(row.cells) if cell})
 
 
 def list_agenda(
@@ -73,7 +98,12 @@ def render_hall_slide(
     step = conference.current
     if step.open_motions:
         return _render_open_votes(session, conference, now, t)
+    if unit := _render_shown_unit(session, conference, now, t):
+        return unit
     ended = list_last_ended(conference)
+    # The session goes on from a single change, so its result stands above the table.
+    if ended and CHANGE in ended[0].subject and step.kind is StepKind.TABLE:
+        ended = []
     is_fresh = any(vote.closed_at and now < vote.closed_at + RESULT_STAYS for vote in ended)
     is_decisive = ended and ended[0] in step.motions and step.state is StepProgress.PENDING
     own = None if is_fresh or is_decisive else _render_step(session, conference, now, t)
@@ -123,7 +153,56 @@ def _render_ranking(
     status = Status(t("Scores may still change"), "waiting")
     if table.stage.is_fixed:
         status = Status(t("Scores locked"), "good")
-    return Slide(Layout(title, status=status, entries=entries))
+    layout = Layout(title, status=status, entries=entries)
+    if conference.current.kind is not StepKind.TABLE:
+        return Slide(layout)
+    layout = replace(
+        layout, body=_describe_session(session, conference, table.period.period_id, now, t)
+    )
+    by_parts = tabulate_parts(table, list_meeting_changes(session, conference.meeting), t)
+    return Slide(layout, table=by_parts if len(entries) <= _UNITS_BY_PARTS else None)
+
+
+def _describe_session(
+    session: Session, conference: Conference, period_id: int, now: datetime, t: Translator
+) -> Markup:
+    """Name the result of a vote that has just ended, and the objection that is next."""
+    fresh = [
+        vote
+        for vote in list_last_ended(conference)
+        if vote.closed_at and now < vote.closed_at + RESULT_STAYS
+    ]
+    results = load_motion_results(session, fresh) if fresh else ()
+    objections = (
+        join_with_dots(
+            t("Objection of %(unit)s", unit=objection.by_unit),
+            not objection.is_about_own_points
+            and t("On the points of %(unit)s", unit=objection.unit),
+            f"{objection.code} → {objection.typed}" if objection.typed else objection.code,
+        )
+        for objection in objections_in(session, period_id, local_date(now))[:1]
+        if objection.waits
+    )
+    return join_lines(*(_summarize_result(result, t).to_text() for result in results), *objections)
+
+
+def _render_shown_unit(
+    session: Session, conference: Conference, now: datetime, t: Translator
+) -> Slide | None:
+    """Draw the items of the unit that the chair has open, if she has one."""
+    sheet_id, number = find_shown_item(session, conference.meeting_id)
+    table = read_open_table(session, conference, now) if sheet_id else None
+    row = next((row for row in table.rows if row.sheet_id == sheet_id), None) if table else None
+    if table is None or row is None:
+        return None
+    items = tabulate_shown_items(table, row, number, t)
+    context = join_with_dots(
+        t("%(points)s points", points=format_points(row.final, t)),
+        len(items.rows) < len(row.items)
+        and t("%(shown)s of %(all)s items are shown", shown=len(items.rows), all=len(row.items)),
+    )
+    layout = Layout(row.name, context=context, status=make_rank_status(table, row, t))
+    return Slide(layout, step=StepKind.TABLE, table=items)
 
 
 def _render_open_votes(
@@ -146,7 +225,8 @@ def _render_open_votes(
         due=format_deadline(vote.closes_at, now, t),
         figure=Figure(str(vote.voted), t("/%(all)s have voted", all=len(entitled))),
         progress=ProgressBar(vote.voted, len(entitled)),
-        body=_list_options(conference, motion, t),
+        body=describe_score_motion(read_score_motion(motion.subject), t)
+        or _list_options(conference, motion, t),
         entries=tuple(_render_tile(unit, t) for unit in entitled),
         ends_at=vote.closes_at,
     )

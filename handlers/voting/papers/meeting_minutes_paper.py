@@ -44,6 +44,7 @@ from handlers.voting.papers.resolution import (
     list_vote_notes,
     make_programme_sort_key,
 )
+from handlers.voting.papers.score_changes import add_score_changes
 from handlers.voting.papers.signers import describe_member, get_real_name, list_recipients
 from models.meetings.queries.rollcall import Roll, RollUnit
 from models.meetings.rules import Span, count_peak_attendance, find_quorate_spans, split_guest_names
@@ -96,6 +97,8 @@ def build_minutes_paper(
             paper.say(line)
     if state.preparation:
         add_decisions(paper, state.preparation, next(parts), t)
+    if state.score_changes:
+        add_score_changes(paper, state, next(parts), t)
     if table is not None:
         _add_agreed_points(paper, state, table, next(parts), t)
         _note_later_honours(paper, table, state.proceedings.later_honours, t)

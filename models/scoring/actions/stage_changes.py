@@ -299,11 +299,11 @@ def ask_reopening(session: Session, me: Actor, period_id: int, why: str, now: da
 
 
 def file_request(session: Session, me: Actor, period: Period, request: Reopening) -> None:
-    """Store a request about a locked period and tell everybody. The caller has checked the right.
+    """Store a request about an open table and tell everybody. The caller has checked the right.
 
     Raises WrongStage, ReopeningWaits.
     """
-    _at(period, Stage.LOCKED, Stage.PUBLISHED)
+    _at(period, Stage.REVIEW, Stage.LOCKED, Stage.PUBLISHED)
     if waiting_reopening(session, period.id) is not None:
         raise ReopeningWaits
     session.add(request)
@@ -360,12 +360,19 @@ def confirm_reopening(
     record_second_office(session, me, period, asked, now)
     if until <= now:
         raise DateInPast(until)
+    unlock_table(session, me, period, asked.why, until, now)
+
+
+def unlock_table(
+    session: Session, me: Actor, period: Period, why: str, until: datetime, now: datetime
+) -> None:
+    """Put a locked table under review again, and tell all. The caller has checked the right."""
     period.stage, period.review_due_at = Stage.REVIEW, until
     period.locked_at = period.published_at = None
-    record_step(session, me, period, "table-reopened", now, more={"why": asked.why})
+    record_step(session, me, period, "table-reopened", now, more={"why": why} if why else None)
     freeze_targets(session, period)
     begin_version(session, period, now)
-    _moved(session, me, period, "reopened", now, why=asked.why, until=until.isoformat())
+    _moved(session, me, period, "reopened", now, why=why, until=until.isoformat())
 
 
 def drop_reopening(session: Session, me: Actor, period_id: int, now: datetime) -> None:
@@ -389,6 +396,7 @@ def drop_reopening(session: Session, me: Actor, period_id: int, now: datetime) -
         sorted(people - {me.person_id}),
         period=period_id,
         why=asked.why,
+        is_change=asked.sheet_id is not None,
         by=me.person_id,
     )
     _note(session, me, period, "dropped-reopening", now)

@@ -26,6 +26,7 @@ from models.scoring.rules.appraiser_replies import (
     split_off_difference,
     strip_because,
 )
+from models.scoring.rules.stages import read_verdict
 from models.shared.points import parse_points
 from models.shared.refusals import Refusal
 
@@ -151,7 +152,7 @@ def _read(ruling: Ruling, text: str, judged: JudgedItem) -> TypedReply:
     stance = (
         Stance.ACCEPTS if parse_points_and_reason(text).stance is Stance.ACCEPTS else Stance.NONE
     )
-    return TypedReply(value, strip_because(reply.reason), stance)
+    return TypedReply(value, strip_because(reply.reason) or read_verdict(text).reason, stance)
 
 
 def _read_total(text: str, judged: JudgedItem) -> TypedReply | None:

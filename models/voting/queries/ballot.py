@@ -13,6 +13,7 @@ from models.people import access
 from models.people.access import Actor, list_own_unit_ids
 from models.people.refusals import NotYourCluster
 from models.people.tables import UnitName
+from models.scoring.queries.score_table.changes import ListedChange, list_changes
 from models.shared.dates import local_date
 from models.shared.tables import TODAY, fetch_prepared, select_columns
 from models.voting.ballot_sealing import fingerprint_envelope
@@ -33,6 +34,7 @@ from models.voting.rules.motion import (
     read_options,
     read_terms,
 )
+from models.voting.rules.score_motion import ScoreMotion, read_score_motion
 from models.voting.tables import (
     Elector,
     Envelope,
@@ -107,6 +109,9 @@ class BallotState:
     replaced_at: datetime | None = None
     """When the vote that this one repeats was counted; None if it repeats none."""
     criteria: CriteriaChanges | None = None
+    score_motion: ScoreMotion | None = None
+    score_changes: tuple[ListedChange, ...] = ()
+    """For a vote on the score table: what was changed since the table was presented."""
 
     def takes(self, now: datetime) -> bool:
         """Return whether the vote is open and its closing time has not passed."""
@@ -298,8 +303,22 @@ def _load_states(
         mine = row.person_id == me.person_id and not row.excluded and admitted
         lines[row.motion_id].append(_read_line(row, mine=mine))
     return tuple(
-        _read_state(session, motion, terms[motion.id], lines[motion.id]) for motion in motions
+        replace(
+            _read_state(session, motion, terms[motion.id], lines[motion.id]),
+            score_changes=_list_score_changes(session, motion, now),
+        )
+        for motion in motions
     )
+
+
+def _list_score_changes(
+    session: Session, motion: Row[Any], now: datetime
+) -> tuple[ListedChange, ...]:
+    version = motion.subject.get("version", 0) if motion.kind is MotionKind.SCORE_TABLE else 0
+    if version <= 1:
+        return ()
+    changes = list_changes(session, motion.subject["period"], local_date(now))
+    return tuple(change for change in changes if change.version <= version)
 
 
 def _read_line(row: Row[Any], *, mine: bool) -> RollLine:
@@ -349,4 +368,5 @@ def _read_state(
         replaces_why=motion.replaces_why,
         replaced_title=motion.replaced_title or "",
         replaced_at=motion.replaced_at,
+        score_motion=read_score_motion(motion.subject),
     )

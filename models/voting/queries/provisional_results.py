@@ -12,6 +12,7 @@ from models.voting.queries.motion import list_unit_ids_on_ballot
 from models.voting.refusals import ResultProvisional
 from models.voting.rules.corrections import read_corrections
 from models.voting.rules.motion import MotionKind
+from models.voting.rules.score_motion import CHANGE
 from models.voting.rules.tally import read_count
 from models.voting.tables import HandCheck, Motion, MotionState, ReviewSession
 
@@ -80,6 +81,9 @@ def _rests_on(later: Motion, earlier: Motion) -> bool:
         return False
     if later.follows_id == earlier.id or later.kind in _OFFICES_AFTER.get(earlier.kind, ()):
         return True
+    if CHANGE in earlier.subject:
+        uses_points = later.kind is MotionKind.SCORE_TABLE or is_about_honour(later)
+        return uses_points and read_count(earlier.result).passed
     if not is_about_honour(later):
         return False
     if earlier.kind is MotionKind.SCORE_TABLE:

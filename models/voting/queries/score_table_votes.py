@@ -5,11 +5,13 @@ from sqlmodel import Session, col, select
 
 from models.meetings.tables import Meeting, MeetingKind
 from models.scoring.queries.period import find_period
+from models.scoring.queries.score_table.changes import is_item_voted
 from models.scoring.rules.stages import TableApproval
 from models.scoring.tables import Period, PeriodCode, Sheet
 from models.shared.audit import Audit
 from models.shared.tables import select_columns
 from models.voting.rules.motion import YES, MotionKind
+from models.voting.rules.score_motion import read_score_motion
 from models.voting.rules.tally import read_count
 from models.voting.tables import OWN_HAND, HandDispute, Motion, MotionState, OpenVote, ReviewSession
 
@@ -112,3 +114,16 @@ def find_supporters(session: Session, period: Period) -> frozenset[int]:
     in_favour = frozenset(vote.unit_id for vote in cast if YES in vote.marks)
     disputed = session.exec(disputes).all()
     return in_favour.difference(disputed)
+
+
+def overrules_points(session: Session, motion: Motion) -> bool:
+    """Tell whether an open vote would change points that are locked, or were voted on before."""
+    change = read_score_motion(motion.subject)
+    if change is None or motion.state is not MotionState.OPEN:
+        return False
+    period = session.get_one(Period, session.get_one(Sheet, change.sheet_id).period_id)
+    return (
+        period.stage.is_fixed
+        or is_item_voted(session, change.sheet_id, change.code)
+        or find_approval(session, period) is TableApproval.APPROVED
+    )

@@ -31,6 +31,7 @@ from models.voting.queries.motion import (
     list_units_present_at_close,
 )
 from models.voting.queries.provisional_results import is_provisional, list_provisional
+from models.voting.queries.score_table_votes import overrules_points
 from models.voting.rules.motion import Method, Option, VotingForm, choose_method, read_options
 from models.voting.tables import Elector, HandCheck, HandDispute, Motion, MotionState, ReviewSession
 
@@ -137,6 +138,7 @@ def load_hand_list(session: Session, motion: Motion, now: datetime) -> HandList 
     objectors = select(HandDispute.unit_id).filter_by(motion_id=motion.id, list_hash=list_hash)
     earlier = session.get(Motion, motion.replaces_id) if motion.replaces_id else None
     replaces_result = not is_counted and earlier is not None and earlier.state is MotionState.CLOSED
+    replaces_result |= overrules_points(session, motion)
     has_other_voters = any(codes[unit] not in entering_codes for unit in voters)
     to_witness = {*codes} if replaces_result and has_other_voters else {*voters}
     return HandList(

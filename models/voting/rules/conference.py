@@ -5,6 +5,7 @@ from enum import StrEnum
 from typing import Any
 
 from models.voting.rules.motion import MotionKind
+from models.voting.rules.score_motion import CHANGE
 
 
 class StepKind(StrEnum):
@@ -57,6 +58,8 @@ _STEP_OF = {
 
 def classify_motion(kind: MotionKind, subject: Mapping[str, Any]) -> StepKind:
     """Return the step in which a motion is voted on."""
+    if CHANGE in subject:
+        return StepKind.TABLE
     if "criteria" in subject:
         return StepKind.CRITERIA
     return StepKind.HONOURS if "honour" in subject else _STEP_OF.get(kind, StepKind.OTHER)

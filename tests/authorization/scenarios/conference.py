@@ -71,6 +71,10 @@ def play_chair(play):
     with play.preparing():
         head.press("absent.here:1:2")
     head.press("chair.present:*")
+    with play.preparing():
+        head.type("agreeing.corrected:2:2", "20 vì thiếu minh chứng")
+    head.press("scores.vote:2:2", keep=False)
+    head.press("chair.show:1")
     head.press("chair.manner:*", keep=False)
     head.press("chair.rules:*", keep=False)
     head.press("chair.lock:*", keep=False)

@@ -151,7 +151,7 @@ async def test_a_conference_postponed_after_its_invitations(stage, tmp_path):
 
 async def correct_score(stage, period_id, tmp_path, deputy):
     """Return the taps from the score table to the request, which the deputy then confirms."""
-    steps = ("Kho bạc", "I. ", "I.1.1", Typed("70 vì cộng nhầm"), "Sửa và xin xác nhận")
+    steps = ("Kho bạc", "I.1.1", Typed("70 vì cộng nhầm"), "Sửa và xin xác nhận")
     async with use_phone(stage, f"ranking.show:{period_id}", tmp_path) as finger:
         taps = await finger.repair(*steps)
     await deputy.tap(await go_home(deputy))
@@ -164,7 +164,7 @@ async def test_a_wrong_score_in_a_locked_table(stage, tmp_path):
     await stage.head()
     way = locked(stage, answers=in_order(8))
 
-    assert await correct_score(stage, way.period_id, tmp_path, deputy) == 4
+    assert await correct_score(stage, way.period_id, tmp_path, deputy) == 3
 
     assert [(row.code, row.points) for row in stage.rows(Agreed)] == [("I.1.1", Decimal(70))]
     assert read_period(stage).stage is Stage.LOCKED
@@ -174,7 +174,7 @@ async def test_a_wrong_score_that_was_voted_on_and_sent(stage, tmp_path):
     head, deputy = await stage.head(), await stage.joins(DEPUTY)
     review = await send_dossier(stage)
 
-    assert await correct_score(stage, review.period_id, tmp_path, deputy) == 4
+    assert await correct_score(stage, review.period_id, tmp_path, deputy) == 3
 
     assert [(row.code, row.points) for row in stage.rows(Agreed)] == [("I.1.1", Decimal(70))]
     assert "Biểu quyết lại bảng điểm" in await go_home(head)

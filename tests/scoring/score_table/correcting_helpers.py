@@ -62,7 +62,7 @@ async def ask_from_table(head, period_id, unit="Kho bạc", points="90"):
     """Go from the score table to the sent request; return the taps and the preview."""
     await show(head, f"ranking.show:{period_id}:0")
     hand = Counted(head)
-    await hand.tap(unit, "Sửa phần I", "Sửa I.1.1")
+    await hand.tap(unit, "Sửa I.1.1")
     await head.send(f"{points} vì {REASON}")
     preview = head.card
     await hand.tap("Sửa và xin xác nhận")

@@ -9,7 +9,6 @@ from runpy import run_path
 import pytest
 from sqlalchemy import text, update
 
-from bot.files.import_export import import_criteria
 from bot.verify import verify
 from models.criteria.rules.kinds.rule import Compared
 from models.dossier.tables import DossierFact
@@ -26,15 +25,12 @@ from models.scoring.refusals import (
     OtherOfficeNeeded,
     PointsUnchanged,
     ReopeningWaits,
-    WrongStage,
 )
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Agreed, Reopening, TableVersion
 from models.voting.actions.corrections.table_corrections import confirm_correction
 from models.voting.queries.record import export_record
 from models.voting.tables import Motion, MotionState
-from tests.criteria.rules.criteria_tables import sample_document
-from tests.databases import CLUSTER
 from tests.documents.minutes.minutes_helpers import words
 from tests.scoring.score_table.agreeing_helpers import under_review
 from tests.scoring.score_table.correcting_helpers import (
@@ -48,12 +44,11 @@ from tests.scoring.score_table.correcting_helpers import (
     send_dossier,
     show,
 )
-from tests.stage import MONDAY
 from tests.voting.corrections.table_votes_helpers import Review
 
 
 @pytest.mark.by_page_too
-async def test_a_locked_score_is_corrected_in_four_taps(stage):
+async def test_a_locked_score_is_corrected_in_three_taps(stage):
     head, deputy = await stage.head(), await stage.joins(DEPUTY)
     unit = await stage.joins("Kho bạc")
     way = await under_review(stage)
@@ -63,7 +58,7 @@ async def test_a_locked_score_is_corrected_in_four_taps(stage):
 
     taps, preview = await ask_from_table(head, way.period_id, points="80")
 
-    assert taps == 4
+    assert taps == 3
     for line in ("I.1.1: 100 → 80 điểm", REASON, "Hạng của Kho bạc", "1 → 8", "xác nhận"):
         assert line in preview
     assert "thông qua lại" not in preview
@@ -99,20 +94,13 @@ async def test_a_head_corrects_a_score_alone_if_no_other_unit_has_ever_joined(st
     assert (read_period(stage).stage, read_period(stage).version) == (Stage.LOCKED, 2)
 
 
-async def test_a_part_of_one_item_leads_straight_to_its_correction(stage):
-    document = sample_document()
-    del document["deductions"]["items"][1:]
-    stage.do(lambda session: import_criteria(session, CLUSTER, document, MONDAY, adopted=True))
-    head = await stage.head()
-    way = await under_review(stage)
-    await stage.later(days=5)
-    way.agree()
+async def test_an_earlier_button_of_a_part_leads_to_its_items(stage):
+    head, review = await stage.head(), Review(stage)
+    review.lock()
 
-    await show(head, f"ranking.show:{way.period_id}:0")
-    await Counted(head).tap("Kho bạc", "Sửa phần T")
+    await show(head, f"ranking.part:{review.sheet_id}:0:0")
 
-    assert "Không gửi báo cáo sơ kết hoặc tổng kết" in head.card
-    assert "Điểm đúng là bao nhiêu (0 đến 40)" in head.card
+    assert head.data("Sửa I.1.1") == f"agreeing.correct:{review.sheet_id}:1"
 
 
 async def test_a_sent_score_is_corrected_voted_on_again_and_sent_again(stage):
@@ -123,7 +111,7 @@ async def test_a_sent_score_is_corrected_voted_on_again_and_sent_again(stage):
     taps, preview = await ask_from_table(head, review.period_id)
     await confirm(deputy)
 
-    assert taps == 4
+    assert taps == 3
     assert "Các đơn vị thông qua lại bảng điểm\nHồ sơ đã gửi cần đính chính" in preview
     assert read_period(stage).stage is Stage.LOCKED
     await show(head, f"dossier.show:{review.cluster_id}:2026")
@@ -297,11 +285,9 @@ async def test_a_corrected_result_shows_the_points_that_it_will_give(stage):
     assert change in head.texts[-1]
 
 
-def test_a_correction_needs_a_locked_table_other_points_and_a_second_office(stage):
+def test_a_correction_needs_other_points_and_a_second_office(stage):
     review = Review(stage)
     own_sheet, period_id = review.way.sheet_of("Cục Thuế"), review.period_id
-    with pytest.raises(WrongStage):
-        review.by(ask_correction, own_sheet, "I.1.1", "100", REASON)
     review.lock()
     with pytest.raises(PointsUnchanged):
         review.by(ask_correction, own_sheet, "I.1.1", "99", REASON)

@@ -21,7 +21,7 @@ from models.voting.actions.open_votes import draft_next_round
 from models.voting.actions.opening import repeat_motion
 from models.voting.actions.score_table_votes import publish_table
 from models.voting.actions.show_of_hands import enter_hand, enter_remaining_hands
-from models.voting.queries.witnessing import choose_to_witness, hash_hand_lists, list_hand_lists
+from models.voting.queries.witnessing import list_hand_lists
 from models.voting.refusals import NotAWitness, ResultProvisional, WitnessNeeded
 from models.voting.rules.motion import (
     Absent,
@@ -40,6 +40,7 @@ from tests.record.record_helpers import checked
 from tests.record.record_votes_helpers import PLAIN
 from tests.scoring.way import PeriodDriver
 from tests.voting.conference.chairing import Hall
+from tests.voting.conference.provisional_helpers import count_by_hands, deny
 from tests.voting.room import Room
 from tests.voting.sessions import USUAL
 from tests.voting.witnesses import witness_hands
@@ -69,23 +70,6 @@ async def hold_conference(stage):
 async def open_room(stage):
     phones = await stage.head(), await stage.joins("Kho bạc"), await stage.joins("Hải quan")
     return Room(stage), *phones
-
-
-def count_by_hands(room, kind=MotionKind.DOCUMENT, **parts):
-    motion = room.add(kind, VotingForm.OPEN, **parts)
-    room.open(motion)
-    room.by(enter_remaining_hands, motion, ["yes"])
-    room.count_or_ask(motion)
-    return motion
-
-
-def deny(room, motion, who="Kho bạc"):
-    def work(session, me, now):
-        lists = choose_to_witness(list_hand_lists(session, room.id, now), me)
-        witnessing.deny_hands(session, me, room.id, hash_hand_lists(lists), motion, now)
-
-    room.by(witnessing.ask_to_confirm_results, room.id)
-    room.by(work, who=who)
 
 
 def list_states(room, *motions):

@@ -1,55 +1,84 @@
-"""Correct one score of an agreed table: the head asks, and a second office's yes applies it."""
+"""Change a score that the head cannot change alone: a second office or a vote approves it."""
 
 from datetime import datetime
+from decimal import Decimal
 
-from sqlmodel import Session
+from sqlmodel import Session, col, select
 
+from models.criteria.rules.kinds.rule import Compared
 from models.people.access import Actor, load_actor
 from models.people.outbox import enqueue_letters
 from models.people.queries.members import list_other_people, map_unit_codes
 from models.scoring import access
+from models.scoring.access import OpenSheet
 from models.scoring.actions import stage_changes
-from models.scoring.actions.score_table.review import change_points, get_table_item, read_change
+from models.scoring.actions.score_table import review
 from models.scoring.actions.score_table.versions import begin_version
 from models.scoring.queries.score_table.reopening import waiting_reopening
-from models.scoring.refusals import NoReopening, PointsUnchanged
-from models.scoring.tables import Reopening
-from models.shared.dates import local_date
-from models.shared.text import checked_reason, one_line
+from models.scoring.refusals import NoReopening
+from models.scoring.tables import Agreed, Appraisal, Reopening, ScoreChange
+from models.shared.dates import end_of_day, local_date
+from models.shared.text import checked_reason
 
-TYPED_AT_MOST = 200
+TYPED_AT_MOST = review.TYPED_AT_MOST
 
 
 def ask_correction(
-    session: Session, me: Actor, sheet_id: int, code: str, typed: str, why: str, now: datetime
+    session: Session,
+    me: Actor,
+    sheet_id: int,
+    code: str,
+    typed: str,
+    why: str,
+    now: datetime,
+    exchange_id: int | None = None,
 ) -> None:
     """Ask a second office to confirm other points, or another result, for an item.
 
-    Who: the head, also an outgoing one. When: the table is locked or published. Does: changes
-    nothing yet; everybody is told of the request. Refuses: NotForYou, NotYourCluster, WrongStage,
-    ReopeningWaits, ReasonNeeded, TextTooLong, PointsUnchanged, and what `read_change` refuses.
+    Who: the head, also an outgoing one. When: the table is open to the units. Does: changes nothing
+    yet; everybody is told of the request. Refuses: WrongStage, ReopeningWaits, and what
+    `draft_request` refuses.
+    """
+    request = draft_request(session, me, sheet_id, code, typed, why, now, exchange_id)
+    period = access.period_for(session, me, request.period_id)
+    stage_changes.file_request(session, me, period, request)
+
+
+def draft_request(
+    session: Session,
+    me: Actor,
+    sheet_id: int,
+    code: str,
+    typed: str,
+    why: str,
+    now: datetime,
+    exchange_id: int | None,
+) -> Reopening:
+    """Check a change that the head proposes, and return it as a request that is not stored yet.
+
+    `exchange_id` is the objection that it would accept. Refuses: NotForYou, NotYourCluster,
+    AnsweredAlready, ReasonNeeded, TextTooLong, and what `check_proposed_points` refuses.
     """
     opened = access.any_sheet(session, me, sheet_id, local_date(now))
     period = access.period_to_finish(session, me, opened.period.id, lock=True)
-    typed = one_line(typed, TYPED_AT_MOST)
-    if read_change(session, opened, get_table_item(session, opened, code), typed).changes_nothing:
-        raise PointsUnchanged
-    request = Reopening(
+    if exchange_id:
+        review.require_waiting_objection(session, exchange_id, sheet_id, code)
+    return Reopening(
         period_id=period.id,
         why=checked_reason(why),
         by=me.person_id,
         at=now,
         sheet_id=sheet_id,
         code=code,
-        typed=typed,
+        typed=review.check_proposed_points(session, opened, code, typed),
+        exchange_id=exchange_id,
     )
-    stage_changes.file_request(session, me, period, request)
 
 
 def apply_correction(
     session: Session, me: Actor, period_id: int, request_id: int, now: datetime
 ) -> None:
-    """Make the requested correction as the second office, and lock the table again.
+    """Make the requested correction as the second office; a locked table is locked again.
 
     Who: as for `stage.confirm_reopening`; the head herself if no other unit has ever joined.
     When: that request waits. Does: records the reopening with its reason and the change, then the
@@ -65,13 +94,50 @@ def apply_correction(
         raise NoReopening
     stage_changes.record_second_office(session, me, period, request, now)
     opened = access.any_sheet(session, me, request.sheet_id, today)
-    version, asker = period.version, load_actor(session, request.by, today)
-    moved = change_points(
+    change = make_approved_change(session, me, opened, request, now)
+    if change is not None and me.person_id != request.by:
+        change.confirmed_by = me.person_id
+
+
+def make_approved_change(
+    session: Session, me: Actor, opened: OpenSheet, request: Reopening, now: datetime
+) -> ScoreChange | None:
+    """Carry out an approved request, and return its change; None if the item stood so already.
+
+    The caller holds the period's lock. Raises what `change_points` does, before any write.
+    """
+    period, asker = opened.period, load_actor(session, request.by, local_date(now))
+    version = period.version
+    if period.stage.is_fixed:
+        _correct_locked_table(session, me, asker, opened, request, now)
+    else:
+        request.is_before_lock = True
+        review.change_under_review(
+            session,
+            asker,
+            opened,
+            request.code,
+            request.typed,
+            request.why,
+            request.exchange_id,
+            now,
+        )
+    made = select(ScoreChange).filter_by(period_id=period.id, version=version + 1)
+    return session.exec(made).first()
+
+
+def _correct_locked_table(
+    session: Session, me: Actor, asker: Actor, opened: OpenSheet, request: Reopening, now: datetime
+) -> None:
+    period, version, today = opened.period, opened.period.version, local_date(now)
+    moved = review.change_points(
         session, asker, opened, request.code, request.typed, request.why, None, now
     )
     if period.version == version:  # the same result with the same reason
         begin_version(session, period, now)
     request.old_points, request.new_points = moved or (None, None)
+    session.add(request)
+    session.flush()  # a voted request is new, and its letter needs the id
     unit_id = opened.sheet.unit_id
     change = {
         "unit": map_unit_codes(session, [unit_id])[unit_id],
@@ -86,3 +152,41 @@ def apply_correction(
     stage_changes.lock_corrected(session, me, period, request.why, now)
     people = list_other_people(session, me, period.cluster_id, today)
     enqueue_letters(session, now, "table-corrected", str(request.id), people, request=request.id)
+
+
+def undo_change(
+    session: Session, me: Actor, opened: OpenSheet, change: ScoreChange, now: datetime
+) -> None:
+    """Give an item back what it had before a change, unless a later change has replaced that.
+
+    The caller holds the period's lock. A table that was locked since is under review again.
+    """
+    period, key = opened.period, (change.sheet_id, change.code)
+    if period.stage.is_fixed:
+        stage_changes.unlock_table(session, me, period, "", end_of_day(local_date(now)), now)
+    else:
+        begin_version(session, period, now)
+    later = session.exec(
+        select(ScoreChange)
+        .filter_by(sheet_id=change.sheet_id, code=change.code)
+        .where(col(ScoreChange.version) > change.version)
+        .order_by(col(ScoreChange.version))
+    ).first()
+    if later is not None:
+        later.old_points, later.replaced = change.old_points, change.replaced
+        return
+    is_computed = isinstance(review.get_table_item(session, opened, change.code).rule, Compared)
+    row = session.get(Appraisal, key) if is_computed else session.get(Agreed, key)
+    if row is None:  # the sheet has been entered anew
+        return
+    if change.replaced is None:
+        session.delete(row)
+    elif isinstance(row, Agreed):
+        row.points, row.reason = Decimal(change.replaced["points"]), change.replaced["reason"]
+    else:
+        row.answer, row.reason = change.replaced["answer"], change.replaced["reason"]
+    old, new = (
+        {"points": None if points is None else str(points)}
+        for points in (change.new_points, change.old_points)
+    )
+    review.note_item(session, me, opened, "agreed-points", change.code, now, old=old, new=new)

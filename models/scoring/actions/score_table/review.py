@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from datetime import datetime
 from decimal import Decimal
+from typing import Any
 
 from sqlmodel import Session, col, select
 
@@ -11,7 +12,7 @@ from models.criteria.rules.items import parse_answer, parse_given_points
 from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item
-from models.people.access import Actor
+from models.people.access import Actor, Right, list_own_unit_ids, may
 from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import joined_people, member_units, office_people
 from models.people.refusals import NotYourCluster
@@ -20,15 +21,20 @@ from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions.score_table.versions import begin_version
 from models.scoring.queries.progress_board import table_for
-from models.scoring.queries.score_table.scores import gather_scores
+from models.scoring.queries.score_table.changes import favours_units, is_item_voted
+from models.scoring.queries.score_table.ranking import compute_unfiltered_score_table, score_table
+from models.scoring.queries.score_table.reopening import may_correct_alone
+from models.scoring.queries.score_table.scores import Recognised, ScoreTable, gather_scores
 from models.scoring.queries.sheets.sheet import load_sheet_table
 from models.scoring.refusals import (
     AnsweredAlready,
+    ChangeNeedsApproval,
     LeftOut,
     NoSuchGround,
     ObjectedAlready,
     ObjectionLate,
     OwnUnit,
+    PointsUnchanged,
     SheetNotHandedIn,
     UnknownItem,
     WrongStage,
@@ -43,14 +49,17 @@ from models.scoring.tables import (
     ExchangeKind,
     Ineligible,
     Period,
+    ScoreChange,
     SheetState,
 )
+from models.scoring.visibility import Reader, build_reader
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.points import ZERO
-from models.shared.text import checked_reason
+from models.shared.text import checked_reason, one_line
 from models.shared.topic_names import cluster_topic, sheet_topic
 
+TYPED_AT_MOST = 200
 Moved = tuple[Decimal | None, Decimal | None] | None
 """An item's points before and after a change, or None if they are the same."""
 
@@ -63,15 +72,86 @@ def record_agreed_points(
     Who: whoever may appraise that sheet, never its own unit. When: the table is under review. Does:
     changes the agreed points (or the recognised result) with the reason, as a new version of the
     table. Repeating the same points changes nothing. Refuses: NotYourCluster, OwnUnit, NotForYou,
-    WrongStage, UnknownItem, ReasonNeeded, TextTooLong, OutOfRange, what `parse_points` refuses.
+    WrongStage, UnknownItem, ReasonNeeded, TextTooLong, OutOfRange, ChangeNeedsApproval, what
+    `parse_points` refuses.
     """
     access.hold_period(session, sheet_id, alone=True)
     open_sheet = access.appraised_sheet(session, me, sheet_id, local_date(now), lock=True)
     require_review_stage(open_sheet.period)
     reason = checked_reason(why)
-    moved = change_points(session, me, open_sheet, code, typed, reason, None, now)
-    _tell(session, open_sheet, code, moved, reason, now)
-    invalidate_score_table_screens(session, open_sheet, me)
+    _refuse_unapproved(session, me, open_sheet, code, typed, now)
+    change_under_review(session, me, open_sheet, code, typed, reason, None, now)
+
+
+def change_under_review(
+    session: Session,
+    me: Actor,
+    opened: OpenSheet,
+    code: str,
+    typed: str,
+    reason: str,
+    exchange_id: int | None,
+    now: datetime,
+) -> Moved:
+    """Change an item as `change_points` does, accept its objection, and tell those concerned."""
+    moved = change_points(session, me, opened, code, typed, reason, exchange_id, now)
+    objection = session.get(Exchange, exchange_id) if exchange_id else None
+    if objection is None or objection.unit_id != opened.sheet.unit_id:  # else the answer tells it
+        _tell(session, opened, code, moved, reason, now)
+    if objection is not None:
+        answer_objection(session, me, objection, opened, reason, now, accepted=True)
+    invalidate_score_table_screens(session, opened, me)
+    return moved
+
+
+def preview_change(
+    session: Session, reader: Reader, opened: OpenSheet, code: str, typed: str, now: datetime
+) -> tuple[ScoreTable, ScoreTable]:
+    """Return the table without and with a change. Raises what `change_points` raises."""
+    change = read_change(session, opened, get_table_item(session, opened, code), typed)
+    args, key = (session, opened.period, reader, now, local_date(now)), (opened.sheet.id, code)
+    if change.points is not None:
+        return score_table(*args), score_table(*args, {key: change.points})
+    result = Recognised(None, change.result, "…")  # with a reason, a result needs no evidence
+    return score_table(*args), score_table(*args, results={key: result})
+
+
+def needs_approval(
+    session: Session, me: Actor, opened: OpenSheet, code: str, tables: tuple[ScoreTable, ScoreTable]
+) -> bool:
+    """Tell whether the change between two tables needs a vote or a second office.
+
+    It does after the lock, for an item that was voted on, in the actor's own sheet, and if it
+    favours the unit of the head who makes it.
+    """
+    period = opened.period
+    own = list_own_unit_ids(me, period.cluster_id)
+    is_head = may(me, period.cluster_id, Right.RUN, period.year)
+    return (
+        period.stage.is_fixed
+        or opened.sheet.unit_id in own
+        or (is_head and favours_units(*tables, own))
+        or is_item_voted(session, opened.sheet.id, code)
+    )
+
+
+def _refuse_unapproved(
+    session: Session, me: Actor, opened: OpenSheet, code: str, typed: str, now: datetime
+) -> None:
+    if may_correct_alone(session, me, opened.period.cluster_id, opened.period.year):
+        return
+    reader = build_reader(session, me, opened.period, local_date(now))
+    tables = preview_change(session, reader, opened, code, typed, now)
+    if needs_approval(session, me, opened, code, tables):
+        raise ChangeNeedsApproval
+
+
+def check_proposed_points(session: Session, opened: OpenSheet, code: str, typed: str) -> str:
+    """Return proposed points as one line. Raises PointsUnchanged, and what `read_change` does."""
+    typed = one_line(typed, TYPED_AT_MOST)
+    if read_change(session, opened, get_table_item(session, opened, code), typed).changes_nothing:
+        raise PointsUnchanged
+    return typed
 
 
 def require_review_stage(period: Period) -> None:
@@ -175,6 +255,7 @@ def _agree_points(
     row = session.get(Agreed, (sheet_id, item.code))
     if row is not None and row.points == points and row.reason == reason:
         return None
+    replaced = {"points": str(row.points), "reason": row.reason} if row else None
     if row is None:
         row = Agreed(
             sheet_id=sheet_id,
@@ -188,7 +269,7 @@ def _agree_points(
         session.add(row)
     row.points, row.reason, row.exchange_id = points, reason, exchange_id
     row.by, row.at, row.version = me.person_id, now, row.version + 1
-    return _new_version(session, me, open_sheet, item.code, before, points, reason, now)
+    return _new_version(session, me, open_sheet, item.code, (before, points), replaced, reason, now)
 
 
 def _recognise(
@@ -206,6 +287,7 @@ def _recognise(
     row = session.get(Appraisal, (sheet_id, item.code))
     if row is not None and row.answer == answer and row.reason == reason:
         return None
+    replaced = {"answer": row.answer, "reason": row.reason} if row else None
     if row is None:
         unit_id = find_represented_unit(me, open_sheet.period)
         row = Appraisal(
@@ -220,12 +302,16 @@ def _recognise(
     row.answer, row.reason, row.by, row.at = answer, reason, me.person_id, now
     row.version += 1
     after = _present(session, open_sheet, item.code)
-    return _new_version(session, me, open_sheet, item.code, before, after, reason, now)
+    return _new_version(session, me, open_sheet, item.code, (before, after), replaced, reason, now)
 
 
 def _present(session: Session, open_sheet: OpenSheet, code: str) -> Decimal | None:
-    """Return the item's current points: agreed, else appraised, else the unit's own."""
-    layers = gather_scores(session, open_sheet.period).layers.get(open_sheet.sheet.id, {})
+    """Return the item's points that count; while a layer is missing, the latest that it has."""
+    scores, _, ranking = compute_unfiltered_score_table(session, open_sheet.period)
+    for standing in ranking.standings:
+        if standing.unit_id == open_sheet.sheet.unit_id and code in standing.points:
+            return standing.points[code]
+    layers = scores.layers.get(open_sheet.sheet.id, {})
     for layer in (Layer.AGREED, Layer.STANDING, Layer.SELF):
         if code in layers.get(layer, {}):
             return layers[layer][code]
@@ -237,12 +323,26 @@ def _new_version(
     me: Actor,
     open_sheet: OpenSheet,
     code: str,
-    before: Decimal | None,
-    after: Decimal | None,
+    points: tuple[Decimal | None, Decimal | None],
+    replaced: dict[str, Any] | None,
     why: str,
     now: datetime,
 ) -> Moved:
+    before, after = points
     begin_version(session, open_sheet.period, now)
+    session.add(
+        ScoreChange(
+            period_id=open_sheet.period.id,
+            sheet_id=open_sheet.sheet.id,
+            code=code,
+            old_points=before,
+            new_points=after,
+            why=why,
+            at=now,
+            version=open_sheet.period.version,
+            replaced=replaced,
+        )
+    )
     note_item(
         session,
         me,
@@ -327,13 +427,22 @@ def invalidate_score_table_screens(session: Session, open_sheet: OpenSheet, me: 
 
 
 def object_to(
-    session: Session, me: Actor, sheet_id: int, code: str, text: str, now: datetime
+    session: Session,
+    me: Actor,
+    sheet_id: int,
+    code: str,
+    text: str,
+    now: datetime,
+    typed: str = "",
+    *,
+    is_in_session: bool = False,
 ) -> None:
     """Object (*ý kiến*) to an item's points in the open table, of any unit.
 
     Who: anybody who speaks for a member unit. When: the table is under review and its time is not
-    over. Does: stores the objection, tells the head. Refuses: NotYourCluster, WrongStage,
-    ObjectionLate, UnknownItem, ReasonNeeded, TextTooLong, ObjectedAlready.
+    over, or the unit `is_in_session` about it. Does: stores the objection with the points that it
+    proposes (`typed`), tells the head. Refuses: NotYourCluster, WrongStage, ObjectionLate,
+    UnknownItem, ReasonNeeded, TextTooLong, ObjectedAlready, and what `check_proposed_points` does.
     """
     # Exclusive lock: the head may be agreeing the table, or a colleague objecting too.
     access.hold_period(session, sheet_id, alone=True)
@@ -341,7 +450,7 @@ def object_to(
     period = open_sheet.period
     unit_id = find_represented_unit(me, period)
     require_review_stage(period)
-    if period.review_due_at is not None and now > period.review_due_at:
+    if period.review_due_at is not None and now > period.review_due_at and not is_in_session:
         raise ObjectionLate(period.review_due_at)
     get_table_item(session, open_sheet, code)
     reason = checked_reason(text)
@@ -353,6 +462,7 @@ def object_to(
         code=code,
         kind=ExchangeKind.OBJECTION,
         said=reason,
+        typed=typed and check_proposed_points(session, open_sheet, code, typed),
         by=me.person_id,
         unit_id=unit_id,
         at=now,
@@ -410,7 +520,7 @@ def reject_objection(
     OwnUnit, NotForYou, WrongStage, AnsweredAlready, ReasonNeeded, TextTooLong.
     """
     objection, open_sheet = _answering(session, me, exchange_id, now)
-    _close(session, me, objection, open_sheet, checked_reason(text), now, accepted=False)
+    answer_objection(session, me, objection, open_sheet, checked_reason(text), now, accepted=False)
 
 
 def accept_objection(
@@ -425,10 +535,17 @@ def accept_objection(
     """
     objection, open_sheet = _answering(session, me, exchange_id, now)
     reason = checked_reason(text)
-    moved = change_points(session, me, open_sheet, objection.code, typed, reason, objection.id, now)
-    if objection.unit_id != open_sheet.sheet.unit_id:  # else the answer's letter tells it
-        _tell(session, open_sheet, objection.code, moved, reason, now)
-    _close(session, me, objection, open_sheet, reason, now, accepted=True)
+    _refuse_unapproved(session, me, open_sheet, objection.code, typed, now)
+    change_under_review(session, me, open_sheet, objection.code, typed, reason, objection.id, now)
+
+
+def require_waiting_objection(session: Session, exchange_id: int, sheet_id: int, code: str) -> None:
+    """Raise AnsweredAlready unless this is an unanswered objection to this item."""
+    waiting = select(Exchange.id).filter_by(
+        id=exchange_id, sheet_id=sheet_id, code=code, kind=ExchangeKind.OBJECTION, answered_at=None
+    )
+    if session.exec(waiting).first() is None:
+        raise AnsweredAlready
 
 
 def _answering(
@@ -447,7 +564,7 @@ def _answering(
     return objection, open_sheet
 
 
-def _close(
+def answer_objection(
     session: Session,
     me: Actor,
     objection: Exchange,
@@ -457,15 +574,15 @@ def _close(
     *,
     accepted: bool,
 ) -> None:
+    """Store an objection's answer and tell its unit. The caller has checked the right."""
     objection.answer, objection.accepted = reason, accepted
     objection.answered_by, objection.answered_at = me.person_id, now
     verb = "accepted" if accepted else "kept"
     note_item(session, me, open_sheet, verb, objection.code, now, why=reason)
     where = open_sheet.period.cluster_id, local_date(now)
     people = joined_people(session, *where, unit_id=objection.unit_id)
-    enqueue_letters(
-        session, now, "objection-answered", str(objection.id), people, exchange=objection.id
-    )
+    key = f"{objection.id}:{open_sheet.period.version}:{verb}"  # an annulled vote asks it again
+    enqueue_letters(session, now, "objection-answered", key, people, exchange=objection.id)
     invalidate_score_table_screens(session, open_sheet, me)
     recheck_reminders(session, open_sheet.period.cluster_id, now)
 

@@ -391,6 +391,8 @@ class Objection:
     accepted: bool | None
     is_about_own_points: bool = False
     by_unit_id: int = 0
+    typed: str = ""
+    """The proposed points or result; empty for none."""
 
     @property
     def waits(self) -> bool:

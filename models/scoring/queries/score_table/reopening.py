@@ -18,7 +18,9 @@ from models.shared.audit import Audit
 from models.shared.dates import local_date
 
 _REQUESTED = select(Reopening.id).where(
-    Reopening.period_id == Period.id, col(Reopening.dropped_at).is_(None)
+    Reopening.period_id == Period.id,
+    col(Reopening.dropped_at).is_(None),
+    ~col(Reopening.is_before_lock),
 )
 IS_IN_CORRECTION = or_(
     _REQUESTED.where(col(Reopening.confirmed_at).is_(None)).exists(),
@@ -138,7 +140,7 @@ def list_corrections(session: Session, period_id: int) -> tuple[TableCorrection,
             row.confirmed_at,
         )
         for row in session.exec(query)
-        if row.confirmed_at
+        if row.confirmed_at and not row.is_before_lock
     )
 
 

@@ -1,10 +1,10 @@
-"""Make and revoke the codes that open a meeting's hall screen."""
+"""Make and revoke the codes that open a meeting's hall screen, and steer what it shows."""
 
 from datetime import datetime, timedelta
 from random import Random
 
-from sqlalchemy import delete
-from sqlmodel import Session, col
+from sqlalchemy import delete, update
+from sqlmodel import Session, col, select
 
 from models.meetings.actions.meeting import log_meeting_change
 from models.meetings.queries.meeting import meeting_for
@@ -13,7 +13,7 @@ from models.meetings.tables import HallCode
 from models.people.access import Actor, Right
 from models.people.actions.signing_in.invitation_codes import CODE_LETTERS, hash_code
 from models.people.outbox import invalidate_screens
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import cluster_topic, hall_topic
 
 CODE_HOURS = 24
 """How long a code is valid; the hall is often set up on the evening before."""
@@ -45,3 +45,16 @@ def revoke_codes(session: Session, me: Actor, meeting_id: int, now: datetime) ->
     if session.connection().execute(revoked).rowcount:
         log_meeting_change(session, me, meeting, "hall-codes-revoked", now)
         invalidate_screens(session, cluster_topic(meeting.cluster_id), but=me.chat)
+
+
+def show_in_hall(session: Session, me: Actor, meeting_id: int, sheet_id: int, number: int) -> None:
+    """Let the hall screen show a sheet and mark its item; without a sheet, the whole table.
+
+    Who: the head. Refuses: NotForYou, NotYourCluster.
+    """
+    shown = select(HallCode.sheet_id, HallCode.item_number).filter_by(meeting_id=meeting_id)
+    if any(tuple(row) != (sheet_id, number) for row in session.exec(shown).all()):
+        meeting_for(session, me, meeting_id, Right.RUN)
+        codes = update(HallCode).filter_by(meeting_id=meeting_id)
+        session.execute(codes.values(sheet_id=sheet_id, item_number=number))
+        invalidate_screens(session, hall_topic(meeting_id))

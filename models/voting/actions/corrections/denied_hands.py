@@ -9,6 +9,10 @@ from sqlmodel import Session, col
 from models.honours.actions.honours import drop_proposals
 from models.people.access import Actor, Right, list_own_unit_ids, may
 from models.people.queries.members import map_unit_codes
+from models.voting.actions.corrections.voted_scores import (
+    lock_voted_sheet,
+    undo_score_motion,
+)
 from models.voting.actions.open_votes import (
     declare_void,
     invalidate_motion_screens,
@@ -40,12 +44,14 @@ def annul_denied_vote(
     dependents = list_dependents(session, motion)
     for dependent in sorted(dependents, key=lambda dependent: dependent.id):
         session.refresh(dependent, with_for_update=True)
+    lock_voted_sheet(session, motion, now)
     _annul(session, me, motion, DENIED + map_unit_codes(session, [unit_id])[unit_id], now)
     for dependent in dependents:
         if dependent.state is MotionState.OPEN:
             declare_void(session, dependent, DEPENDED + motion.seal, now, me)
         elif dependent.state is MotionState.CLOSED:
             _annul(session, me, dependent, DEPENDED + motion.seal, now)
+    undo_score_motion(session, me, motion, now)
     denial = HandDispute(
         motion_id=motion.id,
         unit_id=unit_id,

@@ -100,6 +100,8 @@ def _plan_approval(session: Session, conference: Conference, step: Step, source:
     period = conference.period
     if period is None or find_approval(session, period) is TableApproval.APPROVED:
         return NextVotes()
+    approvals = (motion for motion in step.motions if motion.kind is MotionKind.SCORE_TABLE)
+    step = replace(step, motions=tuple(approvals))
     if step.drafts:
         return NextVotes(drafts=(step.drafts[0],))
     terms = usual_terms(MotionKind.SCORE_TABLE, conference.ballot, source)

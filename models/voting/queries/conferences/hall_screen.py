@@ -13,7 +13,7 @@ from models.scoring.queries.score_table.ranking import score_table
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.visibility import build_reader
 from models.shared.dates import local_date
-from models.shared.topic_names import cluster_topic, group_topic
+from models.shared.topic_names import cluster_topic, group_topic, hall_topic
 from models.voting.queries.conferences.conference import Conference
 from models.voting.queries.motion import list_units_present_now
 from models.voting.queries.open_votes import (
@@ -49,7 +49,17 @@ def find_expiry(session: Session, meeting_id: int, now: datetime) -> datetime | 
 def list_topics(session: Session, meeting: Meeting) -> set[str]:
     """Return the topics whose changes concern a hall screen."""
     del session  # released scripts pass it
-    return {cluster_topic(meeting.cluster_id), group_topic(meeting.cluster_id)}
+    return {
+        cluster_topic(meeting.cluster_id),
+        group_topic(meeting.cluster_id),
+        hall_topic(meeting.id),
+    }
+
+
+def find_shown_item(session: Session, meeting_id: int) -> tuple[int, int]:
+    """Return the sheet and item number that the hall shows, each 0 for none."""
+    shown = select(HallCode.sheet_id, HallCode.item_number).filter_by(meeting_id=meeting_id)
+    return max(((sheet_id, number) for sheet_id, number in session.exec(shown)), default=(0, 0))
 
 
 def choose_open_vote(session: Session, motions: list[Motion], now: datetime) -> VoteProgress:

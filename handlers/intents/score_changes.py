@@ -1,0 +1,112 @@
+"""Turn a sentence about points in the open table into the head's change or a member's proposal."""
+
+from dataclasses import replace
+
+from handlers.intents.current_screen import TypingPlace
+from handlers.intents.facts import Facts
+from handlers.intents.fields.item_answers import is_supposed
+from handlers.intents.parsing import grammar
+from handlers.intents.parsing.score_sentences import (
+    read_ruling,
+    read_score_clauses,
+    split_off_units,
+)
+from handlers.intents.parsing.sentence import Sentence
+from handlers.intents.request import LONGEST
+from handlers.route import get_route_name, unpack
+from handlers.scoring.score_table.correcting import preview_ruling
+from handlers.scoring.score_table.objections import confirm_objection
+from handlers.scoring.score_table.ranking import leads_period, show_unit
+from handlers.scoring.score_table.stage_changes import load_unit_scores
+from handlers.screen import Screen
+from handlers.turn import Turn
+from handlers.voting.conference.hall_scores import follow_chair
+from models.criteria.rules.settings import Layer
+from models.scoring import access
+from models.scoring.access import OpenSheet
+from models.scoring.actions.score_table.review import check_proposed_points
+from models.scoring.queries.progress_board import find_sheet_id
+from models.scoring.queries.sheets.sheet import load_sheet_table
+from models.scoring.rules.appraiser_replies import BECAUSE, names_points
+from models.scoring.rules.clauses import Clause
+from models.scoring.rules.typed_points import JudgedItem
+from models.scoring.tables import Period
+from models.voting.queries.conferences.scoring_session import find_scoring_meeting, may_object
+
+_EDITOR = "agreeing.correcting"
+_SHEET_ROUTES = frozenset({_EDITOR, "ranking.unit", "ranking.item"})
+_CHANGING = "sửa|chỉnh|trừ|cộng|nâng|hạ|giảm|tăng|bớt|còn|lên|xuống|đề nghị|bỏ điểm"
+_OTHER_REQUEST = "nhắc|nhắn|thông báo|gia hạn|hỏi|biểu quyết|hoãn|dời|sửa tên|xem(?! lại)"
+
+
+def serve_score_change(turn: Turn, place: TypingPlace) -> Screen | None:
+    """Show the change or proposal that a sentence describes, unsaved; None for other texts."""
+    route = get_route_name(place.route)
+    is_busy = place.is_ballot or ((place.asks or place.holds_input) and route != _EDITOR)
+    if is_busy or len(turn.text) > LONGEST:
+        return None
+    sentence = Sentence.read(BECAUSE.split(turn.text, maxsplit=1)[0])
+    is_explicit = bool(sentence.find(_CHANGING))
+    if grammar.is_question(sentence) or is_supposed(sentence) or sentence.find(_OTHER_REQUEST):
+        return None
+    facts, shown = Facts(turn), None
+    if route in _SHEET_ROUTES:
+        shown = access.any_sheet(turn.session, turn.me, int(unpack(place.route)[1][0]), turn.today)
+    period = shown.period if shown else facts.latest
+    if period is None or not period.stage.is_open or period.cluster_id != facts.cluster:
+        return None
+    is_at_scores = shown or route == "ranking.show"
+    if not (is_explicit or is_at_scores or find_scoring_meeting(turn.session, period, turn.now)):
+        return None
+    screen = _read_sentence(
+        facts, period, shown, is_editing=route == _EDITOR, is_explicit=is_explicit
+    )
+    if screen is not None:
+        follow_chair(turn, screen)
+    return screen
+
+
+def _read_sentence(
+    facts: Facts, period: Period, shown: OpenSheet | None, *, is_editing: bool, is_explicit: bool
+) -> Screen | None:
+    turn, is_head = facts.turn, leads_period(facts.turn, period)
+    if not is_head and (is_editing or not may_object(turn.session, turn.me, period, turn.now)):
+        return None
+    units, rest = split_off_units(turn.text, facts.units)
+    implied = shown.sheet.unit_id if shown else None if is_head else facts.unit
+    sheet_id = find_sheet_id(turn.session, period.id, units[0] if units else implied or 0)
+    if sheet_id is None:
+        return None
+    opened = access.any_sheet(turn.session, turn.me, sheet_id, turn.today)
+    clause, *others = read_score_clauses(rest, load_sheet_table(turn.session, opened))
+    if is_editing and not (units or clause.code):  # it amends the change on screen
+        return None
+    if clause.item is None:
+        is_other_unit = units and not (is_editing and opened is shown)
+        if not (is_head and is_other_unit and is_explicit and names_points(clause.words)):
+            return None
+        return show_unit(turn, sheet_id, 0).with_notice(turn.t("Please choose the item to change."))
+    screen = _preview(turn, opened, clause, is_head=is_head, may_ask=is_explicit and not is_editing)
+    if screen and (others or units[1:]):
+        screen = screen.with_notice(
+            turn.t("One change at a time: please send the rest after this one.")
+        )
+    return screen
+
+
+def _preview(
+    turn: Turn, opened: OpenSheet, clause: Clause, *, is_head: bool, may_ask: bool
+) -> Screen | None:
+    """Show a clause's change. `may_ask`: the head is asked for points that it does not name."""
+    (item,), (state, row) = clause.items, load_unit_scores(turn, opened)
+    table, number = state.table_for(row), list(row.items).index(item.code) + 1
+    judged = JudgedItem(table, item, row.items[item.code].final)
+    declared = row.items[item.code].layers.get(Layer.SELF)
+    ruling = read_ruling(clause, judged, opened.targets.get(item.code), declared)
+    if is_head and (ruling.value or may_ask):
+        return preview_ruling(turn, row.sheet_id, number, ruling)
+    if not ruling.value or ruling.points == judged.points:  # it may be an objection in words alone
+        return None
+    typed = check_proposed_points(turn.session, opened, item.code, ruling.value)
+    draft = {"said": turn.text, "typed": typed}
+    return confirm_objection(replace(turn, kept=draft), row.sheet_id, number)

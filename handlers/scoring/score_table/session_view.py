@@ -1,0 +1,195 @@
+"""The scores as a meeting goes through them: units by parts, a unit's items, the changes made."""
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
+from decimal import Decimal
+
+from markupsafe import Markup
+
+from handlers.formatting import PART_SHOWN, describe_departure, period_of
+from handlers.i18n import Translator
+from handlers.layout import Entry, Layout
+from handlers.paging import select_page
+from handlers.route import pack
+from handlers.scoring.layouts import join_with_dots, name_item
+from handlers.scoring.score_table.correcting_view import format_points, name_change
+from handlers.scoring.score_table.ranking_view import (
+    explain_grade,
+    has_details,
+    label_score_layer,
+    list_proposals,
+    make_rank_status,
+)
+from handlers.scoring.score_table.unit_result_view import (
+    format_counted,
+    format_difference,
+    make_total_figure,
+)
+from handlers.scoring.sheets.on_behalf.proxy_words import describe_proxy
+from handlers.screen import Rows, Screen, WideRow, WideTable, compose, join_lines, to_plain_text
+from models.criteria.rules.settings import Layer
+from models.criteria.rules.table import Item
+from models.scoring.queries.score_table.changes import ListedChange
+from models.scoring.queries.score_table.scores import ScoreTable, TableRow
+
+_REASON_SHOWN = 80
+_CHANGES_SHOWN = 12
+"""With their reasons, more would not fit into a chat's message."""
+_LAYERS = (Layer.SELF, Layer.CROSS, Layer.STANDING)
+
+
+def _format_cell(points: Decimal | None, t: Translator) -> str:
+    return "" if points is None else t.points(points)
+
+
+def name_ranked_unit(table: ScoreTable, row: TableRow) -> str:
+    """Name a unit behind its rank, if the table gives ranks."""
+    return f"{row.rank}. {row.listed_name}" if table.ranked and row.rank else row.listed_name
+
+
+def describe_unit_state(row: TableRow, changes: Sequence[ListedChange], t: Translator) -> str:
+    """Say that a unit's points were changed, that it was late, or that it has left."""
+    notes = join_with_dots(
+        any(change.sheet_id == row.sheet_id for change in changes) and t("points changed"),
+        row.late_points and f"{t('Handed in late')} {format_difference(-row.late_points, t)}",
+        describe_departure(row.left_on, t),
+    )
+    return to_plain_text(notes, 200)
+
+
+def tabulate_parts(
+    table: ScoreTable, changes: Sequence[ListedChange], t: Translator, own: Collection[int] = ()
+) -> WideTable:
+    """Return the units by rank with the points of each part, their self-score and their total."""
+    criteria = table.table
+    parts = [part.code for part in criteria.sections]
+    titles = [t("Part %(code)s", code=code) for code in parts]
+    for part, title in ((criteria.bonus, t("Bonus")), (criteria.deductions, t("Deductions"))):
+        if part and any(row.by_part.get(part.code) for row in table.rows):
+            parts.append(part.code)
+            titles.append(title)
+    columns = (
+        t("Unit"),
+        *titles,
+        label_score_layer(Layer.SELF, t).capitalize(),
+        t("Total"),
+        t("Note"),
+    )
+    rows = (
+        WideRow(
+            (
+                name_ranked_unit(table, row),
+                *(
+                    _format_cell(row.by_part.get(code) if row.submitted else None, t)
+                    for code in parts
+                ),
+                _format_cell(row.layers.get(Layer.SELF), t),
+                format_points(row.final, t),
+                describe_unit_state(row, changes, t),
+            ),
+            pack("ranking.unit", row.sheet_id, 0) if has_details(row, table) else "",
+            mine=row.unit_id in own,
+        )
+        for row in table.rows
+    )
+    return WideTable(tuple(map(to_plain_text, columns)), tuple(rows))
+
+
+def tabulate_items(table: ScoreTable, row: TableRow, t: Translator) -> WideTable:
+    """Return a unit's items with the points of each layer and the reason, without any evidence."""
+    layers = (label_score_layer(layer, t).capitalize() for layer in _LAYERS)
+    columns = (t("Item"), *layers, t("Points"), t("Reason"))
+    rows = (
+        WideRow(
+            (
+                name_item(item, t),
+                *(_format_cell(row.items[item.code].layers.get(layer), t) for layer in _LAYERS),
+                to_plain_text(format_counted(row, item, t)),
+                to_plain_text(row.items[item.code].why, _REASON_SHOWN),
+            )
+        )
+        for item in table.table_for(row).items
+    )
+    return WideTable(tuple(map(to_plain_text, columns)), tuple(rows))
+
+
+def _describe_item(row: TableRow, item: Item, pieces: int, t: Translator) -> Markup:
+    scores = row.items[item.code]
+    layers = (
+        f"{label_score_layer(layer, t)} {t.points(scores.layers[layer])}"
+        for layer in _LAYERS
+        if scores.differs and layer in scores.layers
+    )
+    evidence = pieces and t.n("%(count)s piece of evidence", "%(count)s pieces of evidence", pieces)
+    return join_with_dots(*layers, to_plain_text(scores.why, _REASON_SHOWN), evidence)
+
+
+def render_items(
+    table: ScoreTable,
+    row: TableRow,
+    evidence: Mapping[str, int],
+    page: int | None,
+    ways: Rows,
+    t: Translator,
+    *,
+    may_correct: bool,
+) -> Screen:
+    """List a unit's items, each leading to its editor or to its details; without a `page`, all."""
+    route = "agreeing.correct" if may_correct else "ranking.item"
+    items = table.table_for(row).items
+    entries = [
+        Entry(
+            name_item(item, t, 60),
+            format_counted(row, item, t),
+            note=_describe_item(row, item, evidence.get(item.code, 0), t),
+            to="" if row.items[item.code].not_assigned else pack(route, row.sheet_id, number),
+            action=t("Correct") if may_correct else "",
+            short=t("Correct %(code)s", code=item.code) if may_correct else item.code,
+        )
+        for number, item in enumerate(items, 1)
+    ]
+    size = len(entries) if page is None else PART_SHOWN
+    listed = select_page(entries, page or 0, size, "ranking.unit", row.sheet_id)
+    layout = Layout(
+        row.listed_name,
+        context=join_with_dots(
+            period_of(table.period, t), not table.stage.is_fixed and t("provisional")
+        ),
+        status=make_rank_status(table, row, t),
+        figure=make_total_figure(row, t),
+        body=join_lines(
+            explain_grade(row, table, t),
+            list_proposals(row, table, t),
+            row.late_points and f"{t('Handed in late')}: {format_difference(-row.late_points, t)}",
+            row.proxy
+            and describe_proxy(row.proxy, t, totals_only=bool(row.collapsed), table=row.collapsed),
+        ),
+        entries=tuple(listed.rows),
+        section=t("Results of scoring"),
+    )
+    screen = compose(layout, (*listed.turning, *ways), route=listed.route)
+    if page is not None:
+        return screen
+    wide = tabulate_items(table, row, t)
+    rows = (
+        WideRow((*line.cells, str(evidence.get(item.code, ""))), entry.to)
+        for line, item, entry in zip(wide.rows, items, entries, strict=True)
+    )
+    return replace(
+        screen, table=WideTable((*wide.columns, to_plain_text(t("Evidence"))), tuple(rows))
+    )
+
+
+def list_change_lines(changes: Sequence[ListedChange], t: Translator) -> Markup:
+    """List changes with unit, points and reason; of a long list, the latest without reasons."""
+    is_long = len(changes) > _CHANGES_SHOWN
+    shown = changes[-3 * _CHANGES_SHOWN :]
+    lines = (
+        join_with_dots(
+            change.short_name,
+            name_change(change.code, change.old_points, change.new_points, t),
+            not is_long and to_plain_text(change.why, _REASON_SHOWN),
+        )
+        for change in shown
+    )
+    return join_lines(len(shown) < len(changes) and "…", *lines)

@@ -1,0 +1,60 @@
+"""Put one change of points to the meeting's vote."""
+
+from handlers import on
+from handlers.documents.stored_editions import in_cluster_language
+from handlers.i18n import Translator
+from handlers.scoring.layouts import name_item
+from handlers.scoring.score_table.correcting import (
+    load_editable_item,
+    load_pressed_ruling,
+    weigh_change,
+)
+from handlers.scoring.score_table.correcting_view import ChangeEffect, format_points
+from handlers.screen import Screen, to_plain_text
+from handlers.turn import Turn
+from handlers.voting.conference.chair import open_step_votes
+from handlers.voting.conference.chair_view import load_meeting_step
+from handlers.voting.next_screen import follow_vote
+from models.criteria.rules.kinds.rule import Compared
+from models.voting.actions.conferences.scoring_session import draft_score_motion
+from models.voting.queries.motion import session_for
+from models.voting.rules.motion_edits import TITLE_LIMIT
+from models.voting.rules.score_motion import ScoreMotion
+
+
+@on.act("scores.vote")
+def open_vote_on_change(
+    turn: Turn, sheet_id: int, number: int, exchange_id: int = 0, is_as_proposed: bool = False
+) -> Screen:
+    """Open the vote on the change on screen, in the meeting's manner of voting."""
+    opened, _, judged = load_editable_item(turn, sheet_id, number)
+    ruling = load_pressed_ruling(turn, exchange_id, is_as_proposed=is_as_proposed)
+    item, t = judged.item, in_cluster_language(turn, opened.period.cluster_id).t
+    title = _word_title(weigh_change(turn, opened, item.code, ruling, turn.me), ruling.value, t)
+    change = ScoreMotion(
+        sheet_id,
+        item.code,
+        ruling.value,
+        ruling.reason,
+        exchange_id or None,
+        item_name=name_item(item, t, 200),
+        answer_if_declined=t("The meeting's vote did not pass this change.").unescape(),
+    )
+    motion = draft_score_motion(turn.session, turn.me, change, title, turn.now)
+    meeting_id = session_for(turn.session, turn.me, motion.session_id).meeting_id or 0
+    context = load_meeting_step(turn, meeting_id)
+    return open_step_votes(turn, context, [motion]) or follow_vote(turn, motion.id)
+
+
+def _word_title(change: ChangeEffect, typed: str, t: Translator) -> str:
+    old, new = (format_points(points, t) for points in change.points)
+    title = t(
+        "Change item %(code)s of %(unit)s from %(old)s to %(new)s points",
+        code=change.item.code,
+        unit=to_plain_text(change.pair_rows()[0][0].name, 150),
+        old=old,
+        new=new,
+    )
+    if isinstance(change.item.rule, Compared):
+        title += " " + t("(recognised result: %(result)s)", result=typed)
+    return to_plain_text(title, TITLE_LIMIT)

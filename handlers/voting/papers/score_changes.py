@@ -1,0 +1,50 @@
+"""The part of a meeting's minutes that lists the changes of points."""
+
+from handlers.documents.paper_content import Column, Official, to_paper_text
+from handlers.i18n import Translator
+from handlers.scoring.papers.score_table_words import format_points
+from handlers.voting.outcome.hands_words import describe_entered_vote_count
+from handlers.voting.outcome.results_words import get_base_size
+from models.scoring.queries.score_table.changes import ListedChange
+from models.voting.queries.minutes import Minutes
+from models.voting.rules.motion import YES
+
+
+def add_score_changes(paper: Official, state: Minutes, part: str, t: Translator) -> None:
+    """Add each change with its unit, item, points before and after, reason and approval."""
+    paper.heading(f"{part}. {to_paper_text(t('POINTS CHANGED AT THE MEETING'))}")
+    columns = [
+        Column(to_paper_text(t("Unit")), 3.3),
+        Column(to_paper_text(t("Item")), 1.7, centred=True),
+        Column(to_paper_text(t("Points before")), 1.8, centred=True),
+        Column(to_paper_text(t("Points after")), 1.8, centred=True),
+        Column(to_paper_text(t("Reason")), 3.7),
+        Column(to_paper_text(t("How it was decided")), 3.7),
+    ]
+    rows = [
+        [
+            change.unit_name,
+            change.code,
+            format_points(change.old_points, t),
+            format_points(change.new_points, t),
+            change.why,
+            _describe_approval(change, state, t),
+        ]
+        for change in state.score_changes
+    ]
+    paper.table(columns, rows)
+
+
+def _describe_approval(change: ListedChange, state: Minutes, t: Translator) -> str:
+    for vote in state.results:
+        if vote.motion_id == change.motion_id and vote.count and not vote.few:
+            figures = {"votes": vote.count.votes.get(YES, 0), "size": get_base_size(vote)}
+            passed = t("Passed by a vote, with %(votes)s/%(size)s in favour", **figures)
+            return to_paper_text(passed + describe_entered_vote_count(vote, t) + ".")
+    if change.motion_id:
+        return to_paper_text(t("The units have voted for this change."))
+    if change.confirmer:
+        return to_paper_text(
+            t("Confirmed by %(name)s, without a vote of its own.", name=change.confirmer)
+        )
+    return to_paper_text(t("Without a vote of its own."))

@@ -1,0 +1,80 @@
+"""The changes that were made in an open score table, and whom a further one would favour."""
+
+from collections.abc import Collection
+from dataclasses import dataclass
+from datetime import date, datetime
+from decimal import Decimal
+
+from sqlmodel import Session, col, select
+
+from models.people.queries.members import unit_names
+from models.people.tables import Person
+from models.scoring.queries.score_table.scores import ScoreTable, TableRow
+from models.scoring.tables import ScoreChange, Sheet
+from models.shared.points import ZERO
+from models.shared.tables import same_fields, select_columns
+
+
+@dataclass(frozen=True, slots=True)
+class ListedChange:
+    """A change that was made, with the vote or the second office that approved it."""
+
+    sheet_id: int
+    code: str
+    old_points: Decimal | None
+    new_points: Decimal | None
+    why: str
+    at: datetime
+    version: int
+    motion_id: int | None
+    unit_name: str
+    short_name: str
+    confirmer: str
+
+
+def list_changes(session: Session, period_id: int, today: date) -> tuple[ListedChange, ...]:
+    """List the changes since the table was opened to the units, oldest first."""
+    rows = session.execute(
+        select_columns(ScoreChange, Sheet.unit_id, Person.name)
+        .join(Sheet, col(Sheet.id) == ScoreChange.sheet_id)
+        .outerjoin(Person, col(Person.id) == ScoreChange.confirmed_by)
+        .where(col(ScoreChange.period_id) == period_id, col(ScoreChange.version).is_not(None))
+        .order_by(col(ScoreChange.version))
+    ).all()
+    names = unit_names(session, [unit_id for _, unit_id, _ in rows], today) if rows else {}
+    return tuple(
+        ListedChange(
+            **same_fields(ListedChange, change),
+            version=change.version,
+            unit_name=names[unit_id][0],
+            short_name=names[unit_id][1],
+            confirmer=confirmer or "",
+        )
+        for change, unit_id, confirmer in rows
+    )
+
+
+def is_item_voted(session: Session, sheet_id: int, code: str) -> bool:
+    """Tell whether a vote has passed or declined a change of this item."""
+    changes = select(ScoreChange.motion_id).filter_by(sheet_id=sheet_id, code=code)
+    return any(session.exec(changes).all())
+
+
+def favours_units(before: ScoreTable, after: ScoreTable, unit_ids: Collection[int]) -> bool:
+    """Tell whether any of these units gains points, a better or an unshared rank, or an honour."""
+    old_rows = {row.unit_id: row for row in before.rows}
+    return any(
+        _has_gained(before, old_rows[row.unit_id], row)
+        for row in after.rows
+        if row.unit_id in unit_ids
+    )
+
+
+def _has_gained(table: ScoreTable, old: TableRow, new: TableRow) -> bool:
+    if (new.final or ZERO) > (old.final or ZERO):
+        return True
+    if not (table.ranked and new.rank):
+        return False
+    best_first = [*(honour.code for honour in table.table.honours), ""]
+    has_risen = old.rank is None or (new.rank, new.tied) < (old.rank, old.tied)
+    return has_risen or best_first.index(new.honour) < best_first.index(old.honour)

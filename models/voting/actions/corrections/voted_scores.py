@@ -1,0 +1,96 @@
+"""Make the change of points that a vote has passed, and undo it if that vote is annulled."""
+
+from contextlib import suppress
+from datetime import datetime
+
+from sqlmodel import Session, select
+
+from models.people.access import Actor, load_actor
+from models.people.outbox import recheck_reminders
+from models.scoring import access
+from models.scoring.access import OpenSheet
+from models.scoring.actions.score_table import review
+from models.scoring.actions.score_table.correcting import make_approved_change, undo_change
+from models.scoring.queries.score_table.reopening import waiting_reopening
+from models.scoring.refusals import UnknownItem
+from models.scoring.rules.stages import Stage
+from models.scoring.tables import Exchange, Reopening, ScoreChange
+from models.shared.dates import local_date
+from models.shared.refusals import Refusal
+from models.voting.rules.score_motion import ScoreMotion, read_score_motion
+from models.voting.rules.tally import read_count
+from models.voting.tables import Motion
+
+
+def lock_voted_sheet(session: Session, motion: Motion, now: datetime) -> OpenSheet | None:
+    """Lock the sheet that a motion would change; None for other motions, or if its unit has left.
+
+    When: before anything is written to the record, since scoring takes the locks in this order.
+    """
+    if change := read_score_motion(motion.subject):
+        with suppress(Refusal):
+            return access.lock_sheet_for_vote(session, change.sheet_id, local_date(now))
+    return None
+
+
+def apply_score_motion(session: Session, motion: Motion, now: datetime) -> None:
+    """Make the change of a counted motion if it has passed, and answer its objection either way."""
+    proposed, opened = read_score_motion(motion.subject), lock_voted_sheet(session, motion, now)
+    if proposed is None or opened is None:
+        return
+    chair, change = load_actor(session, motion.made_by, local_date(now)), None
+    waiting = waiting_reopening(session, opened.period.id)
+    if waiting and (waiting.sheet_id, waiting.code) == (proposed.sheet_id, proposed.code):
+        waiting.dropped_at = now  # the units have answered in place of the second office
+    objection = session.get(Exchange, proposed.exchange_id) if proposed.exchange_id else None
+    if read_count(motion.result).passed:
+        # A vote must be counted even if its sheet was replaced by one without this item.
+        with suppress(Refusal):
+            request = _make_request(opened, proposed, chair, now)
+            change = make_approved_change(session, chair, opened, request, now)
+    elif objection is not None and objection.answered_at is None:
+        answer = proposed.answer_if_declined
+        review.answer_objection(session, chair, objection, opened, answer, now, accepted=False)
+    change = change or ScoreChange(
+        period_id=opened.period.id,
+        sheet_id=proposed.sheet_id,
+        code=proposed.code,
+        why=proposed.why,
+        at=now,
+    )
+    change.motion_id = motion.id
+    session.add(change)
+
+
+def _make_request(
+    opened: OpenSheet, proposed: ScoreMotion, chair: Actor, now: datetime
+) -> Reopening:
+    return Reopening(
+        period_id=opened.period.id,
+        why=proposed.why,
+        by=chair.person_id,
+        at=now,
+        confirmed_at=now,
+        sheet_id=proposed.sheet_id,
+        code=proposed.code,
+        typed=proposed.typed,
+        exchange_id=proposed.exchange_id,
+    )
+
+
+def undo_score_motion(session: Session, me: Actor, motion: Motion, now: datetime) -> None:
+    """Take back what an annulled motion has changed; its objection waits again."""
+    proposed, opened = read_score_motion(motion.subject), lock_voted_sheet(session, motion, now)
+    if proposed is None or opened is None:
+        return
+    for change in session.exec(select(ScoreChange).filter_by(motion_id=motion.id)).all():
+        if change.version:
+            with suppress(UnknownItem):  # the change went with the sheet that had this item
+                undo_change(session, me, opened, change, now)
+        session.delete(change)
+    if proposed.exchange_id and opened.period.stage is Stage.REVIEW:
+        objection = session.get_one(Exchange, proposed.exchange_id)
+        objection.answer, objection.accepted = "", None
+        objection.answered_by = objection.answered_at = None
+        recheck_reminders(session, motion.cluster_id, now)
+    review.invalidate_score_table_screens(session, opened, me)

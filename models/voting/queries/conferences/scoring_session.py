@@ -1,0 +1,58 @@
+"""The meeting that goes through a score table: who takes part, and what it has changed."""
+
+from datetime import datetime
+
+from sqlmodel import Session
+
+from models.meetings.tables import Meeting
+from models.people.access import Actor, list_own_unit_ids
+from models.scoring.queries.score_table.changes import ListedChange, list_changes
+from models.scoring.rules.stages import Stage
+from models.scoring.tables import Period
+from models.shared.dates import local_date
+from models.voting.queries.agenda import find_running_meeting
+from models.voting.queries.conferences.conference import load_conference
+from models.voting.queries.conferences.programme import REVIEWED, find_reviewed_period
+from models.voting.rules.conference import StepKind
+
+
+def find_scoring_meeting(session: Session, period: Period, now: datetime) -> Meeting | None:
+    """Find the running meeting that reviews a period's open table."""
+    meeting = find_running_meeting(session, period.cluster_id, now)
+    if meeting is None or not period.stage.is_open:
+        return None
+    is_same = (meeting.year, REVIEWED.get(meeting.kind)) == (period.year, period.code)
+    return meeting if is_same else None
+
+
+def is_in_scoring_session(session: Session, me: Actor, period: Period, now: datetime) -> bool:
+    """Tell whether the actor's unit is present at a meeting that is agreeing these scores now."""
+    meeting = find_scoring_meeting(session, period, now) if period.stage is Stage.REVIEW else None
+    if meeting is None:
+        return False
+    conference, own = (
+        load_conference(session, meeting, now),
+        list_own_unit_ids(me, period.cluster_id),
+    )
+    is_present = any(unit.here and unit.unit_id in own for unit in conference.units)
+    return is_present and conference.current.kind is StepKind.TABLE
+
+
+def may_object(session: Session, me: Actor, period: Period, now: datetime) -> bool:
+    """Tell whether the actor's unit can object now: in time, or in the session."""
+    if period.stage is not Stage.REVIEW or not list_own_unit_ids(me, period.cluster_id):
+        return False
+    is_in_time = period.review_due_at is None or now <= period.review_due_at
+    return is_in_time or is_in_scoring_session(session, me, period, now)
+
+
+def list_meeting_changes(session: Session, meeting: Meeting) -> tuple[ListedChange, ...]:
+    """List the changes of scores between a meeting's roll call and its closing."""
+    period, since = find_reviewed_period(session, meeting), meeting.roll_opened_at
+    if period is None or since is None or period.version <= 1:
+        return ()
+    return tuple(
+        change
+        for change in list_changes(session, period.id, local_date(since))
+        if since <= change.at <= (meeting.closed_at or change.at)
+    )

@@ -1,0 +1,271 @@
+"""A meeting goes through the scores, changes some, and agrees."""
+
+from decimal import Decimal
+from random import SystemRandom
+
+import pytest
+
+from handlers.i18n import translator
+from handlers.voting.conference.hall_slides import render_hall_slide
+from models.criteria.rules.answers import Answer
+from models.criteria.rules.kinds.rule import Compared
+from models.meetings.actions.rollcall import end_meeting
+from models.meetings.tables import Meeting
+from models.scoring.actions.score_table import review
+from models.scoring.actions.time_limits import end_timer
+from models.scoring.queries.progress_board import table_for
+from models.scoring.queries.score_table.ranking import serialize_score_table
+from models.scoring.queries.time_limits import Timer
+from models.scoring.refusals import AnsweredAlready, ChangeNeedsApproval, ObjectionLate
+from models.scoring.rules.stages import Stage
+from models.scoring.tables import Agreed, Exchange, Period, ScoreChange
+from models.voting.actions.conferences.hall_codes import make_code
+from models.voting.actions.conferences.scoring_session import draft_score_motion, propose_change
+from models.voting.actions.motion import change_motion
+from models.voting.actions.score_table_votes import lock_table
+from models.voting.actions.show_of_hands import enter_remaining_hands
+from models.voting.queries.conferences.conference import load_conference
+from models.voting.refusals import AlreadyBeingVoted, NoScoringSession, ScoreMotionFixed
+from models.voting.rules.motion import MotionKind
+from models.voting.rules.motion_edits import MotionPart
+from models.voting.rules.score_motion import ScoreMotion
+from models.voting.tables import MotionState
+from tests.documents.minutes.minutes_helpers import words
+from tests.record.record_helpers import checked
+from tests.scoring.score_table.correcting_helpers import DEPUTY, confirm
+from tests.scoring.way import PeriodDriver
+from tests.voting.conference.chairing import Hall
+from tests.voting.conference.provisional_helpers import count_by_hands, deny
+from tests.voting.room import Room
+from tests.voting.sessions import SessionDriver
+
+WHY = "giải ngân chậm"
+YES = ["yes"] * 8
+
+
+def score_units(stage):
+    """Let Kho bạc lead with 100 points for I.1.1, the head follow with 98, and the rest have 90."""
+    way = PeriodDriver(stage)
+    points = {way.sheet_of("Kho bạc"): 100, way.sheet_of("Cục Thuế"): 98}
+    sheets = stage.do(lambda session: [sheet.id for sheet in way.sheets(session)])
+    way.submit_all(
+        {
+            place: {"I.1.1": Answer(Decimal(points.get(sheet, 90)))}
+            for place, sheet in enumerate(sheets)
+        }
+    )
+    way.close()
+    return way
+
+
+class Sitting(Room):
+    """A meeting at its open score table."""
+
+    def __init__(self, stage, *absent):
+        self.way = score_units(stage)
+        self.way.open()
+        super().__init__(stage, *absent)
+        SessionDriver.everybody_joins(self)
+        self.sheet_id = self.way.sheet_of("Kho bạc")
+
+    def draft(self, typed, exchange_id=None, code="I.1.1"):
+        change = ScoreMotion(self.sheet_id, code, typed, WHY, exchange_id, "", "Không thông qua")
+        return self.by(
+            lambda session, me, now: draft_score_motion(session, me, change, "Sửa điểm", now).id
+        )
+
+    def decide(self, motion, mark):
+        self.open(motion)
+        self.cast_all(motion, *[mark] * 8)
+        self.close_early(motion)
+
+    def raise_hands(self, motion):
+        self.open(motion)
+        self.by(enter_remaining_hands, motion, ["yes"])
+        self.count_or_ask(motion)
+
+    def read_units(self):
+        def read(session, _me, now):
+            return serialize_score_table(session, session.get_one(Period, self.way.period_id), now)
+
+        return self.by(read)["units"]
+
+
+async def begin_session(stage):
+    score_units(stage)
+    hall = Hall(stage, await stage.head())
+    await hall.arrive()
+    await hall.follow("Có mặt đủ 8", "Trình bảng điểm")
+    return hall
+
+
+def list_agreed(stage):
+    return sorted(row.points for row in stage.rows(Agreed))
+
+
+@pytest.mark.by_page_too
+async def test_three_changes_reach_the_ballot_and_the_minutes(stage):
+    member, deputy = await stage.joins("Hải quan"), await stage.joins(DEPUTY)
+    hall = await begin_session(stage)
+    head = hall.phone
+
+    await head.send(f"Thống kê mục I.1.1 còn 85 vì {WHY}")
+    assert ("90 → 85" in hall.text, list_agreed(stage)) == (True, [])
+    await hall.follow("Sửa ngay, ghi biên bản")
+
+    await hall.tap("Kho bạc", "I.1.1")
+    await head.send("trừ 3 điểm vì cộng nhầm")
+    assert "được gợi ý Cờ" in hall.text
+    assert hall.action == "Đưa ra biểu quyết"
+    await hall.tap("Sửa và xin xác nhận")
+    assert list_agreed(stage) == [85]
+    await confirm(deputy)
+
+    await member.send("đề nghị nâng mục I.1.1 lên 93 vì đã có minh chứng")
+    await member.tap("Gửi ý kiến")
+    await stage.later(seconds=2)
+    assert "I.1.1: 90 → 93" in hall.text
+    await hall.follow("Đưa ra biểu quyết")
+    await hall.vote(*YES[1:], "no")
+    assert list_agreed(stage) == [85, 93, 97]
+    assert stage.rows(Exchange)[0].accepted is True
+
+    await hall.follow("Biểu quyết thông qua")
+    await member.tap_data(f"ballot.show:{hall.open_motions[0].id}")
+    assert "I.1.1: 100 → 97 điểm · cộng nhầm" in member.card
+    await hall.vote(*YES)
+    await head.tap_data(f"rollcall.minutes:{hall.meeting.id}")
+    minutes = " ".join(words(head.files[-2][1]).split())
+    assert f"I.1.1 90,00 85,00 {WHY} Không biểu quyết riêng" in minutes
+    assert "I.1.1 100,00 97,00 cộng nhầm Đồng chí" in minutes
+    assert "7/8" in minutes.partition("I.1.1 90,00 93,00 đã có minh chứng")[2][:60]
+
+
+async def test_the_chair_accepts_one_proposal_and_declines_another(stage):
+    member = await stage.joins("Hải quan")
+    hall = await begin_session(stage)
+    for unit in ("Hải quan", "Thống kê"):
+        await member.tap_data(f"ranking.show:{stage.period().id}")
+        for label in (unit, "I.1.1", "ý kiến"):
+            await member.tap(label)
+        await member.send("92 vì đã có minh chứng")
+        await member.tap("Gửi ý kiến")
+    await stage.later(seconds=2)
+
+    await hall.tap("Chấp nhận", "Giữ nguyên")
+    await hall.phone.send("minh chứng của năm trước")
+    await hall.tap(hall.action)
+
+    assert [row.accepted for row in stage.rows(Exchange)] == [True, False]
+    assert [(row.points, row.reason) for row in stage.rows(Agreed)] == [(92, "đã có minh chứng")]
+    assert hall.action == "Biểu quyết thông qua"
+
+
+async def test_the_hall_follows_the_chair(stage):
+    hall = await begin_session(stage)
+    hall.votes.by(
+        lambda session, me, now: make_code(session, me, hall.meeting.id, now, SystemRandom())
+    )
+
+    def look(session):
+        conference = load_conference(
+            session, session.get_one(Meeting, hall.meeting.id), stage.clock()
+        )
+        return render_hall_slide(session, conference, stage.clock(), translator("vi")).table
+
+    overview = stage.do(look)
+    assert (overview.columns[1], len(overview.rows)) == ("Phần I", 8)
+    await hall.tap("Kho bạc", "I.1.1")
+    items = stage.do(look)
+    assert [row.cells[0].split()[0] for row in items.rows if row.mine] == ["I.1.1"]
+    assert "Minh chứng" not in items.columns
+    await hall.tap("Về điều hành")
+    assert stage.do(look) == overview
+
+
+@pytest.mark.parametrize("points", ["97", "98"])
+def test_the_head_alone_cuts_no_rival_down_to_her_own_rank(stage, points):
+    room = Sitting(stage)
+    room.by(review.record_agreed_points, room.sheet_id, "I.1.1", "99", WHY)
+    room.by(propose_change, room.sheet_id, "I.1.1", points, WHY)
+
+    with pytest.raises(ChangeNeedsApproval):
+        room.by(review.record_agreed_points, room.sheet_id, "I.1.1", points, WHY)
+    with pytest.raises(ChangeNeedsApproval):
+        room.by(review.accept_objection, stage.rows(Exchange)[0].id, points, WHY)
+    assert list_agreed(stage) == [99]
+
+
+def test_only_present_units_object_after_the_deadline(stage):
+    room = Sitting(stage, "Hải quan")
+    room.by(end_timer, room.way.period_id, Timer.OBJECTIONS)
+
+    with pytest.raises(ObjectionLate):
+        room.by(propose_change, room.sheet_id, "I.1.1", "95", WHY, who="Hải quan")
+    room.by(propose_change, room.sheet_id, "I.1.1", "95", WHY, who=DEPUTY)
+    room.by(end_meeting, room.meeting.id)
+    with pytest.raises(ObjectionLate):
+        room.by(propose_change, room.sheet_id, "I.1.1", "95", WHY, who="Thống kê")
+    with pytest.raises(NoScoringSession):
+        room.draft("95")
+    assert [row.typed for row in stage.rows(Exchange)] == ["95"]
+
+
+def test_a_declined_change_is_not_made_by_the_head_alone(stage):
+    room = Sitting(stage)
+    room.by(propose_change, room.sheet_id, "I.1.1", "99", WHY, who=DEPUTY)
+    room.decide(room.draft("99", 1), "no")
+
+    assert (stage.rows(Exchange)[0].accepted, list_agreed(stage)) == (False, [])
+    with pytest.raises(AnsweredAlready):
+        room.draft("99", 1)
+    with pytest.raises(ChangeNeedsApproval):
+        room.by(review.record_agreed_points, room.sheet_id, "I.1.1", "99", WHY)
+
+
+def test_a_motion_is_drafted_once_and_keeps_its_words(stage):
+    room = Sitting(stage)
+    motion = room.draft("95")
+
+    assert room.draft("95") == motion
+    with pytest.raises(ScoreMotionFixed):
+        room.by(change_motion, motion, 1, MotionPart.TITLE, "Nghỉ giải lao?")
+    room.open(motion)
+    with pytest.raises(AlreadyBeingVoted):
+        room.draft("94")
+
+
+@pytest.mark.parametrize("is_computed", [False, True])
+def test_denied_hands_undo_the_change_and_the_approval_that_followed(either_stage, is_computed):
+    stage, room = either_stage, Sitting(either_stage)
+    items = stage.do(
+        lambda session: table_for(session, session.get_one(Period, room.way.period_id))
+    ).table.items
+    code = next(item.code for item in items if isinstance(item.rule, Compared) == is_computed)
+    room.by(review.record_agreed_points, room.sheet_id, "I.1.1", "99", "cộng nhầm")
+    room.by(propose_change, room.sheet_id, code, "50", WHY, who=DEPUTY)
+    before, motion = room.read_units(), room.draft("50", 1, code)
+    room.raise_hands(motion)
+    approval = count_by_hands(room, MotionKind.SCORE_TABLE)
+    assert (stage.period().stage, room.read_units() == before) == (Stage.LOCKED, False)
+
+    deny(room, motion, "Hải quan")
+
+    assert room.read_units() == before
+    assert (stage.period().stage, room.motion(approval).state) == (Stage.REVIEW, MotionState.VOID)
+    assert [row.why for row in stage.rows(ScoreChange)] == ["cộng nhầm"]
+    assert stage.rows(Exchange)[0].accepted is None
+    assert "bị hủy" in checked(stage)
+
+
+def test_locked_points_change_by_a_vote_but_not_by_unwitnessed_hands(either_stage):
+    stage, room = either_stage, Sitting(either_stage)
+    room.by(lock_table, room.way.period_id)
+    room.decide(room.draft("95"), "yes")
+    assert (stage.period().stage, stage.period().version) == (Stage.LOCKED, 2)
+
+    motion = room.draft("10", code="I.1.2")
+    room.raise_hands(motion)
+
+    assert (room.motion(motion).state, list_agreed(stage)) == (MotionState.OPEN, [95])
+    assert checked(stage).startswith("ĐẠT")
