@@ -51,6 +51,10 @@ from tests.bench.clusters import Source
 from tests.bench.files import documents, standings, uploads
 from tests.bench.reminding import reminders
 from tests.bench.start import drop_pending, first_answers, letters
+from tests.bench.stored import (
+    expect_answers,
+    expect_script_stored,
+)
 from tests.bench.talk import Watch, prepare, quietest
 
 COMPARING = (
@@ -117,9 +121,10 @@ async def measure_talks(found, plan, people, ours, others, scripts, database_url
         for crowd in plan.crowds:
             taking_part = people[:crowd]
             await prepare(taking_part, script)
-            figures = await quietest(
-                taking_part, script, plan.seconds, lambda: Watch(ours, others, database_url)
-            )
+            with expect_script_stored(database_url, script):
+                figures = await quietest(
+                    taking_part, script, plan.seconds, lambda: Watch(ours, others, database_url)
+                )
             found.talks[name, crowd] = figures
             print(f"  {name} {crowd}: {figures}", flush=True)
 
@@ -176,7 +181,8 @@ async def measure_bursts(found, plan, url, people, database_url):
     found.wrong = await wrong_values(url, people[: plan.doubles], database_url)
     print("  A then B:", found.wrong, flush=True)
     for crowd in plan.crowd_of_burst:
-        found.bursts[crowd] = await bursts(url, people[:crowd], plan.bursts)
+        with expect_answers(database_url, crowd * plan.bursts):
+            found.bursts[crowd] = await bursts(url, people[:crowd], plan.bursts)
         print(f"  burst of {crowd}:", found.bursts[crowd], flush=True)
 
 

@@ -17,6 +17,9 @@ from bot.page.signing_in.visitor_cookies import name_plain_http_cookie
 from models.criteria.rules.validation import MOST_ROWS
 from tests.bench import clusters, pages, programs
 from tests.bench.clients.slow_link import ROUND_TRIP, SlowLink
+from tests.bench.stored import (
+    expect_answers,
+)
 from tests.browser import open_browser
 from tests.page.browsing import PHONE, press
 from tests.page.scoring.worksheet import PASTE
@@ -147,7 +150,8 @@ async def measure_grid(page, link, sheet, count, repeats):
     print(f"  the cursor is in the next cell after {median(moves):.0f} ms")
 
     await cells.first.focus()
-    await page.evaluate(PASTE, "90\n" * PASTED)
+    await page.evaluate(PASTE, "90%\n" * PASTED)
+    await expect(page.locator("#paste tr")).to_have_count(PASTED)
     began = time.perf_counter()
     await enter()
     await expect(page.locator("#saving")).to_contain_text("✓")
@@ -198,7 +202,9 @@ def serve_and_measure(folder, count, repeats):
     bot = pages.launch(folder, database_url, port)
     try:
         programs.wait_for(port, "/live", bot)
-        asyncio.run(measure(SlowLink(port), sheet, token, folder, count, repeats))
+        taps = repeats if count == ITEMS else 0
+        with expect_answers(database_url, taps + repeats + min(PASTED, count)):
+            asyncio.run(measure(SlowLink(port), sheet, token, folder, count, repeats))
     finally:
         bot.stop()
 

@@ -30,7 +30,7 @@ async def at_once(url, people):
     async def press(person):
         card = person.card
         pressed[person.id] = time.time()
-        query = await person.press(card["message_id"], person.payloads("sheet.set", card)[0])
+        query = await person.press(card["message_id"], person.list_new_answers()[0])
         pressed[query] = pressed[person.id]
         waiting.append(asyncio.create_task(person.answered()))
 

@@ -13,8 +13,11 @@ from tests.bench import programs
 from tests.bench.burst import LATENCY_MS, slow_api
 from tests.bench.clients.people import gather_people
 from tests.bench.clients.scripts import EchoText
-from tests.bench.clusters import read_rows
 from tests.bench.report import format_spread, table
+from tests.bench.stored import (
+    count_envelopes,
+    require_stored,
+)
 from tests.bench.talk import Watch, prepare
 from tests.bench.votes_talk import Ballot, make_group, pick
 from tests.secrecy.town import FIRST_USER
@@ -68,9 +71,7 @@ class Voting:
 
     def check(self):
         """Fail unless every vote is stored."""
-        ((votes,),) = read_rows(self.database_url, "SELECT count(*) FROM envelope")
-        if votes != PEOPLE:
-            raise RuntimeError(f"{self.name} has stored {votes} of {PEOPLE} votes")
+        require_stored(f"votes of {self.name}", count_envelopes(self.database_url), PEOPLE)
 
 
 async def measure_round(subject, folder):

@@ -10,6 +10,9 @@ from lxml import html
 from tests.bench.checkouts import prepare_each
 from tests.bench.clients.tabs import Browser, Chat
 from tests.bench.report import format_columns, format_spread
+from tests.bench.stored import (
+    expect_envelopes,
+)
 from tests.page.visitor import plain_client
 
 SETTLE_SECONDS = 2
@@ -45,6 +48,7 @@ class Conference:
     def __init__(self, stack, kind, checkout):
         self.name, self._scripts = checkout.name, checkout.scripts
         url = stack.enter_context(checkout.migrate_database(kind)).template
+        self._url = url
         self._tokens, self._hall_code, self._meeting_id = checkout.call("start_conference", url)
         (self._server,) = stack.enter_context(checkout.serve(url, counted=True))
 
@@ -65,9 +69,10 @@ class Conference:
             for phone in phones:
                 stack.callback(tasks.create_task(phone.follow()).cancel)
             await asyncio.sleep(SETTLE_SECONDS)
-            measurements = await self._open_vote(phones) | await cast_votes(
-                phones, HallScreen(wire)
-            )
+            with expect_envelopes(self._url, len(phones)):
+                measurements = await self._open_vote(phones) | await cast_votes(
+                    phones, HallScreen(wire)
+                )
             await phones[0].visit(f"chair.show:{self._meeting_id}")
             await phones[0].press("Kiểm phiếu")
         return measurements

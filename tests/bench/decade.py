@@ -14,7 +14,6 @@ from contextlib import closing
 from datetime import date, datetime, timedelta
 from functools import partial
 from pathlib import Path
-from random import Random
 from statistics import median
 
 from sqlalchemy import UniqueConstraint
@@ -30,6 +29,9 @@ from bot.sending import cards
 from bot.turns.outcome import TurnRefused
 from handlers.routing_tables import ROUTES
 from models.schema import METADATA
+from tests.bench.stored import (
+    expect_answers,
+)
 from tests.bench.turns import Desk
 
 LASTS = frozenset(
@@ -197,8 +199,10 @@ def _timed(desk, work):
 def _stored(desk):
     """An answer to the first item that changes it."""
     desk.take("sheet.item:22:1")
-    rng = Random(desk.clock().second)  # noqa: S311 - any answer
-    return _taken(desk, rng.choice(desk.payloads("sheet.set")))
+    desk.take(desk.payloads("sheet.set")[0])
+    desk.take("sheet.item:22:1")
+    with expect_answers(desk.database.engine.url, 1):
+        return _taken(desk, desk.payloads("sheet.set")[1])
 
 
 def _tell(name, timings):

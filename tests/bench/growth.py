@@ -13,6 +13,9 @@ from tests.bench.browser import make_table
 from tests.bench.checkouts import prepare_each
 from tests.bench.clients.tabs import Browser, Worksheet
 from tests.bench.report import format_columns, format_spread
+from tests.bench.stored import (
+    expect_answers,
+)
 
 ROUNDS = 5
 PATIENCE_SECONDS = 20
@@ -27,6 +30,7 @@ class Pasting:
     def __init__(self, stack, checkout, sizes):
         self._scripts, self.spent = checkout.scripts, 0.0
         url = stack.enter_context(checkout.migrate_database("sqlite")).template
+        self._url = url
         self._people = {
             size: checkout.call("open_sheets", url, 1, make_table(size), size) for size in sizes
         }
@@ -42,9 +46,10 @@ class Pasting:
             if len(sheet.cells) != size:
                 raise RuntimeError(f"the worksheet has {len(sheet.cells)} of {size} cells")
             await asyncio.sleep(SETTLE_SECONDS)
-            cpu, statements = server.cpu(), server.count_statements()
-            await sheet.save(dict.fromkeys(sheet.cells, "90"))
-            cpu, statements = server.cpu() - cpu, server.count_statements() - statements
+            with expect_answers(self._url, size):
+                cpu, statements = server.cpu(), server.count_statements()
+                await sheet.save(dict.fromkeys(sheet.cells, "90"))
+                cpu, statements = server.cpu() - cpu, server.count_statements() - statements
         finally:
             await browser.close()
         self.spent += cpu

@@ -22,6 +22,10 @@ from tests.bench import programs
 from tests.bench.clients.people import gather_people
 from tests.bench.clients.scripts import SheetPress
 from tests.bench.clusters import Source
+from tests.bench.stored import (
+    expect_script_stored,
+    require_stored,
+)
 from tests.bench.talk import Watch, prepare, quietest
 from tests.page.server.kills_helpers import ANSWERS, at_work
 
@@ -75,6 +79,15 @@ class Reader:
         """The payloads on the page that begin so."""
         return [payload for payload in _BUTTON.findall(self.page) if payload.startswith(prefix)]
 
+    def list_new_answers(self):
+        """The payloads of the answers that are not the stored one."""
+        tags = (
+            tag
+            for tag in re.findall("<button[^>]*>", self.page)
+            if 'aria-pressed="true"' not in tag
+        )
+        return [data for data in _BUTTON.findall("".join(tags)) if data.startswith("sheet.set")]
+
 
 def give_pages(url, people):
     """The last `people` of a database have a browser, too; their tokens by their units' sheets."""
@@ -125,9 +138,10 @@ async def compare(folder, source, crowd, seconds):
         for name, people in ways.items():
             script = SheetPress()
             await prepare(people, script, at_once=10)
-            measurements[name] = await quietest(
-                people, script, seconds, lambda: Watch(bot, [ground], database_url)
-            )
+            with expect_script_stored(database_url, script):
+                measurements[name] = await quietest(
+                    people, script, seconds, lambda: Watch(bot, [ground], database_url)
+                )
     finally:
         bot.stop()
         ground.stop()
@@ -203,6 +217,7 @@ async def killed(folder, source, people):
     lost = sum(len(wanted - set(answers)) for answers in done.values())
     lost += ANSWERS * (people - len(done))
     doubled = sum(len(answers) - len(set(answers)) for answers in done.values())
+    require_stored("answers", ANSWERS * people - lost, ANSWERS * people)
     return lost, doubled, ANSWERS * people
 
 

@@ -7,6 +7,9 @@ from statistics import median
 
 from tests.bench.clusters import FIRST_PERSON, Source
 from tests.bench.programs import ROOT
+from tests.bench.stored import (
+    require_stored,
+)
 from tests.bench.turns import Desk
 
 SECONDS = 6
@@ -24,16 +27,26 @@ class Answering:
         for prefix in ("sheet.next", "sheet.part", "sheet.item"):
             if payloads := self.desk.payloads(prefix):
                 self.desk.take(payloads[0])
-        self.item = payloads[0]
+        self.item, self.answers = payloads[0], 0
+        self.desk.take(self.desk.payloads("sheet.set")[-1])  # whatever an earlier round has left
 
     def turns(self, seconds):
         """How many turns a second."""
+        version = self._read_version()
         began, done = time.perf_counter(), 0
         while time.perf_counter() < began + seconds:
             self.desk.take(self.item)
-            self.desk.take(self.desk.payloads("sheet.set")[done // 2 % 4])
+            self.desk.take(self.desk.payloads("sheet.set")[self.answers % 4])
+            self.answers += 1
             done += 2
-        return done / (time.perf_counter() - began)
+        rate = done / (time.perf_counter() - began)
+        require_stored("answers", self._read_version() - version, done // 2)
+        return rate
+
+    def _read_version(self):
+        """Return how often the item has been written; the other program writes its own."""
+        self.desk.take(self.item)
+        return int(self.desk.payloads("sheet.set")[0].rpartition(":")[2])
 
 
 def side_by_side(url, count):

@@ -23,6 +23,9 @@ from tests.bench.checkouts import prepare_each
 from tests.bench.clients.tabs import POLL_SECONDS, Browser, Chat, Worksheet
 from tests.bench.clusters import read_rows
 from tests.bench.report import format_columns
+from tests.bench.stored import (
+    require_stored,
+)
 from tests.bench.talk import Watch
 
 CLUSTERS = 200
@@ -212,6 +215,7 @@ async def measure(servers, scripts, tokens, database_url, seconds, rate):
         server.kill()  # what was confirmed must not depend on an orderly end
     lost, doubled = count_faults(database_url, province.cells)
     confirmed = sum(cell.confirmed < inf for cell in province.cells)
+    require_stored("confirmed cells", confirmed - lost, confirmed)
     return {
         "open pages / seconds to open them": f"{len(province.pages)} / {arrived_in:.0f}",
         "cells sent / confirmed": f"{len(province.cells)} / {confirmed}",

@@ -7,6 +7,9 @@ from statistics import median
 
 from tests.bench import programs
 from tests.bench.clients.wire import Wire
+from tests.bench.stored import (
+    require_stored,
+)
 
 LETTERS_PER_SECOND = 25
 
@@ -54,4 +57,5 @@ async def letters(folder, url, database_url, count):
     finally:
         program.stop()
         wire.close()
+    require_stored("letters", min(len(sent), count), count)
     return len(sent), (len(sent) - 1) / (sent[-1] - sent[0])

@@ -4,6 +4,7 @@ import cProfile
 import pstats
 import time
 from collections import Counter
+from contextlib import nullcontext
 from datetime import timedelta
 from functools import cache, partial
 from random import Random
@@ -19,6 +20,9 @@ from bot.turns.outcome import TurnRefused
 from models.shared.messaging_tables import Card
 from tests.bench.clusters import FIRST_PERSON
 from tests.bench.programs import TOKEN
+from tests.bench.stored import (
+    expect_answers,
+)
 
 LANE = FIRST_PERSON
 ITEMS = 42
@@ -119,7 +123,8 @@ def measure(url, times):
     desk = Desk(url)
     try:
         _open(desk)
-        storing = [desk.take(_answer(desk, n)) for n in range(times)]
+        with expect_answers(url, times):
+            storing = [desk.take(_answer(desk, n)) for n in range(times)]
         showing = [desk.take(_other_item(n)) for n in range(times)]
     finally:
         desk.close()
@@ -176,7 +181,8 @@ def profile(url, times):
     try:
         _open(desk)
         for kind, press in KINDS.items():
-            plain = [_taken(desk, press(desk, number)) for number in range(times)]
+            with expect_answers(url, times) if press is _answer else nullcontext():
+                plain = [_taken(desk, press(desk, number)) for number in range(times)]
             shares = _shares(desk, press, times)
             whole = sum(shares.values())
             told = [f"{shares[part] / whole:.0%}" for part in parts]

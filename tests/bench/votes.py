@@ -15,6 +15,11 @@ from models.voting.rules.motion import MotionKind
 from models.voting.tables import Envelope
 from tests.bench import votes_talk
 from tests.bench.reminding.reminders import template
+from tests.bench.stored import (
+    count_envelopes,
+    expect_envelopes,
+    require_stored,
+)
 from tests.secrecy.town import VotingInstallation, letters
 
 UNITS = 30
@@ -30,27 +35,27 @@ def spread(seconds):
 def casting(town, casts):
     """Durable casts one after the other: a second, and how long each took."""
     motion_id = town.poll(letters(3))
-    took = []
+    took, before = [], count_envelopes(town.url)
     for number in range(casts):
         began = time.perf_counter()
         town.cast(motion_id, number % UNITS, f"o{number % 3}")
         took.append(time.perf_counter() - began)
+    require_stored("votes", count_envelopes(town.url) - before, min(casts, UNITS))
     return f"{casts / sum(took):.0f} casts/s, {spread(took)}"
 
 
 def casting_side_by_side(town, casts):
     """The same by so many threads, each with a connection: all in one cluster."""
     motion_id = town.poll(letters(3))
-    began = time.perf_counter()
-    with ThreadPoolExecutor(THREADS) as threads:
+    with expect_envelopes(town.url, min(casts, UNITS)), ThreadPoolExecutor(THREADS) as threads:
+        began = time.perf_counter()
         for done in [
             threads.submit(town.cast, motion_id, number % UNITS, f"o{number % 3}")
             for number in range(casts)
         ]:
             done.result()
-    return (
-        f"{casts / (time.perf_counter() - began):.0f} casts/s by {THREADS} threads in one cluster"
-    )
+        took = time.perf_counter() - began
+    return f"{casts / took:.0f} casts/s by {THREADS} threads in one cluster"
 
 
 def closing(town, times):
@@ -64,6 +69,7 @@ def closing(town, times):
         began = time.perf_counter()
         town.count(motion_id)
         took.append(time.perf_counter() - began)
+        require_stored("counted votes", town.motion(motion_id).result["sizes"]["cast"], UNITS)
     return spread(took)
 
 
@@ -90,6 +96,7 @@ def closing_many(url, folder, ballots):
         cast = town.motion(motion_id).result["sizes"]["cast"]
     finally:
         town.close()
+    require_stored("counted votes", cast, ballots)
     return f"{took * 1000:.0f} ms for {cast} ballots"
 
 

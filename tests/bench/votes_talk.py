@@ -20,6 +20,9 @@ from tests.bench import programs
 from tests.bench.burst import LATENCY_MS, slow_api
 from tests.bench.clients.people import gather_people
 from tests.bench.clients.wire import Wire
+from tests.bench.stored import (
+    require_stored,
+)
 from tests.bench.talk import prepare, spread
 from tests.secrecy.town import FIRST_USER, VotingInstallation, settle
 
@@ -168,6 +171,7 @@ async def crowds(source, folder, sizes):
         async with Ground(source, folder, size) as ground:
             answered, edited, whole, group = await at_once(ground, ground.people)
             held = await asyncio.to_thread(ground.envelopes)
+        require_stored("votes", held, size)
         p50, p95, p99 = spread(answered)
         print(
             f"  {size} at once, API {LATENCY_MS} ms: answered p50 {p50:.0f} p95 {p95:.0f}"
@@ -206,6 +210,7 @@ async def peak(source, folder, people, seconds, rate=PEAK):
         passed = time.perf_counter() - began
         await asyncio.gather(*tasks)
         used = (ground.bot.cpu() - cpu) / passed
+        require_stored("votes", ground.envelopes(), min(len(took), people))
     p50, p95, p99 = spread(took)
     print(
         f"  {rate} casts/s for {timedelta(seconds=round(passed))}: {len(took)} cast"

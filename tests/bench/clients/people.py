@@ -91,6 +91,17 @@ class Person:
         armed = [key for key, message in self.messages.items() if message["buttons"]]
         return self.messages[max(armed)] if armed else None
 
+    def list_new_answers(self):
+        """The payloads of the answers that are not the stored one."""
+        rows = self.card["buttons"]
+        payloads = (
+            button.get("data", "")
+            for row in rows
+            for button in row
+            if not button["label"].startswith("●")
+        )
+        return [data for data in payloads if data.startswith("sheet.set")]
+
     def payloads(self, prefix="", card=None):
         """The payloads on the card that begin so, in reading order."""
         rows = (card or self.card or {"buttons": []})["buttons"]

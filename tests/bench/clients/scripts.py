@@ -8,6 +8,7 @@ class EchoText:
 
     def __init__(self):
         self._acts = Counter()
+        self.answers = 0
 
     async def prepare(self, person):
         """Open the chat."""
@@ -15,9 +16,12 @@ class EchoText:
         await person.answered()
 
     async def act(self, person):
-        """Type something new."""
+        """Type a higher result than before: a lower one would be asked about, and not stored."""
         self._acts[person.id] += 1
-        await person.send(f"1=9{self._acts[person.id] % 10},5")
+        self.answers += 1
+        # Above the plan: no earlier answer has more points, and none of these could be points.
+        whole, hundredths = divmod(10_000 + self._acts[person.id], 100)
+        await person.send(f"1={whole},{hundredths:02}")
 
 
 class EchoPress(EchoText):
@@ -40,21 +44,13 @@ class SheetText(EchoText):
 class SheetPress(SheetText):
     """Presses an answer; the bot stores it, adds up the sheet and shows the next item."""
 
-    def __init__(self):
-        super().__init__()
-        self._last = {}
-
     async def act(self, person):
         """Press an answer that changes something; go on where there is none to press."""
         card = person.card
-        answers = [
-            data
-            for data in person.payloads("sheet.set", card)
-            if meaning(data) != self._last.get(person.id)
-        ]
+        answers = person.list_new_answers()
         self._acts[person.id] += 1
         data = answers[self._acts[person.id] % len(answers)] if answers else onwards(person, card)
-        self._last[person.id] = meaning(data)
+        self.answers += bool(answers)
         await person.press(card["message_id"], data)
 
 

@@ -19,6 +19,9 @@ from tests.bench.clients.wire import Wire
 from tests.bench.reminding.ticks import open_everywhere
 from tests.bench.reminding.year_rows import user_of
 from tests.bench.reminding.year_world import UNITS, Country, day_end
+from tests.bench.stored import (
+    require_stored,
+)
 
 FIRST_PERSON = 1_000_001
 """The playground counts its people from here."""
@@ -138,6 +141,7 @@ async def measure(template, folder, people, rng):
         drain = Drain(folder, url, database_url, wire)
         await drain.run(people)
         problems, twice = examine(drain, people, blocked)
+        require_stored(f"reminders {problems[:3]}", people - len(problems), people)
         first, last = min(drain.calls), max(drain.calls)
         away = drain.back_at - max(at for at in drain.calls if at <= drain.killed_at)
         wire.close()

@@ -17,6 +17,9 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode, Sheet, SheetState
 from models.shared.messaging_tables import Alarm, Letter, LetterState
 from tests.bench.reminding.year_world import FIRST, Country, day_end
+from tests.bench.stored import (
+    require_stored,
+)
 
 CLUSTERS = 3000
 OPENED = datetime(2026, 10, 19, 3, tzinfo=UTC)
@@ -66,7 +69,7 @@ def measure(template, folder, clusters=CLUSTERS):
         idle = [_timed(database, NINE - timedelta(minutes=30)) for _ in range(200)]
         began, cpu = time.perf_counter(), time.process_time()
         ringing = _drain(database, NINE)
-        return {
+        figures = {
             "idle": (median(idle) * 1000, max(idle) * 1000),
             "all": time.perf_counter() - began,
             "all, cpu": time.process_time() - cpu,
@@ -75,6 +78,10 @@ def measure(template, folder, clusters=CLUSTERS):
             "letters": database.do(_letters),
             "claim": _claiming(database),
         }
+        require_stored(
+            "reminders, one for each cluster,", min(figures["letters"], clusters), clusters
+        )
+        return figures
     finally:
         database.close()
         template.drop(url)

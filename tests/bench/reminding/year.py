@@ -303,7 +303,10 @@ def measure(template, folder, provinces=63, clusters=20):
         run = Run(
             url, provinces, clusters, *WHOLE, outages=outages, habits=(0.95, 0.004), mends=False
         )
-        return run.go()
+        findings = run.go()
+        if findings.problems or not findings.counts["due"]:
+            raise RuntimeError(f"the reminders that were due were not sent: {findings}")
+        return findings
     finally:
         due_reminders._digests = real
         template.drop(url)
