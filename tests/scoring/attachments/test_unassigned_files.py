@@ -6,6 +6,7 @@ from tests.scoring.appraising.appraisal_helpers import UNIT, closed, to_item
 from tests.scoring.appraising.explaining_helpers import RESULT, explains, told
 from tests.scoring.attachments.evidence_helpers import B1
 from tests.scoring.sheets.sheet_helpers import at_item, open_overview
+from tests.scoring.way import PeriodDriver
 
 WHICH = "minh chứng cho nội dung nào"
 
@@ -105,3 +106,20 @@ async def test_an_explanation_that_was_sent_still_takes_its_file(stage):
     await unit.send_file("phu-luc.pdf", pdf(2))
 
     assert len(kept(stage)) == 2
+
+
+async def test_a_returned_sheet_offers_what_the_head_asked_for_and_the_rest_by_parts(stage):
+    phone, head, way = await stage.joins(UNIT), await stage.head(), PeriodDriver(stage)
+    way.submit_all()
+    await head.tap_data(f"board.return:{way.sheet_of(UNIT)}")
+    await head.send("Bổ sung minh chứng mục III.1.1 và kê khai tài sản")
+    await head.tap(head.buttons[0])
+    await phone.tap_data(f"sheet.show:{way.sheet_of(UNIT)}")
+    await phone.send_photo(picture())
+
+    assert [label.split()[0] for label in phone.buttons[:2]] == ["I.4.2.", "III.1.1."]
+
+    for label in ("Mục khác", "II. ", "II.2.2"):
+        await phone.tap(label)
+
+    assert [code for code, _, _ in kept(stage)] == ["II.2.2"]

@@ -5,6 +5,7 @@ from contextlib import suppress
 from typing import Any
 
 from handlers import on
+from handlers.arguments import PageNumber
 from handlers.field_kinds import OwnValue
 from handlers.scoring.appraising import explanations
 from handlers.scoring.sheets.attachments import evidence, sheet_files, unassigned_files_view
@@ -12,6 +13,8 @@ from handlers.scoring.sheets.attachments.unassigned_files_view import NOWHERE, F
 from handlers.scoring.sheets.submitting.submission import show_checklist
 from handlers.screen import Screen
 from handlers.turn import Turn
+from models.criteria.rules.item_codes import list_item_codes
+from models.criteria.rules.item_names import find_item_names
 from models.reports.actions import report
 from models.reports.queries.papers import PaperPlace, SheetPaper, list_papers, select_missing_papers
 from models.scoring.actions import explanations as explain
@@ -70,6 +73,7 @@ def _list_open_items(
     """List the items that accept a file now, beginning with those that wait for one.
 
     The item that was just answered comes before all others, and then the part that was on screen.
+    A returned sheet waits most for the items that its reason names.
     """
     try:
         sheet = _load_sheet(turn, sheet_id)
@@ -84,7 +88,11 @@ def _list_open_items(
     required = sheet.loaded.evidence_required
     on_screen = [group.code for group in sheet.loaded.table.parts[origin.part - 1 : origin.part]]
 
+    requested = _find_requested_items(sheet)
+
     def rank(state: ItemState) -> int:
+        if state.item.code in requested:
+            return -1
         if state.item.code in questioned or state.unproven:
             return 0
         if state.proof.pieces:
@@ -95,6 +103,16 @@ def _list_open_items(
         return state.number != origin.answered, state.part not in on_screen, rank(state)
 
     return tuple(sorted(open_items, key=order))
+
+
+def _find_requested_items(sheet: SheetView) -> set[str]:
+    """Return the codes of the items that are named in the reason for returning the sheet."""
+    reason, table = sheet.status.returned_why or sheet.status.handed_back_why, sheet.loaded
+    if not reason:
+        return set()
+    coded = (table.find(match[match.lastindex or 0]) for match in list_item_codes(reason))
+    named = (item for name in find_item_names(reason, table.table.items) for item in name.items)
+    return {item.code for item in (*coded, *named) if item}
 
 
 def _load_sheet(turn: Turn, sheet_id: int) -> SheetView:
@@ -129,7 +147,11 @@ def _get_held_files(kept: Mapping[str, Any], sheet_id: int) -> tuple[Mapping[str
 
 
 def _render_question(
-    turn: Turn, sheet_id: int, files: tuple[Mapping[str, Any], ...], origin: FileOrigin
+    turn: Turn,
+    sheet_id: int,
+    files: tuple[Mapping[str, Any], ...],
+    origin: FileOrigin,
+    page: int = 0,
 ) -> Screen:
     sheet, open_items = _load_sheet(turn, sheet_id), _list_open_items(turn, sheet_id, origin)
     papers = [
@@ -140,19 +162,36 @@ def _render_question(
     if not (open_items or papers):
         raise FileNotExpected
     is_answering = any(origin) or (sheet.status.editable and sheet.missing())
-    papers_lead = not (is_answering or _find_questioned_items(turn, sheet))
+    is_returned = sheet.status.editable and sheet.status.returned_why
+    papers_lead = not (is_answering or is_returned or _find_questioned_items(turn, sheet))
     return unassigned_files_view.ask_item(
-        sheet, open_items, files, turn.t, papers, origin, papers_lead=papers_lead and bool(papers)
+        sheet,
+        open_items,
+        files,
+        turn.t,
+        papers,
+        origin,
+        papers_lead=papers_lead and bool(papers),
+        page=page,
     )
 
 
 @on.show("filing.where")
-def ask_item(turn: Turn, sheet_id: int, part: int = 0, answered: int = 0) -> Screen:
+def ask_item(
+    turn: Turn, sheet_id: int, part: int = 0, answered: int = 0, page: PageNumber = 0
+) -> Screen:
     """Ask again which item the waiting files belong to."""
     files = _get_held_files(turn.kept, sheet_id)
     if not files:
         raise FileNotExpected
-    return _render_question(turn, sheet_id, files, FileOrigin(part, answered))
+    return _render_question(turn, sheet_id, files, FileOrigin(part, answered), page)
+
+
+@on.show("filing.parts")
+def list_parts(turn: Turn, sheet_id: int) -> Screen:
+    """Offer the sheet's parts, through which any item is found for the waiting files."""
+    sheet, takers = _load_sheet(turn, sheet_id), _list_open_items(turn, sheet_id)
+    return unassigned_files_view.ask_part(ask_item(turn, sheet_id), sheet, takers, turn.t)
 
 
 @on.text("filing.typed", kind=OwnValue())

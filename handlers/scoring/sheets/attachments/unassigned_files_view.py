@@ -6,16 +6,17 @@ from typing import Any, NamedTuple
 from handlers.formatting import format_with_code
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
+from handlers.paging import select_page
 from handlers.route import pack
-from handlers.scoring.buttons import set_button_role
+from handlers.scoring.buttons import make_back_row, set_button_role
 from handlers.scoring.sheets.attachments.papers_view import name_paper
-from handlers.screen import Screen, button, compose, to_plain_text
+from handlers.screen import Rows, Screen, button, compose, to_plain_text
 from models.reports.queries.papers import PaperPlace, SheetPaper
 from models.scoring.queries.sheets.sheet import ItemState, SheetView
 from models.shared.topic_names import sheet_topic
 
 ITEMS_OFFERED = 6
-"""How many items get a button; any other one is typed."""
+"""How many items get a button; the others are found by their parts."""
 PART_ITEMS_OFFERED = 15
 """The same, for a file that was sent to a part's list."""
 NAME_LENGTH = 70
@@ -59,6 +60,7 @@ def ask_item(
     origin: FileOrigin = NOWHERE,
     *,
     papers_lead: bool = False,
+    page: int = 0,
 ) -> Screen:
     """List the files that were sent and ask for their item; `takers` has the likeliest first.
 
@@ -66,17 +68,21 @@ def ask_item(
     """
     sheet_id = view.status.sheet_id
     args = (sheet_id, *origin) if any(origin) else (sheet_id,)
-    count = ITEMS_OFFERED // 2 if papers_lead else ITEMS_OFFERED
+    offered = takers[: ITEMS_OFFERED // 2 if papers_lead else ITEMS_OFFERED]
+    turning: Rows = ()
     for part in view.loaded.table.parts[origin.part - 1 : origin.part]:
         near = [s for s in takers if s.part == part.code or s.number == origin.answered]
-        count = min(len(near), PART_ITEMS_OFFERED) or count
+        listed = select_page(near, page, PART_ITEMS_OFFERED, "filing.where", *args)
+        offered, turning = listed.rows or offered, listed.turning
+    if len(offered) < len(takers):
+        turning = (*turning, (button(t("Another item"), "filing.parts", sheet_id),))
     names = [file["name"] for file in files[:FILES_SHOWN]]
     items = [
         Entry(
             to_plain_text(format_with_code(state.item, t), NAME_LENGTH),
             to=pack("filing.put", sheet_id, state.number),
         )
-        for state in takers[:count]
+        for state in offered
     ]
     owed = [
         Entry(name_paper(paper, view.status, t), to=_pack_filing(paper, sheet_id))
@@ -96,17 +102,44 @@ def ask_item(
         section=t("Self-assessment"),
     )
     others = (
+        *turning,
         (button(t("📎 It is the signed sheet"), "filing.signed", sheet_id),),
         (button(t("✖️ It is no evidence"), "sheet.show", sheet_id),),
     )
     return compose(
         layout,
         set_button_role("link", others),
-        route=pack("filing.where", *args),
+        route=pack("filing.where", sheet_id, *origin, page)
+        if page
+        else pack("filing.where", *args),
         topic=sheet_topic(sheet_id),
         asks=pack("filing.typed", sheet_id),
         takes=pack("filing.take", *args),
         kept={"filing": sheet_id, "files": [dict(file) for file in files]},
+    )
+
+
+def ask_part(
+    question: Screen, view: SheetView, takers: Sequence[ItemState], t: Translator
+) -> Screen:
+    """List the parts in place of the `question` for an item, whose files go on waiting."""
+    sheet_id, codes = view.status.sheet_id, {state.part for state in takers}
+    entries = tuple(
+        Entry(
+            to_plain_text(format_with_code(part, t), NAME_LENGTH),
+            to=pack("filing.where", sheet_id, number),
+        )
+        for number, part in enumerate(view.loaded.table.parts, 1)
+        if part.code in codes
+    )
+    return compose(
+        Layout(t("Which item does it prove?"), entries=entries, section=t("Self-assessment")),
+        (make_back_row(t("◀️ Back"), "filing.where", sheet_id),),
+        route=pack("filing.parts", sheet_id),
+        topic=question.topic,
+        asks=question.asks,
+        takes=question.takes,
+        kept=question.kept,
     )
 
 
