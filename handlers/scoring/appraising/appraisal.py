@@ -20,6 +20,7 @@ from handlers.scoring.proposed_rulings import (
     load_rulings,
     propose_rulings,
 )
+from handlers.scoring.rule_repair import add_rule_repair
 from handlers.scoring.sheets import whole_sheet_view
 from handlers.scoring.typed_points import (
     SCORING_FIELD,
@@ -118,7 +119,8 @@ def _render_item(turn: Turn, appraisal: AppraisalView, item: AppraisedItem) -> S
     if item.computed and item.judgement is not None:
         layers = gather_scores(turn.session, opened.period).layers.get(sheet_id, {})
         computed = layers.get(Layer.STANDING, {}).get(item.code)
-    return item_view.render_item(appraisal, item, shared, uses, computed, turn.t)
+    screen = item_view.render_item(appraisal, item, shared, uses, computed, turn.t)
+    return add_rule_repair(screen, turn, appraisal.sheet, item.state)
 
 
 @on.act("appraisal.agree")

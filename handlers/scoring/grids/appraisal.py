@@ -8,6 +8,7 @@ from handlers.layout import Figure, Status
 from handlers.scoring.appraising.appraisal_view import can_appraise, format_declared_points
 from handlers.scoring.grids.base import SheetGrid, make_key
 from handlers.scoring.grids.cells import format_answer_for_cell
+from handlers.scoring.rule_repair import offer_rule_repair
 from handlers.scoring.sheets.item_view import (
     describe_declaration,
     explain_scoring,
@@ -127,6 +128,7 @@ class AppraisalGrid(SheetGrid):
         appraised = self.view.items[item.code]
         state, args = appraised.state, (self.subject_id, appraised.state.number)
         links = [button(t("Open this item"), "appraisal.item", *args)]
+        links += offer_rule_repair(turn, sheet, state)
         declared = describe_declaration(
             state, appraised.working, name_required_evidence(sheet, state, t), t
         )

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from handlers import on
 from handlers.field_kinds import OwnDraft
+from handlers.scoring.rule_repair import add_rule_repair
 from handlers.scoring.sheets import (
     history_view,
     question_view,
@@ -32,9 +33,10 @@ def render_item(
 ) -> Screen:
     """Render an item's question, with the result that can be copied from the year's goals."""
     goal = find_goal_offer(turn, sheet, code)
-    return question_view.ask_item(
+    screen = question_view.ask_item(
         sheet, code, turn.t, answered, goal, by_page=turn.by_page, is_edit=is_edit
     )
+    return add_rule_repair(screen, turn, sheet, sheet.items[code])
 
 
 def find_goal_offer(turn: Turn, sheet: SheetView, code: str) -> GoalOffer | None:

@@ -1,5 +1,6 @@
 """The same intended answers give the same points, however they are entered."""
 
+from datetime import timedelta
 from decimal import Decimal
 from random import Random
 
@@ -176,3 +177,26 @@ async def test_a_cell_offers_its_number_as_points_and_a_count_replaces_them(way)
 
         stranger = await Visitor(way.stage, url).joins("Bảo hiểm")
         assert (await stranger.wire.post(f"{grid.url}/dan", data={"a": "1"})).status_code == 403
+
+
+async def test_the_head_sees_stated_points_and_reaches_their_rule(way):
+    phone, head, sheet_id = await open_sheet(way), await way.stage.head(), way.sheet_of(UNIT)
+    await phone.send("I.3=2 sáng kiến\nI.4=8,5 điểm")
+    await phone.tap_data(f"sheet.item:{sheet_id}:4")
+
+    assert "Sửa cách chấm" not in phone.buttons
+
+    await phone.tap_data(f"sheet.check:{sheet_id}")
+    await phone.tap("Vẫn nộp")
+    way.stage.clock.advance(timedelta(days=30))
+    way.close()
+    for number, is_stated in ((3, False), (4, True)):
+        await head.tap_data(f"appraisal.item:{sheet_id}:{number}")
+
+        assert ("Điểm đơn vị tự ghi" in head.card) is is_stated
+        assert ("Sửa cách chấm" in head.buttons) is is_stated
+
+    await head.tap("Sửa cách chấm")
+
+    assert "Giải ngân" in head.card
+    assert "Sửa điểm" in head.buttons
