@@ -20,6 +20,7 @@ from handlers.intents.reply_view import (
 )
 from handlers.intents.request import extract_meaningful_words
 from handlers.route import unpack
+from handlers.scoring.sheets.part import postpone_item
 from handlers.screen import Button, Screen
 from handlers.turn import Turn
 
@@ -103,19 +104,23 @@ def handle_control_word(
             ]
             return back[-1] if back else HOME
         case ControlWord.SKIP:
-            skips = (
-                candidate
-                for candidate in place.buttons
-                if grammar.match_control_phrase(extract_meaningful_words(candidate.label))
-                is control
-            )
-            sentence = t("Nothing was saved. Choose a button, or type “back”.")
-            return next((skip.to for skip in skips), "") or place.redraw().with_notice(sentence)
+            return _skip_question(turn, place)
         case ControlWord.HELP:
             return place.redraw().with_notice(explain_control_words(t)) if is_busy else "help.show"
         case ControlWord.THANKS:
             return place.redraw().with_notice(t("You are welcome."))
     return None
+
+
+def _skip_question(turn: Turn, place: TypingPlace) -> str | Screen:
+    """Follow the button that skips. Of those that write, a word presses only that of an item."""
+    for action in place.actions:
+        if action.to.startswith("sheet.later:"):
+            return postpone_item(turn, *map(int, unpack(action.to)[1]))
+    for link in place.buttons:
+        if grammar.match_control_phrase(extract_meaningful_words(link.label)) is ControlWord.SKIP:
+            return link.to
+    return place.redraw().with_notice(turn.t("Nothing was saved. Choose a button, or type “back”."))
 
 
 def find_labelled_route(buttons: Sequence[Button], words: Words) -> str:

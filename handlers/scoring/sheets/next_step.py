@@ -123,8 +123,9 @@ def find_step_after_evidence(view: SheetView, code: str) -> Step:
 
 def find_step_after_page(view: SheetView, place: PartPage) -> Step:
     """Return the step after a list: its items that need a figure, then whatever is open."""
-    if missing := list_missing(view, place):
-        return missing[0]
+    for state in list_missing(view, place):
+        if state.item.code not in view.postponed:
+            return state
     listed = list_page_items(view, place)
     return _lead_to(view, view.after(listed[-1].item.code)) if listed else find_first_step(view)
 

@@ -7,12 +7,13 @@ from handlers.arguments import PageNumber
 from handlers.route import pack
 from handlers.scoring.sheets import part_view as view
 from handlers.scoring.sheets.item import render_item
-from handlers.scoring.sheets.loading import load_sheet
+from handlers.scoring.sheets.loading import get_item_code, load_sheet
 from handlers.scoring.sheets.next_step import (
     PartPage,
     Step,
     find_first_step,
     find_page,
+    find_step_after_item,
     find_step_after_page,
     is_extra,
     list_page_items,
@@ -114,6 +115,15 @@ def undo_rest(turn: Turn, sheet_id: int, batch: int) -> Screen:
         len(codes),
     )
     return replace(render_step(turn, sheet, place), unasked=True).with_notice(notice)
+
+
+@on.act("sheet.later", idempotent=True, light=True)
+def postpone_item(turn: Turn, sheet_id: int, number: int) -> Screen:
+    """Put an item off, so that “full marks” for its part leaves it open, and go on."""
+    code = get_item_code(load_sheet(turn, sheet_id), number)
+    act.postpone_item(turn.session, turn.me, sheet_id, code, turn.now)
+    sheet = load_sheet(turn, sheet_id)
+    return render_step(turn, sheet, find_step_after_item(sheet, code))
 
 
 @on.act("sheet.singly", light=True)

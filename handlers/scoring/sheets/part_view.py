@@ -241,8 +241,8 @@ def _list_asked_later(
     """Return the items that follow the confirmation. One row for all keeps the list short."""
     if not (claims and view.goes_by_parts):
         return []
-    claimed = {claim.code for claim in claims}
-    return [s for s in states if s.item.code in view.totals.missing and s.item.code not in claimed]
+    listed = {claim.code for claim in claims} | view.postponed
+    return [s for s in states if s.item.code in view.totals.missing and s.item.code not in listed]
 
 
 def _sum_up_later(
@@ -350,8 +350,9 @@ def _describe_row(
 def _describe_open_item(view: SheetView, state: ItemState, t: Translator) -> Markup:
     highest = t("at most %(max)s", max=format_highest_points(state.item, t))
     is_needed = state.item.code in view.loaded.table.standard_codes
+    mark = t("put off") if state.item.code in view.postponed else t("no answer")
     return join_with_dots(
-        t("no answer") + ", " + highest if is_needed else highest, _recall_midyear(view, state, t)
+        mark + ", " + highest if is_needed else highest, _recall_midyear(view, state, t)
     )
 
 

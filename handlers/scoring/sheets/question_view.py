@@ -53,6 +53,7 @@ from models.criteria.rules.answers import Answer
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.table import Item
 from models.pledges.queries.goal_items import GoalOffer
+from models.scoring.queries.sheets.claims import find_claim
 from models.scoring.queries.sheets.sheet import ItemState, SheetView, explain_item_points
 from models.shared.topic_names import sheet_topic
 
@@ -277,7 +278,9 @@ def _offer_next(view: SheetView, state: ItemState, t: Translator) -> Button:
     """Skip to the next unanswered item; from an answered or optional one, go on in order."""
     sheet_id, code = view.status.sheet_id, state.item.code
     if view.status.editable and code in view.totals.missing:
-        return offer_next_unanswered(view, code, t("Skip for now"))
+        skip = offer_next_unanswered(view, code, t("Skip for now"))
+        postpone = replace(skip, to=pack("sheet.later", sheet_id, state.number))
+        return postpone if find_claim(view, state) else skip
     place = find_page(view, code)
     if view.goes_by_parts and not list_missing(view, place):
         return Button(to_plain_text(t("Finished")), pack_step(view, place))

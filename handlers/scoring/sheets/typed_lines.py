@@ -91,7 +91,7 @@ def show_ambiguous_lines(turn: Turn, sheet_id: int) -> Screen:
     return question or show_sheet(turn, sheet_id)
 
 
-@on.act("sheet.mean")
+@on.act("sheet.mean", light=True)
 def save_lines_as(turn: Turn, sheet_id: int, meaning: Meaning) -> Screen:
     """Save the typed lines, with their ambiguous numbers as results or as points."""
     if not (lines := turn.kept_text("numbers")):

@@ -107,7 +107,7 @@ def play_sheet(play):
     leader.press("sheet.set:2:2:10:0", "sheet.step:2:2:10:0", "workbook.get:2", keep=False)
     leader.fill("sheet.filled:2", {"I.2": "30"}, keep=False)
     leader.fill("sheet.entered:2:1", {"result-0": "90"}, keep=False)
-    leader.press("sheet.none:2", "sheet.singly:2:0:0", keep=False)
+    leader.press("sheet.none:2", "sheet.later:2:2", "sheet.singly:2:0:0", keep=False)
     play.head.press("features.singly:1:1", keep=False)
     leader.press("sheet.part:2:0", "sheet.rest:*", "sheet.unrest:*")
     leader.type("sheet.typed:2:2:2", "30")

@@ -338,3 +338,17 @@ async def test_a_count_is_asked_in_the_items_own_words(stage, number, words):
     phone = await at_item(stage, number)
 
     assert words in "\n".join([phone.card, *phone.buttons])
+
+
+async def test_an_item_that_is_put_off_is_marked_and_not_claimed_with_the_rest(either_stage):
+    phone = await at_first_part(either_stage)
+    await phone.tap("I.2.1")
+    await phone.tap("Để sau")
+    await phone.tap("I.2.3")
+    await phone.send("để sau")
+
+    assert phone.card.count("để sau, tối đa") == 2
+
+    await phone.tap("5 mục còn lại đạt tối đa")
+
+    assert read_answers(either_stage).keys() == PLAIN_IN_FIRST_PART - {"I.2.1", "I.2.3"}

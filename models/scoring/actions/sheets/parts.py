@@ -16,7 +16,12 @@ from models.people.access import Actor, Right, cluster_for
 from models.people.outbox import invalidate_screens
 from models.people.tables import Person
 from models.scoring import access
-from models.scoring.actions.sheets.sheet import finish_entering, lock_sheet_for_editing, write_entry
+from models.scoring.actions.sheets.sheet import (
+    LockedSheet,
+    finish_entering,
+    lock_sheet_for_editing,
+    write_entry,
+)
 from models.scoring.queries.sheets.claims import Claim, identify_batch, list_claims
 from models.scoring.queries.sheets.sheet import sheet_view
 from models.scoring.refusals import ItemByItemRequired, NothingToUndo
@@ -68,6 +73,26 @@ def undo_batch(session: Session, me: Actor, sheet_id: int, batch: int, now: date
     return [entry.code for entry in entries]
 
 
+def postpone_item(session: Session, me: Actor, sheet_id: int, code: str, now: datetime) -> None:
+    """Leave an item out when its part is confirmed, so that it is asked by itself.
+
+    Who: anybody who speaks for the unit. When: the sheet can be changed. Repeating it changes
+    nothing. Refuses: NotYourUnit, SheetHandedIn, PeriodOver.
+    """
+    desk = lock_sheet_for_editing(session, me, sheet_id, now)
+    postponed = desk.sheet.postponed or []
+    if code in desk.loaded.items and code not in postponed:
+        desk.sheet.postponed = [*postponed, code]
+        _announce_change(desk, "item-postponed")
+
+
+def _announce_change(desk: LockedSheet, verb: str) -> None:
+    session, me, sheet = desk.session, desk.me, desk.sheet
+    facts = {"unit_id": sheet.unit_id, "cluster_id": desk.period.cluster_id}
+    write_audit_entry(session, desk.now, verb, f"sheet:{sheet.id}", person_id=me.person_id, **facts)
+    invalidate_screens(session, sheet_topic(sheet.id), but=me.chat)
+
+
 def declare_extras(session: Session, me: Actor, sheet_id: int, now: datetime) -> None:
     """Record that the unit has no bonuses or penalties beyond those in its sheet.
 
@@ -77,11 +102,7 @@ def declare_extras(session: Session, me: Actor, sheet_id: int, now: datetime) ->
     desk = lock_sheet_for_editing(session, me, sheet_id, now)
     if not desk.sheet.extras_declared:
         desk.sheet.extras_declared = True
-        facts = {"unit_id": desk.sheet.unit_id, "cluster_id": desk.period.cluster_id}
-        write_audit_entry(
-            session, now, "extras-declared", f"sheet:{sheet_id}", person_id=me.person_id, **facts
-        )
-        invalidate_screens(session, sheet_topic(sheet_id), but=me.chat)
+        _announce_change(desk, "extras-declared")
 
 
 def set_item_by_item_preference(

@@ -2,7 +2,8 @@
 
 A claim is the answer that such an item would get. Claims are computed, and are stored only by a
 press. "Met", "no fault", the top level and the standard points can be claimed. An item is asked
-separately if it needs a figure, lacks its required evidence, or had a fault at mid-year.
+separately if it needs a figure, lacks its required evidence, had a fault at mid-year, or was put
+off.
 """
 
 from collections.abc import Iterable
@@ -37,7 +38,7 @@ def find_claim(view: SheetView, state: ItemState) -> Claim | None:
     code, status = state.item.code, view.status
     if not view.allows_parts or state.answer is not None or code in view.overdue:
         return None
-    if (answer := _propose_answer(view, state)) is None:
+    if code in view.postponed or (answer := _propose_answer(view, state)) is None:
         return None
     points = compute_item_points(
         state.item, answer, automatic=compute_automatic_values(status.late_days)

@@ -168,6 +168,8 @@ class SheetView:
     """The items whose own deadline has passed."""
     midyear: Mapping[str, MidyearEntry] = field(default_factory=dict)
     """While a year-end sheet can be changed: what its unit submitted at mid-year."""
+    postponed: frozenset[str] = frozenset()
+    """The items that the unit has put off."""
 
     @property
     def goes_by_parts(self) -> bool:
@@ -230,14 +232,15 @@ class SheetView:
         )
 
     def after(self, code: str) -> ItemState | None:
-        """Return the next unanswered item after `code`, wrapping around."""
+        """Return the next unanswered item after `code`, wrapping around; those put off last."""
         order = list(self.items)
         start = order.index(code) + 1
-        missing = set(self.totals.missing)
+        missing = set(self.totals.missing) - {code}
+        missing = missing - self.postponed or missing
         next_code = next(
             (candidate for candidate in order[start:] + order[:start] if candidate in missing), None
         )
-        return self.items[next_code] if next_code and next_code != code else None
+        return self.items[next_code] if next_code else None
 
 
 def sheet_status(open_sheet: OpenSheet, now: datetime) -> SheetStatus:
@@ -378,6 +381,7 @@ def _add_editing_aids(
         undo=_undo(session, view.status.sheet_id, viewer, view.items, now) if viewer else None,
         allows_parts=not open_sheet.item_by_item,
         extras_declared=open_sheet.sheet.extras_declared,
+        postponed=frozenset(open_sheet.sheet.postponed or ()),
         overdue=frozenset(
             item.code
             for item in dated
