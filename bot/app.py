@@ -159,7 +159,7 @@ class App:
         )
         self.notifiers = notifiers or {}
         notifications = self.notification_sender = NotificationSender(
-            database, self.notifiers, clock, rng, self.holder, address
+            database, self.notifiers, clock, rng, self.holder, address, lambda: ways.username
         )
         self.push_sender = PushSender(database, pusher, clock, rng, address)
         self.group_sender = GroupSender(database, self.notifiers, clock, rng, address)

@@ -3,7 +3,7 @@
 # ruff: noqa: N818 - the errors are named after the condition, like the Refusal classes
 
 import ssl
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Literal, NamedTuple, Protocol
@@ -194,6 +194,8 @@ class Notification:
     bold: BoldRuns = ()
     letters: tuple[int, ...] = ()
     """The ids of the letters that it sums up, for a channel that can say more of them."""
+    calendars: tuple[Callable[[], bytes], ...] = field(default=(), repr=False)
+    """Each renders the .ics file of a meeting, for a mail."""
 
 
 class Notifier(Protocol):

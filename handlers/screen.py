@@ -171,6 +171,13 @@ class Screen:
     """A confirmation or receipt without a question: a change in the cluster does not replace it."""
     drawn_notice: Markup = NO_WORDS
     """The end of `notice` that the route draws from data, and that a redraw must not keep."""
+    matter: str = ""
+    """What a letter's notification says for title, body and list, if these may hold a choice."""
+    link: Button | None = None
+    """Where a letter's notification leads, if the letter's own buttons act at once."""
+    duty: str = ""
+    """The `Duty.thing` that a letter calls to, after its cluster's id and a slash unless it is
+    unique. The reader's deadline is added to the letter."""
 
     def __post_init__(self) -> None:
         """Leave the style `primary` to the first button that has it."""

@@ -9,6 +9,8 @@ from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass, field
 from email.header import Header
+from email.mime.base import MIMEBase
+from email.mime.multipart import MIMEMultipart
 from email.mime.text import MIMEText
 from email.utils import format_datetime, formataddr
 from typing import Literal, TypeVar
@@ -59,7 +61,7 @@ class MailServer:
     security: Literal["starttls", "tls", "none"] = "starttls"
 
 
-def build_mail(server: MailServer, notification: Notification) -> MIMEText:
+def build_mail(server: MailServer, notification: Notification) -> MIMEBase:
     """Build a notification's mail. Names and titles that people typed cannot inject headers.
 
     `Header` folds the subject, because `EmailMessage` loses spaces where it breaks a Vietnamese
@@ -67,7 +69,9 @@ def build_mail(server: MailServer, notification: Notification) -> MIMEText:
     """
     name, address = split_sender(server.sender)
     domain = address.rpartition("@")[2]
-    message = MIMEText(notification.text, "plain", "utf-8")
+    message: MIMEBase = MIMEText(notification.text, "plain", "utf-8")
+    if files := [_build_calendar_part(render()) for render in notification.calendars]:
+        message = MIMEMultipart(_subparts=[message, *files])
     subject = Header(" ".join(notification.subject.split()), "utf-8", header_name="Subject")
     message["Subject"] = subject.encode()
     message["From"] = formataddr((name, address))
@@ -76,6 +80,13 @@ def build_mail(server: MailServer, notification: Notification) -> MIMEText:
     message["Message-ID"] = f"<{notification.key}@{domain}>"
     message["Auto-Submitted"] = "auto-generated"
     return message
+
+
+def _build_calendar_part(content: bytes) -> MIMEText:
+    part = MIMEText(content.decode(), "calendar", "utf-8")
+    part.set_param("method", "CANCEL" if b"\nMETHOD:CANCEL" in content else "PUBLISH")
+    part.add_header("Content-Disposition", "attachment", filename="lich-hop.ics")
+    return part
 
 
 class Mail:
@@ -89,7 +100,7 @@ class Mail:
 
     async def notify(self, notification: Notification) -> None:
         """Send a notification to the mail server."""
-        message = build_mail(self._server, notification)
+        message = await asyncio.to_thread(build_mail, self._server, notification)
         await asyncio.to_thread(self._with_server, lambda wire: wire.send_message(message))
 
     async def check_connection(self) -> str:

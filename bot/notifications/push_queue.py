@@ -20,6 +20,8 @@ from bot.notifications.queue import (
 )
 from bot.sending.outbox import waits_for_daytime
 from handlers.home.account import notifications_view
+from handlers.reminders.notification_text import MAX_ALERT_LENGTH, Alert
+from handlers.screen import to_plain_text
 from handlers.turn import Turn
 from models.people.actions.channels.notification_addresses import (
     FAULT_LENGTH,
@@ -106,13 +108,19 @@ def _prepare_push(turn: Turn, row: PushSubscription) -> Iterator[OutgoingPush]:
     row.due_at, row.confirm_by = now + HOLD, row.confirm_by or now + CONFIRM_WITHIN
     payload = {
         "title": alert.cluster or turn.t("Emulation cluster").striptags(),
-        "body": ". ".join(filter(None, (alert.what, alert.checkpoint))),
+        "body": write_push_body(alert),
         "url": alert.link or "/",
         "tag": f"letter-{max(row.letters, default=0)}",
         "device": row.device[:SHOWN],
     }
     message = PushMessage(row.endpoint, row.p256dh, row.auth, payload)
     yield OutgoingPush(row.device, person_id, tuple(row.letters), message)
+
+
+def write_push_body(alert: Alert) -> str:
+    """Return a push's text; its further lines are cut, because a push holds only 4 KB."""
+    also = to_plain_text(alert.also, MAX_ALERT_LENGTH)
+    return "\n".join(filter(None, (alert.what, also, alert.checkpoint)))
 
 
 def _find_owner(session: Session, row: PushSubscription) -> int:

@@ -5,7 +5,7 @@ A notification is a short mail or Zalo text saying that letters wait on the page
 of their addresses.
 """
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from random import Random
@@ -19,6 +19,7 @@ from bot.logs import log_error
 from bot.sending.outbox import waits_for_daytime
 from handlers.home.account import logins_view, notifications_view
 from handlers.i18n import translator
+from handlers.meetings.invitation_reply import make_public_calendar_file
 from handlers.reminders import notification_text
 from handlers.routing_tables import FAREWELL_LETTERS
 from handlers.turn import Turn
@@ -88,6 +89,7 @@ class NotificationQueue:
     rng: Random
     page: str
     kinds: Collection[AddressKind]
+    get_bot_name: Callable[[], str] = str
 
     def claim_due(self, session: Session, now: datetime, most: int) -> list[OutgoingNotification]:
         """Hold and render the notifications that are due, dropping those no longer true."""
@@ -105,7 +107,9 @@ class NotificationQueue:
             .limit(most)
             .with_for_update(skip_locked=True)
         ).all()
-        blank = Turn(session, now, translator("vi"), self.rng, "", 0, page=self.page)
+        blank = Turn(
+            session, now, translator("vi"), self.rng, self.get_bot_name(), 0, page=self.page
+        )
         own = [self._prepare_code_or_test(blank, address_row) for address_row in rows]
         alerts = [
             notification
@@ -163,6 +167,11 @@ class NotificationQueue:
         key = f"ring-{pending.person_id}-{pending.number}-{pending.since:%Y%m%d%H%M%S}"
         ids = tuple(pending.letters)
         content = Notification(address_row.address, *alert.to_text(turn.t), key, now, letters=ids)
+        if address_row.kind is AddressKind.MAIL:
+            files = (make_public_calendar_file(turn, meeting_id) for meeting_id in alert.meetings)
+            content = replace(
+                content, calendars=tuple(file.make for file in files if file and file.make)
+            )
         yield OutgoingNotification(pending.person_id, address_row.kind, content, ids)
 
     def _choose_address(
@@ -221,7 +230,7 @@ def render_alert(turn: Turn, letters: Sequence[Letter]) -> notification_text.Ale
             return None
     try:
         told = {key for letter in letters for key, _ in letter.tells or ()}
-        return notification_text.make_alert(
+        return notification_text.sum_up_letters(
             turn, [(letter.kind, letter.params) for letter in letters], told
         )
     except TRANSIENT:

@@ -2,7 +2,7 @@
 
 import asyncio
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime, timedelta
 from functools import partial
 from random import Random
@@ -64,10 +64,11 @@ class NotificationSender:
         rng: Random,
         holder: str,
         address: str,
+        get_bot_name: Callable[[], str] = str,
     ) -> None:
         self._database, self._notifiers = database, notifiers
         self._clock, self._holder = clock, holder
-        self._queue = NotificationQueue(rng, address, notifiers.keys())
+        self._queue = NotificationQueue(rng, address, notifiers.keys(), get_bot_name)
         self._running = asyncio.Lock()
         self._stopping = False
         self._not_before = dict[AddressKind, float]()

@@ -81,10 +81,18 @@ class LocalMailServer:
     def keep(self, recipients: list[str], content: bytes) -> None:
         """Deliver a message to the recipients. Raises _CutError if a cut is pending."""
         message = message_from_bytes(content, EmailMessage, policy=default)
-        text = message.get_content().replace("\r\n", "\n").strip()
+        text = (message.get_body(("plain",)) or message).get_content().replace("\r\n", "\n").strip()
         subject, key = str(message["Subject"]), str(message["Message-ID"])
         self.arrivals += [
-            ArrivedMessage("mail", recipient, text, self._clock(), subject, key)
+            ArrivedMessage(
+                "mail",
+                recipient,
+                text,
+                self._clock(),
+                subject,
+                key,
+                has_file=message.is_multipart(),
+            )
             for recipient in recipients
         ]
         self.came.set()

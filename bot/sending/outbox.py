@@ -17,12 +17,12 @@ from bot.sending.group_letters import hold_back_news, replace_pointer
 from bot.sending.letter_threads import Thread, get_replaced_message, lock_thread, take_over_message
 from bot.sending.screen_json import serialize_screen
 from handlers.i18n import translator
+from handlers.reminders.letters import write_letter
 from handlers.routing_tables import (
     DAYTIME_LETTERS,
     FAREWELL_LETTERS,
     FOLLOW_UPS,
     GROUP_LETTERS,
-    LETTERS,
 )
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -317,8 +317,10 @@ def _render_letter(turn: Turn, letter: Letter) -> Screen | None:
     seated = turn.person is not None and bool(turn.person.everywhere)
     if turn.private and not seated and letter.kind not in FAREWELL_LETTERS:
         return None
+    if turn.private:
+        return write_letter(turn, letter.kind, letter.params)
     try:
-        return (LETTERS if turn.private else GROUP_LETTERS)[letter.kind](turn, letter.params)
+        return GROUP_LETTERS[letter.kind](turn, letter.params)
     except Refusal:
         return None
 

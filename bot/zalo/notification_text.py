@@ -27,14 +27,13 @@ from bot.zalo.meeting_questions import (
 from bot.zalo.numbering_escape import reword_lines_resembling_options
 from bot.zalo.text_menu import WAY_ON, Prompt, compose_prompt, is_code, write_unkeyed_text
 from handlers.home import zalo_view as view
-from handlers.reminders.notification_text import Alert, is_told_in_full
+from handlers.reminders.letters import find_letter_link, rewrite_sent_letter
+from handlers.reminders.notification_text import Alert
 from handlers.reminders.public_duties_view import format_link
-from handlers.route import get_route_name, pack, unpack
-from handlers.routing_tables import LETTERS, ROUTES
+from handlers.route import unpack
 from handlers.screen import Rows, Screen, join_lines, join_paragraphs, to_plain_text
 from handlers.turn import Turn
 from models.shared.messaging_tables import Card, Letter
-from models.shared.refusals import Refusal
 
 AT_WORK = timedelta(minutes=10)
 """A reminder does not close the open question of a person who has written within this time."""
@@ -42,6 +41,16 @@ FETCHING_PAPER = timedelta(hours=1)
 """For so long, a letter with a task of its own does not replace the request for a photo."""
 NEWS_ROOM, SHORTEST_NEWS = 800, 250
 """The characters that a message's letters share, and the least that one of them gets."""
+_CALLS = (
+    "opened",
+    "reminder",
+    "remind",
+    "cross-opened",
+    "cross-reminder",
+    "agreement",
+    "consultation",
+)
+"""These letters only call to a duty. Their excerpt is enough, and “ok” to it opens the duty."""
 _BLANK = Screen(Markup())
 _RESTING = (allowed_routes.HOME, CHAIR, "ballot.", "hands.", "results.", "rollcall.", "voting.")
 """On these screens people wait for news, which may outdate their choices."""
@@ -77,10 +86,14 @@ def read_summary(text: str, page: str) -> News:
 
 def collect_news(turn: Turn, letters: Sequence[Letter]) -> list[News]:
     """Word the letters as things stand now, the newest last. Outdated ones are left out."""
-    others = [letter for letter in letters if not is_told_in_full(letter.kind)]
+    others = [letter for letter in letters if _is_mere_call(turn, letter)]
     alert = render_alert(turn, others) if others else None
     summary = [_read_alert(turn, alert)] if alert else []
-    screens = (_render_letter(turn, letter) for letter in letters if letter not in others)
+    screens = (
+        rewrite_sent_letter(turn, letter.kind, letter.params)
+        for letter in letters
+        if letter not in others
+    )
     told = {str(screen.text): _read_letter(screen) for screen in screens if screen}
     news = sorted(told.values(), key=lambda item: not item.route.startswith("results."))
     # The last one gets the reply, so what asks for nothing must not hide a task.
@@ -89,15 +102,15 @@ def collect_news(turn: Turn, letters: Sequence[Letter]) -> list[News]:
     return [*news, *summary]
 
 
+def _is_mere_call(turn: Turn, letter: Letter) -> bool:
+    """Say whether a letter only calls to the reader's duties, and names no unit that is behind."""
+    own = tuple(f"/{seat.unit_id}" for seat in turn.me.everywhere)
+    is_own = all(key.endswith(own) for key, _ in letter.tells or ())
+    return letter.kind in _CALLS and is_own and "pass_on" not in letter.params
+
+
 def _read_alert(turn: Turn, alert: Alert) -> News:
     return News(escape(alert.to_text(turn.t)[1]), alert.route, name_question(alert.route))
-
-
-def _render_letter(turn: Turn, letter: Letter) -> Screen | None:
-    try:
-        return LETTERS[letter.kind](turn, letter.params)
-    except Refusal:
-        return None
 
 
 def _find_main_route(letter: Screen) -> str:
@@ -106,14 +119,8 @@ def _find_main_route(letter: Screen) -> str:
 
 
 def _read_letter(letter: Screen) -> News:
-    buttons = [button for row in letter.rows for button in row if button.to]
-    main = _find_main_route(letter)
-    question = name_question(main)
-    shown = (route for route in (main, *(b.to for b in buttons)) if get_route_name(route) in ROUTES)
-    route = question or next(shown, "")
-    if main.startswith("invited.") and get_route_name(main) not in ROUTES:
-        route = pack("invited.show", unpack(main)[1][0])
-    return News(write_unkeyed_text(letter), route, question, letter)
+    question, link = name_question(_find_main_route(letter)), find_letter_link(letter)
+    return News(write_unkeyed_text(letter), question or (link.to if link else ""), question, letter)
 
 
 def prepare_message(turn: Turn, card: Card, news: Sequence[News], *, can_reply: bool) -> Outgoing:

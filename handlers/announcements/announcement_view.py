@@ -128,6 +128,7 @@ def render_letter(
     return screen.compose(
         replace(lay_out_announcement(announcement, t), question=question),
         (make_confirm_row(announcement, t), *list_file_rows(announcement, t)),
+        matter=question if again else t("An announcement waits to be read"),
         tells=_list_duties(announcement, units, t),
     )
 

@@ -158,4 +158,8 @@ def render_election_letter(election: Election, term: TermState, t: Translator) -
         days=format_term(term.from_on, term.to_on, t),
     )
     layout = Layout(t("Result of the election"), context=election.cluster_name, body=body)
-    return compose(layout, ((button(t("See the election"), "election.show", election.motion_id),),))
+    return compose(
+        layout,
+        ((button(t("See the election"), "election.show", election.motion_id),),),
+        matter=layout.title,
+    )

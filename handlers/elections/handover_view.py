@@ -229,7 +229,9 @@ def _compose_letter(state: HandoverState, body: str, style: str, t: Translator) 
     )
     label = t("🤝 Open the handover list")
     return compose(
-        layout, ((button(label, "handover.show", state.cluster_id, state.year, style=style),),)
+        layout,
+        ((button(label, "handover.show", state.cluster_id, state.year, style=style),),),
+        duty=f"{state.cluster_id}/step:{state.year}:handover",
     )
 
 

@@ -196,7 +196,9 @@ def render_honour_letter(proposal: ProposedHonour, cluster_name: str, t: Transla
     see_proposals = button(
         t("See the proposals"), "honours.show", proposal.cluster_id, proposal.year
     )
-    return compose(layout, ((see_proposals,),))
+    return compose(
+        layout, ((see_proposals,),), matter=t("The proposal to honour your unit has a new state")
+    )
 
 
 def _describe_news(proposal: ProposedHonour, cluster_name: str, t: Translator) -> Markup:

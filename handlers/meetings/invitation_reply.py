@@ -16,7 +16,7 @@ from handlers.meetings import invitation_reply_view as view
 from handlers.meetings import meeting_letters_view as letters
 from handlers.meetings.invitation_reply_form import ANSWER, AnswerDraft
 from handlers.meetings.meeting_view import add_agenda_button
-from handlers.screen import Screen
+from handlers.screen import File, Screen
 from handlers.turn import Turn
 from models.meetings.actions import invitation_reply as act
 from models.meetings.queries.meeting import (
@@ -41,6 +41,7 @@ from models.voting.actions.agenda import is_unit_leader
 from models.voting.actions.voters import substitutes
 from models.voting.queries.agenda import is_linked
 from models.voting.queries.conferences.substitutes import add_proxy
+from models.year.queries.calendar_host import find_calendar_host
 
 # -- the invitation ---------------------------------------------------------------------------
 
@@ -95,8 +96,7 @@ def send_calendar_file(
 ) -> Screen:
     """Send the meeting as an .ics file."""
     meeting, state, _ = _load_invitation(turn, meeting_id, unit_id)
-    stamped_at = meeting.cancelled_at or meeting.called_at or meeting.made_at
-    file = view.make_calendar_file(state, turn.bot_name, stamped_at, turn.t)
+    file = _make_calendar_file(turn, meeting, state)
     return show_invitation(turn, meeting_id, unit_id=unit_id).with_files(file)
 
 
@@ -378,7 +378,11 @@ def _find_invitation(
 def write_invitation_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Invite the unit, if the meeting still lies ahead."""
     invitation = _find_upcoming_invitation(turn, params)
-    return letters.render_invitation(*invitation, turn.t) if invitation else None
+    if invitation is None:
+        return None
+    state, own = invitation
+    is_author = turn.session.get_one(Meeting, state.meeting_id).made_by == turn.me.person_id
+    return replace(letters.render_invitation(state, own, turn.t), silent=is_author and own.stands)
 
 
 @on.letter("invitation-reminder", daytime=True)
@@ -480,3 +484,21 @@ def update_invitation_letter(
     if invitation is None:
         raise NotInvited
     return letters.render_follow_up(*invitation, turn.now, turn.t)
+
+
+def make_public_calendar_file(turn: Turn, meeting_id: int) -> File | None:
+    """Make a coming meeting's .ics file for a mail: with cluster, kind and time only."""
+    meeting = turn.session.get_one(Meeting, meeting_id)
+    if meeting.starts_at <= turn.now:
+        return None
+    state = meeting_state(turn.session, meeting)
+    title = f"{letters.format_meeting_kind(meeting.kind, turn.t).unescape()} · {state.cluster_name}"
+    return _make_calendar_file(
+        turn, meeting, replace(state, title=title, place="", programme="", map_url="")
+    )
+
+
+def _make_calendar_file(turn: Turn, meeting: Meeting, state: MeetingState) -> File:
+    stamped_at = meeting.cancelled_at or meeting.called_at or meeting.made_at
+    host = find_calendar_host(turn.session, turn.bot_name)
+    return view.make_calendar_file(state, host, stamped_at, turn.t)

@@ -301,7 +301,11 @@ def _render_letter(
     )
     label = unescape_markup(t("Answer to the invitation: %(title)s", title=state.title))
     rows = (*make_answer_rows(state, invitee, t), *make_paper_rows(state, t))
-    return compose(layout, rows, tells=() if invitee.stands else ((duty.key, label),))
+    action = (
+        t("See the meeting") if invitee.stands else t("Please answer the invitation to a meeting")
+    )
+    link = button(action, "invited.show", state.meeting_id, 0, invitee.unit_id, style="primary")
+    return compose(layout, rows, link=link, tells=() if invitee.stands else ((duty.key, label),))
 
 
 def _make_open_row(t: Translator, *args: int) -> tuple[Button, ...]:
@@ -430,6 +434,7 @@ def render_new_papers(state: MeetingState, t: Translator) -> Screen:
             cluster=state.cluster_name,
             title=state.title,
         ),
+        due=t("Begins at %(when)s", when=t.moment(state.starts_at)),
         entries=tuple(Entry(paper.name) for paper in state.papers),
     )
     return compose(layout, (*make_paper_rows(state, t), _make_open_row(t, state.meeting_id)))

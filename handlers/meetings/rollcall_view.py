@@ -370,7 +370,7 @@ def render_roll_letter(state: Roll, now: datetime, t: Translator) -> Screen | No
         for unit in waiting
     ]
     open_button = button(t("📝 Roll call"), "rollcall.show", state.meeting_id)
-    return compose(layout, (*rows, (open_button,)))
+    return compose(layout, (*rows, (open_button,)), matter=t("Roll call is open: please check in"))
 
 
 # -- ticking --------------------------------------------------------------------------------------

@@ -186,7 +186,7 @@ def render_proposal_letter(
     layout = lay_out_movement(plan, join_lines(cluster_name, proposal), t)
     label = t("🚩 Read and launch it")
     open_button = button(label, "movement.proposed", cluster_id, by, plan.stamp, style="primary")
-    return compose(layout, ((open_button,),))
+    return compose(layout, ((open_button,),), matter=proposal)
 
 
 def _list_day_off_warnings(draft: MovementDraft, today: date, t: Translator) -> Iterator[Entry]:

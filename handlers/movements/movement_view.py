@@ -384,5 +384,7 @@ def render_end_letter(movement: MovementState, today: date, t: Translator) -> Sc
         footnote=t("Nothing more is to be registered or reported."),
     )
     return compose(
-        layout, make_rows(button(t("Open the movement"), "movement.show", movement.movement_id))
+        layout,
+        make_rows(button(t("Open the movement"), "movement.show", movement.movement_id)),
+        matter=t("An emulation movement has ended"),
     )

@@ -262,4 +262,10 @@ def render_unit_change_letter(cluster_name: str, change: UnitChange, t: Translat
         return compose(Layout(title, context=cluster_name, body=description))
     leaves = UnitRequest.from_json(change.request).leaving
     note = t("Representatives of a unit that ends need a new invitation to go on.")
-    return compose(Layout(description, context=cluster_name, body=note if leaves else ""))
+    return compose(
+        Layout(
+            t("The cluster's member units have changed"),
+            context=cluster_name,
+            body=join_lines(description, note if leaves else ""),
+        )
+    )

@@ -339,5 +339,7 @@ def render_confirmation_letter(
     args = (registration.cluster_id, registration.year, unit.unit_id)
     open_button = button(t("📝 Read and confirm"), "registration.show", *args, style="primary")
     return compose(
-        replace(lay_out_heading(registration.year, unit.name, t), body=body), ((open_button,),)
+        replace(lay_out_heading(registration.year, unit.name, t), body=body),
+        ((open_button,),),
+        duty=f"{registration.cluster_id}/step:{registration.year}:registration",
     )

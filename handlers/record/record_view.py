@@ -76,6 +76,14 @@ def describe_checkpoint(head: ChainHead | None, t: Translator) -> str:
     return t("Checkpoint of %(year)s: %(mark)s", year=head.year, mark=head.mark).striptags()
 
 
+def explain_checkpoint(head: ChainHead | None, t: Translator) -> Markup:
+    """Word a checkpoint with the reason for keeping it; nothing while the record is empty."""
+    if head is None:
+        return Markup()
+    checkpoint = describe_checkpoint(head, t)
+    return t("Keep this to check the result later. %(checkpoint)s", checkpoint=checkpoint)
+
+
 def name_export(cluster: str, year: int) -> str:
     """Return the file name of an exported record."""
     return f"nhat-ky-{cluster}-{year}.json"

@@ -6,8 +6,43 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.reminders.duty_view import Names, find_duty_route, lay_out_duty
+from handlers.reminders.letters import find_letter_subject
 from handlers.route import url_of
-from models.shared.duties import Duty
+from handlers.routing_tables import LETTERS
+from models.shared.duties import Duty, DutyKind
+
+ABOUT = {kind: find_letter_subject(kind) for kind in LETTERS}
+URGENT = {
+    "seat-taken": "Somebody else has taken your place as the unit's representative",
+    "seat-ended": "Your place as the unit's representative ends",
+    "consent-asked": "A change of representatives waits for confirmation",
+    "seat-changed": "Your unit's representatives have changed",
+}
+EVENTS = {
+    "roll-open": "Roll call is open: please check in",
+    "tellers-called": "Ballots wait for the tellers to count them",
+    "approval": "The unit's self-score sheet waits for approval",
+    "time-asked": "A unit asks for more time",
+    "meeting-cancelled": "A meeting has been cancelled",
+    "meeting-cancelled-soon": "A meeting has been cancelled",
+    "meeting-changed": "A meeting has been changed",
+    "meeting-changed-soon": "A meeting has been changed",
+    "period-cancelled": "The self-scoring period has been cancelled",
+    "ballot-results": "The results of the vote are out",
+    "announcement": "An announcement waits to be read",
+    "announcement-again": "An announcement waits to be read",
+    "pass-on": "Some people get no reminders and must be told by hand",
+    "week": "The cluster has deadlines this week",
+}
+ASKED = {
+    "Self-score sheet": (DutyKind.SHEET,),
+    "Appraisal of the scores": (DutyKind.APPRAISAL, DutyKind.ANSWER),
+    "Cross-scoring": (DutyKind.CROSS,),
+    "Meeting": (DutyKind.INVITATION, DutyKind.MEETING),
+    "Emulation movement": (DutyKind.MOVEMENT,),
+    "Voting": (DutyKind.BALLOT,),
+    "Things to do": tuple(DutyKind),
+}
 
 
 def format_duty(duty: Duty, names: Names, now: datetime, t: Translator) -> Markup:

@@ -70,7 +70,7 @@ def name_shared_duty(duty: Duty, t: Translator) -> Markup:
         return t("Cross-scoring, %(period)s", period=_name_period(duty, t))
     if duty.kind is DutyKind.APPRAISAL:
         return t("Appraisal, %(period)s", period=_name_period(duty, t))
-    if duty.kind is DutyKind.ANSWER:
+    if duty.kind is DutyKind.ANSWER and not duty.is_optional:
         return t("Questions and explanations without an answer")
     if duty.kind is DutyKind.BALLOT:
         return t("Voting: %(title)s", title=duty.about["title"])
@@ -110,6 +110,10 @@ def _name_appraisal(duty: Duty, _names: Names, t: Translator) -> Markup:
 
 
 def _name_answer(duty: Duty, names: Names, t: Translator) -> Markup:
+    if duty.about["what"] == "explain":
+        return t("Explain the changed points, %(period)s", period=_name_period(duty, t))
+    if duty.about["what"] == "object":
+        return t("Check the score table and object, %(period)s", period=_name_period(duty, t))
     unit = names.units.get(duty.about["unit"], "")
     if duty.about["what"] == "question":
         return t("Answer to the appraiser's question")
@@ -197,18 +201,29 @@ def lay_out_duty(duty: Duty, names: Names, now: datetime, t: Translator) -> Layo
     when = t("Due: %(when)s", when=t.moment(duty.due_at))
     if duty.kind is DutyKind.MEETING:
         status, when = Status(t("Meeting ahead")), format_duty_deadline(duty, now, t)
+    elif duty.is_optional:
+        status = Status(t("If the unit wishes"))
     elif duty.is_suggested:
         when = format_duty_deadline(duty, now, t)
     elif duty.is_overdue(now):
         status = Status(t("Not done yet"), "bad")
+        when = t("Overdue since %(when)s", when=t.moment(duty.due_at))
     is_past_suggestion = duty.is_suggested and now > duty.due_at
     layout = Layout(
         name_duty(duty, names, t),
         context=names.clusters.get(duty.cluster_id, ""),
         status=status,
         due="" if is_past_suggestion else describe_time_left(duty.due_at, now, t),
-        body=join_lines(when, _warn_of_cutoff(duty, now, t)),
+        body=join_lines(when, describe_cutoff(duty, now, t)),
     )
+    if duty.kind is DutyKind.INVITATION and duty.is_overdue(now):  # now the meeting's day binds
+        return replace(
+            layout,
+            body=join_lines(
+                describe_cutoff(duty, now, t),
+                t("The answer was due by %(when)s.", when=t.moment(duty.due_at)),
+            ),
+        )
     if "done" not in duty.about:
         return layout
     done, countable = duty.about["done"], duty.about["all"]
@@ -232,8 +247,12 @@ def describe_time_left(due_at: datetime, now: datetime, t: Translator) -> Markup
     return t.n("%(count)s day to go", "%(count)s days to go", days) if days else t("today")
 
 
-def _warn_of_cutoff(duty: Duty, now: datetime, t: Translator) -> Markup | str:
-    """From the due day on, warn when the sheet stops being accepted and what follows."""
+def describe_cutoff(duty: Duty, now: datetime, t: Translator) -> Markup | str:
+    """Say what ends a duty: the meeting or, from its due day on, the last moment for a sheet."""
+    if duty.is_optional:
+        return t("If the unit agrees with its points, there is nothing to do.")
+    if duty.kind is DutyKind.INVITATION and duty.until:
+        return t("The meeting begins at %(when)s.", when=t.moment(duty.until))
     if duty.kind is not DutyKind.SHEET or duty.until is None or days_between(now, duty.due_at) > 0:
         return ""
     if "items" in duty.about:
@@ -301,9 +320,11 @@ def _find_route(duty: Duty) -> tuple[str, ...]:
     if duty.kind is DutyKind.ANSWER:
         objections = "appraisal.team" if _needs_appraiser(duty) else "objections.objections"
         return {
-            "question": ("explaining.question", str(duty.about["first"])),
-            "explanation": ("appraisal.exchange", str(duty.about["first"])),
+            "question": ("explaining.question", str(duty.about.get("first"))),
+            "explanation": ("appraisal.exchange", str(duty.about.get("first"))),
             "objection": (objections, duty.ref),
+            "explain": ("explaining.show", duty.ref),
+            "object": ("ranking.own", duty.ref),
         }[duty.about["what"]]
     if "report" in duty.about:
         return ("report.show", str(duty.cluster_id), *duty.ref.split(":"), str(duty.unit_id))

@@ -12,6 +12,7 @@ from handlers.layout import Entry, Layout
 from handlers.paging import select_page
 from handlers.reminders.duty_view import (
     Names,
+    describe_cutoff,
     format_duty_deadline,
     lay_out_duty,
     make_duty_button,
@@ -27,7 +28,7 @@ from handlers.screen import (
     join_lines,
 )
 from models.reminders.rules.group_reminders import is_public
-from models.reminders.rules.plan import ReminderItem, find_most_urgent_tone
+from models.reminders.rules.plan import ReminderItem, find_most_urgent_tone, sort_by_urgency
 from models.reminders.rules.schedule import Tone
 from models.shared.duties import Duty
 
@@ -45,6 +46,8 @@ class Reminder:
     names: Names
     late: datetime | None = None
     """When the reminder should have been sent, if it is late."""
+    unreached: "Silent | None" = None
+    """The units that the reader has to tell by hand."""
 
     @property
     def own(self) -> list[Duty]:
@@ -62,16 +65,25 @@ class Reminder:
 
 
 def render_reminder(state: Reminder, now: datetime, t: Translator) -> Screen:
-    """Draw the nearest duty as a card and list the others. A calm reminder makes no sound."""
+    """Draw the most urgent duty as a card and list the others. A calm reminder makes no sound."""
+    state = replace(state, items=sort_by_urgency(state.items, now))
     own, late = state.own, state.late
-    card = Layout(t("For the head's information: units that have not finished."))
-    if own:
+    entries = [_make_entry(duty, state.names, now, t) for duty in own[:MAX_BUTTONS]]
+    behind = [_lay_out_behind(duties, state.names, now, t) for duties in state.behind.values()]
+    if state.items[0].own:
         card = lay_out_duty(own[0], state.names, now, t)
-        card = replace(card, title=t("Reminder: %(what)s", what=card.title))
-    others = (_make_entry(duty, state.names, now, t) for duty in own[1:MAX_BUTTONS])
+        card, entries = replace(card, title=t("Reminder: %(what)s", what=card.title)), entries[1:]
+    else:
+        card = behind.pop(0)
+        card = replace(card, title=t("Units have not finished: %(what)s", what=card.title))
+    entries += [Entry(row.title, note=_join(row.context, *row.body.splitlines())) for row in behind]
+    if state.unreached:
+        by_hand = _lay_out_unreached(state.unreached, now, t)
+        entries += [Entry(by_hand.body, heading=by_hand.title, warns=True), *by_hand.entries]
+        card = replace(card, to_share=by_hand.to_share)
     layout = replace(
         card,
-        entries=(*others, *_list_behind_entries(state, now, t)),
+        entries=tuple(entries),
         footnote=join_lines(
             len(own) > MAX_BUTTONS and _format_more(len(own) - MAX_BUTTONS, t),
             late and t("Late reminder: it was to come at %(when)s.", when=t.moment(late)),
@@ -82,8 +94,13 @@ def render_reminder(state: Reminder, now: datetime, t: Translator) -> Screen:
         layout,
         tuple(_make_rows(state, t)),
         silent=silent,
+        link=None if state.items[0].own else _make_board_link(state.items[0].duty, t),
         tells=tuple(_list_mentioned_duties(state, t)),
     )
+
+
+def _make_board_link(duty: Duty, t: Translator) -> Button:
+    return button(t("See and remind the units"), "reminders.plan", duty.cluster_id, style="primary")
 
 
 def _make_entry(duty: Duty, names: Names, now: datetime, t: Translator) -> Entry:
@@ -127,6 +144,12 @@ class Silent:
 
 def render_pass_on_letter(state: Silent, now: datetime, t: Translator) -> Screen:
     """List the unreached units, with the text that a linked Zalo group would have got."""
+    layout = _lay_out_unreached(state, now, t)
+    due = _join(name_shared_duty(state.nearest, t), format_duty_deadline(state.nearest, now, t))
+    return compose(replace(layout, due=due), ((home_button(t),),), matter=layout.title)
+
+
+def _lay_out_unreached(state: Silent, now: datetime, t: Translator) -> Layout:
     units = [
         Entry(unit, note=people or t("has not joined"))
         for people, unit in state.people[:PEOPLE_SHOWN]
@@ -134,7 +157,7 @@ def render_pass_on_letter(state: Silent, now: datetime, t: Translator) -> Screen
     more = len(state.people) - len(units)
     public = [duty for duty in (state.nearest, *state.others) if is_public(duty)]
     text = describe_public_duties(PublicDuties(public, state.units, state.page), now, t)
-    layout = Layout(
+    return Layout(
         t.n(
             "📣 %(count)s unit must be told by hand",
             "📣 %(count)s units must be told by hand",
@@ -146,7 +169,6 @@ def render_pass_on_letter(state: Silent, now: datetime, t: Translator) -> Screen
         entries=(*units, *([Entry(t("… and %(more)s more", more=more))] if more else [])),
         to_share=text and join_lines(text, state.checkpoint),
     )
-    return compose(layout, ((home_button(t),),))
 
 
 def render_follow_up(
@@ -189,20 +211,22 @@ def _format_more(count: int, t: Translator) -> Markup:
     return t.n("And %(count)s more thing.", "And %(count)s more things.", count)
 
 
-def _list_behind_entries(state: Reminder, now: datetime, t: Translator) -> Iterable[Entry]:
-    for duties in state.behind.values():
-        units = sorted({state.names.units.get(duty.unit_id, "") for duty in duties})
-        unit_list = t.n(
-            "%(count)s unit has not finished: %(units)s.",
-            "%(count)s units have not finished: %(units)s.",
-            len(units),
-            units=_join_unit_names(units, t),
-        )
-        cluster = state.names.clusters.get(duties[0].cluster_id)
-        yield Entry(
-            name_shared_duty(duties[0], t),
-            note=_join(cluster, format_duty_deadline(duties[0], now, t), unit_list),
-        )
+def _lay_out_behind(duties: Sequence[Duty], names: Names, now: datetime, t: Translator) -> Layout:
+    """Lay out a duty that other units have not finished."""
+    duty, units = duties[0], sorted({names.units.get(duty.unit_id, "") for duty in duties})
+    unit_list = t.n(
+        "%(count)s unit has not finished: %(units)s.",
+        "%(count)s units have not finished: %(units)s.",
+        len(units),
+        units=_join_unit_names(units, t),
+    )
+    return Layout(
+        name_shared_duty(duty, t),
+        context=names.clusters.get(duty.cluster_id, ""),
+        body=join_lines(
+            _join(format_duty_deadline(duty, now, t), unit_list), describe_cutoff(duty, now, t)
+        ),
+    )
 
 
 def _join_unit_names(units: Sequence[str], t: Translator) -> str:
@@ -214,11 +238,11 @@ def _join_unit_names(units: Sequence[str], t: Translator) -> str:
 
 
 def _make_rows(state: Reminder, t: Translator) -> Iterable[tuple[Button, ...]]:
-    if state.own:
+    if state.items[0].own:
         yield (make_duty_button(state.own[0], state.names, t, first=True),)
     if state.behind:
         cluster_id = next(iter(state.behind.values()))[0].cluster_id
-        style = "" if state.own else "primary"
+        style = "" if state.items[0].own else "primary"
         yield (button(t("📨 The cluster's reminders"), "reminders.plan", cluster_id, style=style),)
     if not all(duty.is_expected for duty in state.own):
         yield (

@@ -15,7 +15,6 @@ from handlers.screen import (
     Rows,
     Screen,
     button,
-    compose,
     join_lines,
     join_paragraphs,
     split_into_rows,
@@ -365,7 +364,7 @@ def extend_letter(letter: Screen, *, footnote: str) -> Screen:
     """Return a letter with a last paragraph added."""
     layout = letter.layout or Layout("", body=letter.text)
     layout = replace(layout, footnote=join_paragraphs(layout.footnote, footnote))
-    return compose(layout, letter.rows, tells=letter.tells)
+    return replace(letter, layout=layout, text=layout.to_text())
 
 
 def warn_of_printing(forms: Iterable[VotingForm], t: Translator) -> Markup:

@@ -159,7 +159,11 @@ def week_state(session: Session, me: Actor, cluster_id: int, now: datetime) -> W
         where,
         until,
         _group_duties(
-            [duty for duty in book.duties if now <= duty.due_at < until and not duty.is_expected],
+            [
+                duty
+                for duty in book.duties
+                if now <= duty.due_at < until and not (duty.is_expected or duty.is_optional)
+            ],
             names,
         ),
         _steps(session, book, now, until),

@@ -68,6 +68,11 @@ class Duty:
         return "expected" in self.about
 
     @property
+    def is_optional(self) -> bool:
+        """Whether it is only a right that runs out: the unit need not use it."""
+        return "optional" in self.about
+
+    @property
     def is_members(self) -> bool:
         """Whether the unit has it as a member, and not through an office such as the head's."""
         if self.kind is DutyKind.ANSWER:

@@ -101,8 +101,7 @@ async def the_right_four_of_eight_are_reminded(played):
     told = written_to(played)
     assert sum(who.startswith("Lãnh đạo") for who, _ in told if "(Cụm 10)" in who) == 4
     assert [line for who, line in told if who.startswith("Cụm trưởng")] == [
-        "Kính báo: các đơn vị chưa hoàn thành.",
-        BY_HAND.replace("3", "1"),  # by now their leaders are reminded too
+        "Cần đôn đốc các đơn vị: Bảng tự chấm điểm Tổng kết năm 2026"
     ]
 
     assert await to_next_reminder(played) == "16/11 09:00", "no digest: nothing falls due"

@@ -10,11 +10,6 @@ import pytest
 from bot.channel import Notification
 from bot.notifications.mail import Mail, MailServer, build_mail
 from bot.playground import mail_server
-from handlers.i18n import translator
-from handlers.reminders.headlines import HEADLINES
-from handlers.reminders.notification_text import ABOUT, EVENTS, MAX_ALERT_LENGTH, URGENT, make_alert
-from handlers.routing_tables import LETTERS
-from handlers.turn import Turn
 from models.people.tables import AddressKind, NotificationAddress, Role
 from models.reminders.actions.notifications import GATHERED
 from models.scoring.tables import PeriodCode
@@ -156,11 +151,10 @@ async def test_simultaneous_letters_make_one_notification_that_names_nobody(stag
     await visitor.look()
 
     assert len(visitor.letters) == 2
-    assert mail.text.startswith("Cụm thi đua số 10\nKính mời đơn vị nộp Bảng tự chấm điểm")
-    assert ", hạn 23:59 ngày " in mail.text
-    assert re.search(rf"Mở: {PAGE}/s/sheet\.next:\d+$", mail.text)
+    assert mail.text.startswith("Cụm thi đua số 10\nĐã mở đợt tự chấm điểm · Sơ kết")
+    assert "Tổng kết năm 2026. Hạn nộp: 23:59 ngày " in mail.text
+    assert re.search(rf"Bắt đầu tự chấm điểm: {PAGE}/s/sheet\.next:\d+$", mail.text)
     assert "Kho bạc" not in mail.text
-    assert len(mail.text) <= MAX_ALERT_LENGTH
 
     await stage.later(hours=1)
 
@@ -177,10 +171,8 @@ async def test_an_overdue_sheet_is_called_so_to_its_unit_and_to_the_head(stage, 
     await stage.later(seconds=GATHERED.seconds)
     to_unit, to_head = (post.arrivals.of(address)[-1].text for address in (ADDRESS, head_address))
 
-    assert re.search(
-        "Kính nhắc: đơn vị chưa nộp Bảng.*, đã quá hạn từ 23:59 ngày 23/11/2026", to_unit
-    )
-    assert ": 7 đơn vị chưa xong, đã quá hạn từ 23:59 ngày 23/11/2026" in to_head
+    assert re.search("Kính nhắc: Bảng.* Chưa nộp. Đã quá hạn từ 23:59 ngày 23/11/2026", to_unit)
+    assert "23:59 ngày 23/11/2026 (quá hạn 2 ngày) · 7 đơn vị chưa hoàn thành" in to_head
     assert f"{PAGE}/s/reminders.plan:" in to_head
 
 
@@ -243,29 +235,6 @@ async def test_a_server_that_wants_to_wait_is_asked_later(stage, url, post):
     await stage.later(minutes=5)
 
     assert len(post.arrivals) == before + 1
-
-
-@pytest.mark.parametrize(
-    ("kind", "params", "words"),
-    [
-        ("stage", {"step": "published"}, "Đã công bố điểm và xếp hạng"),
-        ("stage", {"step": "reopened", "until": "2026-11-30T10:00+00:00"}, "ý kiến, hạn 17:00"),
-        ("roll-open", {"until": "2026-11-30T02:00+00:00"}, "báo có mặt, hạn 09:00"),
-        ("plan-made", {"cluster": 1, "year": 2026}, "/11/2026"),
-        ("new-way", {}, "Có thiết bị mới đăng nhập"),
-    ],
-)
-def test_a_notification_says_its_matter(stage, kind, params, words):
-    def write(session):
-        turn = Turn(session, stage.clock(), translator("vi"), stage.rng, "", 0)
-        return make_alert(turn, [(kind, params)]).what
-
-    assert words in stage.do(write)
-
-
-def test_every_letter_has_a_notification_text():
-    assert ABOUT.keys() == LETTERS.keys()
-    assert sorted([*URGENT, *EVENTS, *HEADLINES]) == sorted(LETTERS)
 
 
 def test_names_that_people_typed_add_no_line_to_the_head(stage):

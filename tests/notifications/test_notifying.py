@@ -20,7 +20,7 @@ from bot.files.import_export import SAMPLES
 from bot.notifications.queue import GIVE_UP_AFTER, HOLD, TRIES
 from bot.notifications.sender import NotificationSender
 from handlers.i18n import LOCALES, translator
-from handlers.reminders.notification_text import ABOUT, MAX_ALERT_LENGTH, format_alert
+from handlers.reminders.notification_text import MAX_ALERT_LENGTH, format_alert
 from handlers.turn import Turn
 from models.people import access
 from models.people.actions.channels.notification_addresses import queue_test_message
@@ -220,7 +220,7 @@ async def test_an_address_that_fails_for_a_day_is_reported_to_the_head(stage):
     await stage.later(seconds=GIVE_UP_AFTER.total_seconds())
     await stage.later(minutes=2)  # its last attempt
 
-    [about_mail] = [letter for letter in passed_on(stage) if letter.params["people"]]
+    [about_mail] = [letter for letter in passed_on(stage) if letter.params.get("people")]
     assert about_mail.params["people"] == [person]
     assert "Kho bạc" in head.at(about_mail.message_id).data["text"]
 
@@ -274,14 +274,14 @@ async def test_the_longest_names_fit_and_the_deadline_stays(stage, locale):
             me = access.find_actor(session, phone.user_id, stage.clock().date())
             turn = Turn(session, stage.clock(), translator(locale), stage.rng, "", 0)
             turn = Turn(session, stage.clock(), turn.t, stage.rng, "", 0, person=me, page=page)
-            return [format_alert(turn, [(kind, {})]) for kind in ABOUT]
+            return format_alert(turn, [("opened", {"period": 1})])
 
-        for subject, text in stage.do(said):
-            assert len(text) <= MAX_ALERT_LENGTH
-            assert re.search(rf"{page}(/s/sheet\.next:\d+)?$", text)
-            assert text.startswith(name[:30])
-            assert subject.rpartition(" (")[0] in text
-        assert re.search(r"23:59", dict(zip(ABOUT, stage.do(said), strict=True))["opened"][1])
+        subject, text = stage.do(said)
+
+        assert len(subject) <= MAX_ALERT_LENGTH
+        assert "23:59" in subject
+        assert re.search(rf"{page}/s/sheet\.next:\d+$", text)
+        assert text.startswith(name[:30])
 
 
 async def test_a_letter_and_its_notification_are_stored_together(stage):

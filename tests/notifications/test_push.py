@@ -62,7 +62,7 @@ async def test_a_newcomer_is_offered_push_gets_a_trial_and_then_reminders(either
         [_, message] = subscription.messages
         assert message["title"] == "Cụm thi đua số 10"
         assert message["body"].startswith(
-            "Kính mời đơn vị nộp Bảng tự chấm điểm Tổng kết năm 2026, hạn 23:59"
+            "Đã mở đợt tự chấm điểm · Tổng kết năm 2026. Hạn nộp: 23:59"
         )
         await visitor.look(urlsplit(message["url"]).path)
         assert visitor.card.startswith("I.1.1 · tối đa 100 điểm")
@@ -70,7 +70,7 @@ async def test_a_newcomer_is_offered_push_gets_a_trial_and_then_reminders(either
         await report_shown(visitor, subscription)
         await until(stage, 25, 9)  # the 24th is a holiday
         await stage.later(seconds=20)
-        assert "2026, đã quá hạn từ 23:59 ngày 23/11" in subscription.messages[-1]["body"]
+        assert "Đã quá hạn từ 23:59 ngày 23/11" in subscription.messages[-1]["body"]
         assert not passed_on(stage)
 
 

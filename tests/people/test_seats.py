@@ -301,7 +301,7 @@ async def test_a_person_who_loses_a_seat_is_told_by_mail_or_zalo(stage, kind, ta
     asked, lost = (notification.text for notification in stage.notifiers[kind].arrived)
 
     assert "chờ xác nhận" in asked
-    assert ("người khác thay đồng chí" if taken else "Đồng chí thôi đại diện") in lost
+    assert ("người khác thay đồng chí" if taken else "đồng chí thôi đại diện") in lost
 
 
 async def test_a_person_who_confirms_is_warned_that_an_open_vote_stays_with_its_voter(stage):

@@ -17,4 +17,5 @@ def moves_to_the_page(stage, phone, number=0):
 
 
 def passed_on(stage):
-    return stage.rows(Letter, kind="pass-on")
+    """The letters that list whom to tell by hand, alone or within a reminder."""
+    return [row for row in stage.rows(Letter) if row.kind == "pass-on" or "pass_on" in row.params]

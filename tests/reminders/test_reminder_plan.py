@@ -218,38 +218,36 @@ def weeks(phone):
 async def test_on_monday_the_head_and_the_secretary_are_told_of_the_week(either_stage):
     stage = either_stage
     await at_secretary(stage)
-    head, officers = await begun(stage)
+    head, officers = await begun(stage, days=DUE_IN - 3)
+    await until(stage, 13, 12)
     await until(stage, 16, 8)
 
-    assert weeks(head) == [], "nothing falls due"
-
-    await until(stage, 23, 8)
-
     (text,) = weeks(head)
-    assert "Đến 08:00 thứ Hai 30/11" in text
+    assert "Đến 08:00 thứ Hai 23/11" in text
     assert "Đến hạn trong tuần\nBảng tự chấm điểm" in text
-    assert "23:59 thứ Hai 23/11 · 8 đơn vị chưa hoàn thành" in text
-    assert "Sẽ nhắc trong tuần\n09:00 thứ Hai 23/11 · " in text
+    assert "23:59 thứ Sáu 20/11 · 8 đơn vị chưa hoàn thành" in text
+    assert "Sẽ nhắc trong tuần\n09:00 thứ Ba 17/11 · " in text
     assert "người nhận · Bảng tự chấm điểm" in text
     assert "Nhắc muộn" not in text
     assert len(weeks(officers[1])) == 1, "the secretary's unit"
     assert weeks(officers[0]) == []
 
-    await until(stage, 30, 8)
+    await until(stage, 23, 8)
 
     assert len(weeks(head)) == 1, "who is behind is told by the reminders"
 
     await head.tap("Lịch nhắc của cụm")
 
-    assert "Quá hạn 8 ngày" in head.card
+    assert "Quá hạn 3 ngày" in head.card
 
 
 async def test_a_monday_that_was_slept_through_is_told_late(stage):
-    head, _ = await begun(stage)
-    await until(stage, 23, 10, 1)
+    head, _ = await begun(stage, days=DUE_IN - 3)
+    await until(stage, 13, 12)
+    await until(stage, 16, 10, 1)
 
     (text,) = weeks(head)
-    assert "Nhắc muộn: lời nhắc này lẽ ra gửi lúc 08:00 ngày 23/11/2026" in text
+    assert "Nhắc muộn: lời nhắc này lẽ ra gửi lúc 08:00 ngày 16/11/2026" in text
 
 
 async def test_a_week_with_nothing_in_it_is_not_told(stage):

@@ -85,7 +85,7 @@ async def test_the_code_that_the_page_shows_binds_who_sends_it(stage, url, zalo)
     await opens_a_period(stage)
 
     assert zalo.arrivals[-1].address == "6ede01"
-    assert zalo.arrivals[-1].text.startswith("Cụm thi đua số 10\nKính mời đơn vị nộp Bảng tự")
+    assert zalo.arrivals[-1].text.startswith("Cụm thi đua số 10\nĐã mở đợt tự chấm điểm")
 
 
 async def test_a_code_ends_after_five_minutes_and_with_the_next_one(stage, url, zalo):

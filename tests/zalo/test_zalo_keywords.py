@@ -165,7 +165,7 @@ async def test_a_reminder_names_the_report_of_the_same_day_which_is_sent_in_zalo
     Year(stage, 2026).in_force()
     await opens_a_period(stage)
 
-    assert re.search("Bảng tự chấm điểm.*\nCùng hạn: Báo cáo", chat.last)
+    assert re.search("tự chấm điểm.*\nCùng hạn: Báo cáo", chat.last)
 
     await chat.send("việc cần làm")
     await chat.choose("Báo cáo")

@@ -318,7 +318,7 @@ async def test_without_consent_a_call_and_a_result_have_no_title(stage):
     voter, sitting = await seat_voter(stage, agrees=False)
     await call_vote(sitting)
 
-    assert "Kính mời đồng chí bỏ phiếu, biểu quyết, hạn 09:30" in voter.last
+    assert "Nhận phiếu đến 09:30" in voter.last
 
     await stage.later(minutes=61)
     await notified(stage)

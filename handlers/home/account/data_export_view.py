@@ -8,7 +8,7 @@ from markupsafe import Markup
 from handlers.formatting import role_name
 from handlers.i18n import N_, Translator
 from handlers.layout import Details, Layout
-from handlers.reminders.notification_text import ABOUT
+from handlers.reminders.letters import find_letter_subject
 from handlers.screen import (
     Screen,
     button,
@@ -73,7 +73,7 @@ def describe_login(login: WayIn, t: Translator) -> Markup:
 
 def describe_message(message: MessageSummary, now: datetime, t: Translator) -> Markup:
     """Describe a letter's subject, time and delivery in one line, but never its text."""
-    about = t(ABOUT.get(message.kind, "Things to do"))
+    about = t(find_letter_subject(message.kind))
     return t(
         "%(at)s  %(about)s: %(fate)s",
         at=t.moment(message.made_at),

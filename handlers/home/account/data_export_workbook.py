@@ -12,7 +12,7 @@ from handlers.home.account.data_export_view import (
     describe_seat,
 )
 from handlers.i18n import Translator
-from handlers.reminders.notification_text import ABOUT
+from handlers.reminders.letters import find_letter_subject
 from models.personal_data import PersonalData
 
 
@@ -41,7 +41,7 @@ def build_personal_workbook(personal_data: PersonalData, now: datetime, t: Trans
         [
             {
                 "at": t.moment(message.made_at),
-                "about": str(t(ABOUT.get(message.kind, "Things to do"))),
+                "about": str(t(find_letter_subject(message.kind))),
                 "fate": str(describe_delivery(message, now, t).unescape()),
             }
             for message in personal_data.messages

@@ -390,7 +390,7 @@ def render_appointed_letter(period: PeriodState, t: Translator) -> Screen:
     """Tell a unit that the head has appointed it to appraise."""
     layout = lay_out_news(t("The head appoints your unit to appraise"), period, t)
     start = button(t("⚖️ Appraisal"), "appraisal.show", period.period_id, style="primary")
-    return compose(layout, ((start,),))
+    return compose(layout, ((start,),), duty=f"appraisal:{period.period_id}")
 
 
 def render_result_letter(view: AppraisalView, now: datetime, t: Translator) -> Screen:
@@ -398,7 +398,9 @@ def render_result_letter(view: AppraisalView, now: datetime, t: Translator) -> S
     changed = view.differing
     layout = replace(
         _lay_out_result(view, now, t),
-        title=t("The self-score sheet is appraised"),
+        title=t("The self-score sheet is appraised, with changed points")
+        if changed
+        else t("The self-score sheet is appraised"),
         entries=tuple(list_appraised_item(item, t) for item in changed[:LISTED]),
         footnote=t("… and %(more)s more", more=len(changed) - LISTED) if changed[LISTED:] else "",
     )
@@ -415,7 +417,11 @@ def render_question_letter(
     answer = button(
         t("❓ Answer the question"), "explaining.question", exchange.exchange_id, style="primary"
     )
-    return compose(_lay_out_exchange(view, appraised, exchange, t), ((answer,),))
+    layout = _put_under_title(
+        t("The appraiser has a question for your unit"),
+        _lay_out_exchange(view, appraised, exchange, t),
+    )
+    return compose(layout, ((answer,),), duty=f"question:{view.sheet.status.sheet_id}")
 
 
 def render_reply_letter(
@@ -425,7 +431,11 @@ def render_reply_letter(
     look = button(
         t("⚖️ Go to the item"), "appraisal.item", *_locate_item(view, appraised), style="primary"
     )
-    return compose(_lay_out_exchange(view, appraised, exchange, t), ((look,),))
+    layout = _put_under_title(
+        t("A unit has answered your question about its sheet"),
+        _lay_out_exchange(view, appraised, exchange, t),
+    )
+    return compose(layout, ((look,),))
 
 
 def render_explained_letter(view: AppraisalView, waiting: int, t: Translator) -> Screen:
@@ -438,7 +448,9 @@ def render_explained_letter(view: AppraisalView, waiting: int, t: Translator) ->
         unit=status.unit_name,
     )
     answer = button(t("💬 Answer"), "appraisal.answers", status.period.period_id, style="primary")
-    return compose(lay_out_period(title, status.period, t), ((answer,),))
+    return compose(
+        lay_out_period(title, status.period, t), ((answer,),), duty=f"explanation:{status.sheet_id}"
+    )
 
 
 def render_answer_letter(
@@ -447,9 +459,15 @@ def render_answer_letter(
     """Tell the unit how its explanation was answered, and the points that count now."""
     points = Entry(t("Points now"), format_points(appraised, t).striptags())
     look = button(t("⚖️ See the item"), "explaining.item", *_locate_item(view, appraised))
-    return compose(
-        replace(_lay_out_exchange(view, appraised, exchange, t), entries=(points,)), ((look,),)
+    layout = _put_under_title(
+        t("Your unit's explanation has been answered"),
+        _lay_out_exchange(view, appraised, exchange, t),
     )
+    return compose(replace(layout, entries=(points,)), ((look,),))
+
+
+def _put_under_title(title: str, layout: Layout) -> Layout:
+    return replace(layout, title=title, context=join_lines(layout.title, layout.context))
 
 
 def _lay_out_exchange(

@@ -214,4 +214,6 @@ def render_charged_letter(state: AppraisalOverview, t: Translator) -> Screen:
         len(state.to_accept),
     )
     layout = lay_out_news(t("Appraisal"), state.period, t, body=body)
-    return compose(layout, offer_waiting_sheets(state, t))
+    return compose(
+        layout, offer_waiting_sheets(state, t), duty=f"appraisal:{state.period.period_id}"
+    )

@@ -41,7 +41,7 @@ def render_opened_letter(tasks: Sequence[TaskView], t: Translator) -> Screen:
 
 def render_reminder(tasks: Sequence[TaskView], now: datetime, t: Translator) -> Screen:
     """Remind a unit of the cross-scores that it has not submitted."""
-    title = t("Reminder: the unit has not submitted its cross-scores for:")
+    title = t("Reminder: the unit has not submitted its cross-scores")
     return _lead_to_tasks(title, tasks, format_deadline(tasks[0].due_at, now, t), t)
 
 

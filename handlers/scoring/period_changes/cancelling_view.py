@@ -112,7 +112,7 @@ def render_restored_letter(period: PeriodState, t: Translator) -> Screen:
     """Announce that a cancelled period is restored."""
     body = t("Its deadlines and all that was entered are kept.")
     layout = lay_out_news(t("The period is restored"), period, t, body=body)
-    return compose(layout, ((home_button(t),),))
+    return compose(layout, ((home_button(t),),), duty=f"sheet:{period.period_id}")
 
 
 def render_return_undone_letter(status: SheetStatus, t: Translator) -> Screen:

@@ -125,7 +125,16 @@ def render_extension_request_letter(status: SheetStatus, why: str, t: Translator
     """Bring a unit's request for more time to the head."""
     title = t("%(unit)s asks for more time for its sheet", unit=status.unit_name)
     answer = button(t("⏳ Answer the request"), "extension.date", status.sheet_id, style="primary")
-    return compose(lay_out_period(title, status.period, t, body=quote(why)), ((answer,),))
+    return compose(
+        lay_out_period(
+            title,
+            status.period,
+            t,
+            due=t("Due: %(when)s", when=t.moment(status.due_at)),
+            body=quote(why),
+        ),
+        ((answer,),),
+    )
 
 
 def render_extension_decision_letter(

@@ -384,7 +384,7 @@ def render_opened_letter(period: PeriodState, sheet_id: int | None, t: Translato
         period.late_per_day, period.late_cap, period.closes_at, period.grace_days, t
     )
     rows = _offer_sheet_or_board(period, sheet_id, t("📋 Begin self-scoring"), t)
-    return compose(replace(layout, footnote=late), rows)
+    return compose(replace(layout, footnote=late), rows, duty=f"sheet:{period.period_id}")
 
 
 def _offer_sheet_or_board(
@@ -398,5 +398,11 @@ def _offer_sheet_or_board(
 def render_moved_letter(period: PeriodState, sheet_id: int | None, t: Translator) -> Screen:
     """Announce the period's new deadline."""
     entries = (Entry(t("New time to submit by"), t.moment(period.due_at)),)
-    layout = lay_out_news(t("The deadline of self-scoring has changed"), period, t, entries=entries)
+    layout = lay_out_news(
+        t("The deadline of self-scoring has changed"),
+        period,
+        t,
+        entries=entries,
+        footnote=t("No sheet is accepted after %(when)s.", when=t.moment(period.closes_at)),
+    )
     return compose(layout, _offer_sheet_or_board(period, sheet_id, t("📋 Open the sheet"), t))

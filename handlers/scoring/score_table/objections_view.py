@@ -286,7 +286,9 @@ def ask_accepted_points(objection: Objection, item: Item, why: str, t: Translato
 def render_objection_letter(objection: Objection, t: Translator) -> Screen:
     """Tell whoever appraises the sheet that a unit objects."""
     answer = button(t("💬 Answer"), "objections.objection", objection.exchange_id, style="primary")
-    return compose(_lay_out_objection(objection, t), ((answer,),))
+    return compose(
+        _lay_out_objection(objection, t), ((answer,),), duty=f"objection:{objection.sheet_id}"
+    )
 
 
 def _lay_out_objection(objection: Objection, t: Translator) -> Layout:

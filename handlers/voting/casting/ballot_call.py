@@ -32,10 +32,15 @@ def render_call(turn: Turn, state: BallotState, heading: str) -> Screen:
     )
     # Zalo follows the main button by itself, and asks the ballot behind it.
     if turn.by_zalo or not fits_other_message(state):
-        return compose(layout, ((_make_vote_button(turn, state),),))
+        return compose(layout, ((_make_vote_button(turn, state),),), matter=heading)
     rows = (*list_choice_buttons(turn, state), *view.list_subject_links(state, t, state.mine[0]))
     question = join_lines(choice_view.ask_for_one(state, t), choice_view.list_long_names(rows))
-    return compose(replace(layout, question=question), rows)
+    return compose(
+        replace(layout, question=question),
+        rows,
+        matter=heading,
+        link=_make_vote_button(turn, state),
+    )
 
 
 def render_ended_call(state: BallotState, outcome: str, t: Translator) -> Screen:

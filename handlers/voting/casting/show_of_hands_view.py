@@ -127,7 +127,8 @@ def _render_unit(
 def render_hand_notice(motion_id: int, title: str, entered: str, t: Translator) -> Screen:
     """Draw the notice about a hand; `entered` is empty if it was removed."""
     layout = Layout(
-        title,
+        t("The hand that was entered for your unit has changed: please check it"),
+        context=title,
         body=t("Your unit's raised hand was entered: <b>%(answer)s</b>.", answer=entered)
         if entered
         else t("The hand entered for your unit was removed."),

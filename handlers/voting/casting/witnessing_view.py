@@ -109,7 +109,8 @@ def render_witness_request(
         (button(t("That is right"), "hands.confirm", *args, style="primary"),),
         (button(t("Not right"), "hands.object", *args),),
     )
-    return _compose_screen(layout, rows if may_object else rows[:1], "hands.check", reader, t)
+    screen = _compose_screen(layout, rows if may_object else rows[:1], "hands.check", reader, t)
+    return replace(screen, matter=Markup("{}. {}").format(name_witness_request(lists, t), notice))
 
 
 def list_objections(
@@ -364,7 +365,8 @@ def render_entered_hands(hands: Sequence[OwnHand], reader: WitnessReader, t: Tra
         entries=linked,
         footnote=t("If that is wrong, open the vote and cast your own, which replaces this."),
     )
-    return _compose_screen(layout, (), "hands.mine", reader, t)
+    matter = Markup("{}. {}").format(layout.title, layout.footnote)
+    return replace(_compose_screen(layout, (), "hands.mine", reader, t), matter=matter)
 
 
 def render_counted_hands(
@@ -422,7 +424,10 @@ def add_own_hands(
     dispute = button(t("That is not how we voted"), "hands.counted", reader.session_id)
     if len(hands) == 1:
         dispute = button(dispute.label, "hands.disputing", hands[0].motion.id, hands[0].unit_id)
-    return compose(layout, (*message.rows, (dispute,)))
+    matter = Markup("{}. {}").format(
+        t("A vote entered for your unit was counted: please check it"), message.matter
+    )
+    return compose(layout, (*message.rows, (dispute,)), matter=matter)
 
 
 def add_void_hands(message: Screen, hands: Sequence[OwnHand], t: Translator) -> Screen:
@@ -503,7 +508,7 @@ def render_last_call(hands: Sequence[OwnHand], reader: WitnessReader, t: Transla
         footnote=t("If that is right, there is nothing to do."),
     )
     dispute = button(t("That is not how we voted"), "hands.counted", reader.session_id)
-    return compose(layout, ((dispute,),))
+    return compose(layout, ((dispute,),), matter=layout.title)
 
 
 def render_settled_request(reader: WitnessReader, t: Translator) -> Screen:
@@ -515,5 +520,13 @@ def render_settled_request(reader: WitnessReader, t: Translator) -> Screen:
 
 def render_dispute_notice(result: Result, reservations: Sequence[Markup], t: Translator) -> Screen:
     """Tell the office of a dispute."""
-    layout = Layout(format_title(result.title, result.round, t), body=join_lines(*reservations))
-    return compose(layout, ((button(t("📊 See the result"), "results.show", result.motion_id),),))
+    layout = Layout(
+        t("A unit disputes the vote entered for it"),
+        context=format_title(result.title, result.round, t),
+        body=join_lines(*reservations),
+    )
+    return compose(
+        layout,
+        ((button(t("📊 See the result"), "results.show", result.motion_id),),),
+        matter=layout.title,
+    )

@@ -317,5 +317,9 @@ def write_replaced_election_letter(turn: Turn, params: Mapping[str, Any]) -> Scr
     """Tell the unit that was elected first that a new election has replaced that result."""
     result, t = result_for(turn.session, turn.me, params["motion"]), turn.t
     body = describe_corrections(result, t)[-1]
-    layout = Layout(result.title, context=result.cluster_name, body=body)
+    layout = Layout(
+        t("A new election has replaced that of your unit"),
+        context=f"{result.title} · {result.cluster_name}",
+        body=body,
+    )
     return compose(layout, ((button(t("📊 See the result"), "results.show", result.motion_id),),))

@@ -24,6 +24,7 @@ def write_full_turnout_letter(turn: Turn, params: Mapping[str, Any]) -> Screen |
     if not votes:
         return None
     vote, label = votes[0], t("Count the votes now")
+    link = button(label, "voting.show", vote.motion_id, style="primary")
     if len(votes) > 1:
         count = button(label, "voting.ending_all", agenda.id, style="primary")
         return compose(
@@ -38,7 +39,7 @@ def write_full_turnout_letter(turn: Turn, params: Mapping[str, Any]) -> Screen |
         (button(label, "voting.count", vote.motion_id, style="primary"),),
         (button(t("More about this vote"), "voting.show", vote.motion_id, role="link"),),
     )
-    return compose(Layout(format_title(vote.title, vote.round, t), body=turnout), rows)
+    return compose(Layout(format_title(vote.title, vote.round, t), body=turnout), rows, link=link)
 
 
 @on.act("voting.count", idempotent=True)

@@ -122,4 +122,8 @@ def write_agreement_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | No
         ),
         (button(t("Details"), "tellers.show", state.motion_id, role="link"),),
     )
-    return compose(Layout(format_title(state.title, state.round, t), body=body), rows)
+    return compose(
+        Layout(format_title(state.title, state.round, t), body=body),
+        rows,
+        matter=t("The tellers' counts agree"),
+    )

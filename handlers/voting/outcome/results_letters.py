@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from handlers import on
-from handlers.record.record_view import describe_checkpoint
+from handlers.record.record_view import explain_checkpoint
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.outcome import results_letters_view
@@ -36,11 +36,7 @@ def write_results_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
     if not (organises or is_kept):
         return screen
     head = find_chain_head(turn.session, results.cluster_id, results.year)
-    note = turn.t(
-        "Keep this to check the result later. %(checkpoint)s",
-        checkpoint=describe_checkpoint(head, turn.t),
-    )
-    return extend_letter(screen, footnote=note) if head else screen
+    return extend_letter(screen, footnote=explain_checkpoint(head, turn.t)) if head else screen
 
 
 @on.follow_up("ballot-results")

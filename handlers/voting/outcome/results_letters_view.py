@@ -21,6 +21,7 @@ from handlers.voting.outcome.hands_words import (
     describe_who_counted_ballots,
     describe_who_witnessed,
 )
+from handlers.voting.outcome.headline import sum_up_results
 from handlers.voting.outcome.result_sentence import state_result_and_sequel
 from handlers.voting.outcome.results_view import (
     SENTENCE,
@@ -60,7 +61,9 @@ def render_results_letter(
     )
     minutes = offer_minutes(only, t) if only else ()
     rows = ((link,), *minutes, (make_share_button(session_results, t),)) if shares else ((link,),)
-    return compose(_announce_results(session_results, results, t), rows)
+    return compose(
+        _announce_results(session_results, results, t), rows, matter=sum_up_results(results, t)
+    )
 
 
 def _announce_results(

@@ -472,4 +472,8 @@ def render_voter_notice(agenda: Agenda, unit: VotingUnit, by: str, t: Translator
         context=agenda.title,
         body=t("Arranged by %(who)s.", who=address_as_comrade(by, t)),
     )
-    return compose(layout, ((button(t("🗳 See the session"), "agenda.show", agenda.session_id),),))
+    return compose(
+        layout,
+        ((button(t("🗳 See the session"), "agenda.show", agenda.session_id),),),
+        matter=t("Somebody else now votes for your unit: please check who"),
+    )

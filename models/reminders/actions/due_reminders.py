@@ -29,6 +29,7 @@ from models.reminders.rules.plan import (
     find_latest_reminders,
     find_next_check_time,
     find_step_to_pass_on,
+    list_digest_readers,
 )
 from models.shared.messaging_tables import Alarm, Letter, LetterState
 from models.shared.tables import CLUSTERS, fetch_prepared, insert_all_new, select_columns
@@ -103,7 +104,7 @@ def queue_due_reminders(
                 session, post.at, post.kind, post.key, book.cluster_id, **post.params
             )
         alarm.ran_until, alarm.at = now, find_next_check_time(book, now)
-    letters = [*_reminders(due, now), *others]
+    letters = _merge_letters(_reminders(due, now), others)
     # Sorted, so that two processes that queue letters for the same people cannot deadlock.
     insert_all_new(session, Letter, sorted(letters, key=lambda letter: str(letter["key"])))
     _mark_done(session, cluster_books)
@@ -120,14 +121,28 @@ def _reminders(due: Mapping[Recipient, datetime], now: datetime) -> Iterable[dic
         yield _letter("remind", slot.strftime(STAMP), person, slot, now)
 
 
+def _merge_letters(
+    reminders: Iterable[dict[str, Any]], others: Iterable[dict[str, Any]]
+) -> list[dict[str, Any]]:
+    """Let a person's reminder replace her digest, and carry the list of whom to tell by hand."""
+    letters = list(reminders)
+    params = {letter["person_id"]: letter["params"] for letter in letters}
+    for letter in others:
+        reminder = params.get(letter["person_id"])
+        if reminder is None or (letter["kind"] == "pass-on" and "pass_on" in reminder):
+            letters.append(letter)
+        elif letter["kind"] == "pass-on":
+            reminder["pass_on"] = letter["params"]["cluster"]
+    return letters
+
+
 def _digests(book: ReminderSnapshot, since: datetime, now: datetime) -> Iterable[dict[str, Any]]:
     slot = digest_before(now)
     if not since < slot or now - slot > DIGEST_OVER:
         return
-    for person in book.people:
-        if person.unit_id in book.desk:
-            key = f"{book.cluster_id}:{slot.strftime(STAMP)}"
-            yield _letter("week", key, person, slot, now, cluster=book.cluster_id)
+    for person in list_digest_readers(book, slot):
+        key = f"{book.cluster_id}:{slot.strftime(STAMP)}"
+        yield _letter("week", key, person, slot, now, cluster=book.cluster_id)
 
 
 def _to_pass_on(book: ReminderSnapshot, since: datetime, now: datetime) -> Iterable[dict[str, Any]]:

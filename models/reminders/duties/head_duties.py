@@ -32,6 +32,7 @@ from models.scoring.tables import (
     PeriodCode,
     Sheet,
     SheetState,
+    Submission,
 )
 from models.shared.dates import end_of_day, end_of_working_day, local_date, working_day_by
 from models.shared.duties import Duty, DutyKind
@@ -62,6 +63,11 @@ class Begin(StrEnum):
 
 
 _HANDED_IN = col(Sheet.state) == SheetState.SUBMITTED
+_SUBMITTED_AT = (
+    select_columns(func.max(col(Submission.at)))
+    .where(col(Submission.sheet_id) == Sheet.id)
+    .scalar_subquery()
+)
 _PERIODS = (
     select_columns(
         Period.id,
@@ -77,6 +83,8 @@ _PERIODS = (
         func.count(case((~_HANDED_IN, 1))).label("missing"),
         func.count(case((_HANDED_IN & col(Sheet.appraised_at).is_(None), 1))).label("to_appraise"),
         func.max(case((~_HANDED_IN, col(Sheet.due_at)))).label("last_due"),
+        func.max(col(Sheet.explain_until)).label("explain_until"),
+        func.max(_SUBMITTED_AT).label("submitted_at"),
         select_columns(func.count(col(Exchange.id)))
         .where(
             col(Exchange.period_id) == Period.id,
@@ -293,6 +301,10 @@ def _of_period(row: Row[Any], known: _Known, now: datetime) -> Iterator[Duty]:
     schedule = known.schedules[row.cluster_id, row.year, row.code]
     if what is Begin.OPEN:
         due_at = schedule.fit_deadline(Milestone.TABLE, due_at, row.closed_at)
+        if row.explain_until and due_at < row.explain_until:  # opening would cut that time short
+            due_at = end_of_working_day(row.explain_until, 1)
+            if schedule.conference_at and row.explain_until <= schedule.conference_at:
+                due_at = min(due_at, schedule.conference_at)
     elif schedule.conference_at and row.due_at < schedule.conference_at:
         due_at = min(due_at, _find_latest(what, row, schedule.conference_at) or due_at)
     for unit_id, _ in known.list_heads(row.cluster_id, row.year):
@@ -321,7 +333,8 @@ def _next_stage(row: Row[Any], known: _Known, now: datetime) -> tuple[Begin, dat
         last = _last_moment(row)
         if row.missing and now <= last:
             return None
-        return Begin.CLOSE, end_of_working_day(last if row.missing else row.due_at, 1)
+        complete_at = max(row.due_at, row.submitted_at or row.due_at)
+        return Begin.CLOSE, end_of_working_day(last if row.missing else complete_at, 1)
     if row.stage is Stage.APPRAISAL and row.closed_at and not row.to_appraise:
         return Begin.OPEN, _appraised_by(row, known)
     if row.stage is Stage.REVIEW and row.review_due_at and not row.objections:

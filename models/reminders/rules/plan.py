@@ -18,6 +18,7 @@ from models.reminders.rules.schedule import (
     ReminderTime,
     Tone,
     find_last_due_reminder,
+    list_last_call,
     list_reminder_times,
     next_after,
 )
@@ -100,6 +101,16 @@ class ReminderSnapshot:
         if duty.is_expected:
             schedule = UNITS_FOREWARNED if duty.is_members else HEAD_FOREWARNED
         duty_slots = list_reminder_times(schedule, duty.due_at, zone)
+        if duty.is_optional:
+            duty_slots = list_last_call(duty.due_at, zone)
+        elif schedule is USUAL[DutyKind.DOCUMENT] and not duty.is_members:
+            duty_slots = _thin_out(duty_slots)
+        elif duty.until and duty.kind is DutyKind.SHEET and schedule.after_days:
+            duty_slots = _add_late_steps(duty, duty_slots, list_last_call(duty.until, zone))
+        elif duty.until and duty.kind is DutyKind.INVITATION:  # it lasts until the meeting begins
+            meeting = self.schedules.get(DutyKind.MEETING, USUAL[DutyKind.MEETING])
+            eve = list_reminder_times(meeting, duty.until, zone)[-1:]
+            duty_slots = _add_late_steps(duty, duty_slots, eve)
         if duty.since is not None and duty_slots and duty_slots[0].at < duty.since + JUST_TOLD:
             duty_slots = tuple(slot for slot in duty_slots if slot.at >= duty.since + JUST_TOLD)
         if duty.about.get("code") in WEEKS:  # the next one comes in seven days: once is enough
@@ -130,6 +141,24 @@ class ReminderSnapshot:
             for desk in self.desk - {duty.unit_id}:
                 for person in self.of_unit.get(desk, []):
                     yield person, False
+
+
+def _thin_out(steps: Sequence[ReminderTime]) -> tuple[ReminderTime, ...]:
+    """Keep the first step, the last one in time and the last of all: the head has many duties."""
+    in_time = [slot for slot in steps if slot.days >= 0]
+    return tuple(dict.fromkeys((*in_time[:1], *in_time[-1:], *steps[-1:])))
+
+
+def _add_late_steps(
+    duty: Duty, steps: Sequence[ReminderTime], late: Sequence[ReminderTime]
+) -> tuple[ReminderTime, ...]:
+    """Add those of the `late` steps that come after the deadline, on a day without a step."""
+    added = (
+        replace(slot, days=min(-1, days_between(slot.at, duty.due_at)))
+        for slot in late
+        if slot.at > duty.due_at and all(days_between(slot.at, step.at) for step in steps)
+    )
+    return tuple(sorted((*steps, *added), key=lambda slot: slot.at))
 
 
 def _find_present(duty: Duty, steps: Sequence[ReminderTime], now: datetime) -> ReminderTime | None:
@@ -276,6 +305,35 @@ def digest_after(now: datetime) -> datetime:
     """Return the time of the next weekly digest after `now`."""
     this = digest_of_week(now)
     return this if this > now else digest_of_week(now + timedelta(days=7))
+
+
+def list_digest_readers(book: ReminderSnapshot, digest: datetime) -> list[Recipient]:
+    """List the head's and secretary's people who get no other routine message on a digest's day."""
+    reminded = set[int]()
+    for duty in book.duties:
+        for slot in (slot for zone in book.zones for slot in book.steps(duty, zone)):
+            if days_between(digest, slot.at) or _is_over(duty, slot.at):
+                continue
+            if find_step_to_pass_on(
+                replace(book, duties=(duty,)), slot.at - timedelta.resolution, slot.at
+            ):
+                return []
+            reminded |= {person.person_id for person, _own in book.addressed(duty, slot)}
+    desk = (person for person in book.people if person.unit_id in book.desk)
+    return [person for person in desk if person.person_id not in reminded]
+
+
+def sort_by_urgency(items: Iterable[ReminderItem], now: datetime) -> list[ReminderItem]:
+    """Sort a reminder's items: sheets due today, other things due today, then today's steps."""
+
+    def rank(item: ReminderItem) -> tuple[bool, bool, bool, bool, datetime]:
+        duty = item.duty
+        is_today = days_between(now, duty.due_at) == 0 and not duty.is_suggested
+        is_sheet_today = is_today and duty.kind is DutyKind.SHEET
+        is_repeated = days_between(item.slot.at, now) > 0
+        return not is_sheet_today, not is_today, is_repeated, not item.own, duty.due_at
+
+    return sorted(items, key=rank)
 
 
 # -- reminder plan --------------------------------------------------------------------------------

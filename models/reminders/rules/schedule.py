@@ -148,6 +148,9 @@ USUAL: Mapping[DutyKind, ReminderSchedule] = {
 HEAD_FOREWARNED = ReminderSchedule(_make_steps((21, Tone.PLAIN, UNIT), (10, Tone.PLAIN, UNIT)), 0)
 UNITS_FOREWARNED = ReminderSchedule(_make_steps((7, Tone.PLAIN, UNIT)), 0)
 """The units' reminder before the expected date of a review that nobody has opened."""
+LAST_CALL = ReminderSchedule(_make_steps((1, Tone.PLAIN, UNIT), (0, Tone.PLAIN, UNIT)), 0)
+"""Before a right lapses, the last of these steps that leaves `TIME_TO_ACT` is taken."""
+TIME_TO_ACT = timedelta(hours=6)
 
 
 @lru_cache(maxsize=50_000)
@@ -178,6 +181,11 @@ def _steps(schedule: ReminderSchedule, due_at: datetime, zone: ZoneInfo) -> Iter
         if count in chosen:
             at = local_moment(day, last.hour, zone)
             yield ReminderTime(at, (due_on - day).days, last.tone, last.audience)
+
+
+def list_last_call(until: datetime, zone: str) -> tuple[ReminderTime, ...]:
+    """Return the one reminder of a right that lapses at `until`."""
+    return list_reminder_times(LAST_CALL, until - TIME_TO_ACT, zone)[-1:]
 
 
 def list_overdue_days(after_days: int, *, daily: bool = False) -> tuple[int, ...]:

@@ -74,9 +74,29 @@ def steps(kind, own, due, zone):
     return tuple((moment, *steps_by_moment[moment]) for moment in sorted(steps_by_moment))
 
 
-def steps_of(debt, due, person):
-    """The steps of a debt for a deadline, by the person's clock."""
+def last_call(kind, until, zone):
+    """9:00 on a meeting's eve, or on the last day with six hours left for a late sheet."""
+    there = ZoneInfo(zone)
+    day = (until - timedelta(hours=15 if kind == "sheet" else 24)).astimezone(there).date()
+    while closed(day):
+        day -= timedelta(days=1)
+    return datetime.combine(day, time(9), there).astimezone(UTC)
+
+
+def steps_of(debt, span, person):
+    """The steps of a debt for a span's deadline, by the person's clock."""
+    _, due, until = span
     debt_steps = steps(debt.kind, debt.unit.cluster.own_ladder, due, person.zone)
+    if debt.kind == "document" and not any(
+        word in debt.key for word in ("registration", "/report:")
+    ):
+        in_time = [step for step in debt_steps if step[1]]  # the head's own steps are thinned out
+        debt_steps = sorted({in_time[0], in_time[-1], debt_steps[-1]})
+    if debt.kind in ("sheet", "invitation") and until:
+        call = last_call(debt.kind, until, person.zone)
+        days = {step[0].astimezone(VIETNAM).date() for step in debt_steps}
+        if call > due and call.astimezone(VIETNAM).date() not in days:
+            debt_steps = sorted([*debt_steps, (call, False, "ol")])
     if debt.told_at is None:
         return debt_steps
     return [step for step in debt_steps if step[0] >= debt.told_at + JUST_TOLD]
@@ -155,7 +175,7 @@ class Oracle:
             for debt in self._debts(person)
             for span, over in zip(debt.spans, [*debt.spans[1:], (self.until,)], strict=True)
             if span[1] is not None
-            for moment, before, audience in steps_of(debt, span[1], person)
+            for moment, before, audience in steps_of(debt, span, person)
             if self._rings(span, over[0], moment, before)
             and self._concerns(person, debt, audience, moment)
         ]
@@ -170,7 +190,7 @@ class Oracle:
 
     def _latest(self, person, debt, span, moment):
         """The step of the ladder at which the debt stands."""
-        past = [step for step in steps_of(debt, span[1], person) if step[0] <= moment]
+        past = [step for step in steps_of(debt, span, person) if step[0] <= moment]
         return past[-1] if past else None
 
     def _still(self, person, debt, span, moment):

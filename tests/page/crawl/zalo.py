@@ -11,7 +11,6 @@ from bot.zalo import allowed_routes, notification_text
 from bot.zalo.keywords import parse_control_word
 from bot.zalo.text_menu import Prompt, compose_prompt, is_code
 from handlers.home.zalo_wording import load_zalo_translator
-from handlers.reminders.notification_text import MAX_ALERT_LENGTH
 from models.people.queries.zalo_consent import number_chat
 from models.people.tables import AddressKind
 from models.shared.messaging_tables import Card
@@ -59,8 +58,8 @@ def render_letter(turn, letter):
     """Return a letter's notifications: by mail, and to somebody who works in Zalo."""
     route, messages = f"letter.{letter.kind}", []
     if alert := render_alert(turn, [letter]):
-        text = replace(alert, also="").to_text(turn.t)[1]
-        messages.append(Message(route, Prompt(text), (), MAX_ALERT_LENGTH, text))
+        text = alert.to_text(turn.t)[1]
+        messages.append(Message(route, Prompt(text), (), LONGEST_NOTIFICATION, text))
     if turn.person is None or not turn.person.everywhere:
         return messages
     turn, card = move_to_zalo(turn), Card(chat_id=CHAT)

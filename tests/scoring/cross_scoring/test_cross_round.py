@@ -324,7 +324,7 @@ async def test_a_unit_with_pending_cross_scores_is_reminded_once_a_day(stage):
     await head.tap("🔔")
     await stage.later(seconds=2)
 
-    assert "chưa nộp phiếu chấm chéo đối với:" in owing.text
+    assert "chưa nộp phiếu chấm chéo" in owing.text
     assert "Ngân hàng" in owing.text
     assert "chưa nộp phiếu chấm chéo" not in "".join(done.texts)
 

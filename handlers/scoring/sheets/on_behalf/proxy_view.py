@@ -347,6 +347,7 @@ def describe_removal(status: SheetStatus, t: Translator) -> Markup:
 def write_receipt(view: SheetView, t: Translator, *, own: bool) -> Screen:
     """Write the receipt of an entry, to the unit (`own`) or to the head."""
     text = join_paragraphs(
+        t("The sheet was entered on the unit's behalf."),
         describe_receipt(view, t),
         t("<b>Total: %(points)s points</b>", points=t.points(view.points)),
         own and t("Please open the sheet and check it."),
@@ -359,4 +360,4 @@ def compose_sheet_notice(text: Markup, status: SheetStatus, t: Translator, *, ow
     route = "sheet.show" if own else "board.unit"
     link = button(t("📋 Open the sheet"), route, status.sheet_id, style="primary")
     layout = Layout(t("Self-score sheet"), context=name_sheet(status, t), body=text)
-    return compose(layout, ((link,),))
+    return compose(layout, ((link,),), duty=f"sheet:{status.period.period_id}" if own else "")

@@ -86,4 +86,4 @@ def render_return_letter(status: SheetStatus, t: Translator) -> Screen:
         body=quote(status.handed_back_why),
     )
     link = button(t("📋 Open the sheet"), "sheet.show", status.sheet_id, style="primary")
-    return compose(layout, ((link,),))
+    return compose(layout, ((link,),), duty=f"sheet:{status.period.period_id}")

@@ -122,6 +122,11 @@ def offer_missing_papers(view: SheetView, papers: Sequence[SheetPaper], t: Trans
 def render_receipt(view: SheetView, t: Translator, papers: Sequence[SheetPaper] = ()) -> Screen:
     """Render the letter that tells the submitter's colleagues of the submission."""
     link = button(t("📋 See the submitted sheet"), "sheet.show", view.status.sheet_id)
-    layout = replace(lay_out_receipt(view, papers, t), kind="card")
+    layout = replace(
+        lay_out_receipt(view, papers, t),
+        title=t("The unit's self-score sheet has been received"),
+        context=name_sheet(view.status, t),
+        kind="card",
+    )
     rows = ((link,), *offer_missing_papers(view, papers, t))
     return compose(layout, set_button_role("link", rows))

@@ -1,0 +1,92 @@
+"""Writes a letter of any kind, for every channel."""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any
+
+from markupsafe import Markup
+
+from handlers.i18n import N_
+from handlers.layout import Layout
+from handlers.on import LETTERS, ROUTES
+from handlers.reminders.duty_view import format_duty_deadline, name_shared_duty
+from handlers.route import get_route_name
+from handlers.screen import Button, Screen, join_lines
+from handlers.turn import Turn
+from models.reminders.queries import own_duties
+from models.shared.dates import days_between
+from models.shared.duties import DutyKind
+from models.shared.refusals import Refusal
+
+_SUBJECTS = {
+    "announcements": N_("Announcement"),
+    "consultation": N_("Comments on drafts"),
+    "elections": N_("Handover of the head's office"),
+    "home.account": N_("Devices"),
+    "honours": N_("Honours"),
+    "meetings": N_("Meeting"),
+    "movements": N_("Emulation movement"),
+    "people": N_("Representatives of the units"),
+    "pledges.agreement": N_("Emulation agreement"),
+    "pledges": N_("Registration for the year"),
+    "practices": N_("Good practices"),
+    "reminders": N_("Things to do"),
+    "scoring.appraising": N_("Appraisal of the scores"),
+    "scoring.cross_scoring": N_("Cross-scoring"),
+    "scoring.score_table": N_("Score table"),
+    "scoring": N_("Self-score sheet"),
+    "voting": N_("Voting"),
+    "year": N_("The year's calendar"),
+}
+
+
+def find_letter_subject(kind: str) -> str:
+    """Return the message id that names the feature to which a kind of letter belongs."""
+    writer = LETTERS.get(kind)
+    module = getattr(getattr(writer, "func", writer), "__module__", "").partition("handlers.")[2]
+    subjects = (subject for package, subject in _SUBJECTS.items() if module.startswith(package))
+    return next(subjects, N_("Announcement"))
+
+
+def write_letter(turn: Turn, kind: str, params: Mapping[str, Any]) -> Screen | None:
+    """Write a letter with the deadline of the duty that it calls to; None if it is outdated."""
+    try:
+        letter = LETTERS[kind](turn, params)
+    except Refusal:
+        return None
+    if letter and turn.person and params.get("author") == turn.person.person_id:
+        letter = replace(letter, silent=True)  # she has just done it herself
+    if letter is None or letter.layout is None or not letter.duty:
+        return letter
+    layout = _add_deadline(turn, letter.layout, letter.duty)
+    return replace(letter, layout=layout, text=layout.to_text())
+
+
+def _add_deadline(turn: Turn, layout: Layout, thing: str) -> Layout:
+    """Add the reader's deadline for a duty, and the papers that are due on the same day."""
+    t, duties = turn.t, own_duties(turn.session, turn.me, turn.now)
+    called = (duty for duty in duties if thing in (duty.thing, f"{duty.cluster_id}/{duty.thing}"))
+    if (duty := next(called, None)) is None:
+        return layout
+    if t.moment(duty.due_at) not in layout.to_text():
+        layout = replace(layout, due=format_duty_deadline(duty, turn.now, t))
+    papers = Markup("; ").join(
+        name_shared_duty(other, t)
+        for other in duties
+        if other.kind is DutyKind.DOCUMENT and other.thing != duty.thing
+        if other.cluster_id == duty.cluster_id and days_between(duty.due_at, other.due_at) == 0
+    )
+    same_day = papers and t("Due on the same day: %(tasks)s.", tasks=papers)
+    return replace(layout, body=join_lines(layout.body, same_day))
+
+
+def rewrite_sent_letter(turn: Turn, kind: str, params: Mapping[str, Any]) -> Screen | None:
+    """Write a letter that has reached the page again, for its notification."""
+    return write_letter(turn, kind, {**params, "is_sent": True})
+
+
+def find_letter_link(letter: Screen) -> Button | None:
+    """Return the button to the screen on which a letter is answered; it changes nothing."""
+    buttons = [button for row in letter.rows for button in row]
+    shown = [button for button in buttons if get_route_name(button.to) in ROUTES]
+    return letter.link or min(shown, key=lambda button: button.style != "primary", default=None)

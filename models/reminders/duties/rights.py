@@ -1,0 +1,89 @@
+"""Derive the units' running times for explanations and objections, to remind of each once.
+
+No unit has to use them, so they are on no list, and are never overdue.
+"""
+
+from collections.abc import Sequence
+from datetime import datetime
+from typing import Any
+
+from sqlalchemy import Row, bindparam
+from sqlmodel import Session, col
+
+from models.reminders.duties.calendar import map_head_units
+from models.scoring.queries.appraisal import accepted_by_units
+from models.scoring.rules.stages import Stage
+from models.scoring.tables import Appraisal, Exchange, ExchangeKind, Period, Sheet, SheetState
+from models.shared.dates import local_date
+from models.shared.duties import Duty, DutyKind
+from models.shared.tables import CLUSTERS, fetch_prepared, select_columns
+
+_IS_EXPLAINED = (
+    select_columns(Exchange.id)
+    .where(
+        col(Exchange.sheet_id) == Appraisal.sheet_id,
+        col(Exchange.code) == Appraisal.code,
+        col(Exchange.kind) == ExchangeKind.EXPLANATION,
+    )
+    .exists()
+)
+_MAY_EXPLAIN = (
+    (col(Period.stage) == Stage.APPRAISAL)
+    & (col(Sheet.explain_until) >= bindparam("now"))
+    & select_columns(Appraisal.code)
+    .where(col(Appraisal.sheet_id) == Sheet.id, col(Appraisal.reason) != "", ~_IS_EXPLAINED)
+    .exists()
+)
+_MAY_OBJECT = (col(Period.stage) == Stage.REVIEW) & (col(Period.review_due_at) >= bindparam("now"))
+_RUNNING = (
+    select_columns(
+        Period.id,
+        Period.cluster_id,
+        Period.year,
+        Period.code,
+        Period.stage,
+        Period.review_due_at,
+        col(Sheet.id).label("sheet_id"),
+        Sheet.unit_id,
+        Sheet.appraised_at,
+        Sheet.explain_until,
+    )
+    .join(Sheet, col(Sheet.period_id) == Period.id)
+    .where(
+        col(Period.cluster_id).in_(CLUSTERS),
+        col(Sheet.state) == SheetState.SUBMITTED,
+        _MAY_EXPLAIN | _MAY_OBJECT,
+    )
+)
+
+
+def list_running_rights(session: Session, cluster_ids: Sequence[int], now: datetime) -> list[Duty]:
+    """List the units' rights to object, and to explain changes that they have not accepted."""
+    rows = fetch_prepared(session, _RUNNING, clusters=cluster_ids, now=now)
+    changed = [row.sheet_id for row in rows if row.stage is Stage.APPRAISAL]
+    accepted = accepted_by_units(session, changed) if changed else ()
+    heads = map_head_units(session, cluster_ids, local_date(now)) if rows else {}
+    return [
+        _make_right(row)
+        for row in rows
+        if (row.sheet_id, row.appraised_at) not in accepted
+        # The head has set the time for objections herself.
+        if row.stage is Stage.APPRAISAL or row.unit_id not in dict(heads.get(row.cluster_id, ()))
+    ]
+
+
+def _make_right(row: Row[Any]) -> Duty:
+    what, ref, until = "explain", row.sheet_id, row.explain_until
+    if row.stage is Stage.REVIEW:
+        what, ref, until = "object", row.id, row.review_due_at
+    return Duty(
+        kind=DutyKind.ANSWER,
+        thing=f"{what}:{row.id}",
+        ref=str(ref),
+        cluster_id=row.cluster_id,
+        unit_id=row.unit_id,
+        due_at=until,
+        until=until,
+        about={"what": what, "optional": True, "code": row.code.value, "year": row.year},
+        since=row.appraised_at,
+    )

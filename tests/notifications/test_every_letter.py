@@ -1,0 +1,230 @@
+"""Every kind of letter says its matter and its date on every channel, and mail names nobody."""
+
+import re
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from datetime import timedelta
+
+import pytest
+from sqlmodel import col, select
+
+from bot.notifications.push_queue import write_push_body
+from handlers import routing_tables
+from handlers.i18n import translator
+from handlers.reminders.letters import find_letter_subject, write_letter
+from handlers.reminders.notification_text import sum_up_letters
+from handlers.route import unpack
+from models.dossier.tables import Dossier
+from models.people.queries.members import unit_names
+from models.people.tables import Account, Person, Pin
+from models.shared.audit import Audit
+from models.shared.messaging_tables import ChannelProof, Letter
+from models.shared.refusals import Refusal
+from tests.authorization.play import WORDS
+from tests.authorization.scenarios import SCENARIOS
+from tests.authorization.scenarios.scoring import open_period
+from tests.authorization.scenarios.voting import cast_votes
+from tests.notifications.letters_helpers import DAY, QuickPlay, make_template, write_for_zalo
+
+DATED = """
+    agreement appointed approval asked ballot-open ballot-remind charged conference-offered
+    consent-asked consultation cross-moved cross-opened cross-reminder delegate-named
+    delegate-released delegate-votes explained handed-back invitation invitation-reminder
+    invitation-soon meeting-cancelled meeting-cancelled-soon meeting-changed meeting-changed-soon
+    meeting-observed meeting-observed-soon meeting-papers moved movement objected opened pass-on
+    period-restored plan-made plan-moved registration remind reminder returned roll-open schedule
+    stage:opened-table stage:reopened time-asked time-declined time-granted timer-set week withdrawn
+"""
+"""The letters that tell of a deadline or a meeting."""
+
+NOON = "2026-11-09T05:00:00+00:00"
+MEETING, VOTE = {"meeting": 1, "unit": 2}, {"agenda": 1, "opening": 1, "motion": 1, "unit": 2}
+SEAT = {"cluster": 1, "mandate": 2, "by": 1, "request": 0, "day": "2026-11-09", "at": NOON}
+UNQUEUED = {
+    "seats": [
+        (1, "admin-code-used code-exposed", {"cluster": 1, "mandates": [2], "invitations": [2]}),
+        (1, "invitations-asked joined", SEAT),
+        (2, "seat-ended seat-given seat-taken", SEAT),
+        (1, "conference-offered", {"cluster": 1, "code": "TK", "at": "2027-01-15T01:00+00:00"}),
+        (1, "standing-notice", {"text": WORDS}),
+        (1, "year-to-begin", {"cluster": 1, "year": 2027}),
+    ],
+    "troubles": [
+        (1, "barred channel-silent", {"cluster": 1, "chat": -1, "doubts": "telegram"}),
+        (1, "missing unreachable wrong-pins", {"cluster": 1, "mandate": 3}),
+        (1, "pass-on week", {"cluster": 1, "people": [], "meant": "2026-11-17T01:00+00:00"}),
+        (1, "dossier-answered", {"cluster": 1, "year": 2026, "why": WORDS, "number": ""}),
+    ],
+    "period": [
+        (1, "criteria-offered", {"set": 3}),
+        (1, "cross-ended proxy-replaced", {"period": 1, "sheet": 2, "unit": 2}),
+    ],
+    "agreement": [(2, "agreement-signed", {"agreement": 1})],
+    "meeting": [
+        (2, "invitation-soon meeting-cancelled-soon meeting-observed-soon meeting-papers", MEETING),
+        (2, "delegate-released delegate-votes", {**MEETING, "name": "Lê Thị Cúc"}),
+        (2, "meeting-changed-soon", {**MEETING, "was": "", "changed": ["place"]}),
+    ],
+    "agenda": [(2, "voter-released", {"about": 1, "unit": 2})],
+    "tellers": [(1, "counts-agreed paper-opened voter-admitted", VOTE)],
+    "hands": [
+        (2, "hand-entered hands-entered", {**VOTE, "marks": ["no"], "at": "2027-01-01T00:00+00:00"})
+    ],
+    "corrections": [
+        (1, "ballot-complete", VOTE),
+        (7, "past-votes", {"cluster": 1, "unit": 2}),
+    ],
+}
+"""Letters that no step queues, as (reader, kinds, parameters), by where they become true."""
+
+
+def play_troubles(play):
+    """Three days before a deadline, all goes wrong of which the head is told."""
+
+    def spoil(session):
+        now = play.now
+        session.exec(select(Account).filter_by(person_id=3)).one().unreachable_at = now
+        silence = {"unanswered_since": now - timedelta(days=60), "unanswered_days": 60}
+        session.add(ChannelProof(channel="telegram", sent_at=now, **silence))
+        session.add(Audit(at=now, verb="barred", thing="chat:-1", new="write"))
+        session.add(Pin(person_id=1, hashed="", made_at=now, browser_tries=5))
+        session.add(
+            Dossier(cluster_id=1, year=2026, sent_on=now.date(), by=1, at=now, returned_why=WORDS)
+        )
+        play.inspect(session)
+
+    open_period(play)
+    play.wait(days=8, minutes=30)
+    play.database.do(spoil)
+
+
+def play_second_election(play):
+    SCENARIOS["corrections"](play)
+    cast_votes(play, 2, lambda _unit: 1)
+    play.unqueued = [(2, "election-replaced", VOTE)]
+    play.head.press("voting.end:2")
+
+
+PLAYED = {
+    name: scenario
+    for name, scenario in {
+        **SCENARIOS,
+        "troubles": play_troubles,
+        "corrections": play_second_election,
+    }.items()
+    if name not in ("chair", "midyear")  # long, and without a letter of their own
+}
+
+
+@dataclass(frozen=True)
+class Wording:
+    chat: str
+    """On the page and in Telegram."""
+    zalo: str
+    mail: str
+    push: str
+    names: tuple[str, ...]
+    """Of all people and units."""
+
+
+class LetterPlay(QuickPlay):
+    """Words the first letter of each kind that a step queues, also if the step is not kept."""
+
+    def __init__(self, template, folder, wordings):
+        super().__init__(template, folder)
+        self.wordings, self.unqueued = wordings, UNQUEUED.get(folder.name, ())
+
+    def compare(self, row, handler):
+        """Rights are not the subject here."""
+
+    def attempt(self, *payloads, case=""):
+        """Rights are not the subject here."""
+
+    def step(self, player, table, payload, sent, *, case="", keep=True):
+        if keep:
+            super().step(player, table, payload, sent, case=case)
+            return
+        route, args = unpack(payload)
+        request = {**sent, "args": args, "kept": player.card.kept}
+        with suppress(Refusal):
+            self._send(player.role, getattr(routing_tables, table)[route], request)
+
+    def inspect(self, session):
+        session.flush()
+        new = select(Letter).where(Letter.made_at == self.now, col(Letter.person_id).is_not(None))
+        for letter in session.exec(new).all():
+            self.word(session, letter)
+        for reader, kinds, params in self.unqueued:
+            for kind in kinds.split():
+                self.word(session, Letter(kind=kind, person_id=reader, params=params))
+
+    def word(self, session, letter):
+        name = f"stage:{letter.params['step']}" if letter.kind == "stage" else letter.kind
+        if name in self.wordings:
+            return
+        turn = self.make_reader_turn(session, letter.person_id)
+        chat = write_letter(replace(turn, chat_id=letter.person_id), letter.kind, letter.params)
+        if chat is None:
+            return
+        alert = sum_up_letters(turn, [(letter.kind, letter.params)], dict(chat.tells))
+        units = unit_names(session, [*self.leaders], turn.today).values()
+        self.wordings[name] = Wording(
+            chat.text.striptags(),
+            write_for_zalo(turn, [letter]) if turn.person and turn.person.everywhere else "",
+            alert.to_text(turn.t)[1],
+            write_push_body(alert),
+            (*session.exec(select(Person.name)), *(name for unit in units for name in unit)),
+        )
+
+
+@pytest.fixture(scope="module")
+def wordings(tmp_path_factory):
+    folder, wordings = tmp_path_factory.mktemp("letters"), {}
+    template = make_template(folder)
+    for name, scenario in PLAYED.items():
+        play = LetterPlay(template, folder / name, wordings)
+        scenario(play)
+        play.database.close()
+    return wordings
+
+
+def test_every_kind_of_letter_is_worded(wordings):
+    assert {name.partition(":")[0] for name in wordings} == routing_tables.LETTERS.keys()
+
+
+def test_a_deadline_or_meeting_has_its_date_on_every_channel(wordings):
+    undated = [
+        (name, channel)
+        for name in DATED.split()
+        for channel in ("chat", "zalo", "mail", "push")
+        if not DAY.search(text := getattr(wordings[name], channel))
+        and not (name == "roll-open" and "09:00" in text)
+    ]
+
+    assert undated == []
+
+
+def test_a_notification_says_more_than_its_feature(wordings):
+    t = translator("vi")
+    vague = [name for name, texts in wordings.items() if texts.push == t(find_letter_subject(name))]
+
+    assert vague == []
+
+
+def test_mail_and_push_hold_no_name_typed_text_points_or_choice(wordings):
+    leaks = [
+        (name, match[0])
+        for name, texts in wordings.items()
+        for private in (*map(re.escape, texts.names), WORDS, r"\d điểm", "Sầm Sơn", ": Đồng ý")
+        if (match := re.search(private, f"{texts.mail}\n{texts.push}"))
+    ]
+
+    assert leaks == []
+
+
+def test_a_checkpoint_comes_with_results_only_and_is_explained(wordings):
+    mails = {name: texts.mail for name, texts in wordings.items() if "Mốc nhật ký" in texts.mail}
+
+    assert {"ballot-results", "stage:agreed", "stage:published"} <= mails.keys()
+    assert not mails.keys() & {"stage:closed", *DATED.split()}
+    assert all("Giữ tin này để đối chiếu" in mail for mail in mails.values())

@@ -1,0 +1,29 @@
+"""Only the product's own words and dates count as public."""
+
+from random import Random
+
+from handlers.i18n import translator
+from handlers.reminders.public_wording import PublicTranslator
+
+
+def test_a_typed_text_never_becomes_public():
+    rng = Random(5)  # noqa: S311 - the same texts each time
+    pieces = ["Hạn", ": ", " · ", "<b>", "%(when)s", "\n", "“", ".", "12/11", "&"]
+    templates = ["Due: %(NAME)s", "%(NAME)s has done it.", "It is “%(NAME)s”", "A %(NAME)s B"]
+    public = set()
+    for _ in range(500):
+        t = PublicTranslator.wrap(translator("en"), {})
+        typed = "".join([*rng.choices(pieces, k=2), "Lan", *rng.choices(pieces, k=2)])
+        name = rng.choice(["title", "unit", "who", "when", "why"])
+        text = t(rng.choice(templates).replace("NAME", name), **{name: typed})
+        public |= set(filter(t.is_public, t("See %(what)s", what=text).striptags().split(" · ")))
+
+    assert {"See Due", "See One unit has done it."} <= public
+    assert [text for text in public if "Lan" in text] == []
+
+
+def test_a_choice_is_private_although_it_is_a_word_of_ours():
+    t = PublicTranslator.wrap(translator("en"), {})
+
+    assert t("Entered: %(answer)s", answer=t("Agree")) == "Entered"
+    assert t("Next: %(step)s", step=t("Agree")) == "Next: Agree"
