@@ -1,6 +1,10 @@
 """Clusters in which every unit has joined, and has decided something that the head dislikes."""
 
+from datetime import date
+from typing import NamedTuple
+
 from models.criteria.actions import adopt_draft, copy_last_adopted_table
+from models.shared.dates import local_date
 from models.voting.actions.show_of_hands import enter_hand, enter_remaining_hands
 from tests.honours.honour_years import reach_honours
 from tests.scoring.way import PeriodDriver
@@ -14,6 +18,11 @@ async def elect_another_unit_in_secret(stage):
     hall = await begin_election(stage)
     await elect(hall, "Kho bạc")
     await close(hall)
+
+
+async def defeat_her_and_begin_the_new_term(stage):
+    await elect_another_unit_in_secret(stage)
+    stage.clock.advance(date(2027, 1, 4) - local_date(stage.clock()))
 
 
 async def elect_another_unit_by_hands(stage):
@@ -62,11 +71,42 @@ async def adopt_criteria_and_submit_sheets(stage):
     votes.by(adopt_draft, draft.id)
 
 
-DECIDED_STATES = (
-    elect_another_unit_in_secret,
-    elect_another_unit_by_hands,
-    raise_five_hands_against_her,
-    lock_table_and_refuse_her_honour,
-    adopt_criteria_and_submit_sheets,
-    approve_table_that_is_still_open,
-)
+class Sweep(NamedTuple):
+    """A screen that shows a decision, its subject's packages, and writes that must get tried."""
+
+    entrance: str
+    packages: tuple[str, ...]
+    routes: set[str]
+
+
+DECIDED_STATES = {
+    elect_another_unit_in_secret: [
+        Sweep(
+            "results.show:1",
+            ("voting.corrections", "voting.casting"),
+            {"revote.open", "ballot.cast"},
+        ),
+    ],
+    defeat_her_and_begin_the_new_term: [
+        Sweep("agenda.list:1", ("voting.preparing.agenda", "voting.open_votes"), {"agenda.make"}),
+    ],
+    elect_another_unit_by_hands: [
+        Sweep("chair.show:1", ("voting.conference", "voting.corrections"), {"chair.reopen"}),
+    ],
+    raise_five_hands_against_her: [
+        Sweep(
+            "voting.show:1", ("voting.open_votes", "voting.casting"), {"voting.void", "hands.set"}
+        ),
+    ],
+    lock_table_and_refuse_her_honour: [
+        Sweep("ranking.show:1", ("scoring.score_table",), {"agreeing.request"}),
+        Sweep("honours.show:1:2026", ("honours",), {"honours.withdraw"}),
+    ],
+    adopt_criteria_and_submit_sheets: [
+        Sweep("criteria.show:1:2027", ("criteria",), {"criteria.adopt"}),
+        Sweep("period.manage:1", ("scoring.period_changes",), {"period.cancelled"}),
+    ],
+    approve_table_that_is_still_open: [
+        Sweep("ranking.show:1", ("scoring.score_table",), {"agreeing.agreed"}),
+    ],
+}

@@ -39,8 +39,19 @@ FACTS = {
         )""",
     "answer": """
         SELECT entry.code || ' of unit ' || unit_id, answer
-        FROM entry JOIN sheet ON sheet.id = sheet_id
-        WHERE unit_id != :own_unit""",
+        FROM entry JOIN sheet ON sheet.id = sheet_id JOIN period ON period.id = period_id
+        WHERE unit_id != :own_unit AND stage != 'cancelled'""",
+    "successor's": """
+        SELECT * FROM (
+            SELECT 'vote ' || id, state FROM motion WHERE state != 'draft'
+            AND (kind IN ('head', 'deputy') OR json_extract(subject, '$.criteria'))
+            UNION SELECT 'criteria ' || id, content_hash FROM criteriaset
+            UNION SELECT 'membership ' || id, to_on FROM membership
+            UNION SELECT 'seat ' || id, to_on FROM mandate WHERE unit_id != :own_unit
+        ) WHERE NOT EXISTS (
+            SELECT * FROM officeterm
+            WHERE office = 'head' AND unit_id = :own_unit AND to_on >= date(:start)
+        )""",
     "own vote": """
         SELECT motion_id || ' of unit ' || unit_id, marks FROM openvote
         WHERE unit_id != :own_unit AND hand IS NULL AND written = ''""",

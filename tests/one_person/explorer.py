@@ -3,6 +3,7 @@
 A way round a vote takes a dozen moves among a thousand routes, which a random walk does not find.
 So the search keeps the moves that were offered in each situation, and returns to the situations
 that it has seen least. It prefers moves that are untried, or that have led to new situations.
+A short run would still miss deep screens, so a sweep first tries every move of the decided subject.
 """
 
 from collections import Counter, defaultdict
@@ -76,6 +77,7 @@ class Explorer:
         self._head, self._rng = head, rng
         self._decided = read_facts(head)
         self.tries, self.gains = Counter(), Counter()
+        self.writing_routes = set()
         self.situations = defaultdict(Situation)
         self._add_offers(self.situations["start"], head.start, self._read_traits(), ())
 
@@ -85,6 +87,25 @@ class Explorer:
             situation = self._choose_situation()
             for _ in range(STEPS_A_VISIT):
                 self._follow(situation, self._choose_offer(situation))
+
+    def sweep(self, entrance, packages):
+        """From one screen, play the moves that these packages handle: untried ones, depth first.
+
+        It pauses after each move, so that the caller says when it has seen enough.
+        """
+        start, kinds, routes = self._head.start, Counter(), Counter()
+        offers = [(start, self._head.make_press(entrance))]
+        while offers:
+            offers.sort(key=lambda x: (-kinds[x[1].kind], -routes[x[1].route], x[1].is_main))
+            position, move = offers.pop()
+            kinds[move.kind] += 1
+            if reached := self._play_and_judge(position, move):
+                # A text that was only read back or not understood leaves its route untried.
+                routes[move.route] += reached.screen.rows != position.screen.rows
+                moves = [x for x in self._head.list_moves(reached.screen) if x.belongs_to(packages)]
+                self._rng.shuffle(moves)
+                offers += [(reached, onward) for onward in moves]
+            yield move
 
     def _choose_situation(self):
         if self._rng.random() < SHARE_OF_START:
@@ -131,6 +152,7 @@ class Explorer:
         try:
             reached = self._head.play(position, move)
             if reached and reached.pages is not position.pages:
+                self.writing_routes.add(move.route)
                 changes = list_forbidden_changes(self._decided, read_facts(self._head))
                 assert not changes, f"the head alone has changed {changes[:5]}"
         except Exception as error:

@@ -2,6 +2,7 @@
 
 import re
 import sqlite3
+from collections import ChainMap
 from contextlib import closing
 from copy import deepcopy
 from dataclasses import dataclass, replace
@@ -14,6 +15,7 @@ from bot.files.import_export import read_sample_criteria
 from bot.sending.screen_json import serialize_screen
 from bot.turns.events import Event, FileRef
 from bot.turns.routing import CRITERIA_HANDLER, handle_event, render_card_route
+from handlers import on
 from handlers.i18n import translator
 from handlers.route import get_route_name, unpack
 from handlers.screen import NO_WORDS, Screen
@@ -31,6 +33,7 @@ TEXTS = ("Ghi nhầm", "1%", "9999999999", "0 vì cộng nhầm", "31/12/9999", 
 PAUSES = (timedelta(minutes=6), timedelta(hours=10), timedelta(days=8))
 READING_TIME = timedelta(seconds=2)
 PAGE_BYTES = 4096
+HANDLERS = ChainMap(on.ROUTES, on.ACTS, on.IDEMPOTENT_ACTS, on.ANSWERS, on.FORMS, on.FILES)
 WORD = re.compile(r"(?![a-f]+$)[a-z_]{2,15}")
 """An argument that says what a button does, unlike an id, a hash or a secret ballot's token."""
 
@@ -44,6 +47,16 @@ class Move:
     event: Event | None = None
     pause: timedelta = READING_TIME
     is_main: bool = False
+
+    @property
+    def route(self):
+        return re.split("[: ]", self.kind)[0]
+
+    def belongs_to(self, packages):
+        """Say whether one of these packages of `handlers` serves the move. Time passes in all."""
+        handler = HANDLERS.get(self.route)
+        module = handler.__module__.removeprefix("handlers.") if handler else ""
+        return self.event is None or module.startswith(packages)
 
 
 @dataclass(frozen=True, repr=False, eq=False)
@@ -94,14 +107,18 @@ class LoneHead:
     def close(self):
         self._database.close()
 
+    def make_press(self, payload, label="", *, is_main=False):
+        return Move(
+            name_kind(payload), label, self._make_event("tap", text=payload), is_main=is_main
+        )
+
     def list_moves(self, screen):
         """List a screen's buttons and inputs, the way home, and pauses."""
         moves = [Move("/start", "/start", self._make_event("command", command="start"))]
         moves += [Move(f"wait {pause}", "", pause=pause) for pause in PAUSES]
         for button in (button for row in screen.rows for button in row if button.to):
-            event = self._make_event("tap", text=button.to)
             is_main = button.style == "primary" or button.role == "option"
-            moves.append(Move(name_kind(button.to), button.label, event, is_main=is_main))
+            moves.append(self.make_press(button.to, button.label, is_main=is_main))
         # Reading criteria from a PDF takes as long as a hundred moves.
         if screen.takes and get_route_name(screen.takes) != CRITERIA_HANDLER:
             event = self._make_event("file", file=FileRef("", "", "document"), upload=self._upload)

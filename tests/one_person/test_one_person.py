@@ -4,7 +4,6 @@ import pytest
 from hypothesis import HealthCheck, seed, settings
 from hypothesis.stateful import run_state_machine_as_test
 
-from tests.one_person.corrections import CorrectionRules
 from tests.one_person.counts import CountRules
 from tests.one_person.machine import ROLES
 from tests.one_person.seats import SeatRules
@@ -52,9 +51,3 @@ def test_one_person_decides_no_joined_units_vote(explore, role):
     reached = explore(CountRules, role, VOTE_RUNS[role], steps=1)
 
     assert (FORMS | KINDS | WAYS) - reached == set(), "no count of these was judged"
-
-
-def test_the_head_alone_takes_back_nothing_that_the_units_decided(explore):
-    reached = explore(CorrectionRules, "head", runs=2, steps=1)
-
-    assert {"honours.withdraw", "revote.open", "agreeing.request"} <= reached
