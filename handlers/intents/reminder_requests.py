@@ -66,6 +66,8 @@ class Draft:
     text: str = ""
     at: str = ""
     """In ISO format. A time that has passed is kept, because “mai” may put it right."""
+    is_next_week: bool = False
+    """She said “tuần sau”, and was asked for the day."""
     cluster: int = 0
     """The cluster whose units are reminded; 0 for the writer's own reminder."""
     units: list[int] = field(default_factory=list)
@@ -177,6 +179,10 @@ def _begin_draft(turn: Turn, place: TypingPlace, request: ReminderRequest) -> Dr
     if not request.is_for_units:
         text = request.text or ("" if draft.cluster else draft.text)
         text = text or find_text_just_reminded(turn.session, turn.me.person_id, turn.now)
+        if REMINDER in turn.kept and Sentence.read(turn.text).find("^(?:à )?nhầm|^à không"):
+            earlier = _load_draft(turn)
+            if not earlier.cluster:
+                return replace(earlier, text=text or earlier.text)
         return replace(draft, text=text, cluster=0)
     cluster_id = turn.seat.cluster_id
     access.require(turn.me, cluster_id, act.get_needed_right(request.text))
@@ -243,6 +249,10 @@ def _apply_time(turn: Turn, draft: Draft, when: Sentence) -> Screen:
     if when.find(times.REPEATED):
         once = turn.t("A reminder comes only once; it cannot be repeated.")
         return _render_question(turn, replace(draft, at="")).with_notice(once)
+    if draft.is_next_week:
+        when = times.place_in_next_week(when)
+    vague = Sentence.read(" ".join(when.list_typed(times.VAGUE)))
+    draft = replace(draft, is_next_week=bool(vague.find("tuần (?:sau|tới)")))
     try:
         at = times.read_reminder_time(when, turn.now, draft.moment, _find_event(turn, draft, when))
     except DateInPast as refusal:
@@ -290,7 +300,7 @@ def _cancel_replaced(turn: Turn, draft: Draft) -> str:
     is_snooze = not (draft.text or draft.cluster)
     for reminder in list_pending_reminders(turn.session, turn.me.person_id, turn.now):
         is_replaced = reminder.letter_id == draft.letter_id or (is_snooze and reminder.is_snooze)
-        if is_replaced and reminder.at != draft.moment:
+        if is_replaced and (reminder.at, reminder.text) != (draft.moment, draft.text):
             act.cancel_reminder(turn.session, turn.me, reminder.letter_id, turn.now)
             when = format_reminder_time(turn, reminder.at)
             return turn.t("It replaces the one at %(when)s.", when=when)

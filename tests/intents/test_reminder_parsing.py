@@ -41,6 +41,12 @@ OWN = [
     ("giờ này ngày mai nhắc tôi", "10/11 08:30", ""),
     ("khi nào rảnh nhắc bác", None, ""),
     ("4h nhắc tôi sáng mai họp", "09/11 16:00", "sáng mai họp"),
+    ("nhắc tôi 9h30p ngày 20.11", "20/11 09:30", ""),
+    ("tám giờ mười lăm ngày mốt nhắc tôi", "11/11 08:15", ""),
+    ("mai 2h họp, 1h30 nhắc tôi", "10/11 13:30", "mai 2h họp"),
+    ("hạn là 20/11, ngày 18 nhắc tôi", "18/11 09:00", "hạn là 20/11"),
+    ("nhắc giúp tôi đóng dấu lúc 3 chiều mai", "10/11 15:00", "đóng dấu"),
+    ("nhắc tôi 25h mai", None, ""),
     ("lát nữa nhắc tôi", None, ""),
     ("nhắc tôi sau", None, ""),
 ]

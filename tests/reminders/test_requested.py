@@ -18,7 +18,7 @@ from tests.page.visitor import Visitor, served
 from tests.people.consents import actor, confirm_latest, invite
 from tests.reminders.reminding_helpers import reminded, until
 from tests.scoring.sheets.submission_helpers import submits
-from tests.zalo.zalo_chat_helpers import answered, at_first_item, notified, start
+from tests.zalo.zalo_chat_helpers import answered, at_first_item, join_without_page, notified, start
 
 
 def list_own_reminders(phone):
@@ -141,6 +141,20 @@ async def test_the_head_reminds_those_missing_at_that_time_and_announces_to_all(
     await stage.later(minutes=2)
 
     assert sum("gửi báo cáo bản giấy" in text for text in done.texts) == 1
+
+
+async def test_the_head_in_zalo_is_asked_for_the_time_and_confirms_by_a_letter(stage):
+    (head,) = await join_without_page(stage, "Cục Thuế")
+    stage.open_period()
+    await notified(stage)
+
+    assert "Nhắc vào lúc nào?" in await head.send("tuần sau nhắc ai chưa nộp")
+    assert "A. Hẹn nhắc" in await head.send("8h thứ ba")
+    assert "Đã hẹn gửi lời nhắc lúc 08:00 thứ Ba 17/11" in await head.send("A")
+
+    await head.send("lời nhắc của tôi")
+
+    assert "Đã hủy" in await head.choose("Hủy 08:00")
 
 
 async def test_limits_rights_and_erasure(stage):

@@ -151,16 +151,18 @@ _USUAL_HOURS = {
     "dau sang": Hour(7, 30, "sang"),
     "dau chieu": Hour(13, 30, "chieu"),
     "cuoi": Hour(16, 30, "chieu"),
+    "het": Hour(16, 30, "chieu"),
     "cuoi sang": Hour(11, 0, "sang"),
     "cuoi chieu": Hour(16, 30, "chieu"),
 }
 _ENGLISH_PARTS = {"morning": "sang", "afternoon": "chieu", "evening": "toi", "tonight": "toi"}
 _PARTS = (
     rf"(?:(?P<edge>đầu|cuối) (?:giờ )?)?(?:buổi )?(?P<part>{_PART}|{'|'.join(_ENGLISH_PARTS)})"
-    r"(?: sớm)?(?! kiến| tạo| đa| thiểu)|(?P<alone>đầu|cuối) (?:giờ(?: làm việc| làm)?|ngày)"
+    r"(?: sớm)?(?! kiến| tạo| đa| thiểu)"
+    r"|(?P<alone>đầu|cuối|hết(?= giờ)) (?:giờ(?: làm việc| làm)?|ngày)"
 )
 _COUNT = rf"(?P<count>{_NUMBER}|nửa|an?)"
-_HALF = r"(?P<half> rưỡi| 30(?: phút| p)?)?"
+_HALF = r"(?P<half> rưỡi| ?30(?: phút| p)?)?"
 _CLOCK_HOURS = rf"{_COUNT} ?(?:giờ|h|g){_HALF}"
 _AFTER = r"(?<=sau )(?<!thứ sau )(?<!tuần sau )(?<!tháng sau )"
 _DELAYS = (
@@ -181,7 +183,16 @@ def mark_reminder_times(sentence: Sentence) -> Sentence:
         sentence.mark(r"[0-9:]{1,5} [ap]m", HOUR, _read_english_hour)
         .mark(rf"(?:mỗi|hằng|hàng|every) (?:ngày|tuần|tháng|day|{_PART}|{_WEEKDAY})", REPEATED, str)
         .mark(rf"(?:ngày|tuần|{_PART}) nào cũng|định kỳ", REPEATED, str)
-        .mark("ngày mốt", DAY, str)
+        .mark(r"ngày (?:mốt|[0-9]{1,2}\.[0-9]{1,2}(?:\.20[0-9]{2})?)", DAY, lambda match: match[0])
+        .mark(
+            r"(?<=lúc )[0-9]{1,2}(?= (?:sáng|chiều|tối))", HOUR, lambda match: Hour(int(match[0]))
+        )
+        .mark(
+            rf"({_NUMBER}) giờ (mười(?: lăm)?|(?:hai|ba) mươi(?: lăm)?)(?: phút)?",
+            HOUR,
+            _read_spoken_hour,
+        )
+        .mark(r"[0-9]{1,2}-[0-9]{1,2}(?:[hg]| giờ)", VAGUE, str)
         .mark(
             "giờ này tuần (?:sau|tới)|tuần (?:sau|tới) giờ này",
             MINUTES,
@@ -207,6 +218,7 @@ def mark_reminder_times(sentence: Sentence) -> Sentence:
             VAGUE,
             str,
         )
+        .mark(r"[0-9]+[hg:][0-9]*", VAGUE, str)  # no such hour exists
         .mark(_PARTS, PART, _read_part)
     )
     exact = timed.mark(
@@ -222,6 +234,10 @@ def mark_reminder_times(sentence: Sentence) -> Sentence:
 def _count_delay(match: re.Match[str]) -> int:
     hours = 1 if match["count"].lower() in ("a", "an") else _read_count(match)
     return hours * 60 + (30 if match["half"] or not hours else 0)
+
+
+def _read_spoken_hour(match: re.Match[str]) -> Hour:
+    return Hour(read_small_number(match[1]), read_small_number(match[2]))
 
 
 def _read_english_hour(match: re.Match[str]) -> Hour | None:
@@ -263,6 +279,17 @@ def adds_to_time(time_so_far: Sentence, phrase: Sentence) -> bool:
     repeats = any(time_so_far.find(kind) and phrase.find(kind) for kind in kinds)
     has_part = any(hour.part for hour in time_so_far.list_values(HOUR))
     return not repeats and not (has_part and phrase.find(PART))
+
+
+def place_in_next_week(when: Sentence) -> Sentence:
+    """Take a bare weekday for next week's."""
+    tokens = (
+        token._replace(value=f"{token.value} tuần sau")
+        if token.word == DAY and compile_pattern(_WEEKDAY).fullmatch(str(token.value))
+        else token
+        for token in when.tokens
+    )
+    return Sentence(when.text, tuple(tokens))
 
 
 def read_reminder_time(

@@ -51,7 +51,7 @@ _VERB = (
     r"(?:(?:đặt|tạo|cài|lên|hẹn|thêm|gửi)(?: giúp| hộ| cho)?(?: tôi| em| chị| anh| mình)?"
     r"(?: một| 1)?(?: lịch| giờ| lời| hẹn| cái| tin)? )?"
     r"(?:nhắc(?: nhở| việc(?! này| đó)| hẹn)?|đôn đốc|giục|remind)|set a reminder"
-    r"|(?:gửi )?thông báo(?= (?:cho |tới |đến )?(?:các|tất|cả|toàn))"
+    r"|(?:(?:gửi )?thông báo|nhắn)(?= (?:cho |tới |đến )?(?:các|tất|cả|toàn))"
 )
 _ASK = rf"(?:{_VERB})(?: lại| giúp| hộ| cho)*(?: (?P<me>{_ME}))?"
 _CALL_ME = rf"(?:báo|nhắn(?: tin)?|gọi|kêu|hú|réo|ới)(?: lại)?(?: cho)? (?P<me>{_ME})(?! biết| là)"
@@ -92,7 +92,7 @@ _OPENING = (
     r"|nếu|mà"
 )
 _LEAD_IN = r"[,;:]|là|rằng|nhớ|về việc|to"
-_BUSY = r"đang|bận|chưa rảnh|để sau|chưa làm được|mệt|(?:hay|sợ) quên"
+_BUSY = r"đang|bận|chưa rảnh|để sau|chưa làm được|không kịp|à không|nhầm|mệt|(?:hay|sợ) quên"
 _NO_MATTER = (
     r"(?:việc|cái|vụ|chuyện) (?:này|đó|ấy)|lại|sau|tiếp|làm|nữa|lần|một|cái|luôn|để|later|again"
 )
@@ -108,6 +108,7 @@ _LINK = r"vào|lúc|khoảng|tầm|đúng|đến|ngày|hôm|sau|độ|chừng|at
 _TIME_PHRASE = rf"(?:(?:{_LINK}) )*(?:{_TIME})(?: (?:(?:{_LINK}|,) )*(?:{_TIME}))*(?: nữa| sau)?"
 _TIME_BEFORE_VERB = rf"(?P<time>{_TIME_PHRASE})(?: (?:{_OPENING}))*$"
 _COURTESIES_AT_END = rf"(?:[,;]|thì|nhớ)(?: (?:{_OPENING}))*$"
+_MINUTES_SIGN = re.compile(r"(?<=[0-9][hg][0-9]{2})ph?\b")
 _BEFORE_OTHER_TIME = r"(?:trước|hạn|hạn là|chậm nhất|từ|của|cho)$"
 
 
@@ -115,7 +116,7 @@ def read_reminder_request(
     text: str, load_units: Callable[[], Sequence[MemberUnit]]
 ) -> ReminderRequest | None:
     """Read a request for a later reminder; None for any other text, or for reminding units now."""
-    parts = _split_at_verb(Sentence.read(text))
+    parts = _split_at_verb(Sentence.read(_MINUTES_SIGN.sub("", text)))
     if parts is None:
         return None
     before, verb, after = parts
@@ -172,7 +173,11 @@ def _read_own(
     elif not is_for_me:
         is_about_schedule = verb.find("cài") or when.find(times.REPEATED)
         is_plain = is_timed and is_direct and not (is_question or after.find("rồi"))
-        is_request = bool(is_time_near) and (is_plain or not words) and not is_about_schedule
+        is_request = (
+            bool(is_time_near or (is_plain and verb.find(_ME) and when.find("^(?:lúc|vào)")))
+            and (is_plain or not words)
+            and not is_about_schedule
+        )
     elif is_time_near:
         is_request = is_direct or not is_question
     elif when.tokens:
@@ -203,6 +208,7 @@ def _take_time(before: Sentence, after: Sentence) -> tuple[Sentence, Sentence, S
     when, parts = before.cut(0, 0), [before, after]
     places = (
         (0, _TIME_BEFORE_VERB),
+        (0, rf"(?<=, ){_TIME_BEFORE_VERB}"),
         (1, rf"^(?:(?:[,:]|lại) )?(?P<time>{_TIME_PHRASE})"),
         (1, rf"(?P<time>{_TIME_PHRASE})(?: (?:{_CLOSING}))*$"),
         (1, rf"(?=vào|lúc)(?P<time>{_TIME_PHRASE})"),
@@ -222,6 +228,9 @@ def _take_time(before: Sentence, after: Sentence) -> tuple[Sentence, Sentence, S
         if not when.find(times.AHEAD):  # else it is the event's time, which her words must keep
             parts[side] = replace(part, tokens=part.tokens[:start] + part.tokens[stop:])
         when = replace(when, tokens=when.tokens + phrase.tokens)
+    day = parts[0].cut(0, 1)  # “mai 2h họp, 1h30 nhắc tôi”
+    if when.find(times.HOUR) and day.find(times.DAY) and times.adds_to_time(when, day):
+        when = replace(when, tokens=when.tokens + day.tokens)
     return when, parts[0], parts[1]
 
 

@@ -95,7 +95,7 @@ def cancel_reminder(session: Session, me: Actor, letter_id: int, now: datetime) 
         raise ReminderNotPending
     # The key is freed, so that the same reminder can be asked for again.
     letter.state, letter.key, letter.params = LetterState.DROPPED, f"cancelled:{letter_id}", {}
-    session.flush()
+    session.flush()  # a replacement may take the freed key in this transaction
     return reminder
 
 
