@@ -15,7 +15,7 @@ ABOUT = {kind: find_letter_subject(kind) for kind in LETTERS}
 URGENT = {
     "seat-taken": "Somebody else has taken your place as the unit's representative",
     "seat-ended": "Your place as the unit's representative ends",
-    "consent-asked": "A change of representatives waits for confirmation",
+    "consent-asked": "A request waits for confirmation",
     "seat-changed": "Your unit's representatives have changed",
 }
 EVENTS = {
