@@ -7,8 +7,10 @@ from decimal import Decimal
 from markupsafe import Markup
 
 from handlers.criteria.faults_view import describe_fault
+from handlers.criteria.outline_view import MENUS, QUESTIONS
 from handlers.file_grid import GLIMPSE, Fix, GridQuestion, shorten_cell
 from handlers.i18n import N_, Translator
+from models.criteria.rules.editing.rows import ITEM_RULES, RowEdit
 from models.criteria.rules.transcript.corrections import ACCEPT, WAIVE, ColumnRole
 from models.criteria.rules.transcript.issues import Issue, IssueCause, Remedy
 from models.criteria.rules.transcript.model import BonusPlace, Direction, RowKind, Times
@@ -17,7 +19,7 @@ from models.criteria.rules.transcript.review import Review
 DIRECTIONS: Mapping[str, str] = {
     Direction.MINUS: N_("Take off"),
     Direction.PLUS: N_("Add on"),
-    Direction.FREE: N_("Points are typed"),
+    **{rule: MENUS["rule"][rule] for rule in ITEM_RULES},
     Direction.READ: N_("Leave it as it is"),
 }
 TIMES: Mapping[str, str] = {Times.ONCE: N_("Only once"), Times.EACH: N_("For each occasion")}
@@ -70,6 +72,13 @@ _QUESTIONS: Mapping[IssueCause, str] = {
     IssueCause.PROVISO: N_("“%(words)s” cannot be worked out automatically."),
     IssueCause.WORDS: N_("“%(words)s” is not in the scoring as it is read."),
     IssueCause.BONUS: N_("Do its bonuses count within its %(given)s points, or on top?"),
+    IssueCause.TIMES: N_("“%(words)s”: does it count only once, or for each occasion?"),
+    IssueCause.PERCENT: N_("Is it scored by the percentage that the unit has reached?"),
+}
+_TERMS: Mapping[str, str] = {
+    **{rule: QUESTIONS[rule] for rule in (RowEdit.EACH, RowEdit.SHORTFALL)},
+    RowEdit.LEVELS: N_("Enter the levels, from the row's full points down: Good = 10; Fair = 7"),
+    RowEdit.LESS: N_("Enter the violations and their points: Late report = 1; No report = 2"),
 }
 _LABELS: Mapping[str, Mapping[str, str]] = {
     "kind": _KINDS,
@@ -102,19 +111,22 @@ def ask_about(issue: Issue, review: Review, t: Translator) -> GridQuestion:
     )
     if issue.cause is IssueCause.LIMIT:
         return GridQuestion(describe_fault(review.faults[0], t).striptags())
+    return GridQuestion(_word_question(issue, t).unescape(), fixes)
+
+
+def _word_question(issue: Issue, t: Translator) -> Markup:
+    if issue.cause is IssueCause.TERMS:
+        return t(_TERMS.get(issue.words, QUESTIONS[RowEdit.POINTS]))
     offered = {remedy.value for remedy in issue.remedies if remedy.rows == 1}
     if issue.cause is IssueCause.PRICE and Direction.MINUS not in offered:
-        return GridQuestion(t("Does it start from 0 and add for each time?").unescape(), fixes)
+        return t("Does it start from 0 and add for each time?")
     if issue.cause is IssueCause.DEDUCTION and Times.ONCE in offered:
-        return GridQuestion(t("Is it taken off only once, or for each occasion?").unescape(), fixes)
-    if Times.EACH in offered and Times.ONCE not in offered and (step := _STEP.search(issue.words)):
-        return GridQuestion(
-            t("Does each %(step)s count as one occasion?", step=step[1]).unescape(), fixes
-        )
+        return t("Is it taken off only once, or for each occasion?")
+    step = issue.cause is not IssueCause.PERCENT and _STEP.search(issue.words)
+    if step and Times.EACH in offered and Times.ONCE not in offered:
+        return t("Does each %(step)s count as one occasion?", step=step[1])
     words = shorten_cell(issue.words, GLIMPSE if issue.cause is IssueCause.COLUMN else 2 * GLIMPSE)
-    return GridQuestion(
-        t(_QUESTIONS[issue.cause], words=words, **_write_sums(issue, t)).unescape(), fixes
-    )
+    return t(_QUESTIONS[issue.cause], words=words, **_write_sums(issue, t))
 
 
 def _write_sums(issue: Issue, t: Translator) -> dict[str, str]:
@@ -134,6 +146,8 @@ def _label_remedy(issue: Issue, remedy: Remedy, review: Review, t: Translator) -
     if name in ("points", "start"):
         return t("%(points)s points", points=t.points(Decimal(remedy.value)))
     words = _LABELS[name][remedy.value]
+    if issue.cause is IssueCause.PERCENT and remedy.value == Times.EACH:
+        words = N_("No, the unit counts the steps")
     if remedy.rows == 1:
         return t(words, **_write_sums(issue, t))
     remedy_name = t(_SHARED.get(remedy.value, words))

@@ -58,12 +58,13 @@ MENUS: Mapping[str, Mapping[RowEdit, str]] = {
         RowEdit.UNGROUP: N_("Ignore the heading, keep the rows inside"),
     },
     "rule": {
-        RowEdit.FREE: N_("Points are given freely"),
+        RowEdit.FREE: N_("Points are typed"),
         RowEdit.LEVELS: N_("One of several levels"),
         RowEdit.EACH: N_("Points for each time"),
         RowEdit.LESS: N_("Points off for each violation"),
         RowEdit.BINARY: N_("Met or not met"),
         RowEdit.TARGET: N_("By the share of a target reached"),
+        RowEdit.SHORTFALL: N_("Points off for each per cent short"),
         RowEdit.CEILING: N_("Count its rows up to a limit"),
         RowEdit.SUM: N_("Add up its rows without a limit"),
     },
@@ -87,6 +88,7 @@ QUESTIONS: Mapping[RowEdit, str] = {
     RowEdit.ADD: N_("Enter the new items, one on each line. Example: Reports on time = 5"),
     RowEdit.LEVELS: N_("Enter all levels, one on each line. Example: Good = 10"),
     RowEdit.EACH: N_("How many points for each time?"),
+    RowEdit.SHORTFALL: N_("How many points off for each per cent short?"),
     RowEdit.LESS: N_(
         "Enter the violations, one on each line. Example: A late report = 0.5, at most 3"
     ),
@@ -305,6 +307,8 @@ def describe_rule(line: EditorLine, t: Translator) -> list[Markup]:
     """Name an item's rule, then list its levels or violations."""
     if not line.area or line.is_heading:
         return []
+    if price := read_number(line.values, "per_percent"):
+        return [t(MENUS["rule"][RowEdit.SHORTFALL]) + f": {t.points(price)}"]
     if price := read_number(line.values, "per_unit"):
         every = line.values.get("every") or 1
         sign = "-" if line.node["kind"] == RuleKind.DEDUCTION else "+"

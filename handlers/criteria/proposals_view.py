@@ -39,6 +39,8 @@ def summarize_rule(proposal: RuleProposal, t: Translator) -> str:
     if item.tiers:
         points = " / ".join(t.points(example.points) for example in examples)
         return t("One level: %(points)s", points=points).unescape()
+    if item.kind is RuleKind.PROPORTIONAL:
+        return "; ".join(f"{example.words} → {t.points(example.points)}" for example in examples)
     times = (t.n("%(count)s time", "%(count)s times", example.times or 0) for example in examples)
     cases = [f"{case} → {t.points(x.points)}" for case, x in zip(times, examples, strict=True)]
     for at, loss in enumerate(item.violations, 1):

@@ -8,6 +8,7 @@ from itertools import groupby
 from markupsafe import Markup
 
 from handlers.criteria.issues_view import BONUS_PLACES, DIRECTIONS, TIMES, ask_about
+from handlers.criteria.outline_view import QUESTIONS
 from handlers.criteria.proposals_view import summarize_rule
 from handlers.file_grid import (
     GLIMPSE,
@@ -24,17 +25,25 @@ from handlers.file_grid import (
 )
 from handlers.i18n import N_, Translator
 from handlers.layout import Status
+from models.criteria.rules.editing.rows import ADDED_RULES, ITEM_RULES, RowEdit
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.transcript.corrections import (
     ALL_TABLES,
     CHOSEN_KINDS,
     GROUP_KINDS,
+    TIMES_PREFIX,
     ColumnRole,
     list_kind_keys,
 )
 from models.criteria.rules.transcript.draft import TableDraft, list_leaves
-from models.criteria.rules.transcript.issues import NO_ROW, Issue, find_issues
+from models.criteria.rules.transcript.issues import (
+    NO_ROW,
+    Issue,
+    IssueCause,
+    sort_issues,
+)
 from models.criteria.rules.transcript.model import (
+    SIGNS,
     STANDARD,
     SUMMING,
     BonusPlace,
@@ -47,6 +56,7 @@ from models.criteria.rules.transcript.structure.blocks import TableRun
 from models.criteria.rules.transcript.structure.columns import get_cell
 from models.criteria.rules.transcript.structure.outline import IN, OUT
 from models.criteria.rules.transcript.wording import CellAmount, cell_points
+from models.criteria.rules.validation import MOST_PARTS
 
 ROLES: Mapping[ColumnRole, str] = {
     ColumnRole.NUMBER: N_("Row number"),
@@ -115,20 +125,20 @@ def build_grid(review: Review, t: Translator) -> FileGrid:
         grid = None if row.row.loose else grids.get(row.row.at)
         return review.table.leaders[grid.start] if grid else None
 
-    issues = find_issues(review)
-    builder, sections, seen = _Builder(review, issues, t), [], set()
+    issues, remarks = sort_issues(review)
+    builder, sections, seen = _Builder(review, issues, remarks, t), [], set()
     for leader, rows in groupby(review.rows, find_leader):
         grid = None if leader is None else grids[leader]
         sections.append(builder.build_section(grid, list(rows), is_first=leader not in seen))
         seen.add(leader)
     hint = t("Change what a column or a row is, and the sums follow at once.")
-    hint += " " + t("The head can give any row another rule later, under “Edit the rows”.")
+    of_file = (*issues, *(replace(remark, remedies=()) for remark in remarks))
     return FileGrid(
         describe_status(review, issues, t),
         f"{describe_numbers(review, t)} {hint.unescape()}",
         tuple(sections),
         summarize_draft(review.draft, t),
-        tuple(ask_about(issue, review, t) for issue in issues if issue.row == NO_ROW),
+        tuple(ask_about(issue, review, t) for issue in of_file if issue.row == NO_ROW),
         tuple(_list_controls(review, t)),
         is_compact=True,
         is_open=bool(issues),
@@ -143,6 +153,11 @@ def describe_status(review: Review, issues: Sequence[Issue], t: Translator) -> S
     if count := len(issues):
         words = t.n("%(count)s place needs your choice", "%(count)s places need your choice", count)
         return Status(words.unescape(), "waiting")
+    if len(draft.base) > MOST_PARTS and any(x.children and not x.levels for x in draft.base):
+        words = t("More than %(most)s parts: they become groups of one part", most=MOST_PARTS)
+        return Status(words.unescape(), "waiting")
+    if count := sum(not remark.is_about_item for remark in sort_issues(review)[1]):
+        return Status(t("Notes that are not worked out: %(count)s", count=count).unescape())
     if draft.stated is None or any(line.assumed for line in review.table.transcript.lines):
         return Status(t("The file has no total to check against").unescape())
     transcript, points = review.table.transcript, t.points(draft.total)
@@ -232,9 +247,12 @@ def _list_controls(review: Review, t: Translator) -> Iterator[GridControl]:
 class _Builder:
     """Builds the sections of a grid, with each row's rule or question in a last column."""
 
-    def __init__(self, review: Review, issues: Sequence[Issue], t: Translator) -> None:
+    def __init__(
+        self, review: Review, issues: Sequence[Issue], remarks: Sequence[Issue], t: Translator
+    ) -> None:
         self.review, self.t = review, t
         self.issues = {issue.row: issue for issue in issues}
+        self.remarks = {remark.row: remark for remark in remarks if not remark.is_about_item}
         self.related = {row for issue in issues for row in issue.related}
         # A phone shows only the open rows; a wrong answer must stay in sight to be noticed.
         self.related.update(review.table.last_corrected if issues else ())
@@ -244,7 +262,6 @@ class _Builder:
         codes = written.codes if written else ()
         self.declined = {lines[at].row for at, code in codes if code in review.declined}
         self.times = {lines[at].row: x for at, x in (written.times if written else {}).items()}
-        self.once = sorted(row for row, times in self.times.items() if times == Times.ONCE)
         self.summed = {line.row for line in lines if line.summing == RowKind.SUM}
         keys = list_kind_keys(lines)
         self.bonus_places = {
@@ -313,11 +330,19 @@ class _Builder:
             return replace(built, attention="open")
         return replace(built, attention="related") if at in self.related else built
 
+    def _build_question(self, issue: Issue) -> FileCell:
+        question = ask_about(issue, self.review, self.t)
+        if issue.cause is not IssueCause.TERMS:
+            return FileCell("", "rule", question=question)
+        field = GridControl(f"terms.{issue.row}", question.text, "")
+        question = replace(question, fixes=question.fixes[1:])
+        return FileCell("", "rule", control=field, question=question)
+
     def _build_rule(self, row: RowReview) -> FileCell:
         """Return the row's question, or else its rule's examples with the choice of another."""
         t, at = self.t, row.row.at
         if at in self.issues:
-            return FileCell("", "rule", question=ask_about(self.issues[at], self.review, t))
+            return self._build_question(self.issues[at])
         chosen = self.review.table.marks.get(f"price.{at}")
         is_free = chosen == Direction.FREE or at in self.declined
         examples = "\n".join(self._describe_rules(row))
@@ -332,23 +357,40 @@ class _Builder:
             if row.kind in STANDARD:
                 typed = t("Bonus of up to %(points)s, typed", points=t.points(row.free.max))
             examples = f"{examples}\n{typed}".strip()
-        elif (is_free or row.free) and not examples:
+        elif row.item and row.item.kind is RuleKind.BINARY:
+            examples = str(t(DIRECTIONS[RowEdit.BINARY]))
+        elif (is_free or row.item) and not examples:
             examples = str(t("Points are typed"))
-        fixes = () if is_free else tuple(self._offer_times(at))
+        fixes: tuple[Fix, ...] = ()
         if at in self.bonus_places:
             key, place = self.bonus_places[at]
             examples = f"{examples}\n{t(_BONUSES[place])}".strip()
             fixes += tuple(Fix(str(t(BONUS_PLACES[x])), key, x) for x in BonusPlace if x != place)
-        signs = (Direction.MINUS, Direction.PLUS)
-        directions = self.directions.get(at) or (signs if chosen in signs else ())
-        if not (row.rules or is_free or directions):
-            return FileCell(examples, "rule", fixes=fixes)
-        labels = {str(x): t(DIRECTIONS[x]) for x in (*directions, Direction.FREE) if x != chosen}
-        if is_free:
+        cell = FileCell(examples, "rule", fixes=fixes)
+        if labels := self._list_other_rules(row, Direction.FREE if is_free else chosen):
+            label = t("Rule of row %(number)s", number=at + 1)
+            cell = replace(cell, control=offer_choice(f"price.{at}", label, t("Change"), labels))
+        if remark := self.remarks.get(at):
+            return replace(cell, remark=ask_about(remark, self.review, t).text, tone="waiting")
+        return cell
+
+    def _list_other_rules(self, row: RowReview, chosen: str | None) -> dict[str, Markup]:
+        """Label the other readings of a row's own prices, then the rules of the row editor."""
+        t, at, is_replaced = self.t, row.row.at, chosen in ITEM_RULES
+        labels = {
+            f"{TIMES_PREFIX}{times}": t(TIMES[times])
+            for times in Times
+            if self.times.get(at, times) != times and not is_replaced
+        }
+        rules: list[str] = [*(self.directions.get(at) or (SIGNS if chosen in SIGNS else ()))]
+        if row.item:
+            rules += ITEM_RULES if row.kind in STANDARD else ADDED_RULES
+        elif rules:
+            rules.append(Direction.FREE)
+        labels |= {str(x): t(DIRECTIONS[x]) for x in rules if x != chosen or x in QUESTIONS}
+        if is_replaced:
             labels[Direction.READ] = t("As the file says")
-        label = t("Rule of row %(number)s", number=at + 1)
-        control = offer_choice(f"price.{at}", label, t("Change"), labels)
-        return FileCell(examples, "rule", control=control, fixes=fixes)
+        return labels
 
     def _describe_rules(self, row: RowReview) -> Iterator[str]:
         """Yield the examples of a row's rules; those of an item's bonus are named as such."""
@@ -365,17 +407,6 @@ class _Builder:
             yield t("Its deductions: at most %(points)s", points=t.points(row.loss_limit))
         if limit := self.review.draft.bonus_limits.get(row.row.at):
             yield t("Its bonuses: at most %(points)s", points=t.points(limit))
-
-    def _offer_times(self, at: int) -> Iterator[Fix]:
-        """Offer the other reading of an amount that has no rate; at the first, for all of them."""
-        t = self.t
-        for times in Times if at in self.times else ():
-            if times != self.times[at]:
-                yield Fix(str(t(TIMES[times])), f"times.{at}", times)
-        if self.once[2:] and at == self.once[0]:
-            remedy, rows = t(TIMES[Times.EACH]), ",".join(map(str, self.once))
-            label = t("%(remedy)s: all %(count)s rows", remedy=remedy, count=len(self.once))
-            yield Fix(str(label), f"times.{rows}", Times.EACH, is_shared=True)
 
 
 def _build_cells(

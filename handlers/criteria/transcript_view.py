@@ -33,7 +33,7 @@ from handlers.turn import Turn
 from models.criteria.queries import OpenTranscript
 from models.criteria.rules.transcript.document import build_document
 from models.criteria.rules.transcript.draft import DoubtAnswer, NumberDoubt, Open, Say, TableDraft
-from models.criteria.rules.transcript.issues import Issue, find_issues
+from models.criteria.rules.transcript.issues import Issue, sort_issues
 from models.criteria.rules.transcript.proposals import RuleProposal, list_proposals
 from models.criteria.rules.transcript.review import Review
 from models.criteria.rules.transcript.structure.tables import Line
@@ -70,7 +70,8 @@ def render_reading(
         t("Is the file read correctly?"), transcript.file_name, section=t("Criteria table")
     )
     grid = build_grid(review, t) if review and turn.by_page else None
-    issues = find_issues(review) if review else []
+    issues, remarks = sort_issues(review) if review else ([], [])
+    layout = replace(layout, confirms_list=grid is not None and not issues)
     has_start = any(node.line.assumed for node in draft.base)
     rows: list[tuple[Button, ...]] = []
     if issues:
@@ -87,6 +88,8 @@ def render_reading(
         )
         paging = select_page(rules, page, RULES_PER_PAGE, "transcript.show", transcript.id)
         layout = _add_summary(layout, draft, review, issues, t)
+        notes = [ask_about(x, review, t).text for x in remarks if review and not x.is_about_item]
+        layout = replace(layout, body=join_lines(layout.body, *notes[:ROWS_QUOTED]))
         examples = (f"• {describe_proposal(rule, t, EXAMPLES_SHOWN)}" for rule in paging.rows)
         if rules:
             title = bold(t("Rules that were read (%(count)s):", count=len(rules)))
@@ -140,7 +143,7 @@ def render_issue(
         section=t("Criteria table"),
     )
     fixes = [
-        (button(fix.label, "transcript.choose", *args, index, role="choice"),)
+        (button(fix.label, "transcript.choose", *args, index, 1, role="choice"),)
         for index, fix in enumerate(question.fixes)
         if fix.value
     ]

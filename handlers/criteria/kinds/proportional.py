@@ -26,6 +26,7 @@ from handlers.formatting import format_highest_points
 from handlers.i18n import Translator
 from handlers.screen import join_lines, split_into_rows
 from models.criteria.rules.answers import PERCENT
+from models.criteria.rules.kinds.proportional import get_full_percent
 from models.criteria.rules.kinds.rule import Working
 from models.scoring.queries.sheets.sheet import ItemState
 
@@ -43,6 +44,14 @@ class ProportionalView(MeasuredView):
         ListColumn("Mức sàn", "floor_rate", SHARE, 7, hint="0,7: dưới 70% chỉ tiêu được 0 điểm"),
         HIGHEST,
         *TAKING,
+        ListColumn(
+            "Trừ mỗi 1% thiếu",
+            "per_percent",
+            NUMBER,
+            8,
+            hint="0,5: đạt 97% chỉ tiêu bị trừ 1,5 điểm",
+            later=True,
+        ),
     )
 
     def basis(self, state: ItemState, t: Translator) -> Markup:
@@ -85,6 +94,9 @@ class ProportionalView(MeasuredView):
             target = f'IF({target}="",{format_formula_number(item.target)},{target})'
         highest = most if item.highest == item.max else format_formula_number(item.highest)
         earned = f"{result}*{most}/{target}"
+        if item.per_percent:
+            cost = format_formula_number(item.per_percent * get_full_percent(item))
+            earned = f"IF({result}<{target},MAX({most}-(1-{result}/{target})*{cost},0),{earned})"
         if item.floor_rate:
             short = f"ROUND({result}-{target}*{format_formula_number(item.floor_rate)},{NOISE})<0"
             earned = f"IF({short},0,{earned})"
@@ -95,6 +107,12 @@ class ProportionalView(MeasuredView):
 
 def _describe_share(state: ItemState, t: Translator) -> Markup:
     goal, highest = get_target(state), format_highest_points(state.item, t)
+    if price := state.item.per_percent:
+        return t(
+            "Full points at %(target)s; each 1%% short costs %(points)s points.",
+            target=f"{t.points(goal)}{format_unit_suffix(state.item)}" if goal else "100%",
+            points=t.points(price),
+        )
     if goal is None:
         return t("Points: share of the target reached, at most %(max)s.", max=highest)
     return t(

@@ -168,6 +168,8 @@ def _explain_rate(item: Item, working: Working, t: Translator) -> list[Markup]:
         return [t("%(rate)s%% of the target", rate=rate), comparison] if rate else [comparison]
     if working.rate is None:
         return []
+    if item.per_percent and working.rate < 1:
+        return [t("%(points)s points off for each 1%% short", points=t.points(item.per_percent))]
     reached = min(working.rate, item.highest / item.max if item.max else Decimal(1))
     rate = t.points(round_points(reached * 100))
     return [t("%(max)s × %(rate)s%%", max=t.points(item.max), rate=rate)]

@@ -67,6 +67,11 @@ class Terms:
         return self.parameters.get("floor_rate")
 
     @property
+    def per_percent(self) -> Decimal | None:
+        """The points that each per cent below the target costs, in place of a plain share."""
+        return self.parameters.get("per_percent")
+
+    @property
     def share_at_target(self) -> Decimal | None:
         """The share of the points for reaching the target, where the rest is for exceeding it."""
         return self.parameters.get("share_at_target")

@@ -13,6 +13,8 @@ from typing import TypeVar
 
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.items import check_answer
+from models.criteria.rules.kinds import RuleKind
+from models.criteria.rules.kinds.measured import Measured
 from models.criteria.rules.table import CriteriaTable, Group, Item
 from models.shared.refusals import Refusal
 from models.shared.text import fold_text
@@ -20,6 +22,7 @@ from models.shared.text import fold_text
 T = TypeVar("T")
 Words = tuple[str, ...]
 _WORD = re.compile(r"\w+|[<>≤≥=%]")
+_PRICE = re.compile(r"[0-9][0-9.,]{0,8} ?(?:điểm|đ)(?!\w)|(?<=trừ )[0-9][0-9.,]*", re.IGNORECASE)
 SELF_EXPLAINING = 6
 """A name of fewer words ("Đúng thời hạn") means something only under its heading."""
 ALIKE = 0.6
@@ -34,6 +37,7 @@ class _Leaf:
     area: str
     headings: tuple[Words, ...]
     name: Words
+    unpriced_name: Words
 
 
 _KEYS: tuple[Callable[[_Leaf], Hashable], ...] = (
@@ -41,8 +45,9 @@ _KEYS: tuple[Callable[[_Leaf], Hashable], ...] = (
     lambda leaf: (leaf.area, leaf.headings[-1], leaf.name),
     lambda leaf: (leaf.area, leaf.name) if len(leaf.name) >= SELF_EXPLAINING else None,
     lambda leaf: leaf,
+    lambda leaf: (leaf.area, leaf.headings, leaf.unpriced_name),
 )
-"""Keys that identify an item, tried in order. Only the last, for equal names, uses the code."""
+"""Keys that identify an item, tried in order. Only among equal names does the code count."""
 
 
 def match_items(old: CriteriaTable, new: CriteriaTable) -> dict[str, str]:
@@ -53,7 +58,8 @@ def match_items(old: CriteriaTable, new: CriteriaTable) -> dict[str, str]:
         pairs = _pair_unique(
             ((key(leaf), leaf.code) for leaf in before), ((key(leaf), leaf.code) for leaf in after)
         )
-        matches = pairs | matches
+        taken = set(matches.values())
+        matches = {old: new for old, new in pairs.items() if new not in taken} | matches
     return matches
 
 
@@ -108,31 +114,66 @@ def scores_alike(old: Item, new: Item) -> bool:
 def _translate(old: Item, new: Item, answer: Answer) -> Answer | None:
     if scores_alike(old, new):
         return answer
-    if answer.points is not None:
-        stated = Answer(answer.points) if new.is_given else answer
-        return stated if old.max == new.max else None
-    if (old.kind, old.is_given, fold_text(old.unit)) != (
-        new.kind,
-        new.is_given,
-        fold_text(new.unit),
-    ):
-        return None
-    if old.is_given and old.max != new.max:  # 8 of 10 points is not 8 of 20
+    points = answer.actual if old.is_given and answer.points is None else answer.points
+    if points is not None:
+        return _carry_points(old, new, points)
+    are_measured = isinstance(old.rule, Measured) and isinstance(new.rule, Measured)
+    if old.kind is not new.kind and not are_measured:
+        return _change_kind(old, new, answer)
+    if (old.is_given, fold_text(old.unit)) != (new.is_given, fold_text(new.unit)):
         return None
     tiers = _pair_unique(
-        *([(_split(tier.vi), n) for n, tier in enumerate(item.tiers, 1)] for item in (old, new))
+        *([(_split(x.vi), n) for n, x in enumerate(item.tiers, 1)] for item in (old, new))
     )
-    codes = _pair_unique(
-        *(
-            [(_split(violation.vi), violation.code) for violation in item.counted]
-            for item in (old, new)
-        )
-    )
+    codes = _pair_by_words(*([(x.vi, x.code) for x in item.counted] for item in (old, new)))
     level_gone = answer.tier is not None and answer.tier not in tiers
     if level_gone or any(times and code not in codes for code, times in answer.counts.items()):
         return None
     counts = {codes[code]: times for code, times in answer.counts.items() if code in codes}
-    return replace(answer, tier=answer.tier and tiers[answer.tier], counts=counts)
+    carried = replace(answer, tier=answer.tier and tiers[answer.tier], counts=counts)
+    return None if carried == Answer() != answer else carried
+
+
+def _carry_points(old: Item, new: Item, points: Decimal) -> Answer | None:
+    # 8 of 10 points is not 8 of 20, and a comparison between units needs the result.
+    if old.max != new.max or new.kind is RuleKind.TARGET_LEADER:
+        return None
+    return Answer(points) if new.is_given else Answer(points=points)
+
+
+def _change_kind(old: Item, new: Item, answer: Answer) -> Answer | None:
+    """Carry what another kind of rule asks for too: all or nothing, or a count of one event."""
+    if new.kind is RuleKind.BINARY and answer.tier:
+        points = old.tiers[answer.tier - 1].points
+        return Answer(met=bool(points)) if points in (0, old.max) else None
+    if answer.met is not None and [tier.points for tier in new.tiers] == [new.max, 0]:
+        return Answer(tier=1 if answer.met else 2)
+    if answer.count is not None and _count_same_event(old, new):
+        return Answer(counts={new.counted[0].code: answer.count})
+    if answer.counts and _count_same_event(new, old):
+        return Answer(count=answer.counts.get(old.counted[0].code))
+    return None
+
+
+def _count_same_event(adding: Item, deducting: Item) -> bool:
+    """Tell whether one item adds points for the only event that the other deducts them for."""
+    if (adding.kind, deducting.kind, len(deducting.counted)) != (
+        RuleKind.COUNT,
+        RuleKind.SUBTRACT,
+        1,
+    ):
+        return False
+    event = set(_split_unpriced(deducting.counted[0].vi)) - set(_split("điểm trừ"))
+    return event <= set(_split(adding.name_vi))
+
+
+def _pair_by_words(old: list[tuple[str, T]], new: list[tuple[str, T]]) -> dict[T, T]:
+    """Pair violations by their words, even if the price in them was corrected."""
+    exact, unpriced = (
+        _pair_unique(*([(split(words), value) for words, value in side] for side in (old, new)))
+        for split in (_split, _split_unpriced)
+    )
+    return unpriced | exact
 
 
 def _pair_unique(
@@ -160,9 +201,15 @@ def _walk(group: Group, area: str, above: tuple[Words, ...]) -> Iterator[_Leaf]:
         if isinstance(child, Group):
             yield from _walk(child, area, headings)
         else:
-            yield _Leaf(child.code, area, headings, _split(child.name_vi))
+            yield _Leaf(
+                child.code, area, headings, _split(child.name_vi), _split_unpriced(child.name_vi)
+            )
 
 
 def _split(name: str) -> Words:
     """Split a name into words, ignoring case, accents, spacing and punctuation."""
     return tuple(_WORD.findall(fold_text(name)))
+
+
+def _split_unpriced(name: str) -> Words:
+    return _split(_PRICE.sub(" ", name))

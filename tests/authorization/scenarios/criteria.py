@@ -19,7 +19,7 @@ def play_criteria(play):
     head.press("transcript.rule:1:1:0:0", "transcript.confirm:1:1", keep=False)
     head.type("transcript.paste:1:2026", WITH_GAPS)
     head.press("transcript.file:1", "transcript.read:1:2", keep=False)
-    head.press("transcript.choose:1:2:0:0", keep=False)
+    head.press("transcript.choose:1:2:0:0:1", keep=False)
     head.type("transcript.points:1:2:0", "50", keep=False)
     head.press("transcript.skip:1:2", keep=False)
     head.type("transcript.number:1:2", "30", keep=False)

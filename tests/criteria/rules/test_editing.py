@@ -122,6 +122,7 @@ TYPED = {
     RowEdit.ADD: "Thêm = 1",
     RowEdit.LEVELS: "Tốt = 4\nKhá = 2",
     RowEdit.EACH: "0,5",
+    RowEdit.SHORTFALL: "0,5",
     RowEdit.LESS: "Trễ = 0,5",
 }
 

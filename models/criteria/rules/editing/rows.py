@@ -30,7 +30,7 @@ from models.criteria.rules.import_report import UnusedKind, write_number
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.kinds.rule import BONUS, DEDUCTIONS, SECTIONS
 from models.criteria.rules.numbering import LONGEST, as_code, rename_parts
-from models.criteria.rules.transcript.document import IMPORTED
+from models.criteria.rules.transcript.entries import IMPORTED, add_zero_level
 from models.criteria.rules.transcript.wording import note_gain, note_loss
 from models.shared.document_validation import as_list, read_number
 from models.shared.points import MINUS, ZERO
@@ -65,16 +65,12 @@ class RowEdit(StrEnum):
     LESS = "less"
     CEILING = "ceiling"
     SUM = "sum"
+    SHORTFALL = "shortfall"
 
 
-_RULE_EDITS = (
-    RowEdit.FREE,
-    RowEdit.BINARY,
-    RowEdit.TARGET,
-    RowEdit.LEVELS,
-    RowEdit.EACH,
-    RowEdit.LESS,
-)
+ADDED_RULES = (RowEdit.FREE, RowEdit.LEVELS, RowEdit.EACH)
+ITEM_RULES = (*ADDED_RULES, RowEdit.LESS, RowEdit.BINARY, RowEdit.TARGET, RowEdit.SHORTFALL)
+"""The rules that the editor and the import grid offer; a bonus or deduction has the first three."""
 _OPEN_PRICES = (UnusedKind.PRICE, UnusedKind.DEDUCTION)
 
 
@@ -142,8 +138,7 @@ def list_edits(at: Cursor) -> frozenset[RowEdit]:
         and inside
         and (line.node.get("ceiling") or line.node.get("taken_max")),
         **dict.fromkeys((RowEdit.CODE, RowEdit.ADD), line.area),
-        **dict.fromkeys((RowEdit.FREE, RowEdit.LEVELS, RowEdit.EACH), is_item),
-        **dict.fromkeys((RowEdit.BINARY, RowEdit.TARGET, RowEdit.LESS), is_item and in_base),
+        **dict.fromkeys(ITEM_RULES if in_base else ADDED_RULES, is_item),
     }
     return frozenset(edit for edit, offered in possible.items() if offered)
 
@@ -158,7 +153,7 @@ def edit_row(data: Data, index: int, edit: RowEdit, typed: str = "") -> tuple[No
         raise UnknownButton
     old_code = at.line.code
     _EDITS[edit](at)
-    if edit in _RULE_EDITS:  # the head has now said how the row's prices count
+    if edit in ITEM_RULES:  # the head has now said how the row's prices count
         settled = [line for line in at.list_unused_below() if line.unused in _OPEN_PRICES]
         at.lines[:] = [line for line in at.lines if line not in settled]
     if edit is RowEdit.EACH and at.line.area == SECTIONS and data["id"].startswith(IMPORTED):
@@ -187,6 +182,21 @@ def edit_cells(at: Cursor, wording: str | None, points: str | None) -> None:
     except Refusal:
         line.node = before
         raise
+
+
+def give_rule(item: Node, rule: RowEdit, typed: str) -> Node | None:
+    """Return a single item with one of its rules; None unless what was typed fits its points."""
+    area = next((area for area, kind in _ADDED_KINDS.items() if kind == item["kind"]), SECTIONS)
+    at = Cursor([EditorLine({**item, "code": "1"}, area=area, depth=1)], 0, typed)
+    if rule not in list_edits(at):
+        return None
+    try:
+        _EDITS[rule](at)
+        require_valid_item(at.line.node)
+    except Refusal:
+        return None
+    is_same_worth = read_number(item, "max") in (None, at.line.points)
+    return {**at.line.node, "code": item["code"]} if is_same_worth else None
 
 
 def _key(line: EditorLine) -> tuple[str, str, str]:
@@ -284,6 +294,7 @@ def _move_item(line: EditorLine, area: str, depth: int) -> None:
     if area == SECTIONS and not points:
         raise refusals.RowPointsNeeded
     line.set_rule(_ADDED_KINDS.get(area, kind), max=write_number(points or None), **rule)
+    line.node = add_zero_level(line.node)
     line.node.pop("na_allowed", None)
     if area == DEDUCTIONS:
         line.node.pop("evidence_required", None)
@@ -447,6 +458,15 @@ def _set_price(at: Cursor) -> None:
     _set_kind(RuleKind.COUNT, at, per_unit=price, **{key: old[key] for key in kept})
 
 
+def _set_shortfall(at: Cursor) -> None:
+    """Price each per cent below the target; a proportional item keeps its target and unit."""
+    price, line = write_number(_read_points_for(at, at.typed.lstrip(MINUS))), at.line
+    if line.node["kind"] != RuleKind.PROPORTIONAL:
+        _EDITS[RowEdit.TARGET](at)
+    line.node.pop("per_percent", None)
+    line.node["params"] = {**(line.node.get("params") or {}), "per_percent": price}
+
+
 def _set_levels(at: Cursor) -> None:
     _write_levels(at.line, [(name, read_points(points)) for name, points in read_entries(at.typed)])
 
@@ -457,6 +477,7 @@ def _write_levels(line: EditorLine, levels: Sequence[tuple[str, Decimal]]) -> No
         raise refusals.TwoLevelsNeeded
     tiers = [{"vi": name, "points": write_number(points)} for name, points in ordered]
     line.set_rule(_ADDED_KINDS.get(line.area, RuleKind.TIERED), tiers=tiers, max=tiers[0]["points"])
+    line.node = add_zero_level(line.node)
 
 
 def _set_violations(at: Cursor) -> None:
@@ -498,6 +519,7 @@ _EDITS: Mapping[RowEdit, Callable[[Cursor], None]] = {
     RowEdit.FREE: partial(_set_kind, RuleKind.POINTS),
     RowEdit.BINARY: partial(_set_kind, RuleKind.BINARY),
     RowEdit.TARGET: partial(_set_kind, RuleKind.PROPORTIONAL, unit=PERCENT, target=100),
+    RowEdit.SHORTFALL: _set_shortfall,
     RowEdit.LEVELS: _set_levels,
     RowEdit.EACH: _set_price,
     RowEdit.LESS: _set_violations,

@@ -4,10 +4,11 @@ from decimal import Decimal
 from fractions import Fraction
 
 from models.criteria.refusals import TargetNotPositive
-from models.criteria.rules.answers import Answer, target_for
+from models.criteria.rules.answers import PERCENT, Answer, target_for
 from models.criteria.rules.kinds.measured import Measured, compute_rate, round_rate
 from models.criteria.rules.kinds.rule import (
     HIGHEST,
+    MOST,
     RATE,
     TAKING,
     Target,
@@ -29,12 +30,25 @@ from models.shared.points import HUNDREDTH, LARGEST, ZERO, half_up
 FULL = Decimal(100)
 
 
+def get_full_percent(item: Terms) -> Decimal:
+    """Return the percentage from which a shortfall is counted: 92% is 3 short of 95%."""
+    return item.target if item.target and item.unit == PERCENT else FULL
+
+
+def _score_rate(item: Terms, rate: Fraction) -> Fraction:
+    if item.per_percent is None or rate >= 1:
+        return rate * Fraction(item.max)
+    cost = (1 - rate) * Fraction(get_full_percent(item) * item.per_percent)
+    return max(Fraction(item.max) - cost, Fraction(0))
+
+
 class Proportional(Measured):
     """max x result / target, at most the highest, 0 below the floor rate; then its deductions."""
 
     parameters = {
         "target": expect_amount(HUNDREDTH, LARGEST),
         "floor_rate": RATE,
+        "per_percent": MOST,
         **HIGHEST,
         **TAKING,
     }
@@ -57,7 +71,7 @@ class Proportional(Measured):
         rate = compute_rate(item, answer, assigned) or Fraction(0)
         below = rate < Fraction(item.floor_rate or ZERO)
         most, gone = Fraction(item.highest), list_violation_costs(item, answer, automatic)
-        points = Fraction(0) if below else rate * Fraction(item.max)
+        points = Fraction(0) if below else _score_rate(item, rate)
         left = min(points, most)
         if gone:
             left -= Fraction(sum_violation_costs(item, gone))

@@ -2,7 +2,8 @@
 
 A correction is a key and a value: `role.<grid>.<column>`, `kind.<row>`, `points.<row>`,
 `price.<row>`, `times.<row>`, `keep.<row>`, `start` or `table`; `takes`, `gives` and `total` set the
-limits of the table, and the first two with a row those of a heading.
+limits of the table, and the first two with a row those of a heading. `price.<row>` may also name a
+rule of the row editor, and `terms.<row>` then holds what is typed for it.
 
 Keys name places in the file, so each stays valid whatever else is corrected. One key may list
 several rows, as `price.3,5`, and is then taken back as one. Imports that version 0.4.0 began may
@@ -16,6 +17,8 @@ from decimal import Decimal
 from enum import StrEnum
 
 from models.criteria.refusals import NoTableFound
+from models.criteria.rules.editing.rows import ITEM_RULES
+from models.criteria.rules.editing.values import read_name
 from models.criteria.rules.import_report import Unused, UnusedKind
 from models.criteria.rules.transcript.model import (
     ASIDE,
@@ -79,7 +82,21 @@ _FEWEST_ROWS = 3
 WAIVE = "waive"
 """The value of `proviso.<row>`: count without the words that no rule can follow."""
 _ROW_KEY = re.compile(r"(?!role|rule)[a-z]+\.([0-9]+)")
-_STILL = ("price.", "times.", "rule.", "proviso.", "bonus.", "keep.", "takes", "gives", "total")
+_STILL = (
+    "price.",
+    "times.",
+    "rule.",
+    "proviso.",
+    "bonus.",
+    "keep.",
+    "takes",
+    "gives",
+    "total",
+    "terms.",
+)
+TIMES_PREFIX = "times-"
+"""Marks a `Times` among the values of `price.<row>`, since a row has one menu for both."""
+_LONGEST_TERMS = 300
 
 
 class ColumnRole(StrEnum):
@@ -102,7 +119,7 @@ class ColumnRole(StrEnum):
 _VALUES = {
     r"role\.[0-9]{1,5}\.[0-9]{1,3}": "|".join(ColumnRole),
     r"kind\.[0-9]{1,5}": "|".join([*CHOSEN_KINDS, *SUMMING, OUT, IN]),
-    r"price\.[0-9]{1,5}(\.[0-9]{1,3})?": "|".join(Direction),
+    r"price\.[0-9]{1,5}(\.[0-9]{1,3})?": "|".join([*Direction, *ITEM_RULES]),
     r"times\.[0-9]{1,5}(\.[0-9]{1,3})?": "|".join(Times),
     r"bonus\.[0-9]{1,5}(\.[0-9]{1,3})?": "|".join(BonusPlace),
     r"proviso\.[0-9]{1,5}(\.[0-9]{1,3})?": WAIVE,
@@ -144,6 +161,10 @@ def check_correction(key: str, value: str) -> tuple[str, str]:
         if not (ZERO < points <= MOST_POINTS or (points == 0 and key.startswith("points"))):
             raise OutOfRange(Decimal(MOST_POINTS))
         return key, str(points)
+    if re.fullmatch(r"terms\.[0-9]{1,5}", key):
+        return key, read_name(value.replace("\n", ";"), _LONGEST_TERMS)
+    if key.startswith("price.") and value.startswith(TIMES_PREFIX):
+        key, value = key.replace("price", "times"), value.removeprefix(TIMES_PREFIX)
     for single in _split_key(key):
         if not any(re.fullmatch(k, single) and re.fullmatch(v, value) for k, v in _VALUES.items()):
             raise UnknownButton
@@ -215,7 +236,7 @@ def read_corrected(
     if body.total != file_total:
         transcript = replace(transcript, replaced_total=file_total)
     left_out = {row.text for row in rows if marks.get(f"kind.{row.at}") == RowKind.SKIP}
-    transcript = _apply_choices(transcript, dict(corrections), left_out)
+    transcript = _apply_choices(transcript, _collect_choices(corrections), left_out)
     inside, elsewhere = range(block.start, block.end), [range(x.start, x.end) for x in others]
     names = [x.entries[0].line.name if x.entries else "" for x, _ in tables]
     sums = dict(body.sums)
@@ -233,6 +254,15 @@ def _retype_total(body: TableBody, row: int, total: Decimal) -> TableBody:
 
 def _holds_prose(grid: TableRun, block: Block) -> bool:
     return any(grid.start <= entry.row.at < grid.end for entry in block.entries)
+
+
+def _collect_choices(corrections: Corrections) -> dict[str, str]:
+    """Return the last value of each key. A rule that is chosen anew asks for its terms again."""
+    chosen: dict[str, str] = {}
+    for key, value in corrections:
+        chosen.pop(key.replace("price", "terms"), None)
+        chosen[key] = value
+    return chosen
 
 
 def _apply_choices(
@@ -262,7 +292,12 @@ def _apply_choices(
         direction = chosen.get(key.replace("kind", "price"), line.direction)
         is_meant = key in ranks and _rank_for_times(line) == ranks[key]
         times = chosen[key.replace("kind", "times")] if is_meant else line.times
+        if line.is_scored and chosen.get(key.replace("kind", "price")) == Direction.PLUS:
+            times = times or Times.EACH  # the question was whether it adds for each time
         settled = replace(line, summing=summing, direction=direction, times=times)
+        if direction in ITEM_RULES and direction != Direction.FREE:
+            terms = chosen.get(f"terms.{line.row}", "")
+            settled = replace(settled, direction=Direction.FREE, rule=direction, terms=terms)
         settled = replace(settled, bonus_place=chosen.get(key.replace("kind", "bonus"), ""))
         takes, gives = get_limit(f"takes.{line.row}"), get_limit(f"gives.{line.row}")
         settled = replace(settled, loss_limit=takes, gain_limit=gives)

@@ -9,6 +9,7 @@ from textwrap import wrap
 from typing import Any
 
 from models.criteria.rules.document_schema import DEEPEST
+from models.criteria.rules.editing.rows import RowEdit, give_rule
 from models.criteria.rules.import_report import Unused, UnusedKind, write_source
 from models.criteria.rules.kinds import ADDED, RuleKind
 from models.criteria.rules.setting_origins import DEFAULT_GRADES, GRADES, complete_rules
@@ -29,6 +30,7 @@ from models.criteria.rules.transcript.draft import TableDraft
 from models.criteria.rules.transcript.entries import (
     NAME_AT_MOST,
     Entry,
+    add_zero_level,
     assign_codes,
     convert_bonus,
     convert_deduction,
@@ -60,13 +62,12 @@ from models.criteria.rules.transcript.scoring import (
     write_every,
 )
 from models.criteria.rules.transcript.shared_limits import find_shared_limit
+from models.criteria.rules.transcript.shortfalls import find_shortfall
 from models.criteria.rules.transcript.tree import ZERO, Node, describe_line, list_levels
 from models.criteria.rules.transcript.wording import is_bonus_or_deduction, is_each, limits_losses
 from models.criteria.rules.validation import MOST_PARTS
 from models.shared.document_validation import as_list
 
-IMPORTED = "bang-tieu-chi-"
-"""How the id of an imported table began, as long as the direction of a price could be guessed."""
 _CONTEXT_AT_MOST = 120
 _LINE = "line"
 """A key that ties an entry to its line until the entry has its final code."""
@@ -93,6 +94,8 @@ class Written:
     """The words that no rule can count, until the owner has seen to them."""
     owners: Mapping[int, int] = field(default_factory=dict)
     """The line that each explanation or level belongs to."""
+    ruled: Mapping[int, bool] = field(default_factory=dict)
+    """The lines with a rule of the row editor, and whether that has the numbers that it needs."""
 
 
 def build_document(
@@ -153,6 +156,7 @@ def write_document(
         writer.figures,
         writer.list_provisos(),
         writer.owners,
+        writer.ruled,
     )
 
 
@@ -208,6 +212,7 @@ class _Writer:
         self.provisos: dict[int, Proviso] = {}
         self.scored: set[int] = set()
         self.owners: dict[int, int] = {}
+        self.ruled: dict[int, bool] = {}
 
     @property
     def figures(self) -> dict[int, Decimal]:
@@ -289,6 +294,10 @@ class _Writer:
         return {**entry, "max": to_document_number(node.added), **ceiling}
 
     def _write_item(self, node: Node) -> Entry:
+        is_unanswered = node.line.direction != Direction.FREE and not node.line.times
+        if is_unanswered and (shortfall := find_shortfall(node)) and shortfall.is_certain:
+            line = replace(node.line, direction=Direction.FREE, rule=RowEdit.SHORTFALL)
+            node = replace(node, line=line)
         direction = find_direction(node)
         if node.levels:
             scoring = Scoring(
@@ -307,7 +316,25 @@ class _Writer:
         entry = {**self._write_words(node, scoring), "max": to_document_number(node.worth or ZERO)}
         if scoring.kind is RuleKind.SUBTRACT and node.line.direction != Direction.FREE:
             self.times.update(list_plain_losses(node))
-        return remove_rule(entry) if node.line.direction == Direction.FREE else entry
+        is_replaced = node.line.direction == Direction.FREE
+        return self._replace_rule(node, entry) if is_replaced else add_zero_level(entry)
+
+    def _replace_rule(self, node: Node, entry: Entry) -> Entry:
+        """Give an entry the rule that was chosen for it; without one, its points are typed."""
+        line, free = node.line, remove_rule(entry)
+        if not line.rule:
+            return free
+        shortfall = find_shortfall(node) if line.rule == RowEdit.SHORTFALL else None
+        terms = line.terms.replace(";", "\n") or (f"{shortfall.price:.2f}" if shortfall else "")
+        item = {key: value for key, value in free.items() if key != _LINE}
+        ruled = give_rule(item, RowEdit(line.rule), terms)
+        self.ruled[node.at] = ruled is not None
+        if ruled is None:
+            return free
+        if shortfall:
+            ruled["target"] = to_document_number(shortfall.target)
+            self.unused[node.at] = [x for x in self.unused[node.at] if not x.points]
+        return {**ruled, _LINE: node.at}
 
     def _note_price(self, node: Node, price: LoosePrice | None, direction: str) -> None:
         """Remember a price that the file leaves open, and report it unless it has a direction."""
@@ -404,7 +431,7 @@ class _Writer:
                 node = _fold(row) if row.ceiling else row
                 entry = self._write_beside_item(node, kind, cap, is_capped=are_caps)
                 is_free = row.at in self.free or row.line.direction == Direction.FREE
-                entries.append(remove_rule(entry) if is_free else entry)
+                entries.append(self._replace_rule(node, entry) if is_free else entry)
         return entries
 
     def _write_beside_item(

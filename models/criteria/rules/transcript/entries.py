@@ -13,6 +13,8 @@ from models.criteria.rules.transcript.scoring import find_points, shorten_text, 
 from models.criteria.rules.transcript.wording import most_in, note_loss
 
 NAME_AT_MOST = 1000
+IMPORTED = "bang-tieu-chi-"
+"""How the id of an imported table began, as long as the direction of a price could be guessed."""
 
 Entry = dict[str, Any]
 
@@ -76,13 +78,23 @@ def convert_deduction(entry: Entry) -> Entry:
     return {**row, "kind": RuleKind.SUBTRACT.value, "max": 0, "violations": [loss]}
 
 
+def add_zero_level(entry: Entry) -> Entry:
+    """End a standard item's levels with 0 points, so that a unit that reached none can answer."""
+    tiers = entry.get("tiers")
+    if entry["kind"] != RuleKind.TIERED or not tiers or not Decimal(tiers[-1]["points"]):
+        return entry
+    # Beside “Không có vi phạm”, a bare “Không có” would read as the best level.
+    has_denial = any("không" in tier["vi"].lower() for tier in tiers)
+    name = "Ngoài các mức trên" if has_denial else "Không có"
+    return {**entry, "tiers": [*tiers, {"vi": name, "points": 0}]}
+
+
 def convert_bonus(entry: Entry) -> Entry:
     """Turn a bonus with a limit, or a group of them, into a row with standard points."""
     if "children" in entry:
         return {**entry, "children": list(map(convert_bonus, entry["children"]))}
-    if "tiers" in entry:  # a unit that reached no level needs an answer too
-        nothing = [{"vi": "Không có", "points": 0}] if entry["tiers"][-1]["points"] else []
-        return {**entry, "kind": RuleKind.TIERED.value, "tiers": [*entry["tiers"], *nothing]}
+    if "tiers" in entry:
+        return add_zero_level({**entry, "kind": RuleKind.TIERED.value})
     if "per_unit" not in entry:
         return {**entry, "kind": RuleKind.POINTS.value}
     return {**entry, "kind": RuleKind.COUNT.value}
@@ -104,7 +116,7 @@ def remove_rule(entry: Entry) -> Entry:
     price = {**entry.pop("params", {}), **entry}.get("per_unit")
     if price and price != entry.get("max") and not find_points(entry["name_vi"]):
         words.append(f"{write(price)}/lần")
-    for key in ("per_unit", "every"):
+    for key in ("per_unit", "every", "target", "unit"):
         entry.pop(key, None)
     if missing := [rule for rule in words if rule not in entry["name_vi"]]:
         entry["name_vi"] = shorten_text(f"{entry['name_vi']} ({'; '.join(missing)})", NAME_AT_MOST)

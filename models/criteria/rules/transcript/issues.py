@@ -2,36 +2,44 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from enum import Enum, auto
 from itertools import takewhile
 from typing import Any, NamedTuple
 
+from models.criteria.rules.editing.rows import RowEdit
 from models.criteria.rules.import_report import Unused, UnusedKind, write_unused
+from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.table import Group, Item
 from models.criteria.rules.transcript.corrections import ACCEPT, WAIVE, ColumnRole, list_kind_keys
 from models.criteria.rules.transcript.draft import NumberDoubt, Open, Say
 from models.criteria.rules.transcript.leftovers import Leftover
+from models.criteria.rules.transcript.mentions import speaks_of_share
 from models.criteria.rules.transcript.model import (
     ASIDE,
     SIGNS,
     BonusPlace,
     Direction,
+    Line,
     RowKind,
     Times,
 )
+from models.criteria.rules.transcript.occasions import list_unstated_losses
 from models.criteria.rules.transcript.own_bonuses import list_own_bonuses
 from models.criteria.rules.transcript.price_placement import states_ceiling
 from models.criteria.rules.transcript.review import Review, RowReview
 from models.criteria.rules.transcript.scoring import find_loss, split_rules
+from models.criteria.rules.transcript.shortfalls import find_shortfall
 from models.criteria.rules.transcript.tree import ZERO, Node
 from models.criteria.rules.transcript.wording import (
     is_bonus_or_deduction,
     is_each,
     list_point_mentions,
+    most_in,
     price_each,
+    states_times,
 )
 
 NO_ROW = -1
@@ -66,6 +74,9 @@ class IssueCause(Enum):
     BONUS = auto()
     WORDS = auto()
     OVERSIZED = auto()
+    TIMES = auto()
+    TERMS = auto()
+    PERCENT = auto()
 
 
 class Remedy(NamedTuple):
@@ -89,26 +100,48 @@ class Issue:
     related: tuple[int, ...] = ()
     """The rows that are needed to judge it."""
 
+    @property
+    def is_about_item(self) -> bool:
+        """Whether units can follow its words by typing an item's points."""
+        return any(remedy.value == Direction.FREE for remedy in self.remedies)
+
 
 def find_issues(review: Review, *, with_deferred: bool = False) -> list[Issue]:
     """List the issues of the whole file, then the first one of each row, from the top.
 
     Those that another answer may settle are deferred until it is given.
     """
+    return sort_issues(review, with_deferred=with_deferred)[0]
+
+
+def sort_issues(review: Review, *, with_deferred: bool = False) -> tuple[list[Issue], list[Issue]]:
+    """Return what `find_issues` asks, and the remarks: what no answer would make a rule of."""
     finder = _Finder(review)
-    file_issues = [*finder.check_file(), *finder.check_oversized_rows(), *finder.check_lost_rows()]
-    prices = list(finder.check_prices())
-    sums = list(finder.check_sums(is_explained=bool(file_issues or prices)))
-    file_issues += [*finder.check_provisos(), *prices, *sums, *finder.check_bonuses()]
-    file_issues += finder.check_unpriced_rows()
+    select = finder.select_questions
+    issues = select(
+        [*finder.check_file(), *finder.check_oversized_rows(), *finder.check_lost_rows()]
+    )
+    provisos = select([*finder.check_terms(), *finder.check_provisos()])
+    prices = select(finder.check_prices())
+    sums = select(finder.check_sums(is_explained=bool(issues or prices)))
+    issues += [*provisos, *prices, *sums]
+    issues += select([*finder.check_bonuses(), *finder.check_unpriced_rows()])
     # A column's role settles most of what its cells leave over.
     if with_deferred or not review.open_columns:
-        asked = {issue.row for issue in file_issues}
-        file_issues += finder.check_leftovers(asked, with_deferred=with_deferred)
-    file_issues += finder.check_figures()
-    by_row = {x.row: finder.add_remedies(x) for x in reversed(file_issues) if x.row != NO_ROW}
-    issues = [issue for issue in file_issues if issue.row == NO_ROW]
-    return _share_remedies([*issues, *(by_row[row] for row in sorted(by_row))])
+        asked = {issue.row for issue in issues}
+        issues += select(finder.check_leftovers(asked, with_deferred=with_deferred))
+    issues += [*select(finder.check_figures()), *finder.check_times()]
+    by_row = {issue.row: issue for issue in reversed(issues) if issue.row != NO_ROW}
+    of_file = [issue for issue in issues if issue.row == NO_ROW]
+    remarks = [issue for issue in finder.remarks.values() if issue.row not in by_row]
+    return _share_remedies([*of_file, *(by_row[row] for row in sorted(by_row))]), remarks
+
+
+def list_undecided_items(review: Review) -> set[str]:
+    """Return the codes of the standard items whose rule would guess how often a price counts."""
+    owners = {row for issue in _Finder(review).check_times() for row in issue.related}
+    items = (row.item for row in review.rows if row.row.at in owners)
+    return {item.code for item in items if item and item.violations}
 
 
 def note_open_rows(data: dict[str, Any], review: Review) -> dict[str, Any]:
@@ -120,8 +153,16 @@ def note_open_rows(data: dict[str, Any], review: Review) -> dict[str, Any]:
         IssueCause.NO_POINTS,
         IssueCause.WORDS,
         IssueCause.OVERSIZED,
+        IssueCause.TIMES,
+        IssueCause.TERMS,
+        IssueCause.PERCENT,
     )
-    issues = (issue for issue in find_issues(review, with_deferred=True) if issue.cause in silent)
+    questions, remarks = sort_issues(review, with_deferred=True)
+    issues = (
+        issue
+        for issue in sorted([*questions, *remarks], key=lambda x: x.row)
+        if issue.cause in silent
+    )
     texts = (x.words if x.row == NO_ROW else review.table.rows[x.row].text for x in issues)
     entries = [write_unused(Unused(UnusedKind.OPEN, text)) for text in texts if text]
     return {**data, "source": {**data["source"], "unused": [*entries, *data["source"]["unused"]]}}
@@ -153,6 +194,80 @@ class _Finder:
         self.row_lines: dict[int, list[int]] = defaultdict(list)
         for at, line in enumerate(self.lines):
             self.row_lines[line.row].append(at)
+        self.rows = {row.row.at: row for row in review.rows}
+        self.remarks: dict[tuple[int, str], Issue] = {}
+        self.seen_items: set[int] = set()
+
+    def select_questions(self, issues: Iterable[Issue]) -> list[Issue]:
+        """Keep the issues that leave a choice, one for each item; note the others as remarks."""
+        questions = []
+        for issue in (x if x.row == NO_ROW else self.add_remedies(x) for x in issues):
+            typed = [x for x in issue.remedies if x.value == Direction.FREE]
+            row = self.rows.get(int(typed[0].key.split(".")[1])) if typed else None
+            if row and row.row.at in self.seen_items:
+                continue
+            self.seen_items.update([row.row.at] if row else ())
+            question = self._offer_percentage(issue, row) if row else issue
+            # These answers would leave the table as it is read.
+            idle = [
+                x for x in issue.remedies if x.key.startswith("keep.") or x.value == Direction.READ
+            ]
+            idle += typed if row and not row.rules else []
+            if question.remedies and set(question.remedies) <= set(idle):
+                self.remarks.setdefault((issue.row, issue.words * (issue.row == NO_ROW)), issue)
+            else:
+                questions.append(question)
+        return questions
+
+    def _offer_percentage(self, issue: Issue, row: RowReview) -> Issue:
+        """Ask whether an item without a rule is scored by a percentage, if its words suggest so."""
+        at = next((x for x in reversed(self.row_lines[row.row.at]) if x in self.nodes), NO_ROW)
+        is_typed = row.item and row.item.kind is RuleKind.POINTS
+        if at == NO_ROW or not is_typed or issue.cause is IssueCause.TERMS:
+            return issue
+        if find_shortfall(self.nodes[at]):
+            rule = RowEdit.SHORTFALL
+        elif any(speaks_of_share(node.line.text) for node in self.nodes[at].walk()):
+            rule = RowEdit.TARGET
+        else:
+            return issue
+        remedies = (Remedy(self.keys[at].replace("kind", "price"), rule), *issue.remedies)
+        return replace(issue, cause=IssueCause.PERCENT, remedies=remedies)
+
+    def check_terms(self) -> Iterator[Issue]:
+        """Yield the rows whose chosen rule still lacks its numbers."""
+        for at, is_complete in self.review.written.ruled.items() if self.review.written else ():
+            line = self.lines[at]
+            if not is_complete and line.rule:
+                remedies = Remedy(f"terms.{line.row}"), Remedy(f"price.{line.row}", Direction.FREE)
+                yield Issue(IssueCause.TERMS, line.row, remedies, line.rule)
+
+    def check_times(self) -> Iterator[Issue]:
+        """Yield the rows with a price of which nobody has said how often it counts."""
+        written = self.review.written
+        if written is None:
+            return
+        for at in (at for at, times in written.times.items() if times == Times.ONCE):
+            line, owner = self.lines[at], self.lines[written.owners.get(at, at)]
+            row = self.rows.get(owner.row)
+            rules = row.rules if row and not (line.times or owner.times) else ()
+            if any(self._may_repeat(rule.item, line) for rule in rules):
+                key = self.keys[at].replace("kind", "times")
+                words = "; ".join(list_unstated_losses(line)) or line.name
+                remedies = tuple(Remedy(key, times) for times in Times)
+                yield Issue(IssueCause.TIMES, line.row, remedies, words, related=(owner.row,))
+
+    def _may_repeat(self, item: Item, line: Line) -> bool:
+        """Tell whether the file leaves room for a line's price to count a second time."""
+        if item.violations and item.max:
+            is_once = any(x.cap == x.points and x.points < item.max for x in item.violations)
+            return is_once and bool(list_unstated_losses(line))
+        if states_times(line.text) or most_in(line.text):
+            return False
+        if item.violations or item.kind is RuleKind.DEDUCTION:
+            return item.max != self.review.draft.minus_cap
+        # A bonus's cell of points is its maximum.
+        return not (line.written or line.plus) and item.max != self.review.draft.bonus_cap
 
     def add_remedies(self, issue: Issue) -> Issue:
         """Let an open item give the bonus that it names on top, and a paragraph be left out."""

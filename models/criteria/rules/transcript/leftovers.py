@@ -151,6 +151,7 @@ class _Audit:
             if file.marks.get(f"kind.{row.at}") == RowKind.NOTE and row.at not in read:
                 self.owners[row.at] = self.owners.get(row.at - 1, row.at - 1)
         self.corrected = {x.row for x in self.lines if x.summing == RowKind.SUM or x.is_typed}
+        self.ruled = {self.lines[at].row for at in written.ruled}
         self.blocks = dict(self._list_blocks())
         # The answer for one cell of a row (`price.4.1`) settles the row's words.
         self.answers = {".".join(key.split(".")[:2]): x for key, x in file.marks.items()}
@@ -171,6 +172,7 @@ class _Audit:
         file, places = self.file, (row.at, self.owners.get(row.at))
         is_settled = f"keep.{row.at}" in file.marks or any(
             self.answers.get(f"price.{at}") in (Direction.FREE, Direction.READ)
+            or at in self.ruled
             or file.marks.get(f"kind.{at}") in (RowKind.SKIP, RowKind.WHOLE)
             for at in places
         )
@@ -189,6 +191,9 @@ class _Audit:
             uses.amounts.add(block)
         is_waived = any(f"proviso.{at}" in self.answers for at in (row.at, owner))
         is_told = any(f"times.{at}" in self.answers for at in (row.at, owner))
+        is_told |= self.answers.get(f"price.{owner}") == PLUS and any(
+            isinstance(entry, Item) and entry.kind is RuleKind.COUNT for entry in entries
+        )
         is_split = self.answers.get(f"bonus.{owner}") == BonusPlace.OUTSIDE
         is_split &= any(isinstance(x, Item) and x.kind is RuleKind.BONUS for x in entries)
         if self._is_renumbered(row):

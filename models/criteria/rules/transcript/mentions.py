@@ -68,8 +68,9 @@ _EFFECT = _compile(
     r"\bchỉ (?:được )?(?:tính|cộng|trừ|chấm|chọn|lấy)\b|\bchọn (?:một|0?1) trong\b",
 )
 """Words that change points wherever they stand."""
+_BY_SHARE = "theo (?:tỷ|tỉ) lệ"
 _GUIDANCE = _compile(
-    r"\b(?:điểm|trừ|cộng|phạt|gấp|hệ số|theo (?:tỷ|tỉ) lệ|tương ứng|áp dụng|tối đa|trở đi)\b",
+    rf"\b(?:điểm|trừ|cộng|phạt|gấp|hệ số|{_BY_SHARE}|tương ứng|áp dụng|tối đa|trở đi)\b",
     r"\bkhông (?:được )?(?:tính|chấm)\b|\b(?:tính (?:là|bằng|như)|coi như)\b",
 )
 """Words that do so where the file explains how points are given."""
@@ -139,3 +140,8 @@ def speaks_of_scoring(words: str, *, is_guidance: bool) -> bool:
     """Tell whether words change points. `is_guidance`: they explain how points are given."""
     words = _NEUTRAL.sub(lambda x: x[0] if _DENIED.search(words[: x.start()]) else "§", words)
     return bool(_EFFECT.search(words) or (is_guidance and _GUIDANCE.search(words)))
+
+
+def speaks_of_share(words: str) -> bool:
+    """Tell whether words may give points in proportion to a result."""
+    return re.search(_BY_SHARE, words, re.IGNORECASE) is not None

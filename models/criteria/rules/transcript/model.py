@@ -143,6 +143,9 @@ class Line:
     loss_limit: Decimal | None = None
     gain_limit: Decimal | None = None
     """The most that the rows below it take and add together, as the file's owner has chosen."""
+    rule: str = ""
+    terms: str = ""
+    """The row editor's rule that the file's owner has chosen, and what she has typed for it."""
 
     @property
     def is_scored(self) -> bool:

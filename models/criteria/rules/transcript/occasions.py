@@ -1,6 +1,6 @@
 """Tell whether an amount counts once or for each occasion.
 
-Only a stated rate repeats. Where the file names a plain amount, its owner may choose either.
+Only a stated rate repeats. Where the file names a plain amount, its owner is asked.
 """
 
 from collections.abc import Iterator
@@ -15,6 +15,7 @@ from models.criteria.rules.transcript.wording import (
     most_in,
     split_clauses,
     states_rate,
+    states_times,
     taken_off,
 )
 
@@ -36,6 +37,8 @@ def list_settled(item: Node) -> dict[str, str]:
         times = Times.EACH if line.each else line.times or item.line.times
         for words in (*_list_sentences(line), line.name, clean_text(line.text)) if times else ():
             settled[words] = Times.EACH if is_each(words) else times
+            if states_times(words) and list_unstated_losses(line):  # the answer is about those
+                settled[words] = Times.EACH if states_rate(words) else Times.ONCE
     return settled
 
 
@@ -43,12 +46,18 @@ def list_plain_losses(item: Node) -> Iterator[tuple[int, str]]:
     """Yield the lines of an item that take away an amount without a rate, and how these count."""
     for row in item.walk():
         line = row.line
-        stated = (
-            [clean_text(line.text)] if get_loss(line) else filter(taken_off, _list_sentences(line))
-        )
-        plain = [words for words in stated if not (line.each or is_each(words) or most_in(words))]
-        if plain:
+        if plain := list_unstated_losses(line) or _list_plain_losses(line):
             yield row.at, line.times or item.line.times or read_times(line, plain[0])
+
+
+def list_unstated_losses(line: Line) -> list[str]:
+    """List the deductions of a line whose words do not say how often they count."""
+    return [words for words in _list_plain_losses(line) if not states_times(words)]
+
+
+def _list_plain_losses(line: Line) -> list[str]:
+    stated = [clean_text(line.text)] if get_loss(line) else filter(taken_off, _list_sentences(line))
+    return [words for words in stated if not (line.each or is_each(words) or most_in(words))]
 
 
 def _list_sentences(line: Line) -> list[str]:

@@ -9,12 +9,11 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any
 
-from models.criteria.rules.answers import Answer
+from models.criteria.rules.answers import PERCENT, Answer
 from models.criteria.rules.items import compute_item_points
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.table import CriteriaTable, Item, read_table
-from models.criteria.rules.transcript.document import IMPORTED
-from models.criteria.rules.transcript.entries import remove_rule
+from models.criteria.rules.transcript.entries import IMPORTED, remove_rule
 from models.criteria.rules.transcript.scoring import find_points
 from models.criteria.rules.transcript.wording import (
     count_per_price,
@@ -25,6 +24,8 @@ from models.criteria.rules.transcript.wording import (
 )
 from models.shared.points import ZERO
 
+_SHORT_BY = 3
+"""The per cent by which an example misses its target."""
 _TIMES = 2
 """How often something happens in an example."""
 
@@ -65,6 +66,9 @@ def _work_examples(item: Item) -> Iterator[Example]:
         for violation in item.violations:
             times = _TIMES * violation.every
             yield Example(violation.vi, times, score(Answer(counts=none | {violation.code: times})))
+    elif item.kind is RuleKind.PROPORTIONAL and item.unit == PERCENT and item.target:
+        for result in (item.target, max(item.target - _SHORT_BY, ZERO)):
+            yield Example(f"{result.normalize():f}%".replace(".", ","), None, score(Answer(result)))
     elif item.per_unit:
         for times in (0, item.every, _TIMES * item.every):
             yield Example("", times, score(Answer(count=times)))

@@ -75,6 +75,8 @@ class RowReview:
     """It heads bonuses or deductions, and its points are their limit."""
     loss_limit: Decimal | None = None
     """The most that the items below this heading lose together."""
+    item: Item | None = None
+    """The first item that it has become."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -195,6 +197,7 @@ def _add_rules(read: Review, rows: Sequence[RowReview], declined: set[str], year
         if code not in items or lines[at].row < 0:
             continue
         row, item = rows[lines[at].row], items[code]
+        row.item = row.item or item
         if code in rules:
             row.rules.append(rules[code])
         elif item.kind in ADDED or row.kind is RowKind.BONUS:

@@ -202,7 +202,7 @@ def _read_count(
     if gain is None or gain.points >= most or gain.cap not in (None, most):
         return None
     # “Cộng” may come on top of the item's points, unless the price is all that the item says.
-    is_whole_item = gain.words in name and not _BEYOND.search(name)
+    is_whole_item = gain.words in name and not goes_beyond(name)
     is_on_top = _ON_TOP.search(gain.words) and not is_whole_item and most not in map(most_in, rules)
     is_stated = states_gain(gain.words) and not is_on_top
     is_told = direction == Direction.PLUS and gain.words in times
@@ -212,6 +212,11 @@ def _read_count(
         return None
     params = {"per_unit": to_document_number(gain.points), **write_every(gain.words)}
     return Scoring(RuleKind.COUNT, {"params": params}, kept=tuple(rules))
+
+
+def goes_beyond(words: str) -> bool:
+    """Tell whether words speak of more than what is asked for."""
+    return _BEYOND.search(words) is not None
 
 
 def write_every(rule: str) -> dict[str, int]:

@@ -398,6 +398,11 @@ def states_rate(text: str) -> bool:
     return not _ONLY_ONCE.search(text) and (is_each(text) or bool(_ONE_EVENT.search(text)))
 
 
+def states_times(text: str) -> bool:
+    """Tell whether a text says how often its points count: for each event, or only once."""
+    return states_rate(text) or _ONLY_ONCE.search(text) is not None
+
+
 def is_degree(text: str) -> bool:
     """Tell whether words sound like one level of several: “từ 90% trở lên”, “khá”, “giải nhì”."""
     return _DEGREE.search(text) is not None

@@ -1,12 +1,13 @@
 """An owner who answers the import grid's questions, and what her table then scores."""
 
 from handlers.criteria.transcript_grid import build_grid
+from handlers.file_grid import Fix
 from handlers.i18n import translator
 from models.criteria.rules.items import parse_answer
 from models.criteria.rules.points import sum_sheet
 from models.criteria.rules.table import read_table
-from models.criteria.rules.transcript.corrections import check_correction
-from models.criteria.rules.transcript.issues import find_issues
+from models.criteria.rules.transcript.corrections import TIMES_PREFIX, check_correction
+from models.criteria.rules.transcript.issues import find_issues, sort_issues
 from models.criteria.rules.transcript.review import review_file
 from tests.criteria.rules.own_rows import (
     HEADINGS,
@@ -38,8 +39,19 @@ class Owner:
 
     @property
     def others(self):
-        cells = (x for section in self.grid.sections for row in section.rows for x in row.cells)
-        return [fix for cell in cells for fix in cell.fixes]
+        cells = [x for section in self.grid.sections for row in section.rows for x in row.cells]
+        menus = [cell.control for cell in cells if cell.role == "rule" and cell.control]
+        times = [
+            Fix(label, menu.key, value)
+            for menu in menus
+            for value, label in menu.options
+            if value.startswith(TIMES_PREFIX)
+        ]
+        return [*(fix for cell in cells for fix in cell.fixes), *times]
+
+    @property
+    def remarks(self):
+        return [issue.cause for issue in sort_issues(self.review)[1]]
 
     @property
     def causes(self):
@@ -48,6 +60,14 @@ class Owner:
     @property
     def is_ticked(self):
         return self.grid.status.tone == "good" and not self.grid.is_open
+
+    @property
+    def is_all_counted(self):
+        """Whether the grid is ticked, and no words are left for units to apply by typed points."""
+        return self.is_ticked and not self.remarks
+
+    def leave_typed(self):
+        return self.press("Tự nhập điểm") if self.causes else self
 
     def press(self, label):
         fix = next(fix for fix in (*self.fixes, *self.others) if fix.label == label)

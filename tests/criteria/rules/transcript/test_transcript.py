@@ -186,7 +186,7 @@ def test_how_points_are_given_is_read_where_the_words_say_it():
     levels, violations, count, free = data["sections"][0]["children"]
 
     assert (doubts, check_table(data)) == ((), [])
-    assert [tier["points"] for tier in levels["tiers"]] == [30, 25, 15]
+    assert [tier["points"] for tier in levels["tiers"]] == [30, 25, 15, 0]
     assert [
         (violation["points"], violation.get("cap")) for violation in violations["violations"]
     ] == [

@@ -24,7 +24,7 @@ def test_the_rows_that_were_answered_last_stay_in_sight_while_others_are_open():
 @pytest.mark.parametrize(
     ("rule", "question"),
     [
-        ("Cứ thấp hơn 0,5% trừ 1 điểm", "Tính mỗi 0,5% là một lần, hay tự nhập điểm?"),
+        ("Cứ thấp hơn 0,5% trừ 1 điểm", "Mục này chấm theo số phần trăm đơn vị đạt được?"),
         ("Nợ trên 5% trừ 10 điểm", "Chỉ trừ một lần, hay lần nào cũng trừ?"),
     ],
 )

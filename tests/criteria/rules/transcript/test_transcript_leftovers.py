@@ -84,11 +84,13 @@ def test_a_number_is_applied_or_asked_about_and_there_is_a_way_out(seed):
     number = rng.choice((3, 7, 9))
     owner = add_sentence(rng, rng.choice(NUMBERED).format(number))
 
-    assert (owner.is_ticked, number in list_numbers(owner.data)) != (True, False)
+    assert (owner.is_all_counted, number in list_numbers(owner.data)) != (True, False)
 
     for _ in range(3):
         ways_out = [
-            x.label for x in owner.fixes if x.value in ("free", "read", "yes", "skip", "waive")
+            x.label
+            for x in owner.fixes
+            if x.value in ("free", "read", "yes", "skip", "waive", "once")
         ]
         owner = owner.press(ways_out[-1]) if ways_out else owner
 
@@ -99,7 +101,7 @@ def test_a_number_is_applied_or_asked_about_and_there_is_a_way_out(seed):
 def test_words_on_scoring_are_asked_about_and_dates_and_references_are_not(seed):
     rng = Random(seed)  # noqa: S311 - the same tables on every run
 
-    assert not add_sentence(rng, rng.choice(WORDED)).is_ticked
+    assert not add_sentence(rng, rng.choice(WORDED)).is_all_counted
     assert add_sentence(rng, rng.choice(HARMLESS)).is_ticked
 
 
@@ -126,15 +128,15 @@ def test_a_number_is_not_used_by_being_equal_to_another(words):
         "III | Điểm thưởng | |\n1 | Hội thi (tối đa 3 điểm/lần) | |",
     ],
 )
-def test_a_limit_for_each_occasion_gets_no_tick(rows):
-    assert not Owner(f"{HEADINGS} | Cách chấm", PARTS, TOTAL, rows).is_ticked
+def test_a_limit_for_each_occasion_is_not_counted(rows):
+    assert not Owner(f"{HEADINGS} | Cách chấm", PARTS, TOTAL, rows).is_all_counted
 
 
-def test_like_remarks_are_settled_together():
+def test_remarks_ask_nothing_but_withhold_the_tick():
     owner = Owner(HEADINGS, PARTS, TOTAL, "Có khiếu kiện thì hạ một bậc.", "Nộp chậm sẽ mất điểm.")
 
-    assert owner.causes == [IssueCause.WORDS] * 2
-    assert owner.press("Giữ nguyên: cả 2 dòng").is_ticked
+    assert (owner.causes, owner.grid.status.label) == ([], "Có 2 ghi chú không tự tính được")
+    assert "mất điểm" in owner.grid.sections[-1].rows[-1].cells[-1].remark
 
 
 @pytest.mark.parametrize(
@@ -165,7 +167,7 @@ def test_a_note_below_the_last_item_may_be_about_its_heading():
 
 
 def test_a_limit_on_deductions_that_are_typed_stays_open():
-    owner = Owner(SHARED_LOSSES.replace("trừ 1 điểm", "trừ từ 1 đến 3 điểm")).press("Tự nhập điểm")
+    owner = Owner(SHARED_LOSSES.replace("trừ 1 điểm", "trừ từ 1 đến 3 điểm"))
 
     assert (owner.causes, "taken_max" in find(owner.data, "II")) == ([IssueCause.WORDS], False)
 
@@ -209,5 +211,4 @@ def test_typed_points_settle_an_item_whose_rule_is_read_as_a_row_below_it():
         " | Tổng cộng | | 100",
     ).correct(("role.0.1", "group"), ("role.0.2", "name"))
 
-    assert [fix.key for fix in owner.fixes] == ["price.2.1"]
-    assert owner.press("Tự nhập điểm").is_ticked
+    assert (owner.is_ticked, owner.list_kinds()[0]) == (True, "points")

@@ -121,8 +121,7 @@ def test_a_bonus_in_an_item_is_offered_and_is_not_called_used_while_it_is_lost()
 def test_a_price_among_other_numbers_can_be_added():
     owner = make_owner("", "Chủ trì ít nhất 03 cuộc giám sát (mỗi cuộc 5đ)").press("Cộng")
 
-    assert not owner.is_ticked
-    assert owner.press("Mỗi lần").is_ticked
+    assert owner.is_ticked
     assert read_table(owner.data).items[0].per_unit == 5
 
 
@@ -157,12 +156,12 @@ def test_a_merged_rule_holds_for_each_item_beside_it(merged, kind):
 
 
 def test_a_table_that_is_taken_with_an_open_question_says_so():
-    owner = make_owner("Còn nợ thuế trừ 50% số điểm")
+    owner = make_owner("Còn nợ thuế trừ 2 điểm")
     data = note_open_rows(owner.data, owner.review)
 
     assert (len(list_unused(data, "open")), check_table(data)) == (1, [])
 
-    owner.press("Tự nhập điểm")
+    owner.press("Một lần")
 
     assert list_unused(note_open_rows(owner.data, owner.review), "open") == []
 

@@ -1,4 +1,4 @@
-"""A plain amount counts once, a rate keeps its limit, and blocks stay with their part."""
+"""A plain amount is asked about, a rate keeps its limit, and blocks stay with their part."""
 
 import pytest
 
@@ -29,10 +29,10 @@ COLUMNS = f"{HEADINGS} | Điểm cộng | Điểm trừ"
         "3 | Mất con dấu | | | 4",
     ],
 )
-def test_a_plain_deduction_counts_once_until_one_press_repeats_it(row):
+def test_a_plain_deduction_asks_how_often_it_counts(row):
     owner = Owner(COLUMNS, PARTS, row, TOTAL)
 
-    assert (score(owner, "con dấu", "3"), owner.is_ticked) == (-4, True)
+    assert owner.causes == [IssueCause.TIMES]
     check_shown_limits(owner.review)
     assert score(owner.press("Mỗi lần"), "con dấu", "3") == -12
     check_shown_limits(owner.review)
@@ -75,7 +75,10 @@ def test_a_plain_bonus_says_that_it_is_typed_and_offers_both_readings():
 
 @pytest.mark.parametrize(
     ("words", "label", "points"),
-    [("Gửi lịch sau ngày 05 trừ 3 điểm", "Một lần", -3), ("Cứ hụt 2% mất 3 điểm", "Mỗi lần", -6)],
+    [
+        ("Gửi lịch sau ngày 05 trừ 3 điểm", "Một lần", -3),
+        ("Gửi lịch sau ngày 05 trừ 3 điểm", "Mỗi lần", -6),
+    ],
 )
 def test_a_deduction_with_other_numbers_asks_how_often_it_counts(words, label, points):
     owner = read_rule(words)
@@ -84,12 +87,12 @@ def test_a_deduction_with_other_numbers_asks_how_often_it_counts(words, label, p
     assert (score(owner.press(label), "Trực", "2"), owner.is_ticked) == (points, True)
 
 
-def test_points_that_no_rule_uses_withhold_the_tick():
+def test_points_that_no_rule_uses_are_typed_without_a_question():
     owner = read_rule("Mỗi ca dài hơn 12 giờ được 2 điểm, ca đêm được 3 điểm")
 
-    assert owner.causes == [IssueCause.WORDS]
+    assert (owner.causes, list_rules(owner)[0]) == ([], "Tự nhập điểm")
     assert "chưa dùng 1" in owner.grid.hint
-    assert owner.press("Tự nhập điểm").is_ticked
+    assert owner.is_ticked
 
 
 def test_a_rate_in_the_column_of_deductions_keeps_its_words_and_its_limit():
@@ -189,7 +192,7 @@ def test_a_price_beside_its_bound_is_still_counted():
 def test_a_bound_below_an_item_is_not_taken_in_full():
     owner = Owner(HEADINGS, PARTS, "- | Sai sót, trừ đến 4 điểm | -4", TOTAL)
 
-    assert (owner.list_kinds(), owner.is_ticked) == (["points"] * 4, False)
+    assert (owner.list_kinds(), owner.is_all_counted) == (["points"] * 4, False)
 
 
 @pytest.mark.parametrize("formula", ["Điểm còn lại = A + B - C", "Kết quả = I + II - III"])

@@ -55,9 +55,11 @@ def read_part(points, bonuses, total=100):
 def test_words_that_no_rule_counts_are_asked_about_and_set_no_false_limit(words):
     item, deduction = read_rule(words), read_deduction(words)
 
-    assert (item.causes, deduction.causes) == ([IssueCause.PROVISO], [IssueCause.PROVISO])
-    assert (item.press("Tự nhập điểm").is_ticked, item.list_kinds()[0]) == (True, "points")
-    assert deduction.press("Tự nhập điểm").is_ticked
+    assert (
+        item.causes + item.remarks == deduction.causes + deduction.remarks == [IssueCause.PROVISO]
+    )
+    assert (item.leave_typed().is_ticked, item.list_kinds()[0]) == (True, "points")
+    assert deduction.leave_typed().is_ticked
     assert score(deduction, "Bỏ trực", "1") == -1
     assert deduction.data["deductions"]["items"][0].get("max") == (1 if "đa 1" in words else None)
 
@@ -66,8 +68,8 @@ def test_words_that_no_rule_counts_are_asked_about_and_set_no_false_limit(words)
 def test_a_cell_with_more_than_a_price_keeps_its_row(cell):
     owner = read_deduction("", cell)
 
-    assert owner.causes == [IssueCause.PROVISO]
-    assert score(owner.press("Tự nhập điểm"), "Bỏ trực", "7") == -7
+    assert owner.causes + owner.remarks == [IssueCause.PROVISO]
+    assert score(owner.leave_typed(), "Bỏ trực", "7") == -7
 
 
 @pytest.mark.parametrize(
@@ -80,8 +82,8 @@ def test_a_cell_with_more_than_a_price_keeps_its_row(cell):
 def test_a_cell_or_a_column_may_limit_each_occasion(rows):
     owner = Owner(HEADINGS, PARTS, TOTAL, rows)
 
-    assert set(owner.causes) == {IssueCause.PROVISO}
-    assert score(owner.press("Tự nhập điểm"), "bỏ trực", "7") == -7
+    assert {*owner.causes, *owner.remarks} == {IssueCause.PROVISO}
+    assert score(owner.leave_typed(), "bỏ trực", "7") == -7
 
 
 @pytest.mark.parametrize("limit", ["tối đa 3 điểm", "tối đa 3 điểm/năm", "không quá 3 điểm/đơn vị"])

@@ -55,7 +55,7 @@ def test_a_remark_below_an_empty_final_total_belongs_to_no_item():
     owner = Owner(HEADINGS, PARTS, TOTAL, BONUSES, " | Kết quả cuối cùng |", remark)
 
     assert score(owner, "sáng kiến", "2") == 4
-    assert owner.press("Giữ nguyên").is_ticked
+    assert owner.grid.status.label == "Có 1 ghi chú không tự tính được"
 
 
 @pytest.mark.parametrize(("points", "is_ticked"), [("100", True), ("", False)])
