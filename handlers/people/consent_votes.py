@@ -41,6 +41,8 @@ def describe_vote_request(session: Session, request: ConsentRequest, t: Translat
     if request.kind is ConsentKind.LOWER_RULE:
         title = session.get_one(ReviewSession, details["session"]).title
         effect = t("Let “%(title)s” decide with fewer votes than the cluster's rule.", title=title)
+        if year := details.get("criteria"):
+            effect = t("Put criteria for %(year)s with a lower voting rule to the vote.", year=year)
         return join_lines(effect, _compare_rules(details, t))
     if request.kind is ConsentKind.CANCEL:
         titles = [session.get_one(Motion, motion_id).title for motion_id in details["motions"]]

@@ -44,13 +44,15 @@ def show_criteria_changes(turn: Turn, motion_id: int, page: int = 0) -> Screen:
     return compose(Layout(motion.title, body=heading, entries=entries), rows, route=paging.route)
 
 
-def summarize_criteria_changes(changes: CriteriaChanges, t: Translator) -> Markup:
-    """Name the version and its first changes, as many as fit a phone."""
+def summarize_criteria_changes(
+    changes: CriteriaChanges, t: Translator, most: int = _CHANGES_SHOWN
+) -> Markup:
+    """Name the version and its first changes, and count the others."""
     heading, *lines = list_criteria_changes(changes, t)
-    more = len(lines) - _CHANGES_SHOWN
+    more = len(lines) - most
     return join_lines(
         heading,
-        *(f"• {to_plain_text(line, _LINE_SHOWN)}" for line in lines[:_CHANGES_SHOWN]),
+        *(f"• {to_plain_text(line, _LINE_SHOWN)}" for line in lines[:most]),
         more > 0 and t("Further changes: %(count)s.", count=more),
     )
 

@@ -20,6 +20,7 @@ from handlers.screen import WideTable, join_lines
 from handlers.voting.casting.score_words import describe_score_motion
 from handlers.voting.conference.hall_scores import tabulate_shown_items
 from handlers.voting.conference.words import name_step
+from handlers.voting.criteria_changes import summarize_criteria_changes
 from handlers.voting.outcome import results_words
 from handlers.voting.outcome.hands_words import describe_entered_vote_count
 from handlers.voting.outcome.results_view import list_votes, name_verdict
@@ -37,6 +38,7 @@ from models.voting.queries.conferences.hall_screen import (
 from models.voting.queries.conferences.scoring_session import (
     list_meeting_changes,
 )
+from models.voting.queries.criteria_changes import find_voted_changes
 from models.voting.queries.open_votes import OnRoll
 from models.voting.queries.results import Result, load_motion_results
 from models.voting.rules.conference import StepKind, StepProgress
@@ -219,6 +221,7 @@ def _render_open_votes(
     context = [results_words.name_voting_form(vote.form, t)]
     if len(on_phones) > 1:
         context.append(t("Item %(number)s of %(all)s", number=number, all=len(on_phones)))
+    criteria = find_voted_changes(session, motion.subject)
     layout = Layout(
         format_title(vote.title, vote.round, t),
         context=Markup(" · ").join(context),
@@ -226,6 +229,7 @@ def _render_open_votes(
         figure=Figure(str(vote.voted), t("/%(all)s have voted", all=len(entitled))),
         progress=ProgressBar(vote.voted, len(entitled)),
         body=describe_score_motion(read_score_motion(motion.subject), t)
+        or (criteria and summarize_criteria_changes(criteria, t, most=2))
         or _list_options(conference, motion, t),
         entries=tuple(_render_tile(unit, t) for unit in entitled),
         ends_at=vote.closes_at,

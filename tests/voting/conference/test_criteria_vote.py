@@ -13,10 +13,12 @@ from models.voting.queries.criteria_changes import VOTED_SET
 from models.voting.queries.voted_criteria import CriteriaApproval, find_criteria_approval
 from models.voting.queries.witnessing import choose_to_witness, hash_hand_lists, list_hand_lists
 from models.voting.rules.motion import MotionKind, VotingForm
+from models.voting.tables import MotionState
 from tests.criteria.rules.criteria_tables import sample_document
 from tests.late_starter.late_starter_helpers import read_word
 from tests.meetings.meetings import living
 from tests.record.record_helpers import checked
+from tests.scoring.sheets.submission_helpers import presses
 from tests.voting.conference.chairing import Hall
 from tests.voting.corrections.repair_helpers import NO, YES, confirm_from_home, join_deputy
 from tests.voting.room import Room
@@ -156,3 +158,22 @@ async def test_a_later_change_is_not_called_adopted(stage):
     assert list_states(stage) == ["retired", "adopted"]
     assert "Bản 2: áp dụng từ" in living(head)
     assert any("chưa được các đơn vị biểu quyết thông qua" in text for text in deputy.texts)
+
+
+async def test_a_table_that_lowers_the_voting_rule_needs_a_second_office(stage):
+    head, deputy = await stage.head(), await join_deputy(stage)
+    votes, table = SessionDriver(stage), make_table("Bảng khác")
+    table["ballot_defaults"] = {"quorum": "1/10"}
+    stage.do(lambda session: add_version(session, 1, table, stage.clock()))
+    motion_id = votes.add(subject={"criteria": 2027})
+
+    await presses(head, f"voting.open:{votes.id}")
+    await head.tap("Mở bỏ phiếu: 1")
+    assert "bảng tiêu chí năm 2027" in living(head)
+    assert votes.motion(motion_id).state is MotionState.DRAFT
+    await confirm_from_home(deputy)
+    await head.tap("Tiếp tục mở biểu quyết")
+    await head.tap("Mở bỏ phiếu: 1")
+
+    await deputy.tap_data(f"criteria.changes:{motion_id}")
+    assert "1/10" in living(deputy)

@@ -14,6 +14,7 @@ from models.criteria.queries import (
     find_current,
     find_previous_adopted_table,
     get_cached_table,
+    newest_version,
     read_table_document,
     require_version,
 )
@@ -119,6 +120,8 @@ def guard_voting_rule(
     )
     entitled = len(member_units(session, agenda.cluster_id, local_date(now)))
     for draft in drafts:
+        if year := draft.subject.get("criteria"):
+            _guard_proposed_rule(session, me, agenda, year, entitled, now)
         terms = read_terms(draft.terms)
         if not is_weaker(terms, rule, entitled):
             continue
@@ -132,9 +135,34 @@ def guard_voting_rule(
     return consents
 
 
+def _guard_proposed_rule(
+    session: Session, me: Actor, agenda: ReviewSession, year: int, entitled: int, now: datetime
+) -> None:
+    """Demand a second office before a vote on criteria that would lower the voting rule."""
+    key = session, agenda.cluster_id, year
+    proposed, current = (
+        newest_version(*key),
+        find_current(*key) or find_previous_adopted_table(*key),
+    )
+    if proposed is None or current is None:
+        return
+    session.refresh(proposed, with_for_update=True)  # so that it is not edited before the opening
+    terms, rule = _read_rule(session, proposed), _read_rule(session, current)
+    consents = _list_rule_consents(session, agenda, now, year)
+    allowed = (rule, *(read_terms(consent.details["terms"]) for consent in consents))
+    if all(is_weaker(terms, other, entitled) for other in allowed):
+        details = {
+            "session": agenda.id,
+            "criteria": year,
+            **_describe_lowering(terms, rule, entitled),
+        }
+        require_second_office(session, me, agenda.cluster_id, ConsentKind.LOWER_RULE, details)
+
+
 def _list_rule_consents(
-    session: Session, agenda: ReviewSession, now: datetime
+    session: Session, agenda: ReviewSession, now: datetime, criteria_year: int | None = None
 ) -> list[ConsentRequest]:
+    """List the consents to lower rules: for a session's own votes, or in a year's criteria."""
     given = select(ConsentRequest).filter_by(
         cluster_id=agenda.cluster_id, kind=ConsentKind.LOWER_RULE, state=ConsentState.GIVEN
     )
@@ -142,6 +170,7 @@ def _list_rule_consents(
         request
         for request in session.exec(given.where(ConsentRequest.at > now - WAITS_FOR))
         if request.details["session"] == agenda.id
+        and request.details.get("criteria") == criteria_year
     ]
 
 
