@@ -14,7 +14,7 @@ from handlers.layout import Status
 CELL_SHOWN, GLIMPSE = 200, 40
 """Characters that are shown of a cell, and of one that does not bear on the points."""
 _CONTROL = re.compile(
-    r"(role|kind|points|price|times|bonus|proviso|keep|takes|gives)\.[0-9.,]+"
+    r"(role|kind|points|price|times|terms|bonus|proviso|keep|takes|gives)\.[0-9.,]+"
     r"|rule\..+|start|table|takes|gives|total"
 )
 Look = Literal["", "heading", "part", "group", "unused", "skipped"]

@@ -36,13 +36,13 @@ KINDS: Mapping[UnusedKind, str] = {
     UnusedKind.PRICE: N_("Not said how it counts, so points are typed"),
     UnusedKind.DEDUCTION: N_("Deduction that is not worked out"),
     UnusedKind.PAGE: N_("Unread page"),
-    UnusedKind.OPEN: N_("Question left open"),
+    UnusedKind.OPEN: N_("Words that are not worked out"),
 }
 _OPEN_KINDS: Mapping[UnusedKind, str] = {
     UnusedKind.PRICE: N_("Prices whose direction the file does not state: %(count)s"),
     UnusedKind.DEDUCTION: N_("Deductions that are not worked out: %(count)s"),
     UnusedKind.PAGE: N_("Pages that could not be read: %(count)s"),
-    UnusedKind.OPEN: N_("Questions left open: %(count)s"),
+    UnusedKind.OPEN: N_("Rows whose words are not worked out: %(count)s"),
 }
 
 

@@ -111,7 +111,11 @@ def ask_about(issue: Issue, review: Review, t: Translator) -> GridQuestion:
     )
     if issue.cause is IssueCause.LIMIT:
         return GridQuestion(describe_fault(review.faults[0], t).striptags())
-    return GridQuestion(_word_question(issue, t).unescape(), fixes)
+    question = _word_question(issue, t)
+    lines = review.table.transcript.lines if issue.cause is IssueCause.TERMS else ()
+    if typed := next((line.terms for line in lines if line.row == issue.row and line.terms), ""):
+        question = t("“%(words)s” does not fit this row.", words=typed) + " " + question
+    return GridQuestion(question.unescape(), fixes)
 
 
 def _word_question(issue: Issue, t: Translator) -> Markup:

@@ -223,6 +223,8 @@ async def test_the_head_types_the_points_that_a_list_of_faults_starts_from(stage
 
     await head.send("0")
     await head.send("50")
+    await head.tap("Đến dòng cần chọn")
+    await head.tap("Một lần: cả 3 dòng")
     await head.tap(CONFIRM)
 
     assert draft(stage)["scale"]["base_max"] == 50

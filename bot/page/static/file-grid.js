@@ -41,7 +41,8 @@ function showGrid(fresh, changed) {
   if (matchMedia("(pointer: fine)").matches) document.getElementById(focused)?.focus({ preventScroll: true });
   else if (document.activeElement instanceof HTMLSelectElement) document.activeElement.blur();
   // On a phone other rows appear or go when a question is settled.
-  if (!matchMedia("(min-width: 56em)").matches) document.getElementById(changed)?.scrollIntoView({ block: "center" });
+  const control = document.getElementById(changed) ?? document.getElementById(changed.replace("price", "terms"));
+  if (!matchMedia("(min-width: 56em)").matches) control?.scrollIntoView({ block: "center" });
   document.querySelector(".trouble")?.scrollIntoView({ block: "nearest" });
 }
 

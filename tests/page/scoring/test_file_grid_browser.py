@@ -47,14 +47,23 @@ async def test_the_sums_follow_each_change(stage, viewport):
         await expect(rule).to_contain_text("0 lần → 12; 2 lần → 11")
         await rule.locator("select").select_option("free")
         await expect(rule).not_to_contain_text("0 lần")
-        await page.get_by_role("button", name="Đúng, tiếp tục").click()
+        await rule.locator("select").select_option("levels")
+        await rule.locator("input").fill("Tốt = 12; Khá = 7")
+        await rule.locator("input").press("Enter")
+        await expect(rule).to_contain_text("12 / 7 / 0")
+        confirm = page.get_by_role("button", name="Đúng, tiếp tục")
+        await page.locator("th select").first.scroll_into_view_if_needed()
+        if viewport is PHONE:
+            await expect(confirm).not_to_be_in_viewport()
+        await confirm.click()
         await expect(page.locator("#card")).to_contain_text("Đã đọc xong")
         assert errors == []
 
 
 COUNT_ROWS_IN_SIGHT = """() => {
   const top = document.querySelector(".verdict").getBoundingClientRect().bottom;
-  const bottom = document.querySelector(".main-action").getBoundingClientRect().top;
+  const action = document.querySelector(".main-action").getBoundingClientRect().top;
+  const bottom = Math.min(action, innerHeight);
   const rows = [...document.querySelectorAll(".file-grid tbody tr")];
   const boxes = rows.map((row) => row.getBoundingClientRect());
   return boxes.filter((box) => box.height && box.top >= top && box.bottom <= bottom).length;
@@ -161,13 +170,11 @@ PRESSES = (
     "Cộng điểm thưởng riêng",
     "Bỏ qua ý này",
     "Trừ",
-    "Mỗi lần",
+    "Trừ theo phần trăm còn thiếu",
     "Tính tối đa 30",
-    "Tự nhập điểm",
     "Mục II: trừ tối đa 5",
     "Phần điểm thưởng: tối đa 4",
     "Kể cả thưởng, không vượt tổng điểm",
-    "Giữ nguyên",
 )
 
 
@@ -181,5 +188,5 @@ async def test_each_kind_of_remedy_settles_its_row(stage):
             await expect(questions).to_have_count(len(PRESSES) - done)
             await questions.first.get_by_role("button", name=label, exact=True).click()
 
-        await expect(page.locator(".verdict")).to_contain_text("Tổng 100 khớp với tệp")
+        await expect(page.locator(".verdict")).to_contain_text("Có 1 ghi chú")
         assert errors == []

@@ -442,6 +442,9 @@ class _Writer:
         own = own_cap(node) if is_capped and not node.line.times else own
         most = min(filter(None, (own, cap)), default=None)
         values: Entry = {"max": to_document_number(most)} if most else {}
+        if kind is RuleKind.BONUS and most == node.worth and (levels := _find_worded_levels(node)):
+            self.scored.add(node.at)
+            return self._write_words(node, Scoring(kind, {**values, **levels}))
         if node.levels and most == node.worth:
             values |= serialize_levels(list_levels(node))
         elif node.levels:
@@ -542,6 +545,15 @@ def _count_orphans(base: Sequence[Node]) -> int:
     """Count the items before the second part, where the first part's own row is missing."""
     count = next((at for at, node in enumerate(base) if _is_group(node)), 0)
     return count if base and base[count].line.number in ("II", "B") else 0
+
+
+def _find_worded_levels(node: Node) -> Mapping[str, Any] | None:
+    """Return the levels down to 0 that are all a row says: “Có: 2 điểm; không: 0 điểm”."""
+    if node.children or node.details or not node.worth:
+        return None
+    scoring = read_scoring(node, "")
+    are_levels = scoring.kind is RuleKind.TIERED and not scoring.kept
+    return scoring.values if are_levels and not scoring.values["tiers"][-1]["points"] else None
 
 
 def _is_group(node: Node) -> bool:

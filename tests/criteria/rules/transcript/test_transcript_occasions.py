@@ -33,10 +33,10 @@ def test_a_plain_deduction_asks_how_often_it_counts(row):
     owner = Owner(COLUMNS, PARTS, row, TOTAL)
 
     assert owner.causes == [IssueCause.TIMES]
-    check_shown_limits(owner.review)
     assert score(owner.press("Mỗi lần"), "con dấu", "3") == -12
     check_shown_limits(owner.review)
     assert score(owner.press("Một lần"), "con dấu", "3") == -4
+    check_shown_limits(owner.review)
 
 
 @pytest.mark.parametrize(

@@ -12,7 +12,7 @@ from models.criteria.rules.items import compute_item_points
 from models.criteria.rules.table import read_table
 from models.criteria.rules.transcript.issues import IssueCause, list_undecided_items
 from models.scoring.rules.item_matching import carry_answer, match_items, scores_alike
-from tests.criteria.rules.own_rows import HEADINGS, TOTAL
+from tests.criteria.rules.own_rows import HEADINGS, PARTS, TOTAL
 from tests.criteria.rules.transcript.grid_helpers import Owner, list_rules, read_rule, score
 
 COLUMNS = f"{HEADINGS} | Cách chấm"
@@ -61,6 +61,13 @@ def test_an_answer_leaves_the_stated_rate_of_its_row():
 def test_levels_end_with_zero(words, last):
     level = get_item(read_rule(words).data).tiers[-1]
     assert (level.vi, level.points) == (last, 0)
+
+
+def test_a_bonus_of_all_or_nothing_asks_nothing():
+    bonus = "III | Điểm thưởng | |\n1 | Sáng kiến | 2 | Có: 2 điểm; không: 0 điểm"
+    owner = Owner(COLUMNS, PARTS, TOTAL, bonus)
+
+    assert (owner.is_all_counted, list_rules(owner)[-1]) == (True, "Chọn một mức: 2 / 0")
 
 
 def test_two_presses_settle_a_share_a_count_and_an_explained_item():
