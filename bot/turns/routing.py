@@ -21,7 +21,7 @@ from handlers.intents.fields.unconfirmed_text import (
     keep_conversation,
     submit_text,
 )
-from handlers.intents.replies import ScreenOpening, point_to_screen
+from handlers.intents.replies import ScreenOpening
 from handlers.intents.reply_view import render_reply
 from handlers.intents.slash_commands import serve_unknown_command
 from handlers.intents.typed_confirmations import TypedPress
@@ -207,7 +207,7 @@ def _open_screen(
     screen = handle_event(turn, replace(event, kind="tap", text=route), card).screen
     if isinstance(target, ScreenOpening):
         if target.is_only_offered(screen):
-            sentence = point_to_screen(turn, target.link)
+            sentence = turn.t("Did you mean one of these?")
             screen = keep_way_back(
                 turn, render_reply(sentence, [target.link], turn.t, route="ask.offer")
             )

@@ -60,6 +60,7 @@ from handlers.intents.reply_view import (
 )
 from handlers.intents.request import LONGEST, extract_meaningful_words, match_text_to_intent
 from handlers.intents.score_changes import serve_score_change
+from handlers.intents.screen_requests import serve_screen_request
 from handlers.intents.typed_confirmations import (
     POLITE,
     TypedPress,
@@ -91,7 +92,11 @@ def interpret_text(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
     control = grammar.match_control_phrase(words)
     if control and (obeyed := handle_control_word(turn, place, control)):
         return obeyed
-    if reply := _serve_label(turn, place, words) or serve_score_change(turn, place):
+    if (
+        reply := _serve_label(turn, place, words)
+        or serve_score_change(turn, place)
+        or serve_screen_request(turn, place)
+    ):
         return reply
     if not place.asks:
         return _serve_request(turn, place, words, is_control=control is not None)

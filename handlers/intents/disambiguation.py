@@ -30,6 +30,8 @@ def choose_neighbour(facts: Facts, sentence: Sentence, intent: str) -> str:
         case "unit" | "status" | "points" if sentence.find(f"(?:xem|mở)(?: bảng)?(?: của)? {UNIT}"):
             is_mine = any(map(facts.waiting.find_sheet, sentence.list_values(UNIT)))
             intent = "appraise" if is_mine and not grammar.is_question(sentence) else intent
+        case "leaders" | "ranking" if sentence.find("lại(?: cả| toàn bộ)? bảng") and facts.unsent:
+            intent = intent if _list_concepts(sentence) & {"rank", "table"} else "score"
         case "next_stage":
             return _choose_vote_or_scores(facts, sentence)
     return intent

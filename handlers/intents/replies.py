@@ -106,16 +106,16 @@ def _serve_one(turn: Turn, request: Request) -> Screen | ScreenOpening:
         notice = join_lines(_mention_minutes(turn, request), _mention_unused(turn, request))
         link, is_guess = request.offers[0], request.is_guess and not request.is_explicit
         opening = ScreenOpening(link, notice, request.is_explicit, is_guess)
-        return _pass_on_dictated(turn, request) or opening
+        return pass_on_dictated(turn, link, request.dictated) or opening
     return render_offers(turn, request)
 
 
-def _pass_on_dictated(turn: Turn, request: Request) -> Screen | None:
+def pass_on_dictated(turn: Turn, link: Button, text: str) -> Screen | None:
     """Give “giải trình mục I.2.2: …” to that item's field, which shows it as a draft."""
-    if not request.dictated:
+    if not text:
         return None
-    screen = _render_route(turn, request.offers[0].to)
-    dictation = replace(turn, text=request.dictated, kept={})
+    screen = _render_route(turn, link.to)
+    dictation = replace(turn, text=text, kept={})
     if not (screen.asks and is_readable(dictation, screen.asks)):
         return None
     return submit_text(dictation, screen.route, screen.asks, is_doubtful=True)
@@ -150,7 +150,7 @@ def compose_reply(turn: Turn, request: Request) -> tuple[Markup, list[Button]]:
     if request.strangers and request.is_understood:
         link = button(t("The cluster"), "ask.answer", "offices")
         return explain_unknown_name(Facts(turn), request.strangers[0]), [link]
-    if not request.is_sure:
+    if not request.is_sure or (request.is_guess and not request.is_answered):
         return _explain_doubt(turn, request)
     if not request.is_answered:
         return join_lines(point_to_screen(turn, offers[0]), _mention_unused(turn, request)), offers[

@@ -49,6 +49,8 @@ def serve_yes_or_no(turn: Turn, place: TypingPlace) -> TypedPress | Screen | Non
         return TypedPress(refusal.to)
     if sentence.find(_GO_AHEAD):  # “thôi” before an order only ends the hesitating
         sentence = sentence.drop("^(?:mà )?thôi")
+    if sentence.find("đồng ý|đúng|xác nhận"):
+        sentence = sentence.drop("cảm ơn")
     has_other_words = sentence.drop(_GO_AHEAD).drop(f"{_EXPLICIT}|{_MILD}|{POLITE}").tokens
     if main and rest.find(_DENIAL):
         return place.redraw().with_notice(turn.t("All right, nothing has been done."))

@@ -19,7 +19,7 @@ from models.scoring.rules.appraiser_replies import (
 )
 from models.scoring.rules.clauses import Clause, decides_points, read_clauses
 from models.scoring.rules.stages import TypedVerdict, read_verdict
-from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_answer
+from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_answer, infer_ruling
 from models.shared.refusals import StaleCard
 from models.shared.text import checked_reason
 
@@ -66,33 +66,57 @@ def load_confirmed_ruling(turn: Turn, stamp: str) -> Ruling:
 
 
 def list_subjects(
-    turn: Turn, loaded: Loaded, shown: int | None, just_saved: int | None
+    turn: Turn,
+    loaded: Loaded,
+    shown: int | None,
+    just_saved: int | None,
+    judge: Callable[[int], JudgedItem],
 ) -> list[Subject]:
     """Find the items that the text names or corrects, else the `shown` one.
 
     Raises UnknownItem, ItemUnclear.
     """
     address, is_proposing = split_off_address(turn.text), bool(load_ruling(turn).value)
-    clauses = read_clauses(turn.text, loaded, shown=loaded.item_by_number(shown or 0))
+
+    def has_points(clause: Clause) -> bool:
+        # A result may be another item's reason, unless its own item is named by the code.
+        item = clause.item if clause.code or clause.text == turn.text else None
+        return decides_points(clause) or bool(
+            item and infer_ruling(clause, judge(loaded.number_of[item.code]))
+        )
+
+    on_screen = loaded.item_by_number(shown or 0)
+    clauses = read_clauses(turn.text, loaded, shown=on_screen, has_value=has_points)
     first = clauses[0]
     # Beside proposed points, “I.2.1 đã tính nội dung này” is the reason that was asked for.
     is_reason = is_proposing and (first.words or first.name) and not decides_points(first)
-    if clauses[1:] or ((first.code or first.name) and not is_reason):
-        return [_make_subject(loaded, x, corrects=address.corrects_last) for x in clauses]
+    if is_reason and load_ruling(turn).reason and first.item != on_screen:
+        is_reason = not has_points(first)
+    is_named = first.code or (
+        first.name and not (first.item == on_screen and turn.text[0].isdigit())
+    )
+    is_result = shown and not (is_proposing or address.corrects_last or first.name or first.code)
+    if clauses[1:] or (is_named and not is_reason) or is_result:
+        return [_make_subject(loaded, x, judge, corrects=address.corrects_last) for x in clauses]
     if address.corrects_last and just_saved and not is_proposing:
         return [Subject(just_saved, address.rest, corrects_saved=True)]
     if not shown:
         raise UnknownItem(turn.text)
-    is_other = address.code and first.item != loaded.item_by_number(shown)
+    is_other = address.code and first.item != on_screen
     return [Subject(shown, turn.text if is_other else address.rest, address.corrects_last)]
 
 
-def _make_subject(loaded: Loaded, clause: Clause, *, corrects: bool) -> Subject:
+def _make_subject(
+    loaded: Loaded, clause: Clause, judge: Callable[[int], JudgedItem], *, corrects: bool
+) -> Subject:
     if clause.items[1:]:
         raise ItemUnclear(clause.name or clause.code, ", ".join(x.code for x in clause.items))
     if clause.item is None:
         raise UnknownItem(clause.code or clause.text)
-    return Subject(loaded.number_of[clause.item.code], clause.words, corrects, bool(clause.name))
+    number, text = loaded.number_of[clause.item.code], clause.words
+    if ruling := infer_ruling(clause, judge(number)):
+        text = f"{ruling.value} vì {ruling.reason}" if ruling.reason else ruling.value
+    return Subject(number, text, corrects, bool(clause.name))
 
 
 def read_answer(turn: Turn, judged: JudgedItem, usual_reason: str) -> Ruling:

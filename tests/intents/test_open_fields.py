@@ -1,5 +1,6 @@
 """No value is made up from a sentence, and one without a value gets an honest reply."""
 
+from dataclasses import replace
 from decimal import Decimal
 
 import pytest
@@ -9,7 +10,8 @@ from models.criteria.rules.sentence_answers.answers import list_figures, read_wo
 from models.criteria.rules.table import read_table
 from models.criteria.rules.transcript.structure.tables import find_criteria_tables
 from models.released.item_mentions import find_other_item
-from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_answer
+from models.scoring.rules.clauses import Clause
+from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_answer, infer_ruling
 from tests.criteria.rules.own_rows import make_rows, write_document
 from tests.intents.commands_helpers import has_main_button
 from tests.scoring.appraising.appraisal_helpers import closed, rows, to_item
@@ -51,6 +53,9 @@ def hospitals(stage, document):
     ("code", "text", "figures"),
     [
         ("II.6", "cô có thấy nút ấy đâu", None),
+        ("III.7", "nhận 12 báo cáo, chậm 1", "1"),
+        ("III.7", "2 thôi, không phải 3", "2"),
+        ("II.5", "đạt 90%", None),
         ("I.3", "cô có thấy nút ấy đâu", None),
         ("II.6", "không được điểm nào", "0"),
         ("I.3", "1 giải nhì với 3 giải ba", "4"),
@@ -194,3 +199,99 @@ async def test_the_appraisal_follows_an_items_wording_and_keeps_a_remark_on_requ
         "I.2": (12, "Báo cáo 9 tháng của họ mới có 92%"),
         "II.5": (8, "hom kiem tra nha ve sinh con ban"),
     }
+
+
+async def test_named_items_and_the_rest_are_one_list_and_one_press(hospitals):
+    phone = await at_item(hospitals, 1)
+    await phone.send("sang phần 2")
+    await phone.send("xanh sạch đẹp 7, có 3 đề tài, còn lại đạt hết")
+    await phone.send("xanh sạch đẹp 8 chứ")
+
+    assert "Phần II: 24/32" in phone.card
+    assert not entries(hospitals, phone)
+
+    await phone.tap("Đúng, lưu")
+    await phone.send("phần 2 được bao nhiêu rồi")
+
+    assert "Phần II hiện được 24/32" in phone.card
+
+
+async def test_a_list_asks_once_what_its_numbers_are(hospitals):
+    phone = await at_item(hospitals, 1)
+    await phone.send("kỹ thuật mới 4, đề tài 4")
+    await phone.tap("Các số là điểm")
+
+    assert "Tổng điểm: 8" in phone.card
+
+
+async def test_dictated_cuts_join_and_the_unit_asks_about_them(hospitals):
+    head, way = await closed(hospitals, {})
+    await head.send("Hải quan khám bệnh cho 12, II.5 cho 4 vì thiếu hồ sơ")
+    await head.send("mà thôi 6,5 vì còn rác")
+    await head.send("văn nghệ trừ 1, còn lại đồng ý hết")
+    await head.send("ít hoạt động")
+
+    assert not rows(hospitals, way)
+
+    await head.send("ừ đúng rồi")
+
+    saved = rows(hospitals, way)
+    assert len(saved) == 7
+    assert {code: (row.points, row.reason) for code, row in saved.items() if row.reason} == {
+        "I.2": (12, "thiếu hồ sơ"),
+        "II.5": (Decimal("6.5"), "còn rác"),
+        "II.6": (9, "ít hoạt động"),
+    }
+
+    await head.tap("Gửi kết quả")
+    unit = await hospitals.joins("Cục Hải quan")
+    await unit.send("sao bị trừ điểm")
+
+    assert "10 → 6,5. còn rác" in unit.card
+
+    await unit.tap("giải trình")
+    await unit.send("văn nghệ đã tổ chức đủ bốn đợt")
+    await unit.tap("Gửi giải trình")
+    await unit.send("khối trưởng trả lời chưa cháu")
+
+    assert "Giải trình mục II.6 chưa được trả lời" in unit.card
+
+
+@pytest.mark.parametrize(
+    ("code", "text", "expected"),
+    [
+        ("I.1", "chỉ đạt 90% vì tính lại", Ruling("12", "tính lại")),
+        ("I.3", "không tính, chưa có quyết định", Ruling("0", "chưa có quyết định")),
+        ("I.3", "giữ như đơn vị tự chấm", Ruling("10")),
+        ("I.3", "không giữ như tự chấm được", None),
+        ("II.5", "còn 2 khoa chưa sạch", None),
+    ],
+)
+def test_points_follow_from_what_an_appraiser_finds(table, code, text, expected):
+    judged = JudgedItem(table, table.item(code), Decimal(9), Decimal(10))
+
+    assert infer_ruling(Clause((judged.item,), text, text), judged) == expected
+
+
+@pytest.mark.parametrize(
+    ("rule", "text", "figures"),
+    [
+        ("Xếp loại tốt: 8 điểm; khá: 6 điểm; trung bình: 4 điểm", "loại khá", "2"),
+        ("Hoàn thành: 8 điểm; không hoàn thành: 0 điểm", "giao đủ rồi", "1"),
+        ("Mỗi vụ việc trừ 1 điểm", "có 1 vụ 2 người xô xát", "1"),
+    ],
+)
+def test_an_answer_need_not_repeat_the_words_of_its_rule(rule, text, figures):
+    lines = HOSPITALS.replace("đẹp | 10 |", f"đẹp | 8 | {rule}").replace("| 32", "| 30")
+    item = read_table(write_document(*find_criteria_tables(make_rows(lines)))[0]).item("II.5")
+
+    assert read_worded_answer(item, text).figures == figures
+
+
+@pytest.mark.parametrize(
+    ("text", "points"), [("đạt 96%", "9,6"), ("được 18/20", "9"), ("120%", "10")]
+)
+def test_points_that_go_by_the_rate_are_proposed_for_a_share(table, text, points):
+    item = replace(table.item("II.5"), name_vi="Trồng cây (tính theo tỷ lệ % kế hoạch)")
+
+    assert read_worded_answer(item, text) == (points, False)

@@ -24,9 +24,11 @@ from handlers.screen import NO_WORDS, Button, button, to_plain_text
 from handlers.turn import Turn
 from models.criteria.rules.partial_answers import is_answer
 from models.criteria.rules.sentence_answers.answers import is_bare_answer, says_unknown
+from models.criteria.rules.sentence_answers.sentences import write_figure
 from models.criteria.rules.table import Item
 from models.scoring.queries.sheets.claims import find_claim
 from models.scoring.queries.sheets.sheet import SheetView
+from models.scoring.rules.appraiser_replies import parse_points_and_reason, split_off_difference
 from models.scoring.rules.clauses import Clause, read_clauses
 from models.scoring.rules.sheet_shortcuts import SheetOrder, drop_rest_clause, read_sheet_order
 
@@ -40,7 +42,8 @@ def propose_named_items(turn: Turn, place: TypingPlace) -> Reply | None:
     has_rest, sentence = text != turn.text, Sentence.read(turn.text[:LONGEST])
     if grammar.is_question(sentence) or is_supposed(sentence) or ("=" in text and not has_rest):
         return None
-    if (sheet := _find_open_sheet(turn, place)) is None:
+    is_past = sentence.find("^năm (?:ngoái|trước)") and not sentence.find("năm nay")
+    if is_past or (sheet := _find_open_sheet(turn, place)) is None:
         return None
     pending = _load_pending(turn, place, sentence)
     if order := read_sheet_order(turn.text):
@@ -106,12 +109,24 @@ def _find_shown_page(place: TypingPlace, sheet: SheetView, number: int) -> PartP
 
 def _read_clause(sheet: SheetView, clause: Clause, item: Item) -> str:
     """Return a clause's figures. Its name may tell which fault is counted, so it is read too."""
+    state = sheet.items[item.code]
     if not clause.words or says_unknown(clause.words):
         return ""
+    difference = split_off_difference(clause.value)[0]
+    if difference and item.is_given and state.answer and state.points is not None:
+        return write_figure(state.points + difference.points)
     texts = [clause.value, clause.words]
-    if clause.name and not is_bare_answer(item, clause.value):
+    if item.is_given:
+        texts.append(parse_points_and_reason(clause.value).value)
+    if (
+        clause.name
+        and re.search(rf"[0-9] {re.escape(clause.name)}", clause.text)
+        and not item.is_given
+    ):
+        texts.insert(0, clause.text)  # “3 đề tài” are no points
+    elif clause.name and not is_bare_answer(item, clause.value):
         texts.insert(0 if item.counted else 2, clause.text)
-    readings = (read_figures(item, text, sheet.items[item.code].target) for text in texts)
+    readings = (read_figures(item, text, state.target) for text in texts if text)
     return next(filter(None, readings), "")
 
 
@@ -124,13 +139,16 @@ def _is_request(turn: Turn, place: TypingPlace, sheet: SheetView, clauses: list[
     valued = [clause for clause in clauses if _has_figures(sheet, clause)]
     if valued[1:] or any(is_bare_answer(x.items[0], x.value) for x in valued if place.is_at_sheet):
         return False
-    if not valued and (not place.is_at_sheet or not clauses[0].name):
+    first = clauses[0]
+    if not valued and (not place.is_at_sheet or (sheet.loaded.find(first.code) in first.items)):
         return True
     request = read_message(turn, turn.text, place.exchange)[0]
     if request.is_understood and not _OF_ANSWERS.isdisjoint(request.intents):
         return not valued and request.is_answered and bool(clauses[0].words)
     if not valued and place.is_at_item:
-        return request.is_settled or not any(map(str.isdigit, clauses[0].words))
+        return request.is_settled or bool(
+            first.words.split()[1:] and not any(map(str.isdigit, first.words))
+        )
     is_other = request.is_understood or request.is_refusal
     return is_other and (request.certainty >= CLEAR or not place.is_at_sheet)
 

@@ -13,8 +13,10 @@ from handlers.scoring.appraising.appraised_item_view import offer_as_reason
 from handlers.screen import Screen, button
 from handlers.turn import Turn
 from models.criteria.refusals import AnswerNotRead, UnknownLevel, YesOrNoNeeded
+from models.criteria.rules.item_codes import find_item_code
 from models.criteria.rules.sentence_answers.sentences import is_remark
 from models.people.tables import Office
+from models.scoring.refusals import UnknownItem
 from models.shared.refusals import NotANumber, Refusal
 from models.shared.text import WORDS_AT_MOST
 
@@ -23,7 +25,14 @@ _NO_VALUE = (NotANumber, AnswerNotRead, UnknownLevel, YesOrNoNeeded)
 
 def is_unread(text: str, refusal: Refusal) -> bool:
     """Say whether a field has refused a sentence only because it states no value."""
-    return isinstance(refusal, _NO_VALUE) and is_remark(text) and len(text) <= WORDS_AT_MOST
+    names_no_item = (
+        isinstance(refusal, UnknownItem) and refusal.text == text and not find_item_code(text)
+    )
+    return (
+        (names_no_item or isinstance(refusal, _NO_VALUE))
+        and is_remark(text)
+        and len(text) <= WORDS_AT_MOST
+    )
 
 
 def reply_to_unread(turn: Turn, place: TypingPlace, *, is_asked: bool) -> Screen:

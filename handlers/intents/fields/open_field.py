@@ -37,11 +37,17 @@ from handlers.intents.replies import ScreenOpening, compose_reply, keep_text, se
 from handlers.intents.reply_view import add_reply
 from handlers.intents.request import CLEAR, LONGEST, extract_meaningful_words
 from handlers.intents.rulebook.questions import RuleTopic
+from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.intents.typed_confirmations import POLITE
 from handlers.screen import Button, Screen, button, join_lines, to_plain_text
 from handlers.turn import Turn
 from models.criteria.rules.sentence_answers.answers import says_unknown
 from models.criteria.rules.sentence_answers.sentences import is_remark
+
+_DENIES_ANY = r"(?:không|chưa)(?! biết| hiểu| rõ)(?: (?!thì|thế|là)\S+){0,5} (?:ai|nào|gì)|thì chưa"
+"""These state that there was none, with the words of a question: “không có vụ nào”."""
+_LONGEST_ANSWER = 5
+"""A question of more words, without a figure, is no hesitant answer."""
 
 
 def handle_request_in_open_field(turn: Turn, place: TypingPlace) -> Reply | None:
@@ -52,6 +58,8 @@ def handle_request_in_open_field(turn: Turn, place: TypingPlace) -> Reply | None
         return None
     sentence = Sentence.read(text[:LONGEST])
     is_asked = len(text) <= LONGEST and _is_question(sentence)
+    if place.is_at_item and sentence.find(_DENIES_ANY) and not grammar.is_yes_no_question(sentence):
+        is_asked = False
     kind = get_kind(place.asks)
     if not is_asked and isinstance(kind, ForOthers) and kind.claims and kind.claims(text):
         return None
@@ -60,6 +68,8 @@ def handle_request_in_open_field(turn: Turn, place: TypingPlace) -> Reply | None
     first = requests[0]
     if place.is_at_sheet and (reply := _serve_at_sheet(turn, place, requests)):
         return reply
+    if place.is_at_sheet and is_asked and not first.is_settled:
+        first = _ask_about_item(turn, place, sentence, first)
     if place.is_at_item and not (is_asked or is_supposed(sentence)):
         # A calculation that asks nothing states the result: “trừ 1 điểm, vậy còn 14”.
         if first.intents == ("what_if",):
@@ -69,6 +79,18 @@ def handle_request_in_open_field(turn: Turn, place: TypingPlace) -> Reply | None
         ):
             return _offer_both_items(turn, place, saved)
     return _weigh_against_field(turn, place, [first, *requests[1:]], is_asked=is_asked)
+
+
+def _ask_about_item(turn: Turn, place: TypingPlace, sentence: Sentence, unsure: Request) -> Request:
+    """Take an unclear question for one about an item's rule, if it names one or is likeliest so."""
+    if (
+        unsure.intents[:1] in (("rule_item",), ("rule_evidence",), ("what_if",))
+        and place.is_at_item
+    ):
+        return read_message(turn, turn.text, place.exchange, unsure.intents[0])[0]
+    if not place.is_at_item and find_item_subject(Facts(turn), sentence):
+        return read_message(turn, turn.text, place.exchange, "rule_item")[0]
+    return unsure
 
 
 def _offer_both_items(turn: Turn, place: TypingPlace, saved: Button) -> Screen | None:
@@ -158,14 +180,16 @@ def _is_for_bot(
         names_level = place.is_at_item and not any(map(str.isdigit, turn.text))
         if names_level and not is_addressed and _is_about_grades(request):
             return False
+        if names_level and is_asked and words[_LONGEST_ANSWER:]:
+            return True
         may_be_title = not (is_addressed or is_order or place.is_at_sheet)
         return request.is_understood and (is_clear or is_asked) and not may_be_title
     # “Họp lúc 8 giờ” reads like a command, and is what people announce or put to a vote.
     is_request = is_clear and request.is_understood and is_addressed and not request.command
-    if PROPOSAL in turn.kept and request.is_understood and not request.command:
-        return True  # a mistake here costs a press; the other way it costs the proposed text
-    if kind.takes_questions:
-        return is_request and bool(read_draft(turn, place.asks))
+    # A mistake here costs a press; the other way it costs the proposed text.
+    guards_text = PROPOSAL in turn.kept and request.is_understood and not request.command
+    if guards_text or kind.takes_questions:
+        return guards_text or (is_request and bool(read_draft(turn, place.asks)))
     is_stored = isinstance(kind, OwnDraft) and writes
     is_small_talk = is_clear and request.remark not in (None, Remark.CHAT)
     return is_asked or is_request or (is_stored and (is_order or is_small_talk))
@@ -182,6 +206,7 @@ def _reply_instead(turn: Turn, place: TypingPlace, requests: list[Request]) -> R
         return handle_control_word(turn, place, ControlWord.SKIP)
     # In Zalo an offer costs a further message each way, so even a guess is followed.
     may_leave = turn.by_zalo or turn.kept.get(GUESSED) == place.asks or not first.is_guess
+    may_leave = may_leave or (place.is_at_sheet and not place.is_at_item)
     may_leave = may_leave and not (place.holds_input or PROPOSAL in turn.kept)
     goes_elsewhere = first.command or (first.is_sure and not first.is_answered)
     if may_leave and goes_elsewhere:

@@ -89,7 +89,7 @@ def asks_for_facts(sentence: Sentence) -> bool:
             r"|ở đâu|(?:làm|tại|vì|thì|ra) sao"
             r"|^(?:\S+ ){0,1}(?<!nhắc )(?<!giục )(?<!hối )(?:ai|sao|đơn vị nào|bên nào)"
             r"|(?:có|những|còn) ai(?! chưa)|(?:là|làm|những|cần|có) gì|mấy (?:giờ|điểm)"
-            r"|(?:chưa|sao|gì|ai|nào|là mấy)(?: (?:ạ|vậy|nhỉ|thế|em|rồi|\?))*$"
+            r"|(?:chưa|sao|gì|ai|nào|là mấy)(?: (?:ạ|vậy|nhỉ|thế|em|cháu|anh|chị|rồi|\?))*$"
             r"|có (?:bị|phải|cần|sao|được (?!không))|^nếu(?! không có gì| được)"
             r"|^(?:who|what|when|where|which|how|why)"
         )
@@ -99,7 +99,7 @@ def asks_for_facts(sentence: Sentence) -> bool:
 def is_yes_no_question(sentence: Sentence) -> bool:
     """Say whether a sentence ends as a question; “… được không?” is a polite request instead."""
     return bool(
-        sentence.find(r"(?:(?<!được )không|à|hả|nhỉ|(?<!được không )\?)(?: (?:ạ|vậy|em|\?))*$")
+        sentence.find(r"(?:(?<!được )không|à|hả|nhỉ|(?<!được không )\?)(?: (?:ạ|vậy|em|cháu|\?))*$")
     )
 
 

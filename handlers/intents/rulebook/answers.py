@@ -13,6 +13,7 @@ from handlers.intents.reply_view import render_reply
 from handlers.intents.rulebook.questions import NO_ARTICLE, RuleTopic, load_articles
 from handlers.intents.rulebook.subjects import list_headings
 from handlers.route import pack
+from handlers.scoring.appraising import appraisal_view
 from handlers.scoring.score_table.ranking import read_table
 from handlers.scoring.sheets.item_view import explain_scoring, format_answer, format_calculation
 from handlers.screen import Button, Screen, button, join_lines, to_plain_text
@@ -24,6 +25,7 @@ from models.criteria.rules.table import CriteriaTable, Group, Item
 from models.criteria.rules.terms import UNCAPPED
 from models.people.tables import Cluster, PointsVisible
 from models.scoring.access import period_for
+from models.scoring.queries.appraisal import load_own_appraisal
 from models.scoring.queries.sheets.sheet import ItemState, my_sheet
 from models.scoring.rules.evidence import asked_types
 from models.shared.points import parse_decimal
@@ -205,7 +207,8 @@ def _explain_changes(facts: Facts, item: Item | None) -> Answer:
     turn, t = facts.turn, facts.turn.t
     if facts.sent and facts.table != facts.period and not facts.look_up("scoring"):
         link = button(t("Appraisal and explanations"), "explaining.show", facts.sheet)
-        return t("The appraisal gives its reason for each item that it changes."), link
+        general = t("The appraisal gives its reason for each item that it changes.")
+        return join_lines(*_list_cuts(facts, item)) or general, link
     table = (
         read_table(turn, period_for(turn.session, turn.me, facts.table)) if facts.table else None
     )
@@ -237,6 +240,24 @@ def _explain_changes(facts: Facts, item: Item | None) -> Answer:
         and t("Deducted for lateness: %(points)s points.", points=t.points(abs(row.late_points))),
     )
     return sentence, button(t("See the unit's points"), "ranking.unit", row.sheet_id, 0)
+
+
+def _list_cuts(facts: Facts, item: Item | None) -> list[Markup]:
+    """Quote the changes of the appraisal that the unit has been sent, or that of one item."""
+    turn = facts.turn
+    if not (facts.sheet and facts.told):
+        return []
+    lines = [
+        Markup("<b>{}</b>: {}. {}").format(
+            to_plain_text(f"{cut.code} {cut.state.item.name_vi}"),
+            appraisal_view.format_points(cut, turn.t),
+            to_plain_text(cut.judgement.reason, 2 * NAME_LIMIT),
+        )
+        for cut in load_own_appraisal(turn.session, turn.me, facts.sheet, turn.now).differing
+        if cut.judgement and item in (None, cut.state.item)
+    ]
+    more = len(lines) - LINES_AT_MOST
+    return [*lines[:LINES_AT_MOST], turn.t("… and %(more)s more", more=more)] if more > 0 else lines
 
 
 def _format_points(facts: Facts, points: Decimal | None) -> str:

@@ -148,11 +148,11 @@ def read_typed_points(
         return _lead_to_confirmation(turn, appraisal, order)
     pending, text = load_rulings(turn, number, version), drop_agreement_with_rest(turn.text)
     pending = replace(pending, accepts_rest=pending.accepts_rest or text != turn.text)
-    just_saved = _find_just_saved(turn, appraisal, number)
-    subjects = list_subjects(replace(turn, text=text), appraisal.sheet.loaded, number, just_saved)
-    if view.can_appraise(appraisal) and (
-        screen := join_rulings(turn, _describe_sheet(appraisal), pending, subjects)
-    ):
+    sheet, just_saved = _describe_sheet(appraisal), _find_just_saved(turn, appraisal, number)
+    subjects = list_subjects(
+        replace(turn, text=text), appraisal.sheet.loaded, number, just_saved, sheet.judge
+    )
+    if view.can_appraise(appraisal) and (screen := join_rulings(turn, sheet, pending, subjects)):
         return screen
     subject = subjects[-1]
     if subject.number != number or version is None:
@@ -194,7 +194,7 @@ def describe_judged_item(appraisal: AppraisalView, item: AppraisedItem) -> Judge
     """Return an item with the points that count at present."""
     judgement = None if item.stale else item.judgement
     points = judgement.points if judgement else item.declared
-    return JudgedItem(appraisal.sheet.loaded.table, item.state.item, points)
+    return JudgedItem(appraisal.sheet.loaded.table, item.state.item, points, item.declared)
 
 
 def _propose_points(turn: Turn, appraisal: AppraisalView, subject: Subject, version: int) -> Screen:

@@ -110,9 +110,9 @@ def read_typed_points(
         return _lead_to_confirmation(turn, task, order)
     pending, text = load_rulings(turn, number, version), drop_agreement_with_rest(turn.text)
     pending = replace(pending, accepts_rest=pending.accepts_rest or text != turn.text)
-    just_saved = _find_just_saved(turn, task, number)
-    subjects = list_subjects(replace(turn, text=text), task.loaded, number, just_saved)
-    if screen := join_rulings(turn, _describe_sheet(task), pending, subjects):
+    sheet, just_saved = _describe_sheet(task), _find_just_saved(turn, task, number)
+    subjects = list_subjects(replace(turn, text=text), task.loaded, number, just_saved, sheet.judge)
+    if screen := join_rulings(turn, sheet, pending, subjects):
         return screen
     subject = subjects[-1]
     if subject.number != number or version is None:
@@ -124,7 +124,7 @@ def _describe_sheet(task: TaskView) -> ScoredSheet:
     def judge(number: int) -> JudgedItem:
         item = task.by_number(number)
         points = item.given.points if item.given and item.done else item.declared
-        return JudgedItem(task.loaded.table, item.state.item, points)
+        return JudgedItem(task.loaded.table, item.state.item, points, item.declared)
 
     def needs_comment(number: int, typed: str) -> bool:
         item = task.by_number(number)
@@ -168,7 +168,7 @@ def _propose_points(turn: Turn, task: TaskView, subject: Subject, version: int) 
         ruling = replace(ruling, reason=ruling.reason or item.given.comment)
     elif item.given and item.done:
         points = item.given.points
-    judged = JudgedItem(task.loaded.table, item.state.item, points)
+    judged = JudgedItem(task.loaded.table, item.state.item, points, item.declared)
     amended = amend_points(ruling, subject.text, judged)
     if amended is None:
         return view.render_item(task, item, turn.t).with_notice(say_unchanged(turn.t))

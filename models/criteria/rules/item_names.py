@@ -11,6 +11,8 @@ from functools import lru_cache
 from itertools import pairwise
 from typing import NamedTuple
 
+from models.criteria.rules.sentence_answers.answers import USUAL_WORDS
+from models.criteria.rules.sentence_answers.idioms import standardize_words
 from models.criteria.rules.table import Item
 from models.shared.text import fold_text, is_syllable
 
@@ -48,7 +50,9 @@ class ItemName(NamedTuple):
 
 
 def _list_words(text: str) -> list[str]:
-    return re.findall(r"[^\W\d]+", fold_text(text))
+    """Return the words without diacritics, and with short forms such as “bc” spelt out."""
+    words = re.findall(r"[^\W\d]+", fold_text(text))
+    return " ".join(x if is_syllable(x) else standardize_words(x) for x in words).split()
 
 
 def _list_terms(text: str) -> dict[str, float]:
@@ -107,14 +111,31 @@ def choose_among(ranked: Sequence[tuple[float, int]], least: float) -> list[int]
     return close[:_OFFERED]
 
 
+def _list_names(items: Sequence[Item]) -> Names:
+    """Return the names, without a rule in brackets, and with the faults that they count."""
+    return tuple(
+        (item.name_vi.partition(" (")[0], " ".join([item.name_en, *(x.vi for x in item.counted)]))
+        for item in items
+    )
+
+
+def guess_item(text: str, items: Sequence[Item]) -> Item | None:
+    """Return the one item whose words are scattered over a text: “họp khối vắng 1 buổi”."""
+    fitting = choose_among(rank_names(text, _list_names(items)), 2 * _WORD_WEIGHT)
+    return items[fitting[0]] if len(fitting) == 1 else None
+
+
 def find_item_names(text: str, items: Sequence[Item]) -> list[ItemName]:
     """Return the stretches of a text that name items, in their order."""
-    # A rule may follow the name in brackets.
-    names = tuple((item.name_vi.partition(" (")[0], item.name_en) for item in items)
+    names = _list_names(items)
     stretches: list[tuple[int, int, list[int]]] = []
     for start, stop in _list_known_phrases(text, names):
         fitting = choose_among(rank_names(text[start:stop], names), HINTED)
-        if stretches and _GAP.fullmatch(text, stretches[-1][1], start):
+        if (
+            stretches
+            and _GAP.fullmatch(text, stretches[-1][1], start)
+            and not _is_usual(text[start:stop])
+        ):
             first, _, earlier = stretches[-1]
             if shared := [index for index in earlier if index in fitting]:
                 stretches[-1] = (first, stop, shared)
@@ -130,6 +151,11 @@ def find_item_names(text: str, items: Sequence[Item]) -> list[ItemName]:
         )
         for start, stop, fitting in stretches
     ]
+
+
+def _is_usual(phrase: str) -> bool:
+    """Say whether words after a name are likelier its answer: “tuyển quân hoàn thành”."""
+    return USUAL_WORDS.issuperset(_list_words(phrase))
 
 
 def _is_clear(phrase: str, name: str) -> bool:
@@ -150,11 +176,12 @@ def _list_known_phrases(text: str, names: Names) -> Iterator[tuple[int, int]]:
     spans += [
         token.span()
         for token in tokens
-        if _may_be_initials(word := fold_text(token[0])) and word in initials
+        if token[0].isalpha() and _may_be_initials(spelt := " ".join(_list_words(token[0])))
+        if spelt in known or spelt in initials
     ]
     run: tuple[int, int] | None = None
     for start, stop in sorted(spans):
-        if run and text[run[1] : start].strip(" "):
+        if run and start > run[1] and (text[run[1] : start] != " " or _is_usual(text[start:stop])):
             yield run
             run = None
         run = (run[0], max(run[1], stop)) if run else (start, stop)

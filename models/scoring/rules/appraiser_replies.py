@@ -159,6 +159,32 @@ _SENDING = _compile(rf"{_any_of('gửi|nộp')}(?: {_any_of('luôn|lại')})?(?:
 _AROUND_ORDER = _compile(
     _any_of("các|những|cả|theo|như|tự chấm|chấm chéo|họ|bảng|giúp|anh|chị|em|cô|chú|cháu")
 )
+_RUN_ON = _compile(
+    rf"^(?:\S+ ){{0,3}}{_any_of('trừ|bớt|cho|chấm|xuống')} [0-9]+(?:[.,][0-9]+)?"
+    rf"(?= (?:{_NOT}|{_any_of('thiếu|chậm|sai|có|nộp')}) )"
+)
+"""Points whose reason follows without a sign: “trừ 0,5 thiếu minh chứng”."""
+_RESTORING = _compile(
+    rf"{_any_of('giữ|như|theo')}(?: \w+){{0,3}} {_any_of('tự chấm')}"
+    rf"|{_any_of('như')} \w+ {_any_of('chấm|khai')}"
+    rf"|{_any_of('trả lại|cho lại')} {_any_of('điểm|đủ|như')}"
+)
+_NO_POINTS = _compile(
+    rf"{_NOT} {_any_of('cho|tính|được|công nhận')}(?: {_UNIT})?{_CLAUSE_END.pattern}"
+)
+
+
+def restores_points(text: str) -> bool:
+    """Say whether a text without figures gives a unit its own points: “giữ như xã chấm”."""
+    statement = BECAUSE.split(normalize("NFC", text)[:WORDS_AT_MOST])[0]
+    match = None if any(map(str.isdigit, statement)) else _RESTORING.search(statement)
+    return match is not None and not _is_denied(statement[: match.start()])
+
+
+def split_off_denial(text: str) -> str | None:
+    """Return the reason after “không cho điểm” or “không tính”; None for any other text."""
+    match = _NO_POINTS.match(text)
+    return strip_because(text[match.end() :].strip(_EDGE)) if match else None
 
 
 def parse_points_and_reason(text: str, *, computed: bool = False) -> TypedReply:
@@ -167,7 +193,7 @@ def parse_points_and_reason(text: str, *, computed: bool = False) -> TypedReply:
     Numbers that belong to the reason stay there. A `computed` item takes a result, so that points
     in a sentence are not taken for one.
     """
-    reply = normalize("NFC", text).strip()
+    reply = _RUN_ON.sub(r"\g<0>,", normalize("NFC", text).strip())
     verdict = read_verdict(reply)
     if verdict.is_figure and any(map(str.isdigit, verdict.value)):
         return TypedReply(verdict.value, verdict.reason)
@@ -264,7 +290,7 @@ def split_off_address(text: str) -> Address:
 
 def split_off_difference(text: str) -> tuple[PointsDelta | None, str]:
     """Take “trừ 2 điểm” out of a sentence, unless it is denied, quoted or a part of the reason."""
-    reply = normalize("NFC", text).strip()
+    reply = _RUN_ON.sub(r"\g<0>,", normalize("NFC", text).strip())
     matches = _DIFFERENCE.finditer(reply) if len(reply) <= WORDS_AT_MOST else ()
     ordered = [match for match in matches if _is_ordered(reply, match)]
     if len(ordered) != 1:

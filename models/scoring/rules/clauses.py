@@ -7,12 +7,13 @@ are worth is left to the field of its item.
 import re
 from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass, replace
+from functools import partial
 from itertools import pairwise
 from typing import NamedTuple, Protocol
 from unicodedata import normalize
 
 from models.criteria.rules.item_codes import list_item_codes
-from models.criteria.rules.item_names import ItemName, find_item_names
+from models.criteria.rules.item_names import ItemName, find_item_names, guess_item
 from models.criteria.rules.sentence_answers.answers import USUAL_WORDS
 from models.criteria.rules.sentence_answers.sentences import NEGATION
 from models.criteria.rules.table import Item
@@ -23,6 +24,8 @@ from models.scoring.rules.appraiser_replies import (
     only_agrees,
     only_keeps,
     parse_appraisal_command,
+    restores_points,
+    split_off_denial,
     split_off_difference,
     strip_because,
 )
@@ -38,6 +41,14 @@ _SHORT_CODE = re.compile(
     r"(?<![\w.,/])(?:([ivx]{1,4})([0-9]{1,2})\b|[0-9]{1,2}(?:\.[0-9]{1,2})+(?=:? ))", re.IGNORECASE
 )
 """“II3”, and “2.1” without a label, which may also be a figure."""
+_ROW = re.compile(
+    r"(?:^|(?<=[,;] )|(?<=\n))[0-9]{1,2}(?=(?::| (?:được|duoc|[đd]c|l[àa]|cho)) [0-9])"
+)
+"""The number of a row on screen: “3 được 4,5”."""
+_PART = r"ph[ầa]n ([ivx]{1,4}|[1-9])\b"
+_IN_PART = re.compile(
+    rf"(?:{_PART},? )?m[ụu]c ([0-9]{{1,2}})\b(?!\.[0-9])(?: (?:c[ủu]a )?{_PART})?", re.IGNORECASE
+)
 _ENDS_IN_FIGURE = re.compile(r"[0-9]%?(?: ?[^\W\d]+)?\s+$")
 _LIKEWISE = re.compile(r"^(?:[đd][ềe]u|c[ũu]ng|m[ỗo]i m[ụu]c)\b(?: v[ậa]y| th[ếe])?\s*")
 _EDGE = " \n,;.:=!"
@@ -99,6 +110,8 @@ class _Mention(NamedTuple):
 def decides_points(clause: Clause) -> bool:
     """Say whether a clause gives points, changes them or leaves them as they are."""
     words = clause.words
+    if restores_points(words) or split_off_denial(words) is not None:
+        return True
     return bool(words) and (names_points(words) or only_keeps(words) or only_agrees(words))
 
 
@@ -116,7 +129,7 @@ def read_clauses(
     whose code is `nearby`. A further item begins a clause only if that `has_value`, so a reason may
     speak of any item.
     """
-    text = normalize("NFC", message).strip()
+    text = _IN_PART.sub(partial(_write_code, table), normalize("NFC", message).strip())
     mentions = _list_mentions(text, table, shown, nearby) if len(text) <= WORDS_AT_MOST else []
     clauses, stop = list[Clause](), len(text)
     for mention in reversed(mentions):
@@ -131,9 +144,21 @@ def read_clauses(
             stop = mention.cut
     opening = text[:stop].strip(_EDGE) if clauses else text
     unnamed = Clause((shown,) if shown else (), opening, opening)
+    is_scattered = not (clauses or shown or text[WORDS_AT_MOST:]) and any(map(str.isdigit, text))
+    if is_scattered and (item := guess_item(unnamed.value, [*table.items.values()])):
+        guessed = replace(unnamed, items=(item,), name=text)
+        return [guessed if has_value(guessed) else unnamed]
     if not clauses or (any(map(str.isdigit, opening)) and (not shown or has_value(unnamed))):
         clauses.insert(0, unnamed)
     return _join_repeated(clauses)
+
+
+def _write_code(table: ItemIndex, match: re.Match[str]) -> str:
+    """Write “mục 5 phần 2” as “mục II.5”."""
+    part = match[1] or match[3]
+    codes = dict.fromkeys(code.partition(".")[0] for code in table.items)
+    by_position = {str(position): code for position, code in enumerate(codes, 1)}
+    return f"mục {by_position.get(part, part)}.{match[2]}" if part else match[0]
 
 
 def _cut_clause(text: str, mention: _Mention, stop: int) -> Clause:
@@ -185,7 +210,8 @@ def _list_mentions(
         joints = [joint.start() for joint in _JOINT.finditer(text, begin, name.start)]
         cut = joints[-1] if joints else name.start if last else 0
         runs_on = last and not joints and not _ENDS_IN_FIGURE.search(_LABEL.sub("", between))
-        if code or (not runs_on and _is_topic(text, cut, name, shown)):
+        current = None if last and shown not in last.name.items else shown
+        if code or (not runs_on and _is_topic(text, cut, name, current)):
             close = tuple(item for item in name.items if item.code in nearby)
             items = (shown,) if shown and shown in name.items else close or name.items
             mentions.append(_Mention(cut, name._replace(items=items), code))
@@ -195,8 +221,8 @@ def _list_mentions(
 def _list_codes(
     text: str, table: ItemIndex, shown: Item | None, nearby: Collection[str]
 ) -> Iterator[tuple[ItemName, str]]:
-    labelled = list_item_codes(text)
-    for match in labelled:
+    rows = _ROW.finditer(text) if nearby and not shown else ()
+    for match in (*list_item_codes(text), *rows):
         code = match[match.lastindex or 0]
         yield ItemName(*match.span(), _find_by_code(table, code, nearby), is_clear=True), code
     for match in _SHORT_CODE.finditer(text):

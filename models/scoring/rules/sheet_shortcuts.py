@@ -27,7 +27,7 @@ _ALL = (
     r"|(?:cac|nhung|moi) (?:muc|tieu chi|noi dung)"
     r"|(?:[0-9]+ |cac |nhung )?(?:muc |cai |phan |tieu chi )?(?:con lai|khac))"
 )
-_MET = r"(?:dat|du diem|(?:dat |cham |cho )?(?:diem |muc )?(?:toi da|cao nhat))"
+_MET = r"(?:dat|(?:cho )?du diem|(?:dat |cham |cho )?(?:diem |muc )?(?:toi da|cao nhat))"
 _SUBJECT = rf"(?:(?:don vi|ben) (?:toi |minh )?)?(?:{_ALL} )*(?:deu |da |cung )*"
 _PATTERNS = {
     SheetOrder.ALL_MET: (
@@ -44,7 +44,8 @@ _PATTERNS = {
         r"(?:(?:lay|giu|van|ghi|cham|de)(?: lai| nguyen)? )?(?:nhu|giong|theo)(?: ky| dot| luc)? "
         r"(?:so ket|(?:6|sau) thang(?: dau nam)?)|(?:same )?as (?:at )?mid ?year"
     ),
-    SheetOrder.UNDO: r"hoan tac(?: lai)?(?: (?:buoc|muc|cau) vua roi)?|undo",
+    SheetOrder.UNDO: r"hoan tac(?: lai)?(?: (?:buoc|muc|cau) vua roi)?|undo"
+    r"|(?:thoi )?(?:bo|huy|xoa) (?:cai|buoc) vua (?:roi|nay|nhap)",
 }
 _ORDERS = {order: re.compile(rf"(?:{pattern})(?: roi)?") for order, pattern in _PATTERNS.items()}
 
@@ -59,8 +60,9 @@ _FULL_MARKS = (
 _ITEM = r"(?:(?:muc|tieu chi) |[a-z]{1,4}\.[0-9])"
 _EXCEPT = rf"[,;.]? (?:ngoai tru|tru|chi tru|rieng|chi co|chi|con) (?={_ITEM})"
 _REST_CLAUSE = re.compile(
-    rf"\b{_OTHERS} {_FULL_MARKS}(?:{_EXCEPT}|(?= ?(?:$|[,;.!]|{_ITEM})))"
+    rf"\b{_OTHERS}(?: phan nay)? {_FULL_MARKS}(?:{_EXCEPT}|(?= ?(?:$|[,;.!]|{_ITEM})))"
     rf"|^(?:(?:tat ca|toan bo|cac muc|ca phan) )*{_FULL_MARKS}{_EXCEPT}"
+    rf"|^{_SUBJECT}{_MET} (?:het|ca)[,;]? (?:ngoai tru|chi tru|tru|rieng|chi co|chi) (?=[a-z])"
 )
 
 

@@ -11,21 +11,29 @@ from datetime import datetime, timedelta
 from decimal import Decimal
 
 from models.criteria.rules.kinds.rule import Compared
+from models.criteria.rules.readings import compute_reading
+from models.criteria.rules.sentence_answers.answers import read_worded_answer
+from models.criteria.rules.sentence_answers.sentences import write_figure
 from models.criteria.rules.table import CriteriaTable, Item
 from models.scoring.refusals import PointsNeeded
 from models.scoring.rules.appraiser_replies import (
+    BECAUSE,
     Stance,
     TypedReply,
     ends_by_keeping,
     is_confirmation,
     may_give_points,
+    names_points,
     only_keeps,
     parse_points_and_reason,
     parse_points_or_difference,
     read_spoken_verdict,
+    restores_points,
+    split_off_denial,
     split_off_difference,
     strip_because,
 )
+from models.scoring.rules.clauses import Clause
 from models.scoring.rules.stages import read_verdict
 from models.shared.points import parse_points
 from models.shared.refusals import Refusal
@@ -66,6 +74,8 @@ class JudgedItem:
     table: CriteriaTable
     item: Item
     points: Decimal | None
+    declared: Decimal | None = None
+    """The points that the unit gave itself."""
 
     @property
     def is_computed(self) -> bool:
@@ -100,6 +110,26 @@ def amend_points(ruling: Ruling, text: str, judged: JudgedItem) -> Ruling | None
     return Ruling(verdict.value, verdict.reason)
 
 
+def infer_ruling(clause: Clause, judged: JudgedItem) -> Ruling | None:
+    """Return the points that follow from a clause without any: “chỉ loại khá”, “không tính”."""
+    item, points, reason = judged.item, None, clause.reason or clause.text
+    if judged.is_computed or (names_points(clause.words) and "%" not in clause.value):
+        return None
+    if restores_points(clause.text):
+        points, reason = judged.declared, ""
+    elif (why := split_off_denial(clause.words)) is not None:
+        points, reason = Decimal(0), why
+    elif "%" in clause.value or not item.is_given:
+        text = BECAUSE.split(clause.text)[0] if clause.name and item.counted else clause.value
+        is_stated = any(map(str.isdigit, text)) or item.tiers
+        reading = read_worded_answer(item, text) if is_stated else None
+        working = compute_reading(item, reading.figures) if reading else None
+        points = working.points if working and not working.not_assigned else None
+    return (
+        None if points is None or points == judged.points else Ruling(write_figure(points), reason)
+    )
+
+
 def amend_answer(ruling: Ruling, text: str, judged: JudgedItem, usual_reason: str) -> Ruling:
     """Return the answer to a unit's explanation or objection as a further text makes it.
 
@@ -109,6 +139,8 @@ def amend_answer(ruling: Ruling, text: str, judged: JudgedItem, usual_reason: st
     """
     if is_confirmation(text):
         return ruling
+    if restores_points(text) and judged.declared is not None and not judged.is_computed:
+        return Ruling(write_figure(judged.declared), text)
     reply = _read(ruling, text, judged)
     if reply.keeps(judged.points) or (only_keeps(text) and not reply.value):
         earlier = "" if ruling.accepts else ruling.reason
@@ -161,6 +193,8 @@ def _read_total(text: str, judged: JudgedItem) -> TypedReply | None:
     points = _parse_or_none(reply.value) if reply else None
     if points is None or judged.points is None or not judged.takes_difference:
         return None
+    if judged.points == 0:  # then both readings come to the same
+        return reply
     return reply if judged.points < points <= judged.item.max < judged.points + points else None
 
 

@@ -73,6 +73,7 @@ def test_any_list_of_clauses_is_read_back_as_it_was_meant(table, seed):
         ("trừ tiêm chủng 2 điểm", [("I.2", "trừ 2 điểm", "")]),
         ("I.3 cho 5, giải ngân chậm 2 lần", [("I.3", "cho 5, giải ngân chậm 2 lần", "")]),
         ("hồ sơ 5", [("I.4 II.3", "5", "")]),
+        ("mục 3 phần 2 cho 5", [("II.3", "cho 5", "")]),
         ("IX.9 cho 5", [("", "cho 5", "")]),
         ("", [("", "", "")]),
     ],

@@ -21,6 +21,7 @@ from models.criteria.rules.sentence_answers.counts import (
     FAULT,
     read_count,
     read_points,
+    read_share,
     read_violations,
 )
 from models.criteria.rules.sentence_answers.idioms import standardize_name
@@ -83,7 +84,7 @@ _YES = re.compile(
     r"|(da|van) \w+)\b|^duoc\b"
 )
 _NO_FAULT = re.compile(
-    r"\b(khong|chua) (co |bi |de )*(vi pham|khieu nai|van de|sai|xay|loi|thieu|sot|\w+ \w+ nao)"
+    r"\b(khong|chua) (co |ai |bi |de )*(vi pham|khieu nai|van de|sai|xay|loi|thieu|sot|\w+ \w+ nao)"
 )
 _SLIP = re.compile(r"[0-9](?![hg])[a-zA-Z][0-9]")
 _NO_FIGURE = re.compile(rf"[0-9%] đâu\b\D*$|{_SLIP.pattern}")
@@ -274,7 +275,11 @@ def _read_by_kind(item: Item, line: str) -> Reading | None:
     if item.na_allowed and _NOT_ASSIGNED.search(line) and not list_amounts(line):
         return Reading("na", False)
     if item.tiers:
-        return None if set(line.split()) <= _ASSENT else read_level(item, line)
+        return (
+            None
+            if set(line.split()) <= _ASSENT
+            else read_level(item, line) or _read_as_met(item, line)
+        )
     if item.kind is RuleKind.BINARY:
         reading = _read_yes_or_no(line)
         # “Không mở được file” denies something, but not this item.
@@ -284,7 +289,11 @@ def _read_by_kind(item: Item, line: str) -> Reading | None:
         return read_violations(item, line)
     if isinstance(item.rule, Measured):
         return read_result(item, line)
-    return read_points(item, line) if item.is_given else read_count(item, line)
+    return (
+        read_share(item, line) or read_points(item, line)
+        if item.is_given
+        else read_count(item, line)
+    )
 
 
 def _is_plain(item: Item, line: str) -> bool:
@@ -308,6 +317,13 @@ def _fits_money(item: Item, line: str) -> bool:
         item.unit.lower().split()
     )
     return not sums or (is_in_money and min(sums) >= Decimal("0.01"))
+
+
+def _read_as_met(item: Item, line: str) -> Reading | None:
+    """Read a yes or a no for two levels of which the second denies the first."""
+    lower = [fold_text(tier.vi) for tier in item.tiers[1:]]
+    reading = _read_yes_or_no(line) if len(lower) == 1 and NEGATION.match(lower[0]) else None
+    return reading and Reading("1" if reading.figures == "1" else "2", False)
 
 
 def _read_yes_or_no(line: str) -> Reading | None:

@@ -2,11 +2,15 @@
 
 import re
 from collections.abc import Sequence
-from decimal import Decimal
+from decimal import ROUND_HALF_UP, Decimal
 from itertools import pairwise
 
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.sentence_answers.idioms import standardize_name
+from models.criteria.rules.sentence_answers.results import (
+    compute_exact_percentage,
+    find_part_and_whole,
+)
 from models.criteria.rules.sentence_answers.sentences import (
     FIGURE,
     NEGATION,
@@ -39,7 +43,7 @@ _GRADE = re.compile(r"\b(hang|loai|thu|cap|so|lan thu) [0-9]+\b(?! (lan|cai|vu|n
 _DUTY = re.compile(r"\b((?<!truong )hop|gui|nop|trinh|bao cao|tra loi|ho so)\b")
 _DUTY_DONE = re.compile(r"\b(du|dung han|tham gia|da (gui|nop|hop))\b")
 _OCCASIONS = re.compile(
-    r"((?:[a-z]+ )*?(?:hop|gui|nop|trinh|tham gia|trong|tong)(?: so| du| ca)? )[0-9]+ "
+    r"((?:[a-z]+ )*?(?:hop|gui|nop|nhan|trinh|tham gia|trong|tong)(?: so| du| ca)? )[0-9]+ "
 )
 _INQUIRY = re.compile(r"\b(gi|nao|sao|tinh|can|xem|minh chung|diem)\b(?! ?$)|\b(gi|nao|sao)$")
 _PARTICIPANTS = re.compile(r"^(\w+ ){1,3}(tham gia|huong ung)$|^(luot xem|ho dan)")
@@ -70,6 +74,20 @@ def read_points(item: Item, line: str) -> Reading | None:
         left = item.max - named[0].value
         return Reading(write_figure(left), False) if left >= 0 else None
     return Reading(write_figure(named[0].value), not amounts[1:] and not NEGATION.search(line))
+
+
+def read_share(item: Item, line: str) -> Reading | None:
+    """Propose the points for “96%” or “18/20”, if the item's name says that they go by the rate."""
+    amounts = list_amounts(line)
+    if not amounts or "theo ty le" not in standardize_name(item.name_vi) or "diem" in line.split():
+        return None
+    share = amounts[0].value if amounts[0].is_percent and not amounts[1:] else None
+    if share is None and (pair := find_part_and_whole(item, amounts)):
+        share = compute_exact_percentage(*pair)
+    if share is None or re.search(r"\b(vuot|tang|giam|thieu|khong|chua)\b", line):
+        return None
+    points = min(item.max, item.max * share / 100).quantize(Decimal("0.01"), ROUND_HALF_UP)
+    return Reading(write_figure(points), False)
 
 
 def _read_points_idiom(item: Item, line: str) -> Reading | None:
@@ -107,6 +125,14 @@ def _count_faults(name: str, line: str) -> Reading | None:
     is_faulty = FAULT.search(line) or re.search(r"\b(khong|chua|quen)\b", line)
     if not list_amounts(line) or (not is_faulty and _DUTY_DONE.search(line)):
         return Reading("0", False) if re.search(r"\b(du|deu|dung han|khong)\b", line) else None
+    first, *others = list_amounts(line)
+    if (
+        others
+        and not split_clauses(line)[1:]
+        and first.after in name.split()
+        and line.split().count(first.after) == 1
+    ):
+        return Reading(write_figure(first.value), False)  # “1 vụ 2 em lớp 11 xô xát”
     reading = _add_up(line)
     is_omission = re.search(r"\b(khong|vang|cham|thieu)\b", name)
     is_unclear = is_omission and _lists_duties(line)

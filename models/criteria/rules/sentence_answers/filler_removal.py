@@ -70,6 +70,7 @@ _PAST = compile_rewrites(
 _DENIED = compile_rewrites(
     (
         (r"chu (?:khong|chua)(?: phai)? [^,]*", " "),
+        (r"(?<=[0-9] )(?:thoi |, )*khong phai [0-9.]+%?$", " "),
         (r"khong phai [^,]*?(?: ,)? ma(?: la)?", " "),
         (r"khong phai (?:la )?[0-9.]+%?(?: dau)? ,", " "),
         (r"([0-9.]+[%$]?) moi (?:la )?(?:dung|phai|chuan|chinh xac)(?! h[ae]n)", r"\1"),

@@ -211,6 +211,7 @@ def _read_words(item: Item, line: str) -> Reading | None:
         _choose(_match_words(sets, affirmed_words), is_sure=is_sure)
         or _choose(_match_words(sets, affirmed_words - _FILLERS), is_sure=False)
         or _choose(_match_words(sets, affirmed_words - _FILLERS - {"hoan", "thanh"}), is_sure=False)
+        or _choose(_match_words(sets, affirmed_words - _FILLERS - {"xep", "loai"}), is_sure=False)
         or _choose(_match_most_words(sets, affirmed_words), is_sure=False)
     )
 

@@ -1,0 +1,139 @@
+"""Serve what only the screen makes clear: “sang phần 2”, “nãy giờ trừ bao nhiêu rồi”."""
+
+import re
+
+from handlers.intents.conversation_keys import COMMAND, PROPOSAL
+from handlers.intents.current_screen import Reply, TypingPlace
+from handlers.intents.definitions import ITEM, UNIT
+from handlers.intents.facts import Facts
+from handlers.intents.fields.item_answers import is_supposed
+from handlers.intents.follow_ups import FILLERS, OWN_UNIT
+from handlers.intents.parsing import grammar
+from handlers.intents.parsing.sentence import Sentence
+from handlers.intents.parsing.slots import mark_slots
+from handlers.intents.replies import ScreenOpening, pass_on_dictated
+from handlers.intents.request import LONGEST
+from handlers.intents.rulebook.subjects import find_item_subject, rank_texts
+from handlers.intents.typed_confirmations import point_to_button
+from handlers.route import unpack
+from handlers.scoring.sheets.loading import load_sheet
+from handlers.scoring.sheets.next_step import find_part_index
+from handlers.screen import button
+from handlers.turn import Turn
+from models.criteria.rules.item_names import MENTIONED, choose_among
+from models.scoring.queries.appraisal import load_appraisal, load_own_appraisal
+from models.scoring.queries.appraised_total import sum_appraised
+from models.scoring.queries.sheets.sheet import SheetView
+from models.scoring.rules.appraiser_replies import restores_points
+from models.scoring.rules.clauses import read_clauses
+
+_HOW_MANY = "(?:bao nhiêu|mấy)(?! mục| tiêu chí| ngày| giờ)"
+_GOES_TO = "sang|qua|mở|xem|vào|đến|tới|chuyển|tiếp|quay|lại|về|chấm|làm|đi"
+_FEW_WORDS = 2
+"""So many words beside a name say nothing of their own: “xã”, “giúp tôi”."""
+
+
+def serve_screen_request(turn: Turn, place: TypingPlace) -> Reply | None:
+    """Serve a text about a part of the own sheet or about an appraisal; None for any other."""
+    is_elsewhere = place.asks and not (place.is_at_sheet or place.exchange.appraised_sheet)
+    is_busy = place.holds_input or place.is_ballot or {COMMAND, PROPOSAL} & turn.kept.keys()
+    facts = Facts(turn)
+    if is_elsewhere or is_busy or not any(map(str.isalpha, turn.text)) or not facts.running:
+        return None
+    sentence = mark_slots(facts, turn.text[:LONGEST])
+    if is_supposed(sentence):
+        return None
+    if place.route.startswith("explaining.show"):
+        return _explain_named_item(turn, place, sentence)
+    if place.is_at_sheet:
+        return _serve_part(turn, place, sentence, int(unpack(place.asks)[1][0]))
+    if facts.look_up("appraisal"):
+        return _serve_appraiser(facts, place, sentence)
+    return _serve_part(turn, place, sentence, facts.sheet) if facts.sheet else None
+
+
+def _serve_part(turn: Turn, place: TypingPlace, sentence: Sentence, sheet_id: int) -> Reply | None:
+    """Open the part that a text names, or say its points."""
+    is_asked = sentence.find(_HOW_MANY) and not sentence.find("tối đa")
+    is_opened = sentence.find(rf"(?<!còn )(?:{_GOES_TO}) phần (?!này|trăm)\S+\D*$|^phần \S+$")
+    if not (sentence.find("phần") and (is_asked or is_opened)) or sentence.find(f"{ITEM}|{UNIT}"):
+        return None
+    t, sheet = turn.t, load_sheet(turn, sheet_id)
+    if (index := _find_part(place, sheet, sentence)) is None:
+        return None
+    if not is_asked:
+        link = button("", "sheet.part", sheet_id, index)
+        return None if grammar.is_question(sentence) else ScreenOpening(link, is_explicit=True)
+    part = sheet.loaded.table.parts[index]
+    answer = t(
+        "Part %(code)s has <b>%(points)s</b>/%(max)s points so far.",
+        code=part.code,
+        points=t.points(sheet.totals.by_part[part.code]),
+        max=t.points(part.max),
+    )
+    return place.redraw().with_notice(answer) if place.is_at_sheet else None
+
+
+def _find_part(place: TypingPlace, sheet: SheetView, sentence: Sentence) -> int | None:
+    parts, item = sheet.loaded.table.parts, sheet.loaded.item_by_number(place.exchange.item)
+    here = find_part_index(sheet, item.code) if item else None
+    if place.route.startswith("sheet.part"):
+        here = int(unpack(place.route)[1][1])
+    for index, part in enumerate(parts):
+        relative = {here: "|này", -1 if here is None else here + 1: "|sau|tiếp"}.get(index, "")
+        if sentence.find(f"phần (?:{index + 1}|{re.escape(part.code.lower())}{relative})"):
+            return index
+    named = choose_among(rank_texts(sentence, [(x.name_vi, "") for x in parts]), MENTIONED)
+    return named[0] if len(named) == 1 else None
+
+
+def _serve_appraiser(facts: Facts, place: TypingPlace, sentence: Sentence) -> Reply | None:
+    """Open a unit's sheet, offer to accept it as declared, or say its total."""
+    turn, units, last = facts.turn, sentence.list_values(UNIT), place.exchange
+    named = facts.waiting.find_sheet(units[0]) if len(units) == 1 else None
+    sheet_id = named.sheet_id if named else 0 if units else last.appraised_sheet
+    rest = sentence.drop(UNIT)
+    if not sheet_id or rest.find(f"{ITEM}|{OWN_UNIT}") or find_item_subject(facts, rest):
+        return None
+    if rest.find(_HOW_MANY) and sheet_id == last.appraised_sheet:
+        is_of_total = rest.find("tổng" if last.item else "tổng|trừ|điểm|được")
+        return _tell_total(turn, place, sheet_id) if is_of_total else None
+    if grammar.is_question(sentence):
+        return None
+    if restores_points(sentence.typed) and rest.find("giữ|đồng ý|nhất trí") and not last.item:
+        return ScreenOpening(button("", "appraisal.sure", sheet_id, 0), is_explicit=True)
+    is_bare = not rest.drop(f"{_GOES_TO}|{FILLERS}|bảng|bài").tokens[1:]
+    opens = named and is_bare and rest.find(_GOES_TO) and not rest.find("lại")
+    link = button("", "appraisal.sheet", sheet_id)
+    return ScreenOpening(link, is_explicit=True) if opens else None
+
+
+def _tell_total(turn: Turn, place: TypingPlace, sheet_id: int) -> Reply | None:
+    t, appraisal = turn.t, load_appraisal(turn.session, turn.me, sheet_id, turn.now)
+    if appraisal.from_outside:  # an outside body sees only its own items
+        return None
+    answer = t(
+        "After the appraisal: <b>%(points)s</b> points (self-scored: %(declared)s).",
+        points=t.points(sum_appraised(turn.session, appraisal).total),
+        declared=t.points(appraisal.sheet.points),
+    )
+    return place.redraw().with_notice(answer)
+
+
+def _explain_named_item(turn: Turn, place: TypingPlace, sentence: Sentence) -> Reply | None:
+    """Make a statement about a changed item the draft of its explanation."""
+    if grammar.is_question(sentence):
+        return None
+    if sentence.find("không(?: có)? ý kiến|(?<!không )(?<!chưa )(?:đồng ý|nhất trí)"):
+        accepting = [x for x in place.actions if x.to.startswith("explaining.accept")]
+        return point_to_button(turn, place, accepting[0]) if accepting else None
+    sheet_id = int(unpack(place.route)[1][0])
+    appraisal = load_own_appraisal(turn.session, turn.me, sheet_id, turn.now)
+    changed = {item.code: item.state.number for item in appraisal.differing}
+    clause = read_clauses(turn.text, appraisal.sheet.loaded, nearby=changed)[0]
+    if clause.item is None or clause.item.code not in changed:
+        return None
+    link = button("", "explaining.item", sheet_id, changed[clause.item.code])
+    text = clause.words if clause.code and clause.text == turn.text else turn.text
+    draft = clause.words.split()[_FEW_WORDS:] and pass_on_dictated(turn, link, text)
+    return draft or ScreenOpening(link, is_explicit=True)
