@@ -205,6 +205,11 @@ async def test_a_conference_is_postponed_before_its_invitations(stage):
     schedule = stage.do(lambda session: load_schedule(session, 1, 2026, PeriodCode.YEAR_END))
     assert local_date(schedule.conference_at) == date(2026, 12, 28)
 
+    member = await stage.joins("Cục Hải quan")
+    await member.send("khi nào họp")
+
+    assert "28/12" in member.card
+
 
 async def test_a_called_conference_is_listed_with_its_time(stage):
     hall = Hall(stage, await stage.head())

@@ -73,6 +73,7 @@ async def test_offered_screens_open_without_writing(stage):
     assert {target.to for target in TARGETS} - opened == {
         *("bells.show", "meeting.show:{held}"),
         "ask.answer:stand_in",  # needs a meeting; see tests/voting/open_votes/test_stand_ins.py
+        "ask.answer:replied",  # needs its wording; see test_open_fields.py
         # These need a dispute or a unit alone.
         # tests/scoring/appraising/test_typed_rulings.py opens them.
         *("ask.answer:objected", "appraisal.exchange:{named_explanation}"),

@@ -53,7 +53,6 @@ def hospitals(stage, document):
     ("code", "text", "figures"),
     [
         ("II.6", "cô có thấy nút ấy đâu", None),
-        ("III.7", "nhận 12 báo cáo, chậm 1", "1"),
         ("III.7", "2 thôi, không phải 3", "2"),
         ("II.5", "đạt 90%", None),
         ("I.3", "cô có thấy nút ấy đâu", None),
@@ -278,6 +277,7 @@ def test_points_follow_from_what_an_appraiser_finds(table, code, text, expected)
     [
         ("Xếp loại tốt: 8 điểm; khá: 6 điểm; trung bình: 4 điểm", "loại khá", "2"),
         ("Hoàn thành: 8 điểm; không hoàn thành: 0 điểm", "giao đủ rồi", "1"),
+        ("Mỗi đơn quá hạn trừ 1 điểm", "nhận 12 đơn, quá hạn 1", "1"),
         ("Mỗi vụ việc trừ 1 điểm", "có 1 vụ 2 người xô xát", "1"),
     ],
 )

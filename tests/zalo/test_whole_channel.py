@@ -70,6 +70,20 @@ async def test_a_plain_yes_sets_the_dates_and_opens_the_review(stage):
     assert "Đang báo cho các đơn vị" in await head.send("đồng ý")
 
 
+async def test_dictated_cuts_are_saved_together(stage):
+    period = PeriodDriver(stage)
+    period.submit_all()
+    period.close()
+    (head,) = await join_without_page(stage, "Cục Thuế")
+    await head.send("Kho bạc mục I.1.1 cho 90 vì thiếu minh chứng")
+    await head.send("I.2.2 trừ 1 vì nộp chậm")
+
+    receipt = await head.send("đồng ý")
+
+    assert "Đã lưu I.1.1: 100 → 90" in receipt
+    assert "Đã lưu I.2.2: 40 → 39" in receipt
+
+
 async def test_a_cut_is_explained_and_objected_to(stage):
     period = PeriodDriver(stage)
     period.submit_all()

@@ -87,7 +87,8 @@ def _ask_about_item(turn: Turn, place: TypingPlace, sentence: Sentence, unsure: 
         unsure.intents[:1] in (("rule_item",), ("rule_evidence",), ("what_if",))
         and place.is_at_item
     ):
-        return read_message(turn, turn.text, place.exchange, unsure.intents[0])[0]
+        likeliest = read_message(turn, turn.text, place.exchange, unsure.intents[0])[0]
+        return likeliest if likeliest.is_answered else unsure
     if not place.is_at_item and find_item_subject(Facts(turn), sentence):
         return read_message(turn, turn.text, place.exchange, "rule_item")[0]
     return unsure

@@ -24,7 +24,6 @@ _PROPOSER = re.compile(
     re.IGNORECASE,
 )
 """Elsewhere “đề nghị trừ 1 điểm” quotes somebody, and so gives no points."""
-_ITEM_OF_PART = re.compile(r"\bm[ụu]c ([0-9][0-9.]*),? ph[ầa]n ([IVX]+)\b", re.IGNORECASE)
 _NO_POINTS = re.compile(r"\b(?:bo|(?:khong|ko) (?:cho|tinh)) diem\b")
 _ALL_POINTS = re.compile(r"\b(?:cho|len|thanh) (?:diem )?toi da\b")
 _OWN_POINTS = re.compile(r"\b(?:nhu|bang|theo) (?:\w+ ){0,3}tu cham\b")
@@ -49,7 +48,7 @@ def split_off_units(text: str, units: Sequence[MemberUnit]) -> tuple[list[int], 
 
 def read_score_clauses(text: str, table: ItemIndex) -> list[Clause]:
     """Cut a sentence without its units' names at its items."""
-    return read_clauses(_ITEM_OF_PART.sub(r"mục \2.\1", _PROPOSER.sub("", text)), table)
+    return read_clauses(_PROPOSER.sub("", text), table)
 
 
 def _format_value(points: Decimal) -> str:

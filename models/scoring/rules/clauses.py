@@ -47,7 +47,7 @@ _ROW = re.compile(
 """The number of a row on screen: “3 được 4,5”."""
 _PART = r"ph[ầa]n ([ivx]{1,4}|[1-9])\b"
 _IN_PART = re.compile(
-    rf"(?:{_PART},? )?m[ụu]c ([0-9]{{1,2}})\b(?!\.[0-9])(?: (?:c[ủu]a )?{_PART})?", re.IGNORECASE
+    rf"(?:{_PART},? )?m[ụu]c ([0-9]+(?:\.[0-9]+)*)(?:,? (?:c[ủu]a )?{_PART})?", re.IGNORECASE
 )
 _ENDS_IN_FIGURE = re.compile(r"[0-9]%?(?: ?[^\W\d]+)?\s+$")
 _LIKEWISE = re.compile(r"^(?:[đd][ềe]u|c[ũu]ng|m[ỗo]i m[ụu]c)\b(?: v[ậa]y| th[ếe])?\s*")
