@@ -34,6 +34,7 @@ DATED = """
     meeting-observed meeting-observed-soon meeting-papers moved movement objected opened pass-on
     period-restored plan-made plan-moved registration remind reminder returned roll-open schedule
     stage:opened-table stage:reopened time-asked time-declined time-granted timer-set week withdrawn
+    own-reminder units-reminder
 """
 """The letters that tell of a deadline or a meeting."""
 
@@ -47,6 +48,7 @@ UNQUEUED = {
         (2, "seat-ended seat-given seat-taken", SEAT),
         (1, "conference-offered", {"cluster": 1, "code": "TK", "at": "2027-01-15T01:00+00:00"}),
         (1, "standing-notice", {"text": WORDS}),
+        (1, "own-reminder units-reminder", {"text": WORDS, "promised": NOON, "reminded": [2]}),
         (1, "year-to-begin", {"cluster": 1, "year": 2027}),
     ],
     "troubles": [
@@ -152,7 +154,7 @@ class LetterPlay(QuickPlay):
     def inspect(self, session):
         session.flush()
         new = select(Letter).where(Letter.made_at == self.now, col(Letter.person_id).is_not(None))
-        for letter in session.exec(new).all():
+        for letter in session.exec(new.where(Letter.kind != "units-reminder")).all():
             self.word(session, letter)
         for reader, kinds, params in self.unqueued:
             for kind in kinds.split():
