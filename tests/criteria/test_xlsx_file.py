@@ -463,7 +463,7 @@ def test_a_workbook_without_the_columns_that_came_later_is_read():
             book[sheet.title].delete_cols(titles.index(column) + 1)
             later += 1
 
-    assert later == 10
+    assert later == 11
     assert found(bytes_of(book)) == []
 
 
