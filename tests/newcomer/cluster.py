@@ -1,6 +1,7 @@
 """A cluster of newcomers on an empty installation, from the set-up link through the days."""
 
 import contextlib
+import re
 from collections import Counter
 from datetime import UTC, datetime, time, timedelta
 
@@ -67,6 +68,8 @@ class Cluster:
     def __init__(self, plan, stage, folder):
         self.plan, self.stage, self.users = plan, stage, []
         self.mistakes = [MISTAKES[mishap.kind](mishap, self) for mishap in plan.mishaps]
+        self.wishes = []
+        """What the hall wants besides the main button, in order: a screen's words, and the act."""
         self.archives = {}
         """Each year's dossier as it was fetched last."""
         self.homes_changed_overnight = 0
@@ -99,7 +102,10 @@ class Cluster:
         return Newcomer(Browser(self.site), Mind(self.plan, unit), self)
 
     async def interrupt(self, user):
-        """Let the user make or mend a mistake on her present screen; say whether she did."""
+        """Let the user act on a wish, or make or mend a mistake; say whether she did."""
+        if self.wishes and re.search(self.wishes[0][0], user.browser.text):
+            await self.wishes.pop(0)[1](user)
+            return True
         for mistake in self.mistakes:
             if await mistake.interrupt(user):
                 return True

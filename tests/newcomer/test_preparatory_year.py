@@ -1,23 +1,111 @@
-"""Nine provinces meet at mid-year, decide in January, and hold their conference days later."""
+"""Provinces meet at mid-year, decide in January, and hold their conference some days later."""
 
+import re
+from dataclasses import replace
 from datetime import date
+from io import BytesIO
+from zipfile import ZipFile
 
-from tests.newcomer.checks import check_offices, check_year
+from models.criteria.queries import current_set, get_cached_table
+from models.elections.tables import Handover
+from models.people.tables import EmulationYear
+from tests.newcomer.checks import REPORT, Paper, check_offices, check_record, check_year
 from tests.newcomer.cluster import open_cluster
+from tests.newcomer.mind import ACHIEVEMENTS
+from tests.newcomer.mishaps import Moment
 from tests.newcomer.plan import Plan
 
-UNITS = (
-    "Quảng Ninh", "Hải Dương", "Bắc Ninh", "Vĩnh Phúc", "Hưng Yên",
-    "Thái Bình", "Nam Định", "Hà Nam", "Ninh Bình",
-)  # fmt: skip
 PLAN = Plan(
-    UNITS, 2, date(2026, 5, 18), tuple(range(9)),
-    name="Cụm thi đua đồng bằng sông Hồng", preparatory="17/01/2027 14:00", conference="21/01/2027",
-)  # fmt: skip
+    ("Quảng Ninh", "Hải Dương", "Bắc Ninh", "Vĩnh Phúc", "Hưng Yên"),
+    joined=2,
+    start=date(2026, 5, 25),
+    lost_points=(0, 2, 4, 6, 8),
+    name="Cụm thi đua đồng bằng sông Hồng",
+    preparatory="17/01/2027 9:00",
+    conference="21/01/2027",
+)
+LOST_AFTER_SESSION = (0, 1, 5, 7, 8)
+OPINION = "Hải Dương đề nghị tổ chức học tập kinh nghiệm trong quý III."
 
 
-async def test_a_year_with_three_meetings(empty_url, tmp_path):
+async def note_opinion(head):
+    await head.tap("Ghi ý kiến")
+    await head.send(OPINION)
+    await head.tap("Về điều hành")
+
+
+async def change_three_scores(head):
+    for unit, change in (("Bắc Ninh", "95 vì giải ngân chậm"), ("Vĩnh Phúc", "93 vì cộng nhầm")):
+        await head.tap(unit, "Điểm cả bảng")
+        await head.send(change)
+        await head.tap("Sửa ngay")
+    await head.send("Hải Dương mục II.1 thành 14 vì đã có minh chứng")
+    await head.tap("Đưa ra biểu quyết")
+
+
+async def revise_criteria(head):
+    await head.tap("Sửa bảng tiêu chí")
+    for code, points, onward in (("I.1", "80", "Các dòng"), ("II.1", "20", "Sửa xong")):
+        await head.send(code)
+        await head.tap("Sửa điểm")
+        await head.send(points)
+        await head.tap(onward)
+
+
+def assert_says(paper, *passages):
+    text = " ".join(paper.text.split())
+    assert [passage for passage in passages if passage not in text] == [], text
+    assert not paper.is_dotted
+
+
+async def test_a_year_with_three_meetings_leaves_papers_that_tell_it(empty_url, tmp_path):
+    mid_year = {}
+
+    async def keep_mid_year_papers(head):
+        for link in head.browser.files:
+            if (name := link.get("href").rpartition("/")[2]).endswith(".docx"):
+                content = await head.browser.download(link)
+                mid_year[name.partition("_")[0]] = Paper(name, content)
+
     async with open_cluster(PLAN, empty_url, tmp_path) as cluster:
+        cluster.wishes = [
+            ("Kết thúc thảo luận", note_opinion),
+            ("lưu về máy.*Báo cáo sơ kết chung", keep_mid_year_papers),
+            (Moment.TABLE.value, change_three_scores),
+            ("Sửa bảng tiêu chí", revise_criteria),
+        ]
         await cluster.live_until(date(2027, 2, 1))
+
+        assert cluster.wishes == []
+        cluster.plan = replace(PLAN, lost_points=LOST_AFTER_SESSION)
         papers = await check_year(cluster, 2026)
         await check_offices(cluster, 2026, papers)
+        check_record(cluster, 2026)
+        check_new_year(cluster.stage)
+
+    assert_says(mid_year["bao-cao-so-ket"], ACHIEVEMENTS)
+    assert_says(mid_year["bien-ban"], "2. Trình bày báo cáo.", OPINION, "ĐIỂM TỰ CHẤM")
+    assert "biểu quyết" not in mid_year["bien-ban"].text.lower()
+    assert_says(papers[REPORT], ACHIEVEMENTS, "10/07/2026", "17/01/2027", "21/01/2027")
+    check_january_minutes(ZipFile(BytesIO(cluster.archives[2026])))
+
+
+def check_january_minutes(dossier):
+    names = [name for name in dossier.namelist() if name.startswith("04_")]
+    preparatory, conference = (Paper(name, dossier.read(name)) for name in names)
+    in_both = ("Chủ trì: đồng chí Nguyễn Văn An", "bầu Hải Dương làm Cụm trưởng năm 2027")
+    changes = ("96,00 95,00 giải ngân chậm", "94,00 93,00 cộng nhầm", "13,00 14,00 đã có minh")
+    assert_says(preparatory, *in_both, *changes, "85 → 80", "15 → 20")
+    number = re.search(r"Số: (\S+)", preparatory.text)[1]
+    cited = f"họp trù bị ngày 17/01/2027 (Biên bản số {number})"
+    assert_says(conference, *in_both, cited, "2. Trình bày báo cáo.", "5/5 đơn vị đã ký giao ước")
+
+
+def check_new_year(stage):
+    def read_table(session):
+        adopted = current_set(session, 1, 2027)
+        return get_cached_table(session, adopted.id, adopted.content_hash).table
+
+    assert [item.max for item in stage.do(read_table).items] == [80, 20]
+    assert stage.rows(Handover)[0].incoming_at
+    assert stage.rows(EmulationYear, year=2027)[0].planned_at

@@ -2,11 +2,15 @@
 
 from datetime import date, time
 
+from alembic import command
+
+from bot.database import alembic_config
 from models.meetings.actions.review_deadlines import adopt_schedule, propose_schedule
 from models.people.tables import EmulationYear
 from models.scoring.tables import PeriodCode
 from models.shared.dates import end_of_day, local_date
 from models.year.rules.steps import YearStep, at_hour
+from models.year.tables import CalendarStep
 from tests.home.home_helpers import begins
 from tests.year.calendar_helpers import IN_FORCE, Year, opens
 from tests.year.following import press_main
@@ -115,3 +119,12 @@ async def test_typed_dates_are_not_asked_for_again(either_stage):
     assert "21/01/2027" in head.card
     await head.tap_data(f"meeting.list:{year.cluster_id}")
     assert head.data("Mời dự").endswith("preparatory:20270117T0700Z")
+
+
+def test_an_upgrade_finds_the_dates_that_were_typed(flat):
+    date_january_meetings(flat)
+    command.downgrade(alembic_config(flat.database.url), "0078")
+    flat.database.upgrade()
+
+    chosen = {row.code: row.is_chosen for row in flat.rows(CalendarStep)}
+    assert (chosen["preparatory"], chosen["year_review"], chosen["plan"]) == (True, True, False)

@@ -30,7 +30,8 @@ async def propose(stage, day="07/01", now="25/12 09:00"):
     move_clock(stage, now)
     head = await stage.head()
     await stage.later(seconds=0)
-    await head.seeks("ngày hội nghị")
+    await head.seeks("Lịch năm")
+    await head.tap("Ngày hội nghị")
     await head.send(day)
     return head
 

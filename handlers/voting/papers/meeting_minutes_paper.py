@@ -81,8 +81,8 @@ def build_minutes_paper(
 ) -> Official:
     """Write the minutes: place, attendance, quorum, programme, points and votes.
 
-    `table` holds the points that were agreed, if the meeting is about any. Without the annex, the
-    codes for checking stand in the footer.
+    `table` holds the points that were agreed, if the meeting is about any. The annex can be left
+    out, because the count minutes and the score table have its notes and codes, too.
     """
     roll = state.roll
     head = _make_letterhead(state)
@@ -115,8 +115,8 @@ def build_minutes_paper(
     _add_ending(paper, state, list_later_events(state, results, table, t), t)
     paper.signatures(_list_signers(state, t))
     paper.recipients(to_paper_text(t("Recipients:")), list_recipients(state.issuing, t))
-    codes = [cite_checkpoint(checkpoint, t) for checkpoint in state.checkpoints]
     if with_annex:
+        codes = [cite_checkpoint(checkpoint, t) for checkpoint in state.checkpoints]
         annex = [
             (t("Course of the meeting"), _list_timeline(state, t)),
             (t("The score table"), score_table_words.list_provenance(table, t) if table else []),
@@ -124,8 +124,6 @@ def build_minutes_paper(
             (t("Codes for checking"), codes),
         ]
         add_audit_annex(paper, annex, t)
-    elif codes:
-        paper.foot(" ".join(codes))
     return paper
 
 

@@ -348,7 +348,7 @@ async def test_the_minutes_take_a_question_that_was_typed_again_for_a_second_try
     (vote,) = hall.open_motions
     await press(hall, f"hands.all:{vote.id}")
     await stage.later(minutes=20)
-    await press(hall, f"rollcall.minutes:{hall.meeting.id}")
+    await press(hall, f"rollcall.minutes:{hall.meeting.id}:1")
     minutes = words(hall.phone.files[-2][1])
 
     opened = f"{vote.opened_at + timedelta(hours=7):%H:%M}"
