@@ -52,6 +52,7 @@ class Paper:
     def __init__(self, title: str, author: str, locale: str) -> None:
         self.document = Document()
         self.size, self.line_spacing = BODY, 1.15
+        self._below_signers: _Cell | None = None
         core = self.document.core_properties
         core.title, core.author, core.comments = title, author, ""
         self._style(locale)
@@ -225,7 +226,9 @@ class Paper:
         # LibreOffice keeps no two tables on one page, but it never splits a row that holds them.
         frame = self._halves(16)[0] if pairs[1:] else None
         for pair in pairs:
-            for cell, signer in zip(self._halves(8, 8, within=frame), pair, strict=False):
+            cells = self._halves(8, 8, within=frame)
+            self._below_signers = cells[0]
+            for cell, signer in zip(cells, pair, strict=False):
                 # All names stand on one line.
                 _write_signer(cell, signer, self.size, high=any(other["for"] for other in pair))
                 for line in cell.paragraphs:
@@ -248,13 +251,14 @@ class Paper:
         line.paragraph_format.space_before = line.paragraph_format.space_after = Pt(6)
 
     def recipients(self, title: str, lines: Sequence[str]) -> None:
-        """Write the list of recipients (*nơi nhận*)."""
-        top = self.document.add_paragraph()
+        """Write the list of recipients (*nơi nhận*) in the signers' row, which no page divides."""
+        place = self._below_signers or self.document
+        top = place.add_paragraph()
         _write(top, title, SMALL, bold=True, italic=True)
         top.paragraph_format.space_before = Pt(12)
         top.paragraph_format.keep_with_next = True
         for number, recipient in enumerate(lines, start=1):
-            line = self.document.add_paragraph()
+            line = place.add_paragraph()
             _write(line, recipient, TINY)
             line.paragraph_format.keep_with_next = number < len(lines)
 

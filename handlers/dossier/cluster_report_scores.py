@@ -196,8 +196,10 @@ def write_ranking(
         return
     year = table.period.year
     paper.say(_describe_points(table, scored, t))
+    caveat = t("These are the units' own points, which were not appraised.")
+    source = to_paper_text(caveat) if table.period.is_unreviewed else ""
     for remark in filter(
-        None, [_describe_leaders(table, t), *score_table_words.list_departures(table, t)]
+        None, [source, _describe_leaders(table, t), *score_table_words.list_departures(table, t)]
     ):
         paper.say(remark)
     paper.table(*_tabulate(table, before, mid_year, t))

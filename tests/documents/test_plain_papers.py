@@ -26,7 +26,7 @@ OWN_PARTS = {
 async def enter_details(year, **texts):
     for name, text in texts.items():
         await year.act(f"dossier.detail:{year.key}:TK:{name}")
-        await (year.phone.enter if name in OWN_PARTS else year.phone.send)(text)
+        await year.phone.send(text)
 
 
 async def read_papers(year, payload=""):

@@ -83,7 +83,7 @@ async def test_a_year_with_three_meetings_leaves_papers_that_tell_it(empty_url, 
         check_record(cluster, 2026)
         check_new_year(cluster.stage)
 
-    assert_says(mid_year["bao-cao-so-ket"], ACHIEVEMENTS)
+    assert_says(mid_year["bao-cao-so-ket"], ACHIEVEMENTS, "tự chấm, không qua thẩm định")
     assert_says(mid_year["bien-ban"], "2. Trình bày báo cáo.", OPINION, "ĐIỂM TỰ CHẤM")
     assert "biểu quyết" not in mid_year["bien-ban"].text.lower()
     assert_says(papers[REPORT], ACHIEVEMENTS, "10/07/2026", "17/01/2027", "21/01/2027")
@@ -95,7 +95,7 @@ def check_january_minutes(dossier):
     preparatory, conference = (Paper(name, dossier.read(name)) for name in names)
     in_both = ("Chủ trì: đồng chí Nguyễn Văn An", "bầu Hải Dương làm Cụm trưởng năm 2027")
     changes = ("96,00 95,00 giải ngân chậm", "94,00 93,00 cộng nhầm", "13,00 14,00 đã có minh")
-    assert_says(preparatory, *in_both, *changes, "85 → 80", "15 → 20")
+    assert_says(preparatory, *in_both, *changes, "từ 85 thành 80", "từ 15 thành 20")
     number = re.search(r"Số: (\S+)", preparatory.text)[1]
     cited = f"họp trù bị ngày 17/01/2027 (Biên bản số {number})"
     assert_says(conference, *in_both, cited, "2. Trình bày báo cáo.", "5/5 đơn vị đã ký giao ước")

@@ -13,13 +13,16 @@ from handlers.scoring.score_table.ranking import find_agreed_table
 from handlers.screen import File, Screen
 from handlers.turn import Turn
 from handlers.voting.papers.meeting_minutes_paper import build_minutes_paper as minutes_paper
-from models.dossier.queries.dossier import DossierState, dossier_state, dossiers_sent
+from models.dossier.queries.dossier import DossierState, dossier_state, dossiers_sent, read_details
 from models.dossier.queries.dossier_facts import list_differences
 from models.dossier.rules.dossier import PaperKind
 from models.meetings.queries.rollcall import Roll
+from models.meetings.tables import MeetingKind
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.voting.queries.conferences.programme import REVIEWED
-from models.voting.queries.minutes import load_minutes
+from models.voting.queries.minutes import Minutes, load_minutes
+from models.voting.rules.conference import StepKind
+from models.year.queries.half_years import Half
 
 
 @on.show("rollcall.minutes", needs="file")
@@ -47,11 +50,27 @@ def make_minutes_files(
     minutes = load_minutes(turn.session, state, turn.now)
     if sent_on and view.get_meeting_day(state) <= sent_on:  # else these were never sent
         minutes = replace(minutes, corrected_on=corrected_on, sent_on=sent_on)
+    if table and state.kind is MeetingKind.PREPARATORY:
+        table = _drop_later_decisions(turn, minutes, table)
     paper = minutes_paper(minutes, turn.t, table, with_annex=with_annex)
     name = partial(
         build_file_name, "bien-ban", state.cluster_name, f"{view.get_meeting_day(state):%Y-%m-%d}"
     )
     return [make_deferred_paper_file(name(suffix), paper, turn.t, turn.now) for suffix in SUFFIXES]
+
+
+def _drop_later_decisions(turn: Turn, minutes: Minutes, table: ScoreTable) -> ScoreTable | None:
+    """Leave out the points or honours that a preparatory meeting has left to the conference."""
+    roll = minutes.roll
+    review = Half(roll.cluster_id, roll.year, table.period.code)
+    held = {step.kind for step in minutes.proceedings.steps}
+    if StepKind.HONOURS in held or not read_details(turn.session, review, turn.now).preparatory_id:
+        return table
+    if StepKind.TABLE not in held:
+        return None
+    return replace(
+        table, rows=tuple(replace(row, honour="") for row in table.rows), run_offs=frozenset()
+    )
 
 
 def find_minutes_sent_on(dossier: DossierState) -> date | None:

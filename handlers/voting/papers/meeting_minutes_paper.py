@@ -52,7 +52,6 @@ from models.meetings.tables import Reply
 from models.people.tables import Office
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.rules.stages import TableApproval
-from models.scoring.tables import PeriodCode
 from models.voting.queries.conferences.proceedings import HeldStep
 from models.voting.queries.minutes import REVIEWS, Minutes
 from models.voting.rules.conference import StepKind
@@ -224,7 +223,7 @@ def _add_agreed_points(
     """Add the table of agreed points, with the proposed honours if there are any."""
     proposed = any(row.honour for row in table.rows)
     title = t("AGREED POINTS, PROPOSED HONOURS") if proposed else t("AGREED POINTS")
-    if table.period.code is PeriodCode.MID_YEAR and table.period.review_due_at is None:
+    if table.period.is_unreviewed:
         title = t("THE UNITS' SELF-SCORES")
     if table.approval is TableApproval.OUTDATED:
         title = t("POINTS CHANGED AFTER THE VOTE, NOT APPROVED")

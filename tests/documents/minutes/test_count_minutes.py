@@ -135,7 +135,7 @@ async def test_signatures_side_by_side_stand_on_one_line(stage):
     )
     left, right = document.tables[-1].rows[0].cells
 
-    assert len(left.paragraphs) == len(right.paragraphs)
+    assert left.paragraphs[len(right.paragraphs)].text == "Nơi nhận:"
     assert [cell.paragraphs[0].text for cell in (left, right)] == ["THƯ KÝ", "CỤM TRƯỞNG"]
 
 

@@ -1,4 +1,4 @@
-"""A mid-year review hears a report and needs no vote."""
+"""A mid-year review hears a report and needs no vote; each meeting minutes its own decisions."""
 
 import pytest
 
@@ -73,3 +73,22 @@ async def test_a_mid_year_review_is_report_discussion_and_tasks(either_stage):
         assert line in minutes
     assert "08:10" in minutes.partition("Địa điểm")[0], "the roll was called ten minutes late"
     assert not stage.rows(Motion)
+
+
+async def test_a_preparatory_meeting_does_not_minute_the_table_that_it_left_open(stage):
+    way = PeriodDriver(stage)
+    way.submit_all()
+    way.close()
+    hall = Hall(stage, await stage.head())
+    await hall.phone.send("/start")
+    await hall.phone.tap_data("chair.begin:1:preparatory", hall.card.message_id)
+    await hall.tap("Có mặt đủ 8", "Cả chương trình", "Bế mạc", "Bế mạc dù còn")
+    await hall.arrive()
+    await hall.tap("Có mặt đủ 8", "Đã trình bày", "Kết thúc thảo luận", "Trình bảng điểm")
+    await hall.tap("không biểu quyết")
+
+    has_table = {}
+    for meeting in stage.rows(Meeting):
+        await hall.phone.tap_data(f"rollcall.minutes:{meeting.id}")
+        has_table[meeting.kind] = "ĐIỂM THỐNG NHẤT" in read_word(hall.phone.files[-2][1])
+    assert has_table == {MeetingKind.PREPARATORY: False, MeetingKind.YEAR_END: True}

@@ -20,7 +20,7 @@ def publish_self_scores(session: Session, me: Actor, period_id: int, now: dateti
     NotForYou, NotYourCluster.
     """
     period = access.period_to_finish(session, me, period_id, lock=True)
-    if period.is_self_scored:
+    if period.is_unreviewed:
         return
     if not can_skip_appraisal(session, period, now):
         raise AppraisalNeeded

@@ -24,4 +24,4 @@ def can_skip_appraisal(session: Session, period: Period, now: datetime) -> bool:
 def was_appraised_last_year(session: Session, period: Period) -> bool:
     """Say whether the cluster took the same period of the year before through its appraisal."""
     last = find_period(session, period.cluster_id, period.year - 1, period.code)
-    return last is not None and last.stage.is_open and not last.is_self_scored
+    return last is not None and last.stage.is_open and not last.is_unreviewed

@@ -102,7 +102,7 @@ def _divide_offices(
 
 
 def _list_locks(session: Session, conference: Conference) -> list[datetime]:
-    if conference.period is None or conference.period.is_self_scored:
+    if conference.period is None or conference.period.is_unreviewed:
         return []
     return [*session.exec(select(TableVersion.at).filter_by(period_id=conference.period.id))]
 

@@ -91,9 +91,7 @@ def group_by_step(
     spoken: Iterable[StepKind] = (),
 ) -> dict[StepKind, list[Motion]]:
     """Map a meeting's steps, in the order of their numbers, to their motions."""
-    usual = _USUAL_STEPS[meeting.kind] - (
-        set() if period and not period.is_self_scored else _SCORED
-    )
+    usual = _USUAL_STEPS[meeting.kind] - (set() if period and not period.is_unreviewed else _SCORED)
     groups: dict[StepKind, list[Motion]] = {}
     for motion in motions:
         kind = classify_motion(motion.kind, motion.subject)
