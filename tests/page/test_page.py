@@ -170,6 +170,7 @@ async def test_a_whole_sheet_is_one_table_and_a_wrong_line_stays_in_its_field(st
         if number != "2.target"
     }
     await visitor.fill(**good | {"n1": "không rõ"})
+    await visitor.tap("Đúng")  # 95 violations are read back
     back = visitor.tree.xpath("//*[@name='line.1']")[0]
     saved = [entry.new for entry in stage.rows(Audit) if entry.verb == "answered"]
 

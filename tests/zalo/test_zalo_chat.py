@@ -157,7 +157,7 @@ async def test_one_receipt_despite_repeated_late_and_lost_events_and_a_restart(e
     assert LATE in await chat.deliver(impatient)
     assert list(answered(stage)) == ["I.1.1"]
 
-    slip, correction = chat.write("3=59"), chat.write("3=95")
+    slip, correction = chat.write("3=59%"), chat.write("3=95")
     await chat.deliver(correction)
     corrected = answered(stage)
 

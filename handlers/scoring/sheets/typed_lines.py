@@ -30,7 +30,8 @@ from models.scoring.queries.sheets.sheet import SheetView
 from models.scoring.refusals import AnswerIncomplete, TargetFieldEmpty
 from models.shared.refusals import Refusal
 
-RECEIPTS_SHOWN = 8
+COUNTS_SHOWN = 8
+"""How many saved lines are named with their points."""
 ERRORS_SHOWN = 5
 """How many unreadable lines are named; a text with more is probably not a list of answers."""
 MAX_TYPED_LENGTH = 250_000
@@ -223,8 +224,8 @@ def _list_receipts(turn: Turn, sheet_id: int, keys: set[str]) -> list[Markup]:
     """Give the points of the saved answers; of a long list, first those that fall short."""
     sheet, t = load_sheet(turn, sheet_id), turn.t
     states = sorted((find_state(sheet, key) for key in keys), key=lambda state: state.number)
-    more = len(states) - RECEIPTS_SHOWN
+    more = len(states) - COUNTS_SHOWN
     if more > 0:
         states.sort(key=lambda state: state.points == state.item.max)
-    receipts = [confirm_answer(sheet, state.item.code, t) for state in states[:RECEIPTS_SHOWN]]
+    receipts = [confirm_answer(sheet, state.item.code, t) for state in states[:COUNTS_SHOWN]]
     return [*receipts, t("… and %(more)s more", more=more)] if more > 0 else receipts

@@ -129,7 +129,7 @@ async def test_a_sheet_changed_since_the_request_is_not_approved_unseen(stage):
     await to_check(officer)
     await officer.tap("📨 Trình")
     await officer.tap_data(f"sheet.show:{sheet_of(officer)}")
-    await officer.send("3=70")
+    await officer.send("3=70%")
     await officer.tap_data(f"sheet.show:{sheet_of(officer)}")
 
     assert "chờ lãnh đạo" not in officer.card, "it is to be handed up again"

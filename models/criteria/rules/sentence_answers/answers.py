@@ -103,7 +103,7 @@ _ASSENT = frozenset(
     re.findall(r"\S+", "da ok vang u dung roi vay the phai chuan a nhe em chau do ,")
 )
 _POLITE = re.compile(r"^dạ,? |,? [ạa]?[.!]*$|[.!]+$")
-_MET_LABELS = ("đạt", "đã đạt", "không đạt", "chưa đạt", "có", "chưa", "x", "met", "not met")
+_MET_LABELS = ("có", "x", "met", "not met")
 _NONE_LABELS = ("không", "không có", "không vi phạm", "không xảy ra", "không phát sinh", "none")
 _FULL = re.compile(r"\b100%|\b([0-9]+) (?:/|tren) \1\b")
 _LACKING = re.compile(r"\b(thieu|sap|hoan(?! thanh| tat)|ky toi|dang (lam|chuan bi)|bo do)\b")
@@ -215,7 +215,7 @@ def is_bare_answer(item: Item, text: str) -> bool:
     if says_not_assigned(strip_wording(text)) or _is_label(item, text):
         return True
     try:
-        words = split_sentence(text)
+        words = split_sentence(normalize("NFKC", text))
         for number in reversed(find_numbers(words)):
             words[number.start : number.stop] = ["0"]
     except Refusal:
@@ -235,12 +235,14 @@ def _is_figure_of_speech(item: Item, text: str) -> bool:
 
 
 def _is_label(item: Item, text: str) -> bool:
-    """Say whether a text is one of the item's choices, between “dạ” and “ạ” at most."""
+    """Say whether a text is one of the item's choices as it stands: “tốt ạ”, but not “tốt rồi”."""
     typed = _POLITE.sub("", " ".join(normalize("NFC", text).lower().split()))
     if item.tiers:
         labels = [name for tier in item.tiers for name in (tier.vi, tier.en)]
         labels += [f"mức {level}" for level in range(1, len(item.tiers) + 1)]
     elif item.kind is RuleKind.BINARY or item.counts_once:
+        if re.fullmatch(r"((da|khong|chua) )?dat|chua", strip_wording(text)):
+            return True  # no particle makes a courtesy of these
         labels = [*_MET_LABELS, *_NONE_LABELS]
     else:
         labels = ["tối đa"] if item.is_given else [*_NONE_LABELS]
