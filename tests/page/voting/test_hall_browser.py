@@ -12,7 +12,7 @@ from tests.voting.assembly import Assembly
 MEASURE = """() => {
   const main = document.querySelector("#hall main");
   const edge = main.getBoundingClientRect();
-  const parts = [...main.querySelectorAll("h1, p, li")];
+  const parts = [...main.querySelectorAll("h1, p, li, td")];
   const isCut = (each) => {
     const box = each.getBoundingClientRect();
     return box.top < edge.top || box.bottom > edge.bottom + 1 || box.right > edge.right;

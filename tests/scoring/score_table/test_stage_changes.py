@@ -332,26 +332,24 @@ async def test_agreed_points_are_exact_within_the_cap_and_need_a_reason(stage):
     head = await stage.head()
     way = await under_review(stage)
     for typed, sentence in (
-        ("90", "lý do"),
-        ("101 vì vượt kế hoạch", "100"),
+        ("90", "Vì sao sửa thành 90?"),
+        ("101 vì vượt kế hoạch", "⚠️"),
         ("90,123 vì làm tròn", "hai số khác nhau"),
         ("rất tốt", "lý do"),
     ):
         await to_item(head, way)
         await head.tap("✏️")
         await head.send(typed)
-        if "📨" in " ".join(head.buttons) or "✅ Ghi nhận" in head.buttons:
-            await head.tap("✅ Ghi nhận")
 
-        assert "⚠️" in head.card, typed
+        assert "Sửa điểm" not in head.buttons, typed
         assert sentence in head.card, typed
         assert stage.rows(Agreed) == []
 
     await to_item(head, way)
     await head.tap("✏️")
     await head.send("90,5 vì hội nghị thống nhất")
-    data = head.data("✅ Ghi nhận")
-    await head.tap("✅ Ghi nhận")
+    data = head.data("Sửa điểm")
+    await head.tap("Sửa điểm")
 
     assert stage.rows(Agreed)[0].points == Decimal("90.5")
 
@@ -370,7 +368,7 @@ async def test_a_computed_item_is_agreed_by_its_result_and_all_are_compared_agai
 
     await head.tap("✏️")
     await head.send("115/100 vì số liệu được kiểm tra lại")
-    await head.tap("✅ Ghi nhận")
+    await head.tap("Sửa điểm")
     await to_item(head, way, unit="Bảo hiểm", number=2)
 
     assert "50/60 điểm" in head.card, "10 % of 15 %: two thirds of the other half"

@@ -60,7 +60,8 @@ async def test_tied_honours_are_chosen_one_after_the_other(stage, scored):
 
 
 async def test_the_first_ranks_always_show_the_own_unit(scored):
-    (own,) = [line for line in scored.text.splitlines() if "👉" in line]
+    labels = [button["label"] for row in scored.card.screen["rows"] for button in row]
+    (own,) = [label for label in labels if "👉" in label]
     assert "1. Cục Thuế" in own
 
 

@@ -38,6 +38,7 @@ from tests.voting.conference.chairing import Hall
 from tests.voting.conference.provisional_helpers import count_by_hands, deny
 from tests.voting.room import Room
 from tests.voting.sessions import SessionDriver
+from tests.zalo.zalo_chat_helpers import join_without_page, notified
 
 WHY = "giải ngân chậm"
 YES = ["yes"] * 8
@@ -159,6 +160,25 @@ async def test_the_chair_accepts_one_proposal_and_declines_another(stage):
     assert [row.accepted for row in stage.rows(Exchange)] == [True, False]
     assert [(row.points, row.reason) for row in stage.rows(Agreed)] == [(92, "đã có minh chứng")]
     assert hall.action == "Biểu quyết thông qua"
+
+
+async def test_a_change_is_proposed_and_put_to_the_vote_in_zalo(stage):
+    chair, member = await join_without_page(stage, "Cục Thuế", "Hải quan")
+    Sitting(stage)
+    await notified(stage)
+    assert "90 → 93" in await member.send("đề nghị nâng mục I.1.1 lên 93 vì đã có minh chứng")
+    await member.choose("Gửi ý kiến")
+    await notified(stage)
+
+    step = await chair.send("điều hành hội nghị")
+    assert "I.1.1: 90 → 93" in step
+    assert "1. Kho bạc" in step
+    assert "A. Đưa ra biểu quyết" in step
+    await chair.choose("Đưa ra biểu quyết")
+    await notified(stage)
+
+    assert "từ 90 thành 93 điểm" in member.last
+    assert "Lý do: đã có minh chứng" in member.last
 
 
 async def test_the_hall_follows_the_chair(stage):
