@@ -26,7 +26,8 @@ _CONTROLS = {
     ControlWord.BACK: r"(quay|tro|lui) (lai|ve)( buoc truoc| trang truoc)?|lui|(go )?back",
     ControlWord.SKIP: r"(tam )?bo qua( muc nay| cau nay| buoc nay)?|(de|lam) sau"
     r"|(muc|cau) (tiep( theo)?|sau)|tiep( theo)?|skip( it| this)?|next|later",
-    ControlWord.HELP: r"tro giup|giup( do| toi)?|huong dan|(toi )?khong hieu|help( me)?",
+    # A closing “giúp” has been dropped as a courtesy.
+    ControlWord.HELP: r"tro( giup)?|giup( do| toi)?|huong dan|(toi )?khong hieu|help( me)?",
     ControlWord.HOME: r"(ve |quay ve )?(trang|man hinh) (chu|chinh|dau)|menu|(go )?home",
     ControlWord.THANKS: r"(ok |vang |xin )?cam on( nhieu| bot| em| ban| dong chi)?"
     r"|thanks?( you)?|tks"
