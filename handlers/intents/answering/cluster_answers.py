@@ -85,7 +85,8 @@ def tell_meeting(facts: Facts) -> Answer:
             if state.step in dated
         ]
         sentence = join_lines(
-            t("No meeting has been called."), *planned or [describe_next_calendar_step(here)]
+            t("No meeting has been called."),
+            join_lines(*planned) or describe_next_calendar_step(here),
         )
         return sentence, button(t("Calendar"), "calendar.show", facts.cluster)
     meeting = meeting_for(turn.session, turn.me, facts.meeting)

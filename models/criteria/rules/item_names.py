@@ -160,8 +160,10 @@ def _is_usual(phrase: str) -> bool:
 
 def _is_clear(phrase: str, name: str) -> bool:
     words = tuple(_list_words(phrase))
-    is_pair = words in pairwise(words)
-    return not is_pair or words in pairwise(_list_words(name)[:_HEAD_WORDS])
+    match words:
+        case first, second:
+            return (first, second) in pairwise(_list_words(name)[:_HEAD_WORDS])
+    return True
 
 
 def _list_known_phrases(text: str, names: Names) -> Iterator[tuple[int, int]]:

@@ -224,7 +224,8 @@ def _list_codes(
     rows = _ROW.finditer(text) if nearby and not shown else ()
     for match in (*list_item_codes(text), *rows):
         code = match[match.lastindex or 0]
-        yield ItemName(*match.span(), _find_by_code(table, code, nearby), is_clear=True), code
+        items = _find_by_code(table, code, nearby)
+        yield ItemName(match.start(), match.end(), items, is_clear=True), code
     for match in _SHORT_CODE.finditer(text):
         code = f"{match[1]}.{match[2]}" if match[1] else match[0]
         lead = _JOINT.split(text[: match.start()])[-1]
