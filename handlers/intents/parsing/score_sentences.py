@@ -17,7 +17,7 @@ from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points
 from models.shared.refusals import Refusal
 from models.shared.text import fold_text
 
-_NAMES = rf"(?:của )?{UNIT}(?: (?:, |và |với )+{UNIT})*"
+_NAMES = rf"(?:của )?{UNIT}(?: (?:, |và |với )+{UNIT})*(?: mỗi (?:đơn vị|bên|trường|sở|xã|tỉnh))?"
 _PROPOSER = re.compile(
     r"^\D*?\b(?:[đd][ềe] ngh[ịi]|h[ộo]i ngh[ịi] th[ốo]ng nh[ấa]t)\s+"
     r"(?=tr[ừuảa]|c[ộo]ng|n[âa]ng|h[ạa]|s[ửu]a|cho|gi[ảa]m|b[ớo]t|t[ăa]ng)",
