@@ -19,6 +19,7 @@ from handlers.screen import (
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item
 from models.scoring.queries.sheets.sheet import ItemChange, SheetView
+from models.shared import audit_verbs
 from models.shared.topic_names import sheet_topic
 
 
@@ -56,14 +57,21 @@ MAX_TEXT_LENGTH = 100
 """Characters of an answer in the history: eight changes fit on a screen."""
 
 
-EVIDENCE_VERBS = frozenset({"attached", "linked", "described", "removed"})
+EVIDENCE_VERBS = frozenset(
+    {
+        audit_verbs.EVIDENCE_ATTACHED,
+        audit_verbs.EVIDENCE_LINKED,
+        audit_verbs.EVIDENCE_DESCRIBED,
+        audit_verbs.EVIDENCE_REMOVED,
+    }
+)
 
 
 def _describe_evidence_change(change: ItemChange, t: Translator) -> Markup:
     name = to_plain_text(change.what, MAX_TEXT_LENGTH)
-    if change.verb == "removed":
+    if change.verb == audit_verbs.EVIDENCE_REMOVED:
         return t("Evidence “%(name)s” removed", name=name)
-    if change.verb == "described":
+    if change.verb == audit_verbs.EVIDENCE_DESCRIBED:
         return t("Number and date of “%(name)s”", name=name)
     return t("Evidence “%(name)s” added", name=name)
 
@@ -86,9 +94,9 @@ def render_points_history(
 
 def _describe_points_change(change: ItemChange, t: Translator) -> Markup:
     text = {
-        "objected": t("objected"),
-        "kept": t("answered, the points stay"),
-        "accepted": t("accepted the objection"),
+        audit_verbs.OBJECTED: t("objected"),
+        audit_verbs.OBJECTION_DECLINED: t("answered, the points stay"),
+        audit_verbs.OBJECTION_ACCEPTED: t("accepted the objection"),
     }.get(change.verb)
     if text is None:
         layer = {
@@ -105,11 +113,11 @@ def _describe_points_change(change: ItemChange, t: Translator) -> Markup:
 
 
 def _describe_change(item: Item, change: ItemChange, t: Translator) -> Markup:
-    if change.verb == "computed" or change.layer is not Layer.SELF:
+    if change.verb == audit_verbs.COMPUTED or change.layer is not Layer.SELF:
         return _describe_points_change(change, t)
     if change.verb in EVIDENCE_VERBS:
         return _describe_evidence_change(change, t)
-    if change.verb == "annotated":
+    if change.verb == audit_verbs.ANNOTATED:
         return t("Note: %(note)s", note=change.new_note[:MAX_TEXT_LENGTH] or t("(removed)"))
     old, new = (
         to_plain_text(format_answer(item, answer, t), MAX_TEXT_LENGTH) if answer else t("no answer")
@@ -118,4 +126,4 @@ def _describe_change(item: Item, change: ItemChange, t: Translator) -> Markup:
     text = Markup("{} → {}").format(old, new)
     if change.is_together:
         text += Markup(" ({})").format(t("confirmed with its part"))
-    return t("Undo") + ": " + text if change.verb == "undid" else text
+    return t("Undo") + ": " + text if change.verb == audit_verbs.UNDONE else text

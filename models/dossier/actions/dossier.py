@@ -13,6 +13,7 @@ from models.people.access import Actor, Right
 from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import list_representatives
 from models.people.tables import Cluster, Role
+from models.shared import audit_verbs
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.issued_papers import Edition, list_editions
@@ -139,7 +140,12 @@ def note_unfinished(
     if missing:
         facts = {"part": str(edition.number), "new": dict(missing)}
         write_audit_entry(
-            session, now, "papers unfinished", edition.subject, cluster_id=cluster_id, **facts
+            session,
+            now,
+            audit_verbs.PAPERS_UNFINISHED,
+            edition.subject,
+            cluster_id=cluster_id,
+            **facts,
         )
 
 

@@ -23,6 +23,7 @@ from models.people.tables import Cluster
 from models.reports.queries.report import list_unit_reports
 from models.scoring.queries.period import agreed_version, find_period
 from models.scoring.tables import PeriodCode
+from models.shared import audit_verbs
 from models.shared.audit import Audit
 from models.shared.dates import local_date
 from models.shared.issued_papers import Edition, list_editions, list_files
@@ -143,7 +144,7 @@ def dossier_state(
 
 def _list_unfinished(session: Session, edition: Edition) -> tuple[DossierPaperState, ...]:
     query = select_columns(Audit.new).filter_by(
-        thing=edition.subject, verb="papers unfinished", part=str(edition.number)
+        thing=edition.subject, verb=audit_verbs.PAPERS_UNFINISHED, part=str(edition.number)
     )
     noted = session.scalars(query).first() or {}
     return tuple(
@@ -184,7 +185,9 @@ def _list_withdrawn_since(
     """Return the proposals that went with the dossier and were withdrawn afterwards."""
     query = (
         select_columns(Audit.new)
-        .filter_by(thing=f"honours:{dossier.cluster_id}:{dossier.year}", verb="honour-forwarded")
+        .filter_by(
+            thing=f"honours:{dossier.cluster_id}:{dossier.year}", verb=audit_verbs.HONOUR_FORWARDED
+        )
         .where(col(Audit.at) >= sent_at)
     )
     went = {(facts["unit"], facts["code"]) for facts in session.scalars(query)}

@@ -39,6 +39,7 @@ from models.people.outbox import enqueue_letters, invalidate_screens, recheck_re
 from models.people.queries.members import list_reachable_people, list_representatives
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Role
+from models.shared import audit_verbs
 from models.shared.dates import local_date
 from models.shared.refusals import DateInPast
 from models.shared.text import many_lines, one_line
@@ -237,7 +238,7 @@ def open_roll(
     old = meeting.roll_until
     meeting.roll_opened_at = since
     meeting.roll_until = until
-    _note_window(session, me, meeting, "roll-opened", old, now)
+    _note_window(session, me, meeting, audit_verbs.ROLL_OPENED, old, now)
     _tell(session, me, meeting, until, now)
     _mark_window(session, me, meeting)
     recheck_reminders(session, meeting.cluster_id, now)
@@ -308,7 +309,7 @@ def end_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) -> 
         meeting.roll_until = min(meeting.roll_until, meeting.closed_at)
     present = len(_there(session, meeting))
     new = {"at": meeting.closed_at.isoformat(), "present": present}
-    log_meeting_change(session, me, meeting, "meeting-ended", now, new=new)
+    log_meeting_change(session, me, meeting, audit_verbs.MEETING_ENDED, now, new=new)
     _mark_window(session, me, meeting)
     recheck_reminders(session, meeting.cluster_id, now)
 
@@ -496,7 +497,7 @@ def _rename_stay(
 ) -> bool:
     if stay.name == names:
         return False
-    note_stay(session, me, meeting, stay, "named", now, old=stay.name, new=names)
+    note_stay(session, me, meeting, stay, audit_verbs.ATTENDEE_NAMED, now, old=stay.name, new=names)
     stay.name = names
     return True
 

@@ -13,6 +13,7 @@ from models.people.queries.consent import is_administrator, list_waiting
 from models.people.queries.members import Speaker, list_representatives
 from models.people.rules.consent import ConsentKind
 from models.people.tables import ConsentRequest, Role
+from models.shared import audit_verbs
 from models.shared.audit import Audit
 from models.shared.dates import local_date
 
@@ -46,7 +47,7 @@ def _list_known_before(session: Session, meeting: Meeting, people: Sequence[Spea
     """List who had joined before the roll call; the chair could be a later one herself."""
     newcomers = (
         select(Audit.person_id)
-        .where(Audit.cluster_id == meeting.cluster_id, Audit.verb == "joined")
+        .where(Audit.cluster_id == meeting.cluster_id, Audit.verb == audit_verbs.SEAT_TAKEN)
         .group_by(col(Audit.person_id))
         .having(func.min(Audit.at) >= meeting.roll_opened_at)
     )

@@ -19,6 +19,7 @@ from models.people.queries.members import member_units
 from models.people.refusals import ConsentNeeded, MandateOver, NotYourCluster, SameUnit
 from models.people.rules.consent import ConsentKind, SeatChange
 from models.people.tables import ConsentRequest, Mandate, Person, Role, valid_on
+from models.shared import audit_verbs
 from models.shared.audit import write_audit_entry
 from models.shared.topic_names import cluster_topic
 
@@ -68,7 +69,7 @@ def move_person(
         person.seat_id = new.id
     facts = {"old": {"unit": old.unit_id}, "new": {"unit": unit_id}}
     place = {"cluster_id": old.cluster_id, "unit_id": unit_id, "person_id": me.person_id}
-    write_audit_entry(session, now, "moved", f"mandate:{new.id}", **place, **facts)
+    write_audit_entry(session, now, audit_verbs.SEAT_MOVED, f"mandate:{new.id}", **place, **facts)
     if old.person_id != me.person_id:
         enqueue_letters(session, now, "unit-changed", str(new.id), [old.person_id], mandate=new.id)
     cause = Cause(now, me.person_id, consent)

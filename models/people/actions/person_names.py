@@ -8,6 +8,7 @@ from models.people.access import Actor, Right, require
 from models.people.outbox import invalidate_screens
 from models.people.refusals import NotForYou
 from models.people.tables import NAME_AT_MOST, Cluster, Mandate, Person
+from models.shared import audit_verbs
 from models.shared.audit import write_audit_entry
 from models.shared.name_parsing import strip_name_courtesies
 from models.shared.text import one_line
@@ -58,7 +59,12 @@ def rename_person(session: Session, me: Actor, person_id: int, name: str, now: d
     ).all()
     facts = {"old": {"name": old}, "new": {"name": name}}
     write_audit_entry(
-        session, now, "renamed", f"person:{person_id}", person_id=me.person_id, **facts
+        session,
+        now,
+        audit_verbs.PERSON_RENAMED,
+        f"person:{person_id}",
+        person_id=me.person_id,
+        **facts,
     )
     invalidate_screens(
         session, *(cluster_topic(cluster_id) for cluster_id in sorted(clusters)), but=me.chat

@@ -19,6 +19,7 @@ from models.people.rules.consent import (
 )
 from models.people.rules.unit_change import UnitRequest
 from models.people.tables import ConsentRequest, Invitation, Mandate, Office, Role, has_account
+from models.shared import audit_verbs
 from models.shared.audit import Audit
 from models.shared.dates import local_date
 
@@ -85,7 +86,9 @@ def _list_own_substitutes(
     invitation_ids = {*session.exec(invited)}
     invitation_ids.update(request.details["invitation"] for request in session.exec(confirmed))
     things = [f"mandate:{mandate_id}" for mandate_id in mandate_ids]
-    joinings = select(Audit).where(col(Audit.thing).in_(things), Audit.verb == "joined")
+    joinings = select(Audit).where(
+        col(Audit.thing).in_(things), Audit.verb == audit_verbs.SEAT_TAKEN
+    )
     return {
         (seat.unit_id, Role.SUBSTITUTE, entry.person_id)
         for entry in session.exec(joinings)
@@ -104,7 +107,7 @@ def list_past_holders(session: Session, cluster_id: int) -> set[tuple[int, Role,
     mandates = {f"mandate:{mandate.id}": mandate for mandate, _ in rows}
     # Only the log knows who held a seat before it changed hands, or before their data was deleted.
     logged = select(Audit.thing, Audit.person_id).where(
-        col(Audit.thing).in_(mandates), Audit.verb == "joined"
+        col(Audit.thing).in_(mandates), Audit.verb == audit_verbs.SEAT_TAKEN
     )
     held = [(mandates[thing], person_id or 0) for thing, person_id in session.exec(logged)]
     held += [(mandate, mandate.person_id) for mandate, joined in rows if joined]
@@ -263,7 +266,9 @@ def find_admin_arrivals(session: Session, cluster_id: int) -> dict[int, datetime
         return {}
     mandate_ids = session.exec(select(Mandate.id).where(Mandate.cluster_id == cluster_id))
     things = [f"mandate:{mandate_id}" for mandate_id in mandate_ids]
-    joinings = select(Audit).where(col(Audit.thing).in_(things), Audit.verb == "joined")
+    joinings = select(Audit).where(
+        col(Audit.thing).in_(things), Audit.verb == audit_verbs.SEAT_TAKEN
+    )
     first: dict[int, Audit] = {}
     for entry in session.exec(joinings.order_by(col(Audit.id))):
         first.setdefault(entry.person_id or 0, entry)

@@ -16,6 +16,7 @@ from models.people.tables import (
     Person,
     can_be_notified,
 )
+from models.shared import audit_verbs
 from models.shared.audit import Audit
 from models.shared.tables import fetch_prepared, same_fields, select_columns
 
@@ -102,7 +103,7 @@ def find_group_restriction(session: Session, chat_id: int) -> Bar:
     """Return what the bot was last forbidden to do in this group; empty if nothing is known."""
     bar: Bar | None = session.scalars(
         select_columns(Audit.new)
-        .where(col(Audit.thing) == f"chat:{chat_id}", col(Audit.verb) == "barred")
+        .where(col(Audit.thing) == f"chat:{chat_id}", col(Audit.verb) == audit_verbs.GROUP_BARRED)
         .order_by(col(Audit.id).desc())
         .limit(1)
     ).first()

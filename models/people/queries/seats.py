@@ -9,6 +9,7 @@ from sqlmodel import Session, col, select
 from models.people.queries.consent import is_turned_away
 from models.people.queries.members import Speaker, list_representatives
 from models.people.tables import Invitation, Mandate, Person
+from models.shared import audit_verbs
 from models.shared.audit import Audit
 from models.shared.dates import local_date
 
@@ -36,7 +37,8 @@ def _find_origin(session: Session, speaker: Speaker) -> SeatOrigin:
     log = session.exec(
         select(Audit)
         .where(
-            Audit.thing == f"mandate:{speaker.mandate_id}", col(Audit.verb).in_(("joined", "moved"))
+            Audit.thing == f"mandate:{speaker.mandate_id}",
+            col(Audit.verb).in_((audit_verbs.SEAT_TAKEN, audit_verbs.SEAT_MOVED)),
         )
         .order_by(col(Audit.id).desc())
     ).all()
@@ -44,7 +46,8 @@ def _find_origin(session: Session, speaker: Speaker) -> SeatOrigin:
         return SeatOrigin(speaker, session.get_one(Mandate, speaker.mandate_id).from_on, "")
     # Coming back to one's own seat with a new code does not begin it anew.
     own = takewhile(
-        lambda entry: (entry.verb, entry.person_id) == ("joined", speaker.person_id), log
+        lambda entry: (entry.verb, entry.person_id) == (audit_verbs.SEAT_TAKEN, speaker.person_id),
+        log,
     )
     *_, began = log[0], *own
     return SeatOrigin(
@@ -53,7 +56,7 @@ def _find_origin(session: Session, speaker: Speaker) -> SeatOrigin:
 
 
 def _find_inviter(session: Session, speaker: Speaker, began: Audit) -> int | None:
-    if began.verb == "moved":
+    if began.verb == audit_verbs.SEAT_MOVED:
         return began.person_id
     used = select(Invitation.made_by).where(
         Invitation.mandate_id == speaker.mandate_id,

@@ -15,6 +15,7 @@ from models.people.refusals import NotASpelling, NotYourCluster, UnitIsShared
 from models.people.rules.unit_change import read_unit_names
 from models.people.rules.unit_spelling import find_lookalike, respell_short_name
 from models.people.tables import Mandate, UnitName
+from models.shared import audit_verbs
 from models.shared.audit import Audit
 from models.shared.text import is_placeholder_name
 
@@ -69,7 +70,9 @@ def find_corrected_names(session: Session, cluster_id: int, since: datetime) -> 
         for thing in (f"person:{person_id}", f"unit:{unit_id}")
     }
     query = select(Audit).where(
-        col(Audit.thing).in_(things), col(Audit.verb).in_((RESPELLED, "renamed")), Audit.at >= since
+        col(Audit.thing).in_(things),
+        col(Audit.verb).in_((RESPELLED, audit_verbs.PERSON_RENAMED)),
+        Audit.at >= since,
     )
     return {
         entry.id: entry.new["name"]

@@ -38,6 +38,7 @@ from models.scoring.tables import (
     Sheet,
     SheetState,
 )
+from models.shared import audit_verbs
 from models.shared.dates import local_date
 from models.shared.refusals import DateInPast
 
@@ -73,7 +74,13 @@ def swap_table(
     if due_at <= now:
         raise DateInPast(due_at)
     log_change(
-        session, me, period, "table-swapped", now, old=period.criteria_set_id, new=plan.criteria.id
+        session,
+        me,
+        period,
+        audit_verbs.CRITERIA_SWAPPED,
+        now,
+        old=period.criteria_set_id,
+        new=plan.criteria.id,
     )
     entries = access.list_entries(session, period_id)
     for sheet_id in [key for key in entries if plan.sheets[key].drops_entry]:
@@ -152,7 +159,9 @@ def _move_sheet(
         else:
             piece.removed_at, piece.removed_by = now, me.person_id
     sheet.computed, sheet.handed_up_at = {}, None
-    log_change(session, me, period, "table-swapped", now, sheet, old={"lost": sorted(lost)})
+    log_change(
+        session, me, period, audit_verbs.CRITERIA_SWAPPED, now, sheet, old={"lost": sorted(lost)}
+    )
 
 
 def _move_entries(session: Session, sheet: Sheet, swap: Swap, targets: Targets) -> set[str]:

@@ -30,6 +30,7 @@ from models.scoring.refusals import (
 )
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import CrossConflict, CrossRound, CrossScore, CrossTask, Period, Sheet
+from models.shared import audit_verbs
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.refusals import UnknownButton
@@ -177,7 +178,7 @@ def _write(
         desk.session.add(row)
     row.points, row.comment, row.version = points, comment, row.version + 1
     row.by, row.at = desk.me.person_id, desk.now
-    _audit(desk, "cross-scored", code, old=old, new=_kept(row), why=comment)
+    _audit(desk, audit_verbs.CROSS_SCORED, code, old=old, new=_kept(row), why=comment)
 
 
 def _kept(row: CrossScore) -> dict[str, Any]:

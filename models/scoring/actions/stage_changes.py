@@ -59,6 +59,7 @@ from models.scoring.tables import (
     SheetState,
     TableVersion,
 )
+from models.shared import audit_verbs
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.refusals import DateInPast
@@ -186,7 +187,7 @@ def open_table(session: Session, me: Actor, period_id: int, until: datetime, now
     compute_leaders(session, period, now)  # without what was returned and never came back
     period.stage, period.review_due_at = Stage.REVIEW, until
     begin_version(session, period, now)
-    _moved(session, me, period, "opened-table", now, until=until.isoformat())
+    _moved(session, me, period, audit_verbs.TABLE_OPENED, now, until=until.isoformat())
 
 
 def _half_appraised(session: Session, period: Period, now: datetime) -> int:
@@ -282,7 +283,7 @@ def mark_published(
     """Publish a locked table and tell everybody. The caller has checked the right."""
     period.stage, period.published_at = Stage.PUBLISHED, now
     record_step(session, me, period, "table-published", now)
-    _moved(session, me, period, "published", now, delivery=delivery)
+    _moved(session, me, period, audit_verbs.TABLE_PUBLISHED, now, delivery=delivery)
 
 
 def ask_reopening(session: Session, me: Actor, period_id: int, why: str, now: datetime) -> None:
@@ -372,7 +373,7 @@ def unlock_table(
     record_step(session, me, period, "table-reopened", now, more={"why": why} if why else None)
     freeze_targets(session, period)
     begin_version(session, period, now)
-    _moved(session, me, period, "reopened", now, why=why, until=until.isoformat())
+    _moved(session, me, period, audit_verbs.TABLE_REOPENED, now, why=why, until=until.isoformat())
 
 
 def drop_reopening(session: Session, me: Actor, period_id: int, now: datetime) -> None:

@@ -5,9 +5,12 @@ from sqlmodel import Session, col, select
 from models.criteria.rules.settings import Layer
 from models.scoring.queries.sheets.sheet import LAYER_OF
 from models.scoring.tables import Sheet, SheetState
+from models.shared import audit_verbs
 from models.shared.audit import Audit
 
-_EDITS = [verb for verb, layer in LAYER_OF.items() if layer is Layer.SELF and verb != "computed"]
+_EDITS = [
+    verb for verb, layer in LAYER_OF.items() if layer is Layer.SELF and verb != audit_verbs.COMPUTED
+]
 
 
 def find_undoable_return(session: Session, sheet: Sheet) -> Audit | None:
@@ -16,7 +19,7 @@ def find_undoable_return(session: Session, sheet: Sheet) -> Audit | None:
         return None
     query = select(Audit).where(
         Audit.thing == f"sheet:{sheet.id}",
-        col(Audit.verb).in_(["returned", "table-swapped", *_EDITS]),
+        col(Audit.verb).in_([audit_verbs.SHEET_RETURNED, audit_verbs.CRITERIA_SWAPPED, *_EDITS]),
     )
     last = session.exec(query.order_by(col(Audit.id).desc()).limit(1)).first()
-    return last if last is not None and last.verb == "returned" else None
+    return last if last is not None and last.verb == audit_verbs.SHEET_RETURNED else None

@@ -18,6 +18,7 @@ from models.people.outbox import (
 from models.people.queries.members import list_reachable_people, office_people
 from models.people.tables import Account
 from models.record.actions import append_entry
+from models.shared import audit_verbs
 from models.shared.audit import Audit, write_audit_entry
 from models.shared.dates import local_date
 from models.shared.text import checked_reason
@@ -380,7 +381,7 @@ def remind_voters(session: Session, me: Actor, motion_id: int, now: datetime) ->
     else:
         enqueue_daytime_letters(session, now, "ballot-remind", key, people, **params)
     facts = {"person_id": me.person_id, "cluster_id": motion.cluster_id, "new": len(people)}
-    write_audit_entry(session, now, "votes-reminded", thing, part=part, **facts)
+    write_audit_entry(session, now, audit_verbs.VOTERS_REMINDED, thing, part=part, **facts)
     invalidate_screens(session, turnout_topic(motion_id), but=me.chat)
     return len(people)
 
@@ -400,6 +401,6 @@ def _owing(session: Session, session_id: int, opening: int, now: datetime) -> li
 
 def _last(session: Session, thing: str, part: str) -> datetime | None:
     query = select(Audit.at).where(
-        Audit.thing == thing, Audit.part == part, Audit.verb == "votes-reminded"
+        Audit.thing == thing, Audit.part == part, Audit.verb == audit_verbs.VOTERS_REMINDED
     )
     return session.exec(query.order_by(col(Audit.id).desc()).limit(1)).first()

@@ -8,6 +8,7 @@ from models.scoring.queries.period import find_period
 from models.scoring.queries.score_table.changes import is_item_voted
 from models.scoring.rules.stages import TableApproval
 from models.scoring.tables import Period, PeriodCode, Sheet
+from models.shared import audit_verbs
 from models.shared.audit import Audit
 from models.shared.tables import select_columns
 from models.voting.rules.motion import YES, MotionKind
@@ -15,7 +16,7 @@ from models.voting.rules.score_motion import read_score_motion
 from models.voting.rules.tally import read_count
 from models.voting.tables import OWN_HAND, HandDispute, Motion, MotionState, OpenVote, ReviewSession
 
-_VERSION_VERBS = ("opened-table", "agreed-points", "reopened")
+_VERSION_VERBS = (audit_verbs.TABLE_OPENED, audit_verbs.POINTS_AGREED, audit_verbs.TABLE_REOPENED)
 """The audit verbs that began a version, for old votes that do not name theirs."""
 
 

@@ -10,6 +10,7 @@ from models.criteria.rules.comparison import normalize_value
 from models.criteria.rules.editing.settings import move_to_year
 from models.criteria.tables import CriteriaSet
 from models.meetings.tables import Meeting, MeetingKind
+from models.shared import audit_verbs
 from models.shared.audit import Audit
 from models.voting.queries.agenda import is_running
 from models.voting.queries.criteria_changes import VOTED_SET
@@ -92,7 +93,7 @@ def _is_about(session: Session, vote: Motion, draft: CriteriaSet) -> bool:
     drafted = session.exec(
         select(Audit)
         .where(col(Audit.thing).in_([f"criteria:{set_id}" for set_id in versions]))
-        .where(Audit.verb == "drafted", col(Audit.at) <= vote.opened_at)
+        .where(Audit.verb == audit_verbs.CRITERIA_DRAFTED, col(Audit.at) <= vote.opened_at)
         .order_by(col(Audit.id).desc())
     ).first()
     if drafted is not None:

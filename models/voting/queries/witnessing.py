@@ -19,6 +19,7 @@ from models.meetings.tables import Presence
 from models.people.access import Actor, list_own_unit_ids
 from models.people.queries.members import map_unit_codes
 from models.record.rules import hash_value
+from models.shared import audit_verbs
 from models.shared.audit import Audit
 from models.shared.messaging_tables import Card
 from models.shared.tables import CLUSTERS, fetch_prepared, select_columns
@@ -203,11 +204,13 @@ def was_in_room(session: Session, me: Actor, motion: Motion, unit_id: int) -> bo
         return True
     # Nor by renaming its attendee or its voter: every name since the vote's opening counts.
     opening = select(func.min(Audit.id)).filter_by(
-        thing=f"motion:{motion.id}", verb="motion-opened"
+        thing=f"motion:{motion.id}", verb=audit_verbs.MOTION_OPENED
     )
     since = select(Audit).where(Audit.id > opening.scalar_subquery())
-    of_stay = since.filter_by(thing=f"meeting:{meeting_id}", verb="named", unit_id=unit_id)
-    of_person = since.filter_by(thing=f"person:{me.person_id}", verb="renamed")
+    of_stay = since.filter_by(
+        thing=f"meeting:{meeting_id}", verb=audit_verbs.ATTENDEE_NAMED, unit_id=unit_id
+    )
+    of_person = since.filter_by(thing=f"person:{me.person_id}", verb=audit_verbs.PERSON_RENAMED)
     attendees = [stay.name for stay in stays] + [entry.old for entry in session.exec(of_stay)]
     own_names = [me.name] + [entry.old["name"] for entry in session.exec(of_person) if entry.old]
     return any(

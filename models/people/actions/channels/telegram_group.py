@@ -12,6 +12,7 @@ from models.people.queries.delivery_settings import Bar, find_group_restriction
 from models.people.queries.members import office_people
 from models.people.refusals import GroupTaken
 from models.people.tables import Account, Cluster
+from models.shared import audit_verbs
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.messaging_tables import IS_WAITING, Card, Letter
@@ -103,7 +104,9 @@ def record_group_restriction(session: Session, chat_id: int, bar: Bar, now: date
         return
     cluster = _cluster_of(session, chat_id)
     cluster_id = cluster.id if cluster else None
-    write_audit_entry(session, now, "barred", f"chat:{chat_id}", cluster_id=cluster_id, new=bar)
+    write_audit_entry(
+        session, now, audit_verbs.GROUP_BARRED, f"chat:{chat_id}", cluster_id=cluster_id, new=bar
+    )
     if cluster_id is not None:
         invalidate_screens(session, group_topic(cluster_id))
     if bar:

@@ -22,6 +22,7 @@ from models.people.outbox import enqueue_letters, invalidate_screens
 from models.people.refusals import ConsentNeeded, PinLocked
 from models.people.rules.pin import MOST_TRIES, WARN_AFTER
 from models.people.tables import Account, Device, Invitation, Mandate, Pin
+from models.shared import audit_verbs
 from models.shared.audit import Audit, write_audit_entry
 from models.shared.dates import local_date
 from models.shared.tables import fetch_prepared, insert_new, select_columns
@@ -53,7 +54,7 @@ def list_former_holders_with_pin(session: Session, code: str, now: datetime) -> 
         return []
     joined = session.exec(
         select(Audit.person_id)
-        .where(Audit.thing == f"mandate:{mandate.id}", Audit.verb == "joined")
+        .where(Audit.thing == f"mandate:{mandate.id}", Audit.verb == audit_verbs.SEAT_TAKEN)
         .order_by(col(Audit.id).desc())
     ).all()
     people = list(dict.fromkeys([mandate.person_id, *joined]))[:FORMER]

@@ -17,6 +17,7 @@ from models.scoring.actions.score_table.versions import begin_version
 from models.scoring.queries.score_table.reopening import waiting_reopening
 from models.scoring.refusals import NoReopening
 from models.scoring.tables import Agreed, Appraisal, Reopening, ScoreChange
+from models.shared import audit_verbs
 from models.shared.dates import end_of_day, local_date
 from models.shared.text import checked_reason
 
@@ -189,4 +190,6 @@ def undo_change(
         {"points": None if points is None else str(points)}
         for points in (change.new_points, change.old_points)
     )
-    review.note_item(session, me, opened, "agreed-points", change.code, now, old=old, new=new)
+    review.note_item(
+        session, me, opened, audit_verbs.POINTS_AGREED, change.code, now, old=old, new=new
+    )

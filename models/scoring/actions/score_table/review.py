@@ -53,6 +53,7 @@ from models.scoring.tables import (
     SheetState,
 )
 from models.scoring.visibility import Reader, build_reader
+from models.shared import audit_verbs
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.points import ZERO
@@ -347,7 +348,7 @@ def _new_version(
         session,
         me,
         open_sheet,
-        "agreed-points",
+        audit_verbs.POINTS_AGREED,
         code,
         now,
         why,
@@ -469,7 +470,7 @@ def object_to(
     )
     session.add(objection)
     session.flush()  # the letter's key needs the id
-    note_item(session, me, open_sheet, "objected", code, now, why=reason)
+    note_item(session, me, open_sheet, audit_verbs.OBJECTED, code, now, why=reason)
     heads = office_people(
         session, period.cluster_id, local_date(now), Office.HEAD, year=period.year
     )
@@ -577,7 +578,7 @@ def answer_objection(
     """Store an objection's answer and tell its unit. The caller has checked the right."""
     objection.answer, objection.accepted = reason, accepted
     objection.answered_by, objection.answered_at = me.person_id, now
-    verb = "accepted" if accepted else "kept"
+    verb = audit_verbs.OBJECTION_ACCEPTED if accepted else audit_verbs.OBJECTION_DECLINED
     note_item(session, me, open_sheet, verb, objection.code, now, why=reason)
     where = open_sheet.period.cluster_id, local_date(now)
     people = joined_people(session, *where, unit_id=objection.unit_id)

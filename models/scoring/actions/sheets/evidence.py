@@ -35,6 +35,7 @@ from models.scoring.rules.evidence import (
 )
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Entry, Evidence, EvidenceKind, SheetState
+from models.shared import audit_verbs
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.refusals import Refusal
@@ -154,7 +155,9 @@ def add_evidence(
             same.later = False
             _to_be_seen_again(session, open_sheet, code, now)
         if same.later == later and _keep_caption(same, caption, now):  # what is handed in stays
-            _note(session, me, open_sheet, same, "described", now, new=_kept(same))
+            _note(
+                session, me, open_sheet, same, audit_verbs.EVIDENCE_DESCRIBED, now, new=_kept(same)
+            )
         return _attached(same, new=False)
     if len(standing) >= PIECES_AT_MOST:
         raise EvidenceFull(PIECES_AT_MOST)
@@ -173,7 +176,11 @@ def add_evidence(
     _keep_caption(row, caption, now)
     session.add(row)
     session.flush()  # the screen that follows names the piece by its id
-    verb = "linked" if given.kind is EvidenceKind.LINK else "attached"
+    verb = (
+        audit_verbs.EVIDENCE_LINKED
+        if given.kind is EvidenceKind.LINK
+        else audit_verbs.EVIDENCE_ATTACHED
+    )
     _note(session, me, open_sheet, row, verb, now, new=_kept(row))
     if not later:
         _to_be_seen_again(session, open_sheet, code, now)
@@ -216,7 +223,16 @@ def describe_evidence(
     ):
         old = _kept(row)
         _name(row, decision)
-        _note(session, me, open_sheet, row, "described", now, old=old, new=_kept(row))
+        _note(
+            session,
+            me,
+            open_sheet,
+            row,
+            audit_verbs.EVIDENCE_DESCRIBED,
+            now,
+            old=old,
+            new=_kept(row),
+        )
     return row.code
 
 
@@ -228,7 +244,7 @@ def remove_evidence(session: Session, me: Actor, evidence_id: int, now: datetime
     """
     open_sheet, desk, row = _open(session, me, evidence_id, now)
     row.removed_at, row.removed_by = now, me.person_id
-    _note(session, me, open_sheet, row, "removed", now, old=_kept(row))
+    _note(session, me, open_sheet, row, audit_verbs.EVIDENCE_REMOVED, now, old=_kept(row))
     _to_be_seen_again(session, open_sheet, row.code, now)
     if desk is not None:
         _prove(desk, row.code)

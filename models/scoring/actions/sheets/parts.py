@@ -26,6 +26,7 @@ from models.scoring.queries.sheets.claims import Claim, identify_batch, list_cla
 from models.scoring.queries.sheets.sheet import sheet_view
 from models.scoring.refusals import ItemByItemRequired, NothingToUndo
 from models.scoring.tables import Entry
+from models.shared import audit_verbs
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.topic_names import cluster_topic, sheet_topic
@@ -50,7 +51,9 @@ def confirm_together(
     for claim in claims:
         state = view.items[claim.code]
         entry = session.get(Entry, (sheet_id, claim.code)) if state.version else None
-        write_entry(desk, claim.code, entry, to_json(claim.answer), state.note, "answered", batch)
+        write_entry(
+            desk, claim.code, entry, to_json(claim.answer), state.note, audit_verbs.ANSWERED, batch
+        )
     if claims:
         finish_entering(desk)
     return claims
@@ -68,7 +71,7 @@ def undo_batch(session: Session, me: Actor, sheet_id: int, batch: int, now: date
     if not entries:
         raise NothingToUndo
     for entry in entries:
-        write_entry(desk, entry.code, entry, None, entry.note, "undid")
+        write_entry(desk, entry.code, entry, None, entry.note, audit_verbs.UNDONE)
     finish_entering(desk)
     return [entry.code for entry in entries]
 

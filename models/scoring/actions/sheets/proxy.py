@@ -43,6 +43,7 @@ from models.scoring.rules.proxy import Proxy, ProxyEntry
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Appraisal, ProxySheet, SheetState
 from models.scoring.visibility import build_reader
+from models.shared import audit_verbs
 from models.shared.dates import local_date
 from models.shared.topic_names import board_topic, cluster_topic, group_topic, sheet_topic
 
@@ -270,7 +271,9 @@ def begin_replacing(session: Session, me: Actor, sheet_id: int, now: datetime) -
     for code, answer in open_sheet.entry.answers.items():
         item = desk.loaded.items.get(code)
         if item and not needs_result(item, answer):
-            write_entry(desk, code, None, to_json(answer), row.notes.get(code, ""), "answered")
+            write_entry(
+                desk, code, None, to_json(answer), row.notes.get(code, ""), audit_verbs.ANSWERED
+            )
 
 
 def keep_entry(session: Session, me: Actor, sheet_id: int, now: datetime) -> None:

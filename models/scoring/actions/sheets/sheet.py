@@ -46,6 +46,7 @@ from models.scoring.refusals import (
 from models.scoring.rules.filled_table import needs_result
 from models.scoring.rules.stages import hash_sheet_inputs
 from models.scoring.tables import Entry, Period, Sheet, SheetState
+from models.shared import audit_verbs
 from models.shared.audit import Audit, write_audit_entry
 from models.shared.dates import local_date
 from models.shared.refusals import Refusal
@@ -297,7 +298,9 @@ def answer_many(
             entry, stored = entries.get(item.code), to_json(given)
             if entry is None or entry.answer != stored:
                 remark = entry.note if entry else ""
-                entries[item.code] = write_entry(desk, item.code, entry, stored, remark, "answered")
+                entries[item.code] = write_entry(
+                    desk, item.code, entry, stored, remark, audit_verbs.ANSWERED
+                )
         except Refusal as refusal:  # raised before anything is written
             refused.append((key, text, refusal))
     finish_entering(desk)
@@ -319,7 +322,7 @@ def enter_answer(desk: LockedSheet, item: Item, text: str) -> bool:
         stored = to_json(_with_counts(entry, given))
     if stored == (entry.answer if entry else None):
         return False
-    write_entry(desk, item.code, entry, stored, entry.note if entry else "", "answered")
+    write_entry(desk, item.code, entry, stored, entry.note if entry else "", audit_verbs.ANSWERED)
     return True
 
 
@@ -332,7 +335,9 @@ def enter_note(desk: LockedSheet, item: Item, text: str) -> bool:
     entry = desk.session.get(Entry, (desk.sheet.id, item.code))
     if text == (entry.note if entry else ""):
         return False
-    write_entry(desk, item.code, entry, entry.answer if entry else None, text, "annotated")
+    write_entry(
+        desk, item.code, entry, entry.answer if entry else None, text, audit_verbs.ANNOTATED
+    )
     return True
 
 
@@ -435,7 +440,7 @@ def _record(
         # A repeated press must lead to the same screen as the first.
         return replace(saved, had_one=expected_version != 0)
     access.check_expected_version(desk.session, desk.me, entry, expected_version)
-    _write(desk, item.code, entry, stored, entry.note if entry else "", "answered")
+    _write(desk, item.code, entry, stored, entry.note if entry else "", audit_verbs.ANSWERED)
     rows = load_sheet_rows(desk.session, desk.sheet.id)
     sum_up(desk, rows)
     return replace(saved, rows=rows)
@@ -454,7 +459,7 @@ def set_note(
         raise UnknownItem(code)
     text = many_lines(text, NOTE_LIMIT) if text.strip() else ""
     entry = session.get(Entry, (desk.sheet.id, code))
-    _write(desk, code, entry, entry.answer if entry else None, text, "annotated")
+    _write(desk, code, entry, entry.answer if entry else None, text, audit_verbs.ANNOTATED)
 
 
 def undo_answer(session: Session, me: Actor, sheet_id: int, audit_id: int, now: datetime) -> str:
@@ -469,7 +474,7 @@ def undo_answer(session: Session, me: Actor, sheet_id: int, audit_id: int, now: 
     if (
         change is None
         or change.thing != f"sheet:{sheet_id}"
-        or change.verb != "answered"
+        or change.verb != audit_verbs.ANSWERED
         or change.person_id != me.person_id
     ):
         raise NothingToUndo
@@ -477,7 +482,15 @@ def undo_answer(session: Session, me: Actor, sheet_id: int, audit_id: int, now: 
     if entry is None or entry.version != change.new["version"]:
         raise NothingToUndo
     old = change.old or {}
-    write_entry(desk, change.part, entry, old.get("answer"), entry.note, "undid", old.get("batch"))
+    write_entry(
+        desk,
+        change.part,
+        entry,
+        old.get("answer"),
+        entry.note,
+        audit_verbs.UNDONE,
+        old.get("batch"),
+    )
     finish_entering(desk)
     return change.part
 
@@ -568,7 +581,9 @@ def _take(desk: LockedSheet, code: str, entry: Entry | None, wanted: Wanted) -> 
         many_lines(wanted.note, NOTE_LIMIT)  # called only to validate the note
     if wanted.stored != (entry.answer if entry else None):
         entry = write_entry(
-            desk, code, entry, wanted.stored, entry.note if entry else "", "answered"
+            desk, code, entry, wanted.stored, entry.note if entry else "", audit_verbs.ANSWERED
         )
     if wanted.note != (entry.note if entry else ""):
-        write_entry(desk, code, entry, entry.answer if entry else None, wanted.note, "annotated")
+        write_entry(
+            desk, code, entry, entry.answer if entry else None, wanted.note, audit_verbs.ANNOTATED
+        )

@@ -32,6 +32,7 @@ from models.scoring.refusals import (
 )
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Appraisal, Entry, Period, Sheet, SheetState, Submission
+from models.shared import audit_verbs
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.tables import select_columns
@@ -81,7 +82,7 @@ def _note(
             write_audit_entry(
                 session,
                 now,
-                "computed",
+                audit_verbs.COMPUTED,
                 f"sheet:{sheet.id}",
                 part=code,
                 unit_id=sheet.unit_id,

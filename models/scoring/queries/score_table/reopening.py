@@ -14,6 +14,7 @@ from models.people.tables import Office
 from models.scoring.queries.score_table.scores import TableCorrection
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Reopening, Sheet
+from models.shared import audit_verbs
 from models.shared.audit import Audit
 from models.shared.dates import local_date
 
@@ -146,5 +147,7 @@ def list_corrections(session: Session, period_id: int) -> tuple[TableCorrection,
 
 def was_published(session: Session, period_id: int) -> bool:
     """Say whether any version of a period's table has been published."""
-    query = select(Audit.id).filter_by(thing=f"period:{period_id}", verb="published")
+    query = select(Audit.id).filter_by(
+        thing=f"period:{period_id}", verb=audit_verbs.TABLE_PUBLISHED
+    )
     return session.exec(query).first() is not None

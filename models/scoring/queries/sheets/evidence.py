@@ -18,6 +18,7 @@ from models.scoring.rules.evidence import PIECES_AT_MOST
 from models.scoring.rules.stages import Relation
 from models.scoring.tables import NOT_CANCELLED, Evidence, EvidenceKind, Period, PeriodCode, Sheet
 from models.scoring.visibility import Reader, build_reader
+from models.shared import audit_verbs
 from models.shared.audit import Audit
 from models.shared.tables import fetch_prepared, select_columns
 
@@ -177,13 +178,21 @@ def list_just_sent(session: Session, person_id: int, sheet_id: int, now: datetim
             col(Audit.thing) == f"sheet:{sheet_id}",
             col(Audit.person_id) == person_id,
             col(Audit.at) > now - JUST_SENT,
-            col(Audit.verb).not_in(("described", "removed")),  # moving logs these as well
+            col(Audit.verb).not_in(
+                (audit_verbs.EVIDENCE_DESCRIBED, audit_verbs.EVIDENCE_REMOVED)
+            ),  # moving logs these as well
         )
         .order_by(col(Audit.id).desc())
         .limit(PIECES_AT_MOST)
     ).all()
     code = changes[0].part if changes else ""
-    run = takewhile(lambda row: row.part == code and row.verb in ("attached", "linked"), changes)
+    run = takewhile(
+        lambda row: (
+            row.part == code
+            and row.verb in (audit_verbs.EVIDENCE_ATTACHED, audit_verbs.EVIDENCE_LINKED)
+        ),
+        changes,
+    )
     ids = {row.new["evidence"] for row in run}
     pieces = list_evidence_pieces(session, sheet_id, code) if ids else ()
     return [piece for piece in pieces if piece.evidence_id in ids]

@@ -41,6 +41,7 @@ from models.scoring.rules.evidence import accepts_late_evidence, asks_decision
 from models.scoring.rules.proxy import Proxy, ProxyEntry
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import CrossTask, Entry, Period, Sheet, SheetState, Submission
+from models.shared import audit_verbs
 from models.shared.audit import Audit
 from models.shared.dates import local_date
 from models.shared.points import ZERO
@@ -575,7 +576,7 @@ _LAST_CHANGE = (
     .where(
         col(Audit.thing) == bindparam("thing"),
         col(Audit.person_id) == bindparam("person_id"),
-        col(Audit.verb) == "answered",
+        col(Audit.verb) == audit_verbs.ANSWERED,
         col(Audit.at) > bindparam("since"),
     )
     .order_by(col(Audit.id).desc())
@@ -610,20 +611,20 @@ def _undo(
 
 
 LAYER_OF: dict[str, Layer] = {
-    "answered": Layer.SELF,
-    "annotated": Layer.SELF,
-    "undid": Layer.SELF,
-    "attached": Layer.SELF,
-    "linked": Layer.SELF,
-    "described": Layer.SELF,
-    "removed": Layer.SELF,
-    "computed": Layer.SELF,
-    "cross-scored": Layer.CROSS,
-    "appraised": Layer.STANDING,
-    "agreed-points": Layer.AGREED,
-    "objected": Layer.AGREED,
-    "kept": Layer.AGREED,
-    "accepted": Layer.AGREED,
+    audit_verbs.ANSWERED: Layer.SELF,
+    audit_verbs.ANNOTATED: Layer.SELF,
+    audit_verbs.UNDONE: Layer.SELF,
+    audit_verbs.EVIDENCE_ATTACHED: Layer.SELF,
+    audit_verbs.EVIDENCE_LINKED: Layer.SELF,
+    audit_verbs.EVIDENCE_DESCRIBED: Layer.SELF,
+    audit_verbs.EVIDENCE_REMOVED: Layer.SELF,
+    audit_verbs.COMPUTED: Layer.SELF,
+    audit_verbs.CROSS_SCORED: Layer.CROSS,
+    audit_verbs.APPRAISED: Layer.STANDING,
+    audit_verbs.POINTS_AGREED: Layer.AGREED,
+    audit_verbs.OBJECTED: Layer.AGREED,
+    audit_verbs.OBJECTION_DECLINED: Layer.AGREED,
+    audit_verbs.OBJECTION_ACCEPTED: Layer.AGREED,
 }
 """The layer that each verb of the audit log changes. Other verbs are not in an item's history."""
 
@@ -670,7 +671,7 @@ def list_item_history(
     verbs = [verb for verb, layer in LAYER_OF.items() if layer in layers]
     # Before the criteria table was swapped, the code meant another item.
     swapped = select_columns(func.max(Audit.id)).where(
-        col(Audit.thing) == things[0], col(Audit.verb) == "table-swapped"
+        col(Audit.thing) == things[0], col(Audit.verb) == audit_verbs.CRITERIA_SWAPPED
     )
     rows = session.execute(
         select_columns(Audit.at, Person.name, Audit.verb, Audit.old, Audit.new, Audit.why)

@@ -27,6 +27,7 @@ from models.record.actions import append_entry
 from models.record.tables import RecordEntry
 from models.scoring.actions.membership import align_sheets
 from models.scoring.actions.score_table.departures import set_unranked
+from models.shared import audit_verbs
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.topic_names import cluster_topic, group_topic
@@ -69,7 +70,7 @@ def change_units(
     )
     for mandate in session.exec(gained).all():
         place = {"cluster_id": cluster_id, "unit_id": unit_id, "person_id": me.person_id}
-        write_audit_entry(session, now, "moved", f"mandate:{mandate.id}", **place)
+        write_audit_entry(session, now, audit_verbs.SEAT_MOVED, f"mandate:{mandate.id}", **place)
         announce_start(session, mandate, Cause(now, me.person_id, consent))
     if request.founds_unit:
         _invite(session, meetings, [unit_id])

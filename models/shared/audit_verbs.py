@@ -1,0 +1,45 @@
+"""The verbs of the audit log that rules read back. Stored rows hold them, so no value may change.
+
+A verb that serves one rule alone may be named beside that rule instead.
+"""
+
+# People and their seats
+SEAT_TAKEN = "joined"
+SEAT_MOVED = "moved"
+SEAT_ENDED = "ended"
+SEAT_RESTORED = "named again"
+PERSON_RENAMED = "renamed"
+GROUP_BARRED = "barred"
+
+# A sheet and its items
+ANSWERED = "answered"
+ANNOTATED = "annotated"
+UNDONE = "undid"
+EVIDENCE_ATTACHED = "attached"
+EVIDENCE_LINKED = "linked"
+EVIDENCE_DESCRIBED = "described"
+EVIDENCE_REMOVED = "removed"
+COMPUTED = "computed"
+SHEET_RETURNED = "returned"
+CROSS_SCORED = "cross-scored"
+APPRAISED = "appraised"
+OBJECTED = "objected"
+OBJECTION_DECLINED = "kept"
+OBJECTION_ACCEPTED = "accepted"
+
+# Criteria and the score table
+CRITERIA_DRAFTED = "drafted"
+CRITERIA_SWAPPED = "table-swapped"
+TABLE_OPENED = "opened-table"
+POINTS_AGREED = "agreed-points"
+TABLE_REOPENED = "reopened"
+TABLE_PUBLISHED = "published"
+
+# Meetings, votes and the dossier
+ROLL_OPENED = "roll-opened"
+ATTENDEE_NAMED = "named"
+MEETING_ENDED = "meeting-ended"
+MOTION_OPENED = "motion-opened"
+VOTERS_REMINDED = "votes-reminded"
+HONOUR_FORWARDED = "honour-forwarded"
+PAPERS_UNFINISHED = "papers unfinished"
