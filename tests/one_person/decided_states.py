@@ -99,7 +99,11 @@ DECIDED_STATES = {
         ),
     ],
     lock_table_and_refuse_her_honour: [
-        Sweep("ranking.show:1", ("scoring.score_table",), {"agreeing.request"}),
+        Sweep(
+            "ranking.show:1",
+            ("scoring.score_table", "voting.conference.score_votes"),
+            {"agreeing.request", "scores.vote"},
+        ),
         Sweep("honours.show:1:2026", ("honours",), {"honours.withdraw"}),
     ],
     adopt_criteria_and_submit_sheets: [

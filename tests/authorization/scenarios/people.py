@@ -86,7 +86,7 @@ def play_seats(play):
     play.attempt("seats.show:1:2")
     head.press("people.all:1:1", "units.undone:1", keep=False)
     name, _ = play.database.do(lambda s: unit_names(s, [2], play.now.date()))[2]
-    head.type("units.name:1:rename:2:0", name.upper())
+    head.type("units.name:1:rename:2:0", name.upper(), case="spelling")
     head.press("units.respell:*", keep=False)
     play.attempt("repairs.list:1", "trial.ask:1")
     head.press("trial.restart:1", keep=False)

@@ -267,7 +267,7 @@ def play_table(play):
     play.leader.type("objections.said:2:2")
     play.leader.press("objections.objected:2:2")
     head.type("objections.answer:1", CHANGE)
-    head.press("objections.send:1", keep=False)
+    head.press("objections.send:1", case="cut", keep=False)
     head.type("objections.answer:1", f"giữ nguyên vì {WORDS}")
     head.press("objections.send:1")
     head.type("objections.changed:2:2", CHANGE)
