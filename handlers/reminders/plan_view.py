@@ -270,7 +270,8 @@ def _make_behind_entry(pending: DutyGroup, t: Translator) -> Entry:
         if len(names) <= MAX_UNITS_NAMED
         else f"{', '.join(names[:MAX_UNITS_NAMED])}, …"
     )
-    return Entry(name_shared_duty(pending.duty, t), note=units)
+    since = t("Overdue since %(when)s", when=t.moment(pending.duty.due_at))
+    return Entry(name_shared_duty(pending.duty, t), note=Markup("{} · {}").format(units, since))
 
 
 def _list_planned(planned: Iterable[Planned], now: datetime, t: Translator) -> Iterable[Entry]:

@@ -114,7 +114,7 @@ PLAYED = {
         "troubles": play_troubles,
         "corrections": play_second_election,
     }.items()
-    if name not in ("chair", "midyear")  # long, and without a letter of their own
+    if name not in ("chair", "mid_year", "midyear")  # long, and without a letter of their own
 }
 
 

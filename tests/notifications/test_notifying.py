@@ -112,13 +112,13 @@ async def test_letters_that_arrive_during_a_notification_cause_another(either_st
     stage = either_stage
     person = await with_bells(stage, AddressKind.MAIL)
     bell = stage.notifiers[AddressKind.MAIL]
-    real = bell.notify
+    real, [opened] = bell.notify, stage.rows(Letter, kind="opened", person_id=person)
 
     async def slowly(sound):
         await real(sound)
         if len(bell.arrived) == 1:
             now = stage.clock()
-            stage.do(lambda session: enqueue_notifications(session, {person: [99]}, now))
+            stage.do(lambda session: enqueue_notifications(session, {person: [opened.id]}, now))
 
     bell.notify = slowly
     await hears(stage, person)
@@ -210,6 +210,7 @@ async def test_an_address_that_fails_for_a_day_is_reported_to_the_head(stage):
     person = await with_bells(stage, AddressKind.MAIL)
     [mail] = stage.notifiers.values()
     await until(stage, 20, 8)
+    await stage.later(**GATHERED_BY)  # the mail of an earlier reminder
     mail.errors = [RateLimited(60)] * 1000
     await until(stage, 20, 10)
 

@@ -300,7 +300,7 @@ async def test_a_person_who_loses_a_seat_is_told_by_mail_or_zalo(stage, kind, ta
     await stage.later(**GATHERED_BY)
     asked, lost = (notification.text for notification in stage.notifiers[kind].arrived)
 
-    assert "chờ xác nhận" in asked
+    assert "Cần đồng chí xác nhận. Hạn: " in asked
     assert ("người khác thay đồng chí" if taken else "đồng chí thôi đại diện") in lost
 
 

@@ -223,9 +223,9 @@ def said(*duties, own=False):
 
 
 def test_the_head_of_two_clusters_reads_of_each_under_its_own_name():
-    first, second = said(duty(1), duty(2))[1].splitlines()
+    heading, first, second = said(duty(1), duty(2))
 
-    assert "Cụm số 1" in first
+    assert "Cụm số 1" in heading
     assert "Kho bạc." in first
     assert "Khối Đảng" in second
     assert "Thống kê." in second

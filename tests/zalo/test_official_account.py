@@ -97,7 +97,7 @@ async def test_a_code_links_zalo_for_notifications_until_the_person_unfollows(st
 
         await opens_a_period(stage)
 
-        assert "Bảng tự chấm điểm" in platform.arrivals[-1].text
+        assert "Đã mở đợt tự chấm điểm" in platform.arrivals[-1].text
 
         await stage.later(days=8)
         await to_bells(visitor)
