@@ -1,6 +1,7 @@
 """Format names, deadlines and progress the same way on every screen."""
 
 from datetime import date, datetime
+from decimal import Decimal
 
 from markupsafe import Markup
 
@@ -242,3 +243,14 @@ def name_report(code: PeriodCode | str, year: int, t: Translator) -> Markup:
     if code == PeriodCode.MID_YEAR:
         return t("Mid-year report %(year)s", year=year)
     return t("Year-end report %(year)s", year=year)
+
+
+def describe_late_cost(per_day: Decimal, cap: Decimal, t: Translator) -> Markup:
+    """Say how many points a late sheet costs."""
+    if not per_day:
+        return t("Late: no points are deducted.")
+    return t(
+        "Late: −%(late_rate)s points a day, at most −%(late_cap)s.",
+        late_rate=t.points(per_day),
+        late_cap=t.points(cap),
+    )

@@ -6,14 +6,15 @@ The writer's own reminder is set at once and read back. One for other units take
 import json
 from contextlib import suppress
 from dataclasses import asdict, dataclass, field, replace
-from datetime import datetime
-from itertools import pairwise
+from datetime import datetime, timedelta
 from typing import Any
 
 from markupsafe import Markup
 
 from handlers import on
 from handlers.formatting import quote
+from handlers.intents.answering.small_talk import Remark, reply_to_remark
+from handlers.intents.commands.command import Verb
 from handlers.intents.conversation_keys import COMMAND, CONVERSATION_KEYS, REMINDER
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
@@ -28,6 +29,7 @@ from handlers.intents.parsing import grammar
 from handlers.intents.parsing import reminders as parsing
 from handlers.intents.parsing.reminders import Matter, ReminderRequest
 from handlers.intents.parsing.sentence import Sentence
+from handlers.intents.parsing.splitting import read_message
 from handlers.intents.replies import point_to_screen
 from handlers.intents.reply_view import add_reply, render_reply
 from handlers.intents.request import extract_meaningful_words
@@ -44,11 +46,11 @@ from models.reminders.actions.schedules import Snooze, find_snooze_end, snooze_d
 from models.reminders.queries import list_all_duties, own_duties
 from models.reminders.requested import (
     Addressees,
+    PendingReminder,
     find_text_just_reminded,
     list_duties_to_snooze,
     list_pending_reminders,
 )
-from models.shared.dates import to_local_time
 from models.shared.duties import Duty, DutyKind
 from models.shared.refusals import DateInPast, Refusal, StaleCard
 from models.shared.text import fold_text
@@ -56,6 +58,8 @@ from models.voting.queries.secrecy import has_open_secret, is_secret
 from models.year.refusals import NothingPending
 
 _QUESTION = "ask.reminder"
+_REMINDING_VERBS = (Verb.REMIND, Verb.REMIND_VOTERS, Verb.REMIND_INVITED)
+_DUTIES_NAMED = 3
 _LONGEST = 2 * act.LONGEST_TEXT
 
 
@@ -78,6 +82,10 @@ class Draft:
     """The route of the interrupted question."""
     conversation: dict[str, Any] = field(default_factory=dict)
     """What that question had stored under the `CONVERSATION_KEYS`."""
+    is_immediate: bool = False
+    """The units are reminded at the press; `at` is when it was asked for."""
+    is_repeated: bool = False
+    """She asked for a series, so `at` is only offered."""
 
     @property
     def moment(self) -> datetime | None:
@@ -104,17 +112,45 @@ def serve_reminder_request(
     sentence = Sentence.read(turn.text)
     move = parsing.read_move(sentence)
     if move or parsing.asks_to_cancel(sentence) or parsing.asks_for_list(sentence):
-        if _may_be_answer(turn, place):
-            return None
-        return (move and _move_reminder(turn, place, *move)) or _offer_list(turn, place, sentence)
-    request = parsing.read_reminder_request(turn.text, lambda: Facts(turn).units)
+        return (
+            None if _may_be_answer(turn, place) else _manage_reminders(turn, place, sentence, move)
+        )
+    request = parsing.read_reminder_request(
+        turn.text, lambda: Facts(turn).units, lambda: _is_small_talk(turn, place)
+    )
     if request is None:
-        may_amend = REMINDER in turn.kept and not is_command
-        return _amend_draft(turn, place, sentence) if may_amend else None
+        return (
+            None
+            if is_command
+            else _amend_draft(turn, place, sentence) or _offer_snooze(turn, place, sentence)
+        )
     is_answer = not (is_command or request.is_explicit) and _may_be_answer(turn, place)
     if is_answer or (request.text and _is_secret_ballot(turn, place)):
         return None
-    return _apply_time(turn, _begin_draft(turn, place, request), request.when)
+    draft = _begin_draft(turn, place, request)
+    if request.is_immediate:
+        return _render_question(turn, replace(draft, at=turn.now.isoformat(), is_immediate=True))
+    return _apply_time(turn, draft, request.when)
+
+
+def _is_small_talk(turn: Turn, place: TypingPlace) -> bool:
+    remark = read_message(turn, turn.text, place.exchange)[0].remark
+    return remark in (Remark.LATER, Remark.NOTED, Remark.CHAT)
+
+
+def _offer_snooze(turn: Turn, place: TypingPlace, sentence: Sentence) -> Screen | None:
+    """Offer a reminder to somebody who says when she will go on."""
+    when, at = parsing.read_pause(sentence), None
+    if when is None or (place.asks and not place.is_at_sheet) or COMMAND in turn.kept:
+        return None
+    with suppress(Refusal):
+        at = times.read_reminder_time(when, turn.now)
+    if at is None or not list_duties_to_snooze(turn.session, turn.me, at, turn.now):
+        return None
+    label = turn.t("Remind at %(when)s?", when=format_reminder_time(turn, at))
+    draft, offer = _note_origin(turn, place), button(label, "ask.when", at)
+    screen = _reply(turn, draft, reply_to_remark(Remark.LATER, turn.t), [offer])
+    return replace(screen, kept={**screen.kept, REMINDER: asdict(draft)})
 
 
 def _may_be_answer(turn: Turn, place: TypingPlace) -> bool:
@@ -130,21 +166,49 @@ def _is_secret_ballot(turn: Turn, place: TypingPlace) -> bool:
     return (has_open_secret if name == "ballot.list" else is_secret)(turn.session, int(args[0]))
 
 
-def _move_reminder(turn: Turn, place: TypingPlace, name: Sentence, when: Sentence) -> Screen | None:
-    """Give a new time to the one reminder whose hour or words are named; None if it is unclear."""
+def _manage_reminders(
+    turn: Turn, place: TypingPlace, sentence: Sentence, move: tuple[Sentence, Sentence] | None
+) -> Reply | None:
+    """Move or cancel the one reminder that is named; otherwise lead to the list."""
     pending = list_pending_reminders(turn.session, turn.me.person_id, turn.now)
-    hours = [hour.to_time() for hour in name.list_values(times.HOUR)]
-    pairs = set(pairwise(fold_text(name.typed).split()))
-    named = [
-        reminder
-        for reminder in pending
-        if to_local_time(reminder.at).time() in hours
-        or pairs.intersection(pairwise(fold_text(reminder.text).split()))
-    ]
-    candidates = named if named or hours else pending
-    if len(candidates) != 1:
-        return None
-    reminder, whom = candidates[0], candidates[0].addressees or Addressees(0)
+    name = parsing.read_reminder_name(move[0] if move else sentence)
+    is_cancel = parsing.asks_to_cancel(sentence) and not grammar.is_question(sentence)
+    if name.tokens:
+        named = [reminder for reminder in pending if _is_named(reminder, name, turn.now)]
+    else:
+        just_set = turn.kept.get(REMINDER, {}).get("letter_id")
+        named = [reminder for reminder in pending if reminder.letter_id == just_set]
+        named = named or (pending if move else [])
+    if len(named) == 1 and move:
+        return _move_reminder(turn, place, named[0], move[1])
+    if len(named) == 1 and is_cancel:
+        receipt = requested.cancel_reminder(turn, named[0].letter_id).notice
+        return _reply(turn, _note_origin(turn, place), receipt, [])
+    if place.route == _QUESTION and is_cancel:
+        return leave_reminder(turn)
+    is_about_list = parsing.asks_for_list(sentence) or sentence.find("lời nhắc|hẹn")
+    if (COMMAND in turn.kept or not pending) and not is_about_list:
+        return None  # it is about the cluster's schedule, or about a command's draft
+    return _offer_list(turn, place, is_unclear=bool(pending and (move or is_cancel)))
+
+
+def _is_named(reminder: PendingReminder, name: Sentence, now: datetime) -> bool:
+    """Say whether a reminder has the named day and hour, and most of the named words."""
+    words = set(fold_text(name.drop("|".join(times.REMINDER_TIMES)).line).split())
+    known = words.intersection(fold_text(Sentence.read(reminder.text).line).split())
+    try:
+        at = times.read_reminder_time(name, now, reminder.at)
+    except Refusal:
+        return False
+    tolerance = timedelta(hours=0 if name.find(times.HOUR) else 3)  # “sáng mai”
+    is_then = at is not None and abs(at - reminder.at) <= tolerance
+    return is_then and 4 * len(known) >= 3 * len(words)
+
+
+def _move_reminder(
+    turn: Turn, place: TypingPlace, reminder: PendingReminder, when: Sentence
+) -> Screen:
+    whom = reminder.addressees or Addressees(0)
     draft = replace(
         _note_origin(turn, place),
         text=reminder.text,
@@ -157,21 +221,16 @@ def _move_reminder(turn: Turn, place: TypingPlace, name: Sentence, when: Sentenc
     return _apply_time(turn, draft, when)
 
 
-def _offer_list(turn: Turn, place: TypingPlace, sentence: Sentence) -> Reply | None:
+def _offer_list(turn: Turn, place: TypingPlace, *, is_unclear: bool) -> Screen:
     """Lead to the pending reminders, where a press cancels one."""
-    if place.route == _QUESTION and parsing.asks_to_cancel(sentence):
-        return leave_reminder(turn)
-    pending = list_pending_reminders(turn.session, turn.me.person_id, turn.now)
-    if (
-        (COMMAND in turn.kept or not pending)
-        and not parsing.asks_for_list(sentence)
-        and not sentence.find("lời nhắc|hẹn")
-    ):
-        return None  # it is about the cluster's schedule, or about a command's draft
-    if not place.holds_input:
-        return "reminders.pending"
-    link = button(turn.t("Scheduled reminders"), "reminders.pending")
-    return add_reply(place.redraw(), point_to_screen(turn, link), [link])
+    doubt = join_lines(
+        is_unclear and turn.t("Nothing has changed yet. Which reminder do you mean?")
+    )
+    if place.holds_input:
+        link = requested.make_list_button(turn)
+        return add_reply(place.redraw(), doubt or point_to_screen(turn, link), [link])
+    screen = requested.show_pending_reminders(turn)
+    return screen.with_notice(doubt) if doubt else screen
 
 
 def _begin_draft(turn: Turn, place: TypingPlace, request: ReminderRequest) -> Draft:
@@ -195,6 +254,8 @@ def _note_origin(turn: Turn, place: TypingPlace) -> Draft:
     """Return a draft that remembers the screen to go back to, if that waits for something."""
     if place.route == _QUESTION and REMINDER in turn.kept:
         return replace(_load_draft(turn), at="", letter_id=0)
+    if turn.kept.get(COMMAND, {}).get("verb") in _REMINDING_VERBS:
+        return Draft()  # its button, which reminds all units, would seem to confirm this reminder
     is_open = place.asks or place.holds_input or place.is_confirmation or COMMAND in turn.kept
     if place.is_receipt or not (is_open or place.is_ballot or place.redraw().takes):
         return Draft()
@@ -226,6 +287,8 @@ def _is_about(duty: Duty, matter: Matter) -> bool:
 
 def _amend_draft(turn: Turn, place: TypingPlace, sentence: Sentence) -> Screen | None:
     """Take a text for the missing time or words, or for a correction of the time just set."""
+    if REMINDER not in turn.kept:
+        return None
     draft, is_asked = _load_draft(turn), place.route == _QUESTION
     if not is_asked:
         pending = list_pending_reminders(turn.session, turn.me.person_id, turn.now)
@@ -246,9 +309,8 @@ def _amend_draft(turn: Turn, place: TypingPlace, sentence: Sentence) -> Screen |
 
 def _apply_time(turn: Turn, draft: Draft, when: Sentence) -> Screen:
     """Go on with the time that some words name, or ask for one."""
-    if when.find(times.REPEATED):
-        once = turn.t("A reminder comes only once; it cannot be repeated.")
-        return _render_question(turn, replace(draft, at="")).with_notice(once)
+    draft = replace(draft, is_immediate=False, is_repeated=bool(when.find(times.REPEATED)))
+    when = when.drop(times.REPEATED)
     if draft.is_next_week:
         when = times.place_in_next_week(when)
     vague = Sentence.read(" ".join(when.list_typed(times.VAGUE)))
@@ -279,7 +341,7 @@ def _find_event(turn: Turn, draft: Draft, when: Sentence) -> datetime | None:
 def _advance(turn: Turn, draft: Draft) -> Screen:
     """Set the writer's own reminder if it is complete; otherwise ask what is still open."""
     session, at = turn.session, draft.moment
-    if at is None or at <= turn.now or draft.cluster:
+    if at is None or at <= turn.now or draft.cluster or draft.is_repeated:
         return _render_question(turn, draft)
     duties = [] if draft.text else list_duties_to_snooze(session, turn.me, at, turn.now)
     if not (draft.text or duties):
@@ -290,7 +352,11 @@ def _advance(turn: Turn, draft: Draft) -> Screen:
     else:
         letter_id = snooze_duties_until(session, turn.me, at, turn.now)
     promise, links = requested.promise_reminder(turn, at)
-    matter = quote(draft.text) if draft.text else _warn_of_deadline(turn, at)
+    if draft.text:
+        matter = join_lines(quote(draft.text), requested.say_where_words_are(turn))
+    else:
+        names = dict.fromkeys(name_shared_duty(duty, turn.t) for duty in duties[:_DUTIES_NAMED])
+        matter = join_lines(*names, _warn_of_deadline(turn, at))
     sentence = join_lines(promise, matter, replaced)
     return _reply(turn, replace(draft, letter_id=letter_id), sentence, links)
 
@@ -348,16 +414,22 @@ def _render_question(turn: Turn, draft: Draft) -> Screen:
     body = join_lines(whom, draft.text and quote(draft.text))
     when = format_reminder_time(turn, at) if at else ""
     rows: Rows = ()
-    if at is None or at <= turn.now:
+    if draft.is_immediate:
+        warnings = requested.warn_of_delivery(turn, draft.addressees, turn.now)
+        layout = Layout(t("Remind them now?"), body=join_lines(body, warnings))
+        rows = ((button(t("Send the reminder"), "ask.schedule", draft.digest, style="primary"),),)
+    elif at is None or at <= turn.now or draft.is_repeated:
+        reason = t("⚠️ %(when)s has passed.", when=when) if at else ""
+        if draft.is_repeated:
+            reason = t("A reminder comes only once; it cannot be repeated.")
         layout = Layout(
             t("When shall the reminder come?"),
-            body=join_lines(at and t("⚠️ %(when)s has passed.", when=when), body),
+            body=join_lines(reason, body),
             question=t("Choose a time, or type one, such as “Friday 15:00”."),
         )
-        ends = {find_snooze_end(turn.session, turn.me, span, turn.now) for span in Snooze}
         rows = tuple(
             (button(format_reminder_time(turn, end), "ask.when", end, role="choice"),)
-            for end in sorted(ends)
+            for end in _suggest_times(turn, at)
         )
     elif draft.cluster:
         warnings = requested.warn_of_delivery(turn, draft.addressees, at)
@@ -373,6 +445,14 @@ def _render_question(turn: Turn, draft: Draft) -> Screen:
     leave = button(t("Never mind"), "ask.resume", role="back")
     kept = _get_input(turn) | {REMINDER: asdict(draft)}
     return compose(layout, (*rows, (leave,)), route=_QUESTION, kept=kept, is_dialog=True)
+
+
+def _suggest_times(turn: Turn, named: datetime | None) -> list[datetime]:
+    """List the ends of the snoozes, and the next occurrence of the hour that was named."""
+    moments = {find_snooze_end(turn.session, turn.me, span, turn.now) for span in Snooze}
+    if named:
+        moments.add(named + timedelta(days=max(0, (turn.now - named).days + 1)))
+    return sorted(moments)
 
 
 @on.show(_QUESTION)
@@ -391,15 +471,20 @@ def leave_reminder(turn: Turn) -> Screen:
 @on.act("ask.when", light=True)
 def choose_reminder_time(turn: Turn, at: datetime) -> Screen:
     """Go on with one of the offered times."""
-    return _advance(turn, replace(_load_draft(turn), at=at.isoformat()))
+    return _advance(turn, replace(_load_draft(turn), at=at.isoformat(), is_repeated=False))
 
 
 @on.act("ask.schedule")
 def schedule_for_units(turn: Turn, digest: str) -> Screen:
-    """Schedule the reminder for units that was read back."""
+    """Schedule or send the reminder for units that was read back."""
     draft = _load_draft(turn)
     if draft.digest != digest or draft.moment is None:
         raise StaleCard
+    if draft.is_immediate:
+        units = act.remind_units(
+            turn.session, turn.me, draft.addressees, draft.text, digest, turn.now
+        )
+        return _reply(turn, draft, requested.describe_outcome(turn, draft.text, units), [])
     replaced = _cancel_replaced(turn, draft)
     letter_id = act.schedule_units_reminder(
         turn.session, turn.me, draft.addressees, draft.text, draft.moment, turn.now

@@ -7,7 +7,7 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.consultation.words import name_document
-from handlers.formatting import format_deadline, name_report, period_name
+from handlers.formatting import describe_late_cost, format_deadline, name_report, period_name
 from handlers.i18n import Translator
 from handlers.layout import Figure, Layout, ProgressBar, Status
 from handlers.reminders.forewarning_view import (
@@ -257,10 +257,12 @@ def describe_cutoff(duty: Duty, now: datetime, t: Translator) -> Markup | str:
         return ""
     if "items" in duty.about:
         return t("⚠️ After that they cannot be scored any more.")
-    return t(
+    cutoff = t(
         "⚠️ After %(when)s the sheet is not taken any more, and the unit is not ranked.",
         when=t.moment(duty.until),
     )
+    per_day, cap = duty.about.get("late_cost", (None, None))
+    return join_lines(per_day and describe_late_cost(per_day, cap, t), cutoff)
 
 
 def format_duty_deadline(duty: Duty, now: datetime, t: Translator) -> Markup:

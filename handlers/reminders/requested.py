@@ -1,6 +1,6 @@
 """List, cancel and deliver the reminders that people have asked for."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
@@ -20,6 +20,7 @@ from models.reminders.queries import list_all_duties, load_snapshots
 from models.reminders.requested import (
     Addressees,
     PendingReminder,
+    list_delivered_words,
     list_pending_reminders,
 )
 
@@ -43,6 +44,18 @@ def promise_reminder(turn: Turn, at: datetime) -> tuple[Markup, list[Button]]:
     return warning, [set_up] if turn.notifier_contacts else []
 
 
+def say_where_words_are(turn: Turn) -> str:
+    """Tell a user of the page that mail and push will not carry her words."""
+    if not (turn.by_page and is_reached(turn.session, turn.me.person_id)):
+        return ""
+    return turn.t("Mail and notifications only name the time; you read the words on this page.")
+
+
+def make_list_button(turn: Turn) -> Button:
+    """Make the button that opens the person's reminders."""
+    return button(turn.t("Scheduled reminders"), "reminders.pending")
+
+
 def join_unit_names(turn: Turn, unit_ids: Iterable[int]) -> str:
     """List the short names of units."""
     names = unit_names(turn.session, sorted(unit_ids), turn.today)
@@ -54,14 +67,31 @@ def describe_addressees(turn: Turn, addressees: Addressees) -> Markup:
     t, names = turn.t, join_unit_names(turn, addressees.units)
     if not addressees.things:
         return t("To: %(names)s", names=names or t("all units"))
-    duties = list_all_duties(turn.session, [addressees.cluster], turn.now)
-    owed = (name_shared_duty(duty, t) for duty in duties if duty.thing in addressees.things)
-    what = Markup("; ").join(dict.fromkeys(owed))
+    what = _name_duties(turn, addressees.cluster, addressees.things)
     if not what:
         return t("No unit is left to remind.")
     if names:
         return t("To %(names)s, if by then not finished: %(what)s", names=names, what=what)
     return t("To the units that by then have not finished: %(what)s", what=what)
+
+
+def _name_duties(turn: Turn, cluster_id: int, things: Sequence[str]) -> Markup:
+    duties = list_all_duties(turn.session, [cluster_id], turn.now)
+    owed = (name_shared_duty(duty, turn.t) for duty in duties if duty.thing in things)
+    return Markup("; ").join(dict.fromkeys(owed))
+
+
+def describe_outcome(turn: Turn, matter: str, units: Sequence[int] | None) -> Markup:
+    """Say of what and which units were reminded; `units` is None if the right was lost."""
+    if units is None:
+        outcome = turn.t("It was not sent, because you no longer hold that office.")
+    elif units:
+        outcome = turn.t(
+            "The reminder is on its way to: %(names)s", names=join_unit_names(turn, units)
+        )
+    else:
+        outcome = turn.t("No unit is left to remind.")
+    return join_lines(outcome, matter and quote(matter))
 
 
 def warn_of_delivery(turn: Turn, addressees: Addressees, at: datetime) -> Markup:
@@ -91,16 +121,24 @@ def _describe_matter(turn: Turn, reminder: PendingReminder) -> str:
 
 @on.show("reminders.pending")
 def show_pending_reminders(turn: Turn) -> Screen:
-    """List the reminders that the person has asked for, each with a button that cancels it."""
+    """List the words of the latest reminders, and the pending ones, which a press cancels."""
     t, entries, rows = turn.t, list[Entry](), list[tuple[Button]]()
+    delivered = (
+        join_lines(_name_reminder(turn, at), quote(text))
+        for at, text in list_delivered_words(turn.session, turn.me.person_id, turn.now)
+    )
     for reminder in list_pending_reminders(turn.session, turn.me.person_id, turn.now):
         when, matter = format_reminder_time(turn, reminder.at), _describe_matter(turn, reminder)
-        entries.append(Entry(when, note=matter))
         label = t("Cancel %(when)s: %(what)s", when=when, what=to_plain_text(matter, 24))
-        rows.append((button(label, "reminders.cancel", reminder.letter_id, role="link"),))
+        cancel = button(label, "reminders.cancel", reminder.letter_id)
+        if turn.by_page:
+            entries.append(Entry(when, note=matter, to=cancel.to, action=t("Cancel the reminder")))
+        else:  # a chat would show the row as a button that does not say what it does
+            entries.append(Entry(when, note=matter))
+            rows.append((cancel,))
     layout = Layout(
         t("Scheduled reminders"),
-        body="" if entries else t("You have not scheduled any reminder."),
+        body=join_lines(*delivered, not entries and t("You have not scheduled any reminder.")),
         entries=tuple(entries),
         footnote=t(
             "To add one, write for example “remind me Friday 15:00 to get the signature”. You can "
@@ -113,38 +151,38 @@ def show_pending_reminders(turn: Turn) -> Screen:
 
 @on.act("reminders.cancel", idempotent=True, light=True)
 def cancel_reminder(turn: Turn, letter_id: int) -> Screen:
-    """Cancel one of the person's reminders, and list the others."""
+    """Cancel one of the person's reminders. A list would give its letter in Zalo to the next."""
     reminder = act.cancel_reminder(turn.session, turn.me, letter_id, turn.now)
     notice = turn.t(
         "The reminder at %(when)s is cancelled: %(what)s",
         when=format_reminder_time(turn, reminder.at),
         what=_describe_matter(turn, reminder),
     )
-    return show_pending_reminders(turn).with_notice(notice)
+    rows = ((make_list_button(turn),), make_home_row(turn.t))
+    return Screen(notice, rows, notice=notice, route="reminders.pending")
 
 
-def _name_reminder(turn: Turn, params: Mapping[str, Any]) -> Markup:
-    when = format_reminder_time(turn, datetime.fromisoformat(params["promised"]))
-    return turn.t("⏰ Your reminder for %(when)s", when=when)
+def _name_reminder(turn: Turn, at: datetime) -> Markup:
+    return turn.t("⏰ Your reminder for %(when)s", when=format_reminder_time(turn, at))
 
 
 @on.letter("own-reminder", daytime=True)
 def write_own_reminder(turn: Turn, params: Mapping[str, Any]) -> Screen:
-    """Bring a person's own words back."""
-    layout = Layout(_name_reminder(turn, params), body=quote(params["text"]))
-    return compose(layout, ((home_button(turn.t),),))
+    """Bring a person's own words back. Mail and push only say where they are."""
+    t, title = turn.t, _name_reminder(turn, datetime.fromisoformat(params["promised"]))
+    return compose(
+        Layout(title, body=quote(params["text"])),
+        ((home_button(t),),),
+        matter=t("%(reminder)s. Open the bot's page to read it", reminder=title),
+        link=button(t("Read the reminder"), "reminders.pending", style="primary"),
+    )
 
 
 @on.letter("units-reminder")
 def write_units_receipt(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Tell who scheduled a reminder which units it went to; only a failure alerts."""
     t, units = turn.t, params["reminded"]
-    if units is None:
-        outcome = t("It was not sent, because you no longer hold that office.")
-    elif units:
-        outcome = t("To: %(names)s", names=join_unit_names(turn, units))
-    else:
-        outcome = t("No unit is left to remind.")
-    body = join_lines(params["text"] and quote(params["text"]), outcome)
-    layout = Layout(_name_reminder(turn, params), body=body)
+    duties = _name_duties(turn, params["cluster"], params["things"]).striptags() if units else ""
+    title = _name_reminder(turn, datetime.fromisoformat(params["promised"]))
+    layout = Layout(title, body=describe_outcome(turn, params["text"] or duties, units))
     return compose(layout, ((home_button(t),),), silent=units is not None)

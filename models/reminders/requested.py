@@ -1,7 +1,8 @@
 """Reminders that a person has asked for. Each is a letter to that person, waiting in the outbox."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from sqlmodel import Session, col, select
 
@@ -16,6 +17,9 @@ PUT_OFF = "remind:put-off:"
 OWN_REMINDER = "own-reminder"
 UNITS_REMINDER = "units-reminder"
 """When a letter of this kind is due, the units are reminded, and it becomes the receipt."""
+SHOWN_FOR = timedelta(days=7)
+"""How long the words of a delivered reminder stay in the list."""
+MOST_SHOWN = 5
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,6 +86,40 @@ def list_duties_to_snooze(
         for duty in own_duties(session, me, now)
         if all(end is None or until <= end for end in (duty.until, duty.quiet_after))
     ]
+
+
+def are_postponed(session: Session, person_id: int, duties: Iterable[Duty], now: datetime) -> bool:
+    """Say whether a person has snoozed all these duties, and no deadline passes meanwhile."""
+    snooze = find_waiting_snooze(session, person_id, now)
+    return snooze is not None and all(
+        [duty.cluster_id, duty.thing] in snooze.params.get("asked", ())
+        and not any(end and now < end <= snooze.not_before for end in (duty.due_at, duty.until))
+        for duty in duties
+    )
+
+
+def find_waiting_snooze(session: Session, person_id: int, now: datetime) -> Letter | None:
+    """Return the letter that ends a person's snooze, unless it is on its way."""
+    return session.exec(
+        select(Letter)
+        .where(Letter.person_id == person_id, IS_WAITING, col(Letter.not_before) > now)
+        .where(col(Letter.held_until).is_(None) | (col(Letter.held_until) <= now))
+        .where(col(Letter.key).startswith(PUT_OFF))
+    ).first()
+
+
+def list_delivered_words(
+    session: Session, person_id: int, now: datetime
+) -> list[tuple[datetime, str]]:
+    """List time and words of a person's latest own reminders, the newest first."""
+    letters = session.exec(
+        select(Letter)
+        .where(Letter.person_id == person_id, Letter.kind == OWN_REMINDER)
+        .where(Letter.state == LetterState.SENT, col(Letter.sent_at) > now - SHOWN_FOR)
+        .order_by(col(Letter.sent_at).desc())
+        .limit(MOST_SHOWN)
+    )
+    return [(datetime.fromisoformat(row.params["promised"]), row.params["text"]) for row in letters]
 
 
 def find_text_just_reminded(session: Session, person_id: int, now: datetime) -> str:

@@ -49,6 +49,21 @@ OWN = [
     ("nhắc tôi 25h mai", None, ""),
     ("lát nữa nhắc tôi", None, ""),
     ("nhắc tôi sau", None, ""),
+    ("de thu 6 toi lam, nho nhac", "13/11 09:00", ""),
+    ("tôi hay quên lắm, nhớ nhắc nhé", None, ""),
+    ("nhắc tôi 9h mai, à không 10h, gửi công văn số 12/7", "10/11 10:00", "gửi công văn số 12/7"),
+    ("7h tối mai nhắc tôi in bảng, à nhầm 8h", "10/11 20:00", "in bảng"),
+    ("8h thứ ba à quên thứ tư nhắc tôi in bảng", "11/11 08:00", "in bảng"),
+    ("8h mai nhắc tôi họp 14h, à không 15h", "10/11 08:00", "họp 14h, à không 15h"),
+    ("hen 4h kem 15 chieu mai don chau", "10/11 15:45", "don chau"),
+    ("đặt báo thức 5h sáng mai ra bến xe", "10/11 05:00", "ra bến xe"),
+    ("mai đừng để tôi quên đóng dấu", "10/11 09:00", "đóng dấu"),
+    ("hôm nay đừng nhắc nữa, sáng mai nhắc tôi", "10/11 09:00", ""),
+    ("Kính đề nghị nhắc tôi vào hồi 14 giờ 00 ngày 12/11 dự họp", "12/11 14:00", "dự họp"),
+    ("15' nữa nhắc tôi", "09/11 08:45", ""),
+    ("mai nhac toi ban giao ho so", "10/11 09:00", "ban giao ho so"),
+    ("nhắc tôi 9h và 14h mai uống thuốc", None, "uống thuốc"),
+    ("nhăc toi ngày 30/11 nộp quỹ", "30/11 09:00", "nộp quỹ"),
 ]
 FOR_UNITS = [
     ("8h thứ hai nhắc ai chưa nộp", (), Matter.ANY, ""),
@@ -73,6 +88,8 @@ OTHERS = [
     "tạm ngưng nhắc tôi 1 tuần",
     "dời hạn sang 25/11 rồi nhắc ai chưa nộp",
     "nhắc mọi người một tiếng",
+    "đôn đốc ngay các đơn vị chưa nộp giúp tôi",
+    "hẹn 8h mai họp cụm",
     "còn hai hôm thôi, giục cả khối",
     "mai họp rồi mà nhiều nơi chưa hồi âm, nhắc giúp chị",
 ]
@@ -107,7 +124,7 @@ def test_other_talk_of_reminding_is_no_request(text):
     assert read(text) is None
 
 
-@pytest.mark.parametrize("when", ["7h sáng nay", "8h", "ngày 5/11"])
+@pytest.mark.parametrize("when", ["7h sáng nay", "8h", "ngày 5/11", "hôm qua"])
 def test_past_time_is_not_moved_to_another_day(when):
     with pytest.raises(DateInPast):
         read_time(read(f"nhắc tôi {when}"))
@@ -143,3 +160,15 @@ def test_shuffled_words_are_refused_or_read_but_never_crash():
                 moments.append(read_reminder_time(request.when, NOW))
 
     assert min(filter(None, moments)) >= NOW
+
+
+def test_doubtful_text_is_a_request_only_if_it_would_get_a_polite_word():
+    assert read("nhắc nhé") is None
+    assert read_time(read_reminder_request("nhắc nhé", list, lambda: True)) is None
+    assert read_reminder_request("đừng nhắc nhé", list, lambda: True) is None
+
+
+def test_the_day_of_the_deadline_means_its_morning():
+    when, deadline = read("đến ngày hết hạn nhắc tôi").when, NOW.replace(day=23, hour=23)
+
+    assert read_reminder_time(when, NOW, event=deadline) == deadline.replace(hour=9, minute=0)

@@ -10,6 +10,7 @@ import pytest
 from bot.channel import Notification
 from bot.notifications.mail import Mail, MailServer, build_mail
 from bot.playground import mail_server
+from handlers.route import url_of
 from models.people.tables import AddressKind, NotificationAddress, Role
 from models.reminders.actions.notifications import GATHERED
 from models.scoring.tables import PeriodCode
@@ -73,6 +74,12 @@ async def test_a_requested_reminder_is_mailed_even_at_night_without_its_words(st
     _code, mail = post.arrivals.of(ADDRESS)
     assert "Lời nhắc đã hẹn lúc 22:00 thứ Hai 09/11" in mail.subject
     assert "chữ ký" not in mail.subject + mail.text
+    assert "mở trang" in mail.text
+    assert url_of("reminders.pending") in mail.text
+
+    await visitor.say("xem lời nhắc")
+
+    assert "xin chữ ký" in visitor.card
 
 
 async def test_an_address_is_confirmed_by_the_code_that_was_sent_there(stage, url, post):

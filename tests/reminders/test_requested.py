@@ -157,6 +157,53 @@ async def test_the_head_in_zalo_is_asked_for_the_time_and_confirms_by_a_letter(s
     assert "Đã hủy" in await head.choose("Hủy 08:00")
 
 
+async def test_a_snooze_rests_the_schedule_unless_the_deadline_would_pass(stage):
+    await stage.head()
+    early, late = await stage.joins("Kho bạc"), await stage.joins("Cục Hải quan")
+    stage.open_period()
+    await stage.settle()
+    await early.send("thôi để ngày 18 làm tiếp")
+    await early.tap("Nhắc lúc 09:00 thứ Tư 18/11")
+    assert "Bảng tự chấm điểm" in early.card
+    await late.send("ngày 25 nhắc tôi")
+    await until(stage, 16, 9)
+    assert (len(reminded(early)), len(reminded(late))) == (0, 1)
+    await until(stage, 18, 9)
+    assert len(reminded(early)) == 1
+    await until(stage, 23, 9)
+    assert any("Kính nhắc" in text and "điểm/ngày" in text for text in late.texts)
+
+
+@pytest.mark.by_page_too
+async def test_only_a_clearly_named_reminder_is_cancelled(stage):
+    member = await stage.joins("Kho bạc")
+    await member.send("sáng nào cũng nhắc tôi uống thuốc lúc 6h")
+    await member.tap("06:00 thứ Ba 10/11")
+    await member.send("mai nhắc tôi mang con dấu")
+    for text in ("hủy lời nhắc ngày mai", "huy nhac ky bien ban"):
+        await member.send(text)
+        assert "lời nhắc nào?" in member.card
+    await member.send("thôi khỏi nhắc vụ con dấu nữa")
+    assert "Đã hủy" in member.card
+    await member.send("toi da hen nhung gi")
+    await member.tap("06:00")
+    assert not stage.rows(Letter, kind="own-reminder", state=LetterState.WAITING)
+
+
+async def test_the_head_sends_her_own_words_now_after_a_press(stage):
+    head, member = await stage.head(), await stage.joins("Kho bạc")
+    stage.open_period()
+    await head.send("đôn đốc ngay các đơn vị chưa nộp")
+    await head.send("mai nhắc tôi in bảng")
+    assert "nộp bảng?" not in head.card
+    await head.send("nhắc ngay các đơn vị mai mang con dấu")
+    assert not stage.rows(Announcement)
+    await head.tap("Gửi lời nhắc")
+    await stage.settle()
+
+    assert sum("mai mang con dấu" in text for text in member.texts) == 1
+
+
 async def test_limits_rights_and_erasure(stage):
     head, member = actor(await stage.head()), actor(await stage.joins("Kho bạc"))
     now = stage.clock()

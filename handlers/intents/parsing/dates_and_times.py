@@ -181,8 +181,28 @@ def mark_reminder_times(sentence: Sentence) -> Sentence:
         sentence = sentence.mark(pattern, MINUTES, _count_delay)
     sentence = (
         sentence.mark(r"[0-9:]{1,5} [ap]m", HOUR, _read_english_hour)
-        .mark(rf"(?:mỗi|hằng|hàng|every) (?:ngày|tuần|tháng|day|{_PART}|{_WEEKDAY})", REPEATED, str)
-        .mark(rf"(?:ngày|tuần|{_PART}) nào cũng|định kỳ", REPEATED, str)
+        .mark(
+            rf"(?:mỗi|hằng|hàng|every)(?: ngày| tuần| tháng| day|(?= (?:{_PART}|{_WEEKDAY})))"
+            r"|(?:ngày |tuần |tháng )?(?<!vị )nào cũng(?! được)|định kỳ(?=$| [0-9])",
+            REPEATED,
+            str,
+        )
+        .mark(
+            "(?:ngày|hôm) (?:hết hạn|đến hạn|hạn chót|hạn cuối)(?: nộp)?(?! là)",
+            AHEAD,
+            lambda _: timedelta(),
+        )
+        .mark(
+            "sau (?:giờ |khi )?(?:nghỉ|ăn) trưa|ăn trưa xong",
+            PART,
+            lambda _: _USUAL_HOURS["dau chieu"],
+        )
+        .mark(
+            r"(?<=lúc )[0-9]{1,2}\.[0-9]{2}",
+            HOUR,
+            lambda match: read_hour(match[0].replace(".", ":")),
+        )
+        .mark("hôm qua", SPAN, lambda _: -1)
         .mark(r"ngày (?:mốt|[0-9]{1,2}\.[0-9]{1,2}(?:\.20[0-9]{2})?)", DAY, lambda match: match[0])
         .mark(
             r"(?<=lúc )[0-9]{1,2}(?= (?:sáng|chiều|tối))", HOUR, lambda match: Hour(int(match[0]))
@@ -211,7 +231,7 @@ def mark_reminder_times(sentence: Sentence) -> Sentence:
         .mark(r"(?:hôm )?mốt(?<!mot)", DAY, lambda _: "ngày kia")
         .mark(r"đầu tháng ([0-9]{1,2})", DAY, lambda match: f"1/{match[1]}")
         .mark(
-            r"hôm (?:qua|kia|khác|sau|ấy|đó)|(?:lát|tí|chút|xíu|mấy hôm) nữa|lát|tuần này|lúc khác"
+            r"hôm (?:kia|khác|sau|ấy|đó)|(?:lát|tí|chút|xíu|mấy hôm) nữa|lát|tuần này|lúc khác"
             rf"|(?:đầu|giữa) (?:{VAGUE}|tuần|tháng)|(?:gần|sắp) (?:đến |tới |hết )?hạn"
             rf"|(?:(?<=xhour )|(?<=sáng )|(?<=chiều ))qua$|tuần trước|"
             r"(?:khi|lúc|hôm) (?:nào )?(?:rảnh|tiện)|hôm nào (?:đó|đấy)",
@@ -248,7 +268,8 @@ def _read_part(match: re.Match[str]) -> Hour | None:
     """Return the usual hour of a part of the day; a bare “toi” or “sang” needs a time beside it."""
     words = fold_text(" ".join(filter(None, match.group("edge", "alone", "part"))))
     before, after = match.string[: match.start()], match.string[match.end() :]
-    is_beside_time = after.startswith((f" {DAY}", f" {HOUR}")) or before.endswith(f"{DAY} ")
+    is_after_time = not after and before.endswith((f"{DAY} ", f"{REPEATED} "))  # “mai toi lam”
+    is_beside_time = is_after_time or after.startswith((f" {DAY}", f" {HOUR}", f" {REPEATED}"))
     if match[0] in ("toi", "sang", "dem") and not is_beside_time:
         return None
     return _USUAL_HOURS.get(_ENGLISH_PARTS.get(words, words))
@@ -279,6 +300,19 @@ def adds_to_time(time_so_far: Sentence, phrase: Sentence) -> bool:
     repeats = any(time_so_far.find(kind) and phrase.find(kind) for kind in kinds)
     has_part = any(hour.part for hour in time_so_far.list_values(HOUR))
     return not repeats and not (has_part and phrase.find(PART))
+
+
+def correct_time(when: Sentence, correction: Sentence) -> Sentence:
+    """Put a corrected day or hour in the place of the first one, and keep the rest."""
+    if when.find(MINUTES) or correction.find(MINUTES):
+        return correction
+    if correction.find(f"{DAY}|{SPAN}"):
+        when = when.drop(f"{DAY}|{SPAN}|{VAGUE}")
+    if correction.find(PART) or any(hour.part for hour in correction.list_values(HOUR)):
+        when = when.drop(f"{HOUR}|{PART}")
+    elif correction.find(HOUR):  # “7h tối, à không 8h” stays in the evening
+        when = when.mark(HOUR, PART, lambda _: when.list_values(HOUR)[0])
+    return Sentence(when.text, when.tokens + correction.tokens)
 
 
 def place_in_next_week(when: Sentence) -> Sentence:
@@ -323,7 +357,7 @@ def _count_back(
         is_known = when.find(DAY if ahead.days else HOUR)
         named = read_reminder_time(when, now) if is_known else None
         return named - ahead if named else None
-    if not ahead.days:
+    if ahead and not ahead.days:
         return event - ahead
     return _read_day_at(f"{local_date(event - ahead):%d/%m/%Y}", _choose_hour(when, None), now)
 
@@ -332,7 +366,7 @@ def _choose_hour(when: Sentence, earlier: datetime | None) -> time | None:
     parts: list[Hour] = when.list_values(PART)
     hours: list[Hour] = when.list_values(HOUR) or parts
     if hours:
-        return hours[0].to_time(parts[0].part if parts else "")
+        return hours[0].to_time(next((hour.part for hour in parts if hour.part), ""))
     return to_local_time(earlier).time() if earlier else _USUAL_HOURS["sang"].to_time()
 
 

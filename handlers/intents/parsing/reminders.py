@@ -40,6 +40,8 @@ class ReminderRequest:
     matter: Matter | None = None
     is_explicit: bool = False
     """It begins by asking that its writer be reminded, so it answers no open question."""
+    is_immediate: bool = False
+    """The units are to get the words now."""
 
 
 _ME = (
@@ -55,6 +57,10 @@ _VERB = (
 )
 _ASK = rf"(?:{_VERB})(?: lại| giúp| hộ| cho)*(?: (?P<me>{_ME}))?"
 _CALL_ME = rf"(?:báo|nhắn(?: tin)?|gọi|kêu|hú|réo|ới)(?: lại)?(?: cho)? (?P<me>{_ME})(?! biết| là)"
+_ALARM = (
+    r"(?:(?:đặt|hẹn|cài) )?báo thức|đặt (?:giờ|chuông|hẹn)|ghi nhớ|nhớ(?= giúp| hộ)"
+    rf"|đừng để (?:{_ME}) quên|^hẹn(?: giờ)?(?!.* (?:họp|hội nghị|gặp lại|phiếu|biểu quyết))"
+)
 """Other verbs ask for a reminder only together with a time."""
 _KIND_OF_UNIT = (
     r"(?:đơn vị|thành viên|cơ quan|bên|nơi|chỗ|xã(?: phường)?|phường|huyện|tỉnh|sở(?: ngành)?|ngành"
@@ -77,7 +83,7 @@ _MATTERS = {
     Matter.CROSS: r"chấm chéo",
     Matter.AGREEMENT: r"ký giao ước(?: thi đua)?",
     Matter.SHEET: r"(?:(?:bảng|bản|phiếu) )?(?:tự chấm|tự đánh giá|chấm điểm)(?: điểm)?"
-    r"|bảng(?: điểm)?|bài",
+    r"|bảng(?: điểm)?(?: sơ kết| tổng kết)?|bài",
     Matter.REPORT: r"báo cáo",
 }
 _URGING = r"nộp|gửi|làm|xong|hoàn thành|thì|gấp|ngay|sớm|khẩn trương|(?:lúc|khi) (?:đó|ấy)|,"
@@ -89,10 +95,12 @@ _CLOSING = (
 _OPENING = (
     rf"{_CLOSING}|{_ME}|ơi|à|dạ|vâng|ok|ừ|thôi|thì|để|hãy|xin|nhờ|bạn|làm ơn|vui lòng|muốn|cần|rồi"
     r"|hẹn(?: giờ| lịch)?|đặt lịch|có thể|tự động|hệ thống|đừng quên|cho|đồng chí|chào|phiền|hẵng"
-    r"|nếu|mà"
+    r"|nếu|mà|(?:kính )?đề nghị"
 )
 _LEAD_IN = r"[,;:]|là|rằng|nhớ|về việc|to"
 _BUSY = r"đang|bận|chưa rảnh|để sau|chưa làm được|không kịp|à không|nhầm|mệt|(?:hay|sợ) quên"
+_COMPOUNDS = r"ký|bài|tin|nhập|giao|hành"
+"""Without diacritics, “đăng ký” and “bàn giao” begin like an excuse."""
 _NO_MATTER = (
     r"(?:việc|cái|vụ|chuyện) (?:này|đó|ấy)|lại|sau|tiếp|làm|nữa|lần|một|cái|luôn|để|later|again"
 )
@@ -104,24 +112,91 @@ _NO_REQUEST = (
 """What stands before the verb where reminding is refused, or only spoken of."""
 _ASKS_TO_BE_TOLD = r"^(?:ngày|hạn|cái|các|những|lịch|giờ|điểm|số|việc(?! này))|gì|nào"
 _TIME = "|".join(times.REMINDER_TIMES)
-_LINK = r"vào|lúc|khoảng|tầm|đúng|đến|ngày|hôm|sau|độ|chừng|at|on|in"
-_TIME_PHRASE = rf"(?:(?:{_LINK}) )*(?:{_TIME})(?: (?:(?:{_LINK}|,) )*(?:{_TIME}))*(?: nữa| sau)?"
+_LINK = r"vào|hồi|lúc|khoảng|tầm|đúng|đến|ngày|hôm|sau|độ|chừng|at|on|in"
+_TIME_PHRASE = (
+    rf"(?:(?:{_LINK}) )*(?:{_TIME})(?: (?:(?:{_LINK}|,|và(?= xhour)) )*(?:{_TIME}))*(?: nữa| sau)?"
+)
 _TIME_BEFORE_VERB = rf"(?P<time>{_TIME_PHRASE})(?: (?:{_OPENING}))*$"
 _COURTESIES_AT_END = rf"(?:[,;]|thì|nhớ)(?: (?:{_OPENING}))*$"
 _MINUTES_SIGN = re.compile(r"(?<=[0-9][hg][0-9]{2})ph?\b")
-_BEFORE_OTHER_TIME = r"(?:trước|hạn|hạn là|chậm nhất|từ|của|cho)$"
+_MINUTES_MARK = re.compile(r"(?<=[0-9])['’](?= n[ữu]a)")
+_REFUSAL_BEFORE_REQUEST = r"^.*(?:đừng|khỏi|không cần) nhắc .*?[,;](?= .*nhắc)"
+_BEFORE_OTHER_TIME = r"(?:trước|hạn|hạn là|chậm nhất|từ|của|cho|số)$"
+_MISSPELT_VERB = re.compile(r"nh(?:[aăâáấặằ]c|ắ[tk]|ắcc|aw?cs|awsc)")
+_CORRECTION = (
+    r"(?:[,;] )*(?:(?:à|ấy|ý|mà)(?: mà| không| nhầm| quên| thôi)+|nhầm|à)"
+    rf"(?: (?:[,;]|để|phải|là|đổi|thành))* (?P<time>{_TIME_PHRASE})(?: chứ| cơ| mới đúng)?"
+)
+_AT_ONCE = r"(?:(?:ngay|luôn|gấp) )?(?:ngay|luôn|gấp|bây giờ)"
+_GOING_ON = r"(?:mới |sẽ )?(?:làm|chấm|nhập|điền|khai|tính)(?: tiếp| nốt| sau)?|tiếp tục"
+_CANCEL = r"hủy|xóa|bỏ|cancel|delete"
+_MOVE = r"đổi|dời|lùi|chuyển|hoãn|sửa"
 
 
 def read_reminder_request(
-    text: str, load_units: Callable[[], Sequence[MemberUnit]]
+    text: str,
+    load_units: Callable[[], Sequence[MemberUnit]],
+    is_small_talk: Callable[[], bool] = lambda: False,
 ) -> ReminderRequest | None:
-    """Read a request for a later reminder; None for any other text, or for reminding units now."""
-    parts = _split_at_verb(Sentence.read(_MINUTES_SIGN.sub("", text)))
+    """Read a request for a reminder; None for any other text, or for the standard reminder now.
+
+    A doubtful text with the verb counts as a request if it would only get a polite word otherwise.
+    """
+    parts = _split_at_verb(_read_sentence(text).drop(_REFUSAL_BEFORE_REQUEST))
     if parts is None:
         return None
     before, verb, after = parts
+    if not before.find("sao"):
+        before = before.drop(r"(?<=muốn )được$|(?<=xday )(?:cứ|có)$|(?<=thì )cứ$|không thì$")
     if before.find(_NO_REQUEST):
         return None
+    parts = before, verb, after
+    request = _read_corrected(*parts, load_units) or _read_parts(*parts, load_units)
+    if request is None and verb.find("nhắc") and is_small_talk():
+        return ReminderRequest(before.cut(0, 0), _quote_words(after))
+    return request
+
+
+def _read_sentence(text: str) -> Sentence:
+    """Split a text into words, and mend the spelling of “nhắc tôi”."""
+    sentence = Sentence.read(_MINUTES_MARK.sub(" phút", _MINUTES_SIGN.sub("", text)))
+    tokens = list(sentence.tokens)
+    for index, token in enumerate(tokens):
+        if _MISSPELT_VERB.fullmatch(token.word):
+            tokens[index] = token._replace(word="nhắc")
+        elif token.word in ("toi", "tôii", "tooi") and tokens[index - 1].word == "nhắc" and index:
+            tokens[index] = token._replace(word="tôi")
+    return replace(sentence, tokens=tuple(tokens))
+
+
+def _read_corrected(
+    before: Sentence,
+    verb: Sentence,
+    after: Sentence,
+    load_units: Callable[[], Sequence[MemberUnit]],
+) -> ReminderRequest | None:
+    """Read a request whose time is corrected within it: “9h mai, à không 10h”."""
+    part = after if after.find(_CORRECTION) else before
+    if not (match := part.find(_CORRECTION)):
+        return None
+    correction = part.extract(match, "time")
+    earlier = [
+        token
+        for token in before.tokens + after.tokens
+        if token.word in times.REMINDER_TIMES and token.start < correction.tokens[0].start
+    ]
+    request = _read_parts(before.drop(_CORRECTION), verb, after.drop(_CORRECTION), load_units)
+    if request and earlier and earlier[-1] in request.when.tokens:
+        return replace(request, when=times.correct_time(request.when, correction))
+    return None
+
+
+def _read_parts(
+    before: Sentence,
+    verb: Sentence,
+    after: Sentence,
+    load_units: Callable[[], Sequence[MemberUnit]],
+) -> ReminderRequest | None:
     # “nhắc giúp tôi các đơn vị …” is not for the writer.
     is_for_me = bool(verb.find(f"(?:{_ME})(?! reminder)")) and not verb.find(
         "(?:nhắc|giục|đốc).* (?:giúp|hộ)"
@@ -134,14 +209,24 @@ def read_reminder_request(
             after = replace(after, tokens=before.extract(subject, "units").tokens + after.tokens)
             before = before.cut(0, before.locate(subject)[0])
         named = after if after.find(_ADDRESSEES) else mark_units(after, load_units())
+        addressed = named.drop(f"^{_AT_ONCE}(?: cho)?")
+        is_urgent = addressed != named or before.find(f"^{_AT_ONCE}$")
+        if is_urgent and addressed.find(_ADDRESSEES) and verb.find("nhắc|giục|đốc"):
+            if not before.find(_TIME_BEFORE_VERB):
+                return _read_immediate(addressed)
+            named = addressed
         if named.drop(f"^{_TIME_PHRASE}").find(_ADDRESSEES):
             return None if grammar.is_yes_no_question(after) else _read_for_units(before, named)
+        is_for_me = bool(
+            before.find(rf"nhớ$|{times.DAY} \S+ thì$") or _is_pause(before)
+        ) and not _quote_words(after)
     return _read_own(before, verb, after, is_for_me=is_for_me)
 
 
 def _split_at_verb(sentence: Sentence) -> tuple[Sentence, Sentence, Sentence] | None:
     """Cut out “nhắc tôi” before any time is marked, since without diacritics “tôi” is “tối”."""
-    match = sentence.find(_ASK) or sentence.find(_CALL_ME)
+    alarm = rf"(?:{_ALARM})(?: giúp| hộ| cho)*(?: (?P<me>{_ME})(?! nay| mai))?"
+    match = sentence.find(_ASK) or sentence.find(_CALL_ME) or sentence.find(alarm)
     if match is None:
         return None
     start, stop = sentence.locate(match)
@@ -161,20 +246,26 @@ def _read_own(
 ) -> ReminderRequest | None:
     """Read the writer's own reminder. “Nhắc tôi” may also ask to be told something now."""
     is_direct = _is_direct(before)
+    if not before.find(_TIME) and after.find(f"^{times.AHEAD}") and grammar.is_question(after):
+        return None  # “nhắc tôi ngày hết hạn khi nào”
     is_time_near = before.find(_TIME_BEFORE_VERB) or after.find(f"^{_TIME_PHRASE}")
     when, before, after = _take_time(before, after)
     words = _quote_words(after)
     is_timed = bool(when.tokens) and not when.find(times.VAGUE)
     is_question = grammar.is_question(after) or grammar.asks_for_facts(before)
-    if verb.find("^(?:đặt|tạo|hẹn|set)"):
+    if verb.find(_ALARM) and not verb.find("nhắc"):
+        is_request = is_timed and is_direct and not is_question
+    elif verb.find("^(?:đặt|tạo|hẹn|set)"):
         is_request = bool(when.tokens or not verb.find("set")) and (is_timed or not is_question)
     elif verb.find(_CALL_ME) and not verb.find("tôi|mình") and words:
         is_request = is_timed and is_direct and not (is_question or after.find("họp|vắng|bận"))
     elif not is_for_me:
         is_about_schedule = verb.find("cài") or when.find(times.REPEATED)
-        is_plain = is_timed and is_direct and not (is_question or after.find("rồi"))
+        is_plain = (
+            is_timed and is_direct and not (is_question or after.find("rồi|cho (?:tất cả|các)"))
+        )
         is_request = (
-            bool(is_time_near or (is_plain and verb.find(_ME) and when.find("^(?:lúc|vào)")))
+            bool(is_time_near or (is_plain and when.find(f"^(?:lúc|vào)|{times.HOUR}")))
             and (is_plain or not words)
             and not is_about_schedule
         )
@@ -186,10 +277,14 @@ def _read_own(
         is_other = (
             is_question or after.find(_ASKS_TO_BE_TOLD) or not verb.find("nhắc(?! việc)|remind")
         )
-        is_request = is_direct and not (is_other or (before.find("thôi") and not after.find("sau")))
+        is_refused = before.find("thôi$|ngưng|ngừng|tắt") and not after.find("sau")
+        is_request = bool(is_direct or before.find("(?:,|thì|nhớ)$")) and not (
+            is_other or is_refused
+        )
     if not is_request:
         return None
-    lead = "" if is_direct or before.find(_BUSY) else _quote_words(before.drop(_COURTESIES_AT_END))
+    is_excuse = before.find(_BUSY) or _is_pause(before)
+    lead = "" if is_direct or is_excuse else _quote_words(before.drop(_COURTESIES_AT_END))
     is_explicit = is_for_me and not lead and bool(when.tokens)
     return ReminderRequest(when, ", ".join(filter(None, (lead, words))), is_explicit=is_explicit)
 
@@ -197,6 +292,20 @@ def _read_own(
 def _is_direct(before: Sentence) -> bool:
     """Say whether only a time and courtesies stand before the verb."""
     return not before.drop(_TIME_PHRASE).drop(_OPENING).tokens
+
+
+def _is_pause(words: Sentence) -> bool:
+    """Say whether words only put the work off: “để thứ sáu tôi làm”."""
+    return bool(words.find(_GOING_ON)) and _is_direct(words.drop(f"{_GOING_ON}|{_BUSY}|quá|vậy"))
+
+
+def read_pause(sentence: Sentence) -> Sentence | None:
+    """Return the time in “thôi để mai làm tiếp”; None for a text that puts no work off."""
+    if not sentence.find(_GOING_ON) or grammar.is_question(sentence):
+        return None
+    timed = times.mark_reminder_times(sentence)
+    match = timed.find(_TIME_PHRASE)
+    return timed.extract(match) if match and _is_pause(timed) else None
 
 
 def _take_time(before: Sentence, after: Sentence) -> tuple[Sentence, Sentence, Sentence]:
@@ -212,7 +321,7 @@ def _take_time(before: Sentence, after: Sentence) -> tuple[Sentence, Sentence, S
         (1, rf"^(?:(?:[,:]|lại) )?(?P<time>{_TIME_PHRASE})"),
         (1, rf"(?P<time>{_TIME_PHRASE})(?: (?:{_CLOSING}))*$"),
         (1, rf"(?=vào|lúc)(?P<time>{_TIME_PHRASE})"),
-        (0, rf"^(?:(?:{_OPENING}) )*(?P<time>{_TIME_PHRASE})"),
+        (0, rf"(?:^|, )(?:(?:{_OPENING}) )*(?P<time>{_TIME_PHRASE})"),
     )
     for side, pattern in places:
         part = parts[side]
@@ -240,7 +349,6 @@ def _read_for_units(before: Sentence, after: Sentence) -> ReminderRequest | None
         before = replace(before, tokens=before.tokens + after.extract(lead).tokens)
         after = after.drop(f"^{_TIME_PHRASE}")
     rest = after.drop(_ADDRESSEES)
-    units = after.cut(0, len(after.tokens) - len(rest.tokens)).list_values(UNIT)
     if not _is_direct(before):  # an earlier clause gives the reason, with a time of its own
         before = before.drop("^.*[,;]")
     if before.find(f"(?:hạn|dời|họp|thêm) .*(?:{_TIME})"):  # it is the time of another command
@@ -253,6 +361,19 @@ def _read_for_units(before: Sentence, after: Sentence) -> ReminderRequest | None
             return None
     if when.list_values(times.DAY) == ["hôm nay"] and len(when.tokens) == 1:
         return None
+    return _address_units(after, when, words)
+
+
+def _read_immediate(addressed: Sentence) -> ReminderRequest | None:
+    """Read “nhắc ngay các đơn vị mang dấu”; None if the standard reminder says all of it."""
+    request = _address_units(addressed, addressed.cut(0, 0), addressed.drop(_ADDRESSEES))
+    has_words = request.text and not Sentence.read(request.text).find(_MISSING)
+    return replace(request, is_immediate=True) if has_words else None
+
+
+def _address_units(addressed: Sentence, when: Sentence, words: Sentence) -> ReminderRequest:
+    count = len(addressed.tokens) - len(addressed.drop(_ADDRESSEES).tokens)
+    units = addressed.cut(0, count).list_values(UNIT)
     matter = next((key for key, pattern in _MATTERS.items() if words.find(pattern)), Matter.ANY)
     is_missing, is_bare = words.find(_MISSING), not _drop_matter(words).tokens
     if is_bare and (is_missing or matter is not Matter.REPORT):
@@ -274,8 +395,9 @@ def _quote_words(words: Sentence) -> str:
     if ending := words.find(rf"(?:(?:{_CLOSING}) )*(?:{_CLOSING})$"):
         start = words.locate(ending)[0]
         words = words.cut(0, start + words.cut(start, start + 1).typed.isupper())  # “phòng A”
-    is_excuse = words.find(rf"^(?:(?:{_ME}|giờ|bây giờ|vì|{times.DAY}) )*(?:{_BUSY})(?! ký)")
-    if is_excuse or not words.drop(f"{_NO_MATTER}|{_CLOSING}").tokens:
+    excuse = rf"^(?:(?:{_ME}|giờ|bây giờ|vì|{times.DAY}) )*(?:{_BUSY})(?! (?:{_COMPOUNDS}))"
+    words = words.drop(rf"{excuse}(?: [^,; ]+)*(?: [,;])?")
+    if not words.drop(f"{_NO_MATTER}|{_CLOSING}").tokens:
         return ""
     pieces, start = [], 0
     for index, (left, right) in enumerate(pairwise(words.tokens), 1):
@@ -296,24 +418,30 @@ def read_time_alone(text: str) -> Sentence | None:
 
 def read_move(sentence: Sentence) -> tuple[Sentence, Sentence] | None:
     """Split “lùi cái nhắc 3h sang 4h” into the words that name a reminder, and its new time."""
-    if not (
-        sentence.find(f"{_NOUN}|giờ nhắc|^\\S+ nhắc")
-        and sentence.find("đổi|dời|lùi|chuyển|hoãn|sửa")
-    ):
+    if not (sentence.find(f"{_NOUN}|giờ nhắc|^\\S+ nhắc") and sentence.find(_MOVE)):
         return None
     for joint in compile_pattern("sang|thành|đến|tới|qua|xuống|lên").finditer(sentence.line):
         start, stop = sentence.locate(joint)
         if when := read_time_alone(sentence.cut(stop).typed):
-            return times.mark_reminder_times(sentence.cut(0, start)), when
+            return sentence.cut(0, start), when
     return None
+
+
+def read_reminder_name(sentence: Sentence) -> Sentence:
+    """Return the times and words by which a request to cancel or move a reminder names it."""
+    frame = rf"{_NOUN}|(?:giờ )?nhắc(?: (?:{_ME}))?|{_CANCEL}|{_MOVE}"
+    fillers = r"khỏi|không|đừng|phải|vụ|việc|chuyện|về|vừa|nãy|đã|xong|đặt|của|này|đó"
+    named = times.mark_reminder_times(sentence.drop(frame))
+    return named.drop(f"{_OPENING}|{_NO_MATTER}|{_LINK}|{fillers}")
 
 
 def asks_to_cancel(sentence: Sentence) -> bool:
     """Say whether a sentence asks to cancel a reminder."""
-    return bool(
+    return not sentence.find(_REFUSAL_BEFORE_REQUEST) and bool(
         sentence.find(
-            rf"^(?:(?:{_OPENING}) )*(?:(?:hủy|xóa|bỏ|cancel|delete)(?: (?!phiếu)\S+){{0,3}}? "
+            rf"^(?:(?:{_OPENING}) )*(?:(?:{_CANCEL})(?: (?!phiếu)\S+){{0,3}}? "
             rf"(?:{_NOUN}|nhắc|hẹn))|(?:khỏi|không|đừng)(?: cần| phải)? nhắc(?: .+)? nữa"
+            r"|^(?:thôi )?(?:khỏi|không cần) nhắc"
             rf"|(?:{_NOUN}) .*(?:hủy|xóa|bỏ)(?: (?:{_CLOSING}))*$"
         )
     )
@@ -326,5 +454,6 @@ def asks_for_list(sentence: Sentence) -> bool:
             rf"(?:{_NOUN})(?: nào)? (?:của (?:{_ME})|(?:(?:{_ME}) )?(?:đã|đang) (?:hẹn|đặt|chờ))"
             r"|(?:xem|danh sách|liệt kê|có|còn|những)(?: \S+){0,2} (?:lời nhắc|hẹn nhắc|nhắc hẹn)"
             r"|(?:đã|đang) (?:hẹn|đặt)(?: \S+){0,2} nhắc|^(?:my |list )+reminders|^lời nhắc$"
+            r"|(?:đã|đang|có) hẹn (?:những |cái |việc )*gì|danh sách (?:nhắc|hẹn)|xem lịch hẹn"
         )
     )

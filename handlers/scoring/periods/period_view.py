@@ -8,6 +8,7 @@ from decimal import Decimal
 from markupsafe import Markup
 
 from handlers.formatting import (
+    describe_late_cost,
     format_deadline,
     period_name,
     period_of,
@@ -286,15 +287,7 @@ def describe_late_terms(
     """Say what a late sheet costs, and from when none is accepted."""
     if not grace_days:
         return t("After the deadline no sheet is accepted.")
-    cost = (
-        t(
-            "Late: −%(points)s points a day, at most −%(cap)s.",
-            points=t.points(per_day),
-            cap=t.points(cap),
-        )
-        if per_day
-        else t("Late: no points are deducted.")
-    )
+    cost = describe_late_cost(per_day, cap, t)
     return join_lines(cost, t("No sheet is accepted after %(when)s.", when=t.moment(closes_at)))
 
 

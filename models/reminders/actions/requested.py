@@ -107,14 +107,21 @@ def carry_out_units_reminder(session: Session, letter: Letter, now: datetime) ->
     if "reminded" in letter.params:
         return
     me = access.load_actor(session, letter.person_id or 0, local_date(now))
-    may_remind = access.may(me, letter.params["cluster"], get_needed_right(letter.params["text"]))
-    units = _remind_units(session, me, letter, now) if may_remind else None
+    addressees, text, units = read_addressees(letter), letter.params["text"], None
+    if access.may(me, addressees.cluster, get_needed_right(text)):
+        units = remind_units(session, me, addressees, text, f"scheduled:{letter.id}", now)
     letter.params = {**letter.params, "reminded": units}
 
 
-def _remind_units(session: Session, me: Actor, letter: Letter, now: datetime) -> list[int]:
-    addressees, stamp = read_addressees(letter), f"scheduled:{letter.id}"
+def remind_units(
+    session: Session, me: Actor, addressees: Addressees, text: str, stamp: str, now: datetime
+) -> list[int]:
+    """Remind units now, once for each `stamp`, and return them. A text goes as an announcement.
+
+    Who: the cluster's head; without a text also its secretary. Refuses: NotForYou, NotYourCluster.
+    """
     cluster_id = addressees.cluster
+    access.require(me, cluster_id, get_needed_right(text))
     members = {unit.unit_id for unit in member_units(session, cluster_id, local_date(now))}
     units = members.intersection(addressees.units or members)
     if addressees.things:
@@ -132,7 +139,7 @@ def _remind_units(session: Session, me: Actor, letter: Letter, now: datetime) ->
         person_id=me.person_id,
         new={"units": sorted(units)},
     )
-    if units and letter.params["text"]:
-        draft = ToSend(stamp, letter.params["text"], units=frozenset(units))
+    if units and text:
+        draft = ToSend(stamp, text, units=frozenset(units))
         send_announcement(session, me, cluster_id, draft, now)
     return sorted(units)

@@ -5,7 +5,7 @@ from datetime import datetime, time, timedelta
 from enum import StrEnum
 from zoneinfo import ZoneInfo
 
-from sqlmodel import Session, col, select
+from sqlmodel import Session, select
 
 from models.people import access
 from models.people.access import Actor, Right
@@ -14,7 +14,7 @@ from models.people.rules.quiet_hours import skip_quiet_hours
 from models.people.tables import Person
 from models.reminders.queries import load_snapshots, own_duties
 from models.reminders.refusals import ReminderAlreadySent, ReminderGone, SnoozeOver
-from models.reminders.requested import PUT_OFF, list_duties_to_snooze
+from models.reminders.requested import PUT_OFF, find_waiting_snooze, list_duties_to_snooze
 from models.reminders.rules.plan import (
     Recipient,
     ReminderSnapshot,
@@ -28,7 +28,7 @@ from models.reminders.tables import ReminderHold, ScheduleSetting
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date, working_day_from
 from models.shared.duties import DutyKind
-from models.shared.messaging_tables import IS_WAITING, Letter
+from models.shared.messaging_tables import Letter
 from models.shared.refusals import RemindedToday
 from models.shared.tables import insert_new
 from models.shared.topic_names import cluster_topic
@@ -288,22 +288,13 @@ def snooze_duties_until(session: Session, me: Actor, until: datetime, now: datet
         raise SnoozeOver
     asked = [[duty.cluster_id, duty.thing] for duty in duties]
     params = {**dict.fromkeys(("slot", "meant", "promised"), until.isoformat()), "asked": asked}
-    waiting = session.exec(
-        select(Letter).where(
-            Letter.kind == "remind",
-            Letter.person_id == person_id,
-            IS_WAITING,
-            col(Letter.not_before) > now,
-            col(Letter.held_until).is_(None) | (col(Letter.held_until) <= now),  # not on its way
-            col(Letter.key).startswith(PUT_OFF),
-        )
-    ).first()
+    waiting = find_waiting_snooze(session, person_id, now)
     if waiting is not None:
         waiting.not_before, waiting.params = until, params
         return waiting.id
-    key = f"put-off:{now.isoformat()}"
+    key, stored_key = f"put-off:{now.isoformat()}", f"{PUT_OFF}{now.isoformat()}:{person_id}"
     enqueue_letter_at(session, now, until, "remind", key, person_id, params)
-    return session.exec(select(Letter.id).where(Letter.key == f"remind:{key}:{person_id}")).one()
+    return session.exec(select(Letter.id).where(Letter.key == stored_key)).one()
 
 
 def find_snooze_end(session: Session, me: Actor, how_long: Snooze, now: datetime) -> datetime:

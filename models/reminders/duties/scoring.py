@@ -36,6 +36,9 @@ _SHEETS = (
         Period.opened_at,
         Period.grace_days,
         Period.late_until,
+        Period.late_per_day,
+        Period.late_cap,
+        Sheet.state,
         Period.criteria_set_id,
         CriteriaSet.content_hash,
         col(Sheet.id).label("sheet_id"),
@@ -102,6 +105,9 @@ def _sheets(session: Session, cluster_ids: Sequence[int], now: datetime) -> Iter
     for row in rows:
         due_at = max(row.own_due, row.due_at) if row.own_due else row.due_at
         until = accepted_until(due_at, row.grace_days, row.late_until)
+        about = _period(row) | {"done": row.answered, "all": row.countable}
+        if row.late_per_day and until > due_at and row.state != SheetState.RETURNED:
+            about["late_cost"] = row.late_per_day, row.late_cap
         if now <= until:
             yield Duty(
                 kind=DutyKind.SHEET,
@@ -111,7 +117,7 @@ def _sheets(session: Session, cluster_ids: Sequence[int], now: datetime) -> Iter
                 unit_id=row.unit_id,
                 due_at=due_at,
                 until=until,
-                about=_period(row) | {"done": row.answered, "all": row.countable},
+                about=about,
                 since=row.opened_at,
             )
 
