@@ -115,7 +115,7 @@ def warn_of_delivery(turn: Turn, addressees: Addressees, at: datetime) -> Markup
 def _describe_matter(turn: Turn, reminder: PendingReminder) -> str:
     if reminder.is_snooze:
         return turn.t("What is to be done")
-    whom = reminder.addressees and describe_addressees(turn, reminder.addressees)
+    whom = describe_addressees(turn, reminder.addressees) if reminder.addressees else ""
     return Markup(" · ").join(filter(None, (to_plain_text(reminder.text, 100), whom)))
 
 

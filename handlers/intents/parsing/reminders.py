@@ -329,8 +329,8 @@ def _take_time(before: Sentence, after: Sentence) -> tuple[Sentence, Sentence, S
             continue
         start, stop = part.locate(match, "time")
         phrase, lead = part.cut(start, stop), part.cut(0, start)
-        is_of_event = side and when.tokens and part.find("họp|hội nghị")
-        is_of_event = is_of_event and (start or when.find(times.HOUR))
+        names_event = side and when.tokens and part.find("họp|hội nghị")
+        is_of_event = names_event and (start or when.find(times.HOUR))
         is_other = lead.find(_BEFORE_OTHER_TIME) or (is_of_event and not when.find(times.AHEAD))
         if is_other or not times.adds_to_time(when, phrase):
             continue
