@@ -87,7 +87,6 @@ async def test_a_late_starter_gets_from_her_word_table_to_the_dossier(either_sta
     assert "Thông qua bảng điểm thi đua năm 2026" in count
     assert "Đồng ý 7 87,5%" in count
     assert "Bảng tiêu chí" not in count, "her table names no majority"
-    assert "Lương Minh Huyền nhập thay" in minutes
     assert "giơ tay" in minutes
     assert not re.search("xuất sắc nhiệm vụ|Xếp loại", minutes), "her table names no grades"
     assert "Cờ thi đua của UBND tỉnh" in minutes
@@ -98,9 +97,8 @@ async def test_a_late_starter_gets_from_her_word_table_to_the_dossier(either_sta
         "Bình xét",
         "Bầu",
         "giao ước",
-        "Bế mạc",
     )
-    assert re.search(".*".join(("Trình tự", *steps)), minutes)
+    assert re.search(".*".join(("NỘI DUNG", *steps)), minutes)
 
     await head.tap("Lập hồ sơ", "ZIP")
     assert "⚠️" not in living(head.phone)
@@ -108,3 +106,5 @@ async def test_a_late_starter_gets_from_her_word_table_to_the_dossier(either_sta
     assert {int(name[:2]) for name in papers} == set(range(7))
     assert not stage.rows(OfficeTerm, office="secretary"), "she does the secretary's work too"
     assert head.taps <= 60
+    await head.phone.tap_data("rollcall.minutes:1:1")
+    assert "Lương Minh Huyền nhập thay" in read_word(head.phone.files[-2][1])

@@ -37,7 +37,9 @@ def send_stranger(session):
     session.exec(select(Presence).filter_by(unit_id=2)).one().name = STRANGER
 
 
-def play_mid_year(play):
+def play_spoken_steps(play):
+    periods = [{"code": code, "name_vi": code, "ranked": True} for code in ("SK6", "TK")]
+    scoring.adopt(play, scoring.make_criteria(periods=periods))
     scoring.open_period(play, "SK6")
     scoring.submit_sheets(play)
     play.head.press("agreeing.summed:1")

@@ -323,8 +323,6 @@ async def test_closing_hands_over_minutes_in_the_programmes_order(stage, electio
     minutes, count = (read_word(x) for name, x in election.phone.files if name.endswith(".docx"))
     for paper in (minutes, count):
         assert paper.index("Bầu Cụm trưởng") < paper.index("Sầm Sơn")
-    held = minutes.partition("Trình tự đã tiến hành")[2]
-    assert held.index("Sầm Sơn") < held.index("Bầu Cụm trưởng")
     assert "Ký giao ước" not in minutes
     assert [x.data["caption"] for x in election.phone.posts if x.file][-4:] == [
         f"{title} ({kind})"
@@ -333,13 +331,17 @@ async def test_closing_hands_over_minutes_in_the_programmes_order(stage, electio
     ]
     assert minutes.count("KẾT QUẢ BIỂU QUYẾT") == 1
     assert "muộn" not in minutes, "the roll call itself began ten minutes late"
+    assert "Phụ lục" not in minutes
+    await election.tap("Biên bản kèm phụ lục")
+    held = read_word(election.phone.files[-2][1]).partition("Trình tự đã tiến hành")[2]
+    assert held.index("Sầm Sơn") < held.index("Bầu Cụm trưởng")
 
 
 @pytest.mark.parametrize(
     ("votes", "line"),
     [
-        (1, ": Bầu Cụm trưởng."),
-        (2, ": Bầu Cụm trưởng, Cụm phó."),
+        (1, "2. Bầu Cụm trưởng."),
+        (2, "2. Bầu Cụm trưởng, Cụm phó."),
     ],
 )
 async def test_the_minutes_name_only_the_elections_that_were_held(election, votes, line):
