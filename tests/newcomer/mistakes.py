@@ -13,7 +13,7 @@ from tests.newcomer.browser import read_text
 from tests.newcomer.checks import COUNT_MINUTES, MINUTES, REPORT, SUBMISSION, read_archive
 from tests.newcomer.mind import CLAIMS_FIFTEEN, Mind, misspell
 from tests.newcomer.mishaps import Kind, Moment
-from tests.newcomer.user import Typed, log
+from tests.newcomer.user import IfOffered, Typed, log
 
 FLAG, STATE_FLAG = "Cờ thi đua của UBND tỉnh", "Cờ thi đua của Chính phủ"
 
@@ -132,7 +132,12 @@ class MisspeltPerson(Misspelling):
 
     async def mend(self, user):
         self.read_in_dossier(user)
-        way = ("Sửa tên đơn vị, tên người", shorten(self.mishap.unit), self.wrong, "Sửa họ tên")
+        way = (
+            "Sửa tên đơn vị, tên người",
+            shorten(self.mishap.unit),
+            self.wrong,
+            IfOffered("Sửa họ tên"),
+        )
         await user.repair(*way, Typed(self.right), prefer="Đúng, sửa họ tên")
 
 

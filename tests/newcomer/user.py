@@ -20,6 +20,12 @@ class Typed(str):
     __slots__ = ()
 
 
+class IfOffered(str):
+    """A step of a repair that an outgoing head is spared, since she has nothing else to choose."""
+
+    __slots__ = ()
+
+
 def is_file(answer):
     return isinstance(answer, tuple)
 
@@ -129,6 +135,8 @@ class Newcomer:
         """Take these steps, and confirm by the main button unless one says `prefer`."""
         start = self.taps
         for step in steps:
+            if isinstance(step, IfOffered) and not self.find_controls(step):
+                continue
             await (self.send(step) if isinstance(step, Typed) else self.tap(step))
             log.debug("%s sees %s", self.mind.unit, self.browser.text[:700])
         confirm, *_ = *(self.find_controls(prefer) if prefer else ()), self.browser.main_button

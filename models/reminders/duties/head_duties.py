@@ -303,7 +303,7 @@ def _of_period(row: Row[Any], known: _Known, now: datetime) -> Iterator[Duty]:
         due_at = schedule.fit_deadline(Milestone.TABLE, due_at, row.closed_at)
         if row.explain_until and due_at < row.explain_until:  # opening would cut that time short
             due_at = end_of_working_day(row.explain_until, 1)
-            if schedule.conference_at and row.explain_until <= schedule.conference_at:
+            if schedule.conference_at and row.closed_at < schedule.conference_at:
                 due_at = min(due_at, schedule.conference_at)
     elif schedule.conference_at and row.due_at < schedule.conference_at:
         due_at = min(due_at, _find_latest(what, row, schedule.conference_at) or due_at)

@@ -1,10 +1,10 @@
 """A conference that is run from the chair's screen."""
 
-from sqlmodel import select
+from sqlmodel import delete, select
 
 from handlers.voting.open_votes.stand_ins_view import hash_person_name
 from models.meetings.tables import Presence
-from models.people.tables import Mandate, Person, Role
+from models.people.tables import Charge, Mandate, Person, Role
 from tests.authorization.scenarios import scoring
 from tests.authorization.scenarios.voting import cast_votes, list_motions
 from tests.honours.honour_years import edit_honours, tie_all_units
@@ -42,6 +42,7 @@ def play_spoken_steps(play):
     scoring.adopt(play, scoring.make_criteria(periods=periods))
     scoring.open_period(play, "SK6")
     scoring.submit_sheets(play)
+    play.database.do(lambda session: session.execute(delete(Charge)))
     play.head.press("agreeing.summed:1")
     with play.preparing():
         play.head.press("chair.begin:1:mid_year", "chair.all:*")
