@@ -120,9 +120,14 @@ def describe_weakest_criteria(table: ScoreTable, t: Translator) -> str:
 
     A criterion that is known of fewer than half of the units says nothing about the cluster.
     """
+    # Of criteria in which equally many fell short, the lowest share of the maximum comes first.
+    by_share = sorted(
+        _list_item_results(table),
+        key=lambda pair: sum(points for _, points in pair[1]) / (len(pair[1]) * pair[0].max or 1),
+    )
     losses = [
         (sum(points < item.max for _, points in results), len(results), _name_item(item, t))
-        for item, results in _list_item_results(table)
+        for item, results in by_share
         if 2 * len(results) >= len(table.rows)
     ]
     weakest = sorted(losses, key=lambda loss: -loss[0])[:_WEAKEST_NAMED]

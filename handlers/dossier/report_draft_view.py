@@ -51,7 +51,8 @@ def render_report(
         section=report.cluster_name,
         status=status if has_points else Status(t("Points not agreed yet"), "waiting"),
         body=join_lines(
-            t("The year's data are filled in. Achievements, shortcomings and tasks are yours."),
+            has_gaps
+            and t("The year's data are filled in. Achievements, shortcomings and tasks are yours."),
             late
             and t.n("%(count)s unit has not reported", "%(count)s units have not reported", late),
         ),

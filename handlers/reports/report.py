@@ -174,7 +174,7 @@ def _read_part(
     return str(getattr(report.words, REPORT.field(part).name))
 
 
-@on.text("report.typed", kind=OwnDraft(_read_part, is_stored=True))
+@on.text("report.typed", kind=OwnDraft(_read_part))
 def save_report_section(
     turn: Turn, cluster_id: int, year: int, code: PeriodCode, unit_id: int, part: str
 ) -> Screen:

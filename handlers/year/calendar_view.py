@@ -109,7 +109,8 @@ def render_calendar(
     )
     rows = make_rows(
         *(_list_action_rows(calendar, reader, t) if is_visible else ()),
-        button(t("Criteria table"), "criteria.table", calendar.cluster_id, role="link"),
+        not reader.may_run
+        and button(t("Criteria table"), "criteria.table", calendar.cluster_id, role="link"),
         _make_year_row(calendar, reader),
         home_button(t),
     )

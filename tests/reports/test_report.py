@@ -39,9 +39,9 @@ async def test_a_unit_that_owes_its_report_writes_it_and_the_head_reads_it(eithe
     assert "Chưa nộp" in officer.card
     assert "Hạn: 23:59 ngày 13/11/2026" in officer.card
 
-    await officer.send("Thu ngân sách đạt 105% dự toán.\nGiải ngân đạt 98%.")
+    await officer.enter("Thu ngân sách đạt 105% dự toán.\nGiải ngân đạt 98%.")
     await officer.tap("Điểm nổi bật")
-    await officer.send("Mô hình “Kho bạc số”")
+    await officer.enter("Mô hình “Kho bạc số”")
     await officer.tap("Nộp báo cáo")
     await officer.send("/start")
 
@@ -87,7 +87,7 @@ async def test_a_finished_file_is_the_report_and_what_cannot_be_read_is_none(sta
 async def test_the_report_can_be_changed_until_the_dossier_has_been_sent(stage):
     officer, head = await stage.joins("Kho bạc", Role.OFFICER), await stage.head()
     await opens(officer, stage)
-    await officer.send("Thu ngân sách đạt 105% dự toán.")
+    await officer.enter("Thu ngân sách đạt 105% dự toán.")
     await officer.tap("Nộp báo cáo")
     await officer.tap("Kết quả")
     await officer.enter("Thu ngân sách đạt 107% dự toán.")
@@ -108,8 +108,7 @@ async def test_a_long_text_that_comes_in_several_messages_is_one_part(stage):
     officer = await stage.joins("Kho bạc", Role.OFFICER)
     pasted = [f"{n}. {'Kết quả thu ngân sách. ' * 150}".strip() for n in (1, 2, 3)]
     await opens(officer, stage)
-    await officer.send(pasted[0])
-    for part in pasted[1:]:
+    for part in pasted:
         await officer.enter(part)
 
     assert stage.rows(UnitReport)[0].results == "\n".join(pasted)
@@ -126,7 +125,7 @@ async def test_only_the_offices_read_what_other_units_report(stage):
     writer, other = await stage.joins("Kho bạc"), await stage.joins("Cục Hải quan")
     stranger = await stage.joins("Kho bạc", cluster=OTHER_CLUSTER)
     await opens(writer, stage)
-    await writer.send("Nợ đọng giảm 12% so với năm trước.")
+    await writer.enter("Nợ đọng giảm 12% so với năm trước.")
     unit = stage.rows(UnitReport)[0].unit_id
     for phone in (other, stranger):
         await phone.tap_data(f"report.show:{cluster_in(stage)}:{YEAR_END}:{unit}")

@@ -188,7 +188,7 @@ def render_conference_step(context: StepContext) -> Screen:
         rows = _move_revote_to_notice(rows)
     route = "chair.nominees" if context.lists_all_units else "chair.show"
     screen = _compose(context, panel.layout, rows, pack(route, conference.meeting_id))
-    screen = replace(screen, table=panel.table)
+    screen = replace(screen, table=panel.table, asks=panel.asks)
     # Read from the votes, not the press: it outlasts a redraw, and the clock counts, too.
     if not ended:
         return screen

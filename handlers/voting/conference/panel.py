@@ -39,6 +39,8 @@ class Panel:
     """The entries for a wide screen."""
     nominees: Rows = ()
     """The units to choose from, above the manners."""
+    asks: str = ""
+    """The route that takes a text typed at this step."""
 
     def list_rows(self) -> Rows:
         """Return the action as the primary button, and the links two in a row."""

@@ -1,6 +1,7 @@
 """The panels of the steps without a vote: report, discussion, earlier decisions and next tasks."""
 
 from handlers.layout import Entry, Layout
+from handlers.route import pack
 from handlers.screen import Button, join_lines, to_plain_text
 from handlers.voting.conference.panel import Panel, StepContext
 from handlers.voting.papers.preparatory_decisions import list_decisions
@@ -48,7 +49,8 @@ def render_discussion_panel(context: StepContext) -> Panel:
         entries=tuple(Entry(to_plain_text(note, _TEXT_SHOWN)) for note in notes),
     )
     add = context.offer(t("Note the discussion"), "rollcall.notes", meeting.id, right=Right.REMIND)
-    return Panel(layout, _offer_going_on(context, t("The discussion is over")), (add,))
+    asks = pack("chair.said", meeting.id) if add else ""
+    return Panel(layout, _offer_going_on(context, t("The discussion is over")), (add,), asks=asks)
 
 
 def render_decisions_panel(context: StepContext) -> Panel:
@@ -69,6 +71,11 @@ def render_tasks_panel(context: StepContext) -> Panel:
     """Show the report's tasks for the second half-year, which the meeting may still reword."""
     t, report = context.turn.t, _load_report(context)
     tasks = to_plain_text(report.values[PaperDetail.TASKS], _TEXT_SHOWN)
-    edit = context.offer(t("Edit the tasks"), "dossier.detail", *report.half, PaperDetail.TASKS)
+    label = t("Edit the tasks") if tasks else t("Write down the tasks")
+    edit = context.offer(label, "dossier.detail", *report.half, PaperDetail.TASKS)
     agreed = _offer_going_on(context, t("The tasks are agreed"))
+    if not tasks:
+        return Panel(
+            Layout(context.title, body=t("No tasks are written down yet.")), edit, (agreed,)
+        )
     return Panel(Layout(context.title, body=tasks), agreed, (edit,))

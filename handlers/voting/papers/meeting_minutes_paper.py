@@ -230,6 +230,7 @@ def _add_agreed_points(
     paper.heading(f"{part}. {to_paper_text(title)}")
     if explanation := explain_corrected_table(state, table, t):
         paper.point(explanation, bold=False, sticky=True)
+    points = t("Self-scored") if table.period.is_unreviewed else t("Final points")
     graded = table.is_graded
     grade_width = (3.2 if proposed else 5.8) if graded else 0
     proposal_width = (4.2 if graded else 5.8) if proposed else 0
@@ -238,7 +239,7 @@ def _add_agreed_points(
             to_paper_text(t("Rank")) if table.ranked else to_paper_text(t("No.")), 1.4, centred=True
         ),
         Column(to_paper_text(t("Unit")), 12.2 - grade_width - proposal_width),
-        Column(to_paper_text(t("Final points")), 2.4, centred=True),
+        Column(to_paper_text(points), 2.4, centred=True),
         *([Column(to_paper_text(t("Grade")), grade_width, centred=True)] if graded else []),
         *([Column(to_paper_text(t("Proposal")), proposal_width)] if proposed else []),
     ]

@@ -47,6 +47,7 @@ def play_spoken_steps(play):
     with play.preparing():
         play.head.press("chair.begin:1:mid_year", "chair.all:*")
     play.head.press("chair.held:*")
+    play.head.type("chair.said:1")
 
 
 def play_chair(play):

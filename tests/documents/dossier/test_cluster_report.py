@@ -96,7 +96,7 @@ def use_every_feature(year):
 async def test_the_head_gets_a_report_that_invents_nothing(stage):
     officer, head = await stage.joins("Kho bạc", Role.OFFICER), await stage.head()
     await opens(officer, stage)
-    await officer.send("Thu ngân sách đạt 105% dự toán.")
+    await officer.enter("Thu ngân sách đạt 105% dự toán.")
     await officer.tap("Nộp báo cáo")
     await opens(head, stage)
     await head.tap("Dự thảo báo cáo")

@@ -92,7 +92,8 @@ async def test_a_mid_year_meeting_approves_its_own_table_and_elects_nobody(stage
     await scored.follow("Kết thúc thảo luận", "Biểu quyết thông qua")
     assert "sơ kết" in scored.open_motions[0].title
     await scored.vote(*["yes"] * 8)
-    await scored.follow("thống nhất nhiệm vụ", "Bế mạc")
+    await scored.tap("thống nhất nhiệm vụ")
+    await scored.follow("Bế mạc")
     assert stage.period().stage is Stage.PUBLISHED
     await scored.tap(scored.action)
     assert scored.card.route.startswith("report.")

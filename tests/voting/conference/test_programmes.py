@@ -61,9 +61,9 @@ async def test_a_mid_year_review_is_report_discussion_and_tasks(either_stage):
             lambda session, me: finish_spoken_step(session, me, 1, StepKind.TABLE, stage.clock())
         )
 
-    await hall.tap("Đã trình bày", "Ghi ý kiến")
-    await head.send(OPINION)
-    await hall.tap(BACK, "Kết thúc thảo luận", "Sửa nhiệm vụ")
+    await hall.tap("Đã trình bày")
+    await head.enter(OPINION)
+    await hall.follow("Kết thúc thảo luận", "Ghi nhiệm vụ")
     await head.send(TASK)
     await hall.tap(BACK)
     await hall.follow("Đã thống nhất nhiệm vụ", "Bế mạc")

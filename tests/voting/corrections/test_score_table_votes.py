@@ -125,7 +125,7 @@ async def test_changed_points_go_nowhere_until_they_are_approved(either_stage):
         await phone.tap_data(payload)
 
     async def read_minutes():
-        await press(head, f"rollcall.minutes:{review.meeting.id}")
+        await press(head, f"rollcall.minutes:{review.meeting.id}:1")
         return words(head.files[-2][1])
 
     minutes = await read_minutes()

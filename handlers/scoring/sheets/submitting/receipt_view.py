@@ -23,6 +23,7 @@ from handlers.screen import Rows, Screen, button, compose, join_lines, split_int
 from models.reports.queries.papers import PaperState, SheetPaper, select_missing_papers
 from models.scoring.queries.sheets.sheet import SheetStatus, SheetView
 from models.scoring.rules.stages import Stage
+from models.scoring.tables import PeriodCode
 
 PAPERS_OFFERED = 4
 """How many missing papers are named and have a button; the others follow once these are in."""
@@ -33,6 +34,9 @@ def lay_out_receipt(view: SheetView, papers: Sequence[SheetPaper], t: Translator
     status, receipt = view.status, view.receipt
     is_waiting = status.period.stage.is_running and not (status.told or status.proxy)
     warnings = (*_warn_of_zeros(view, t), *warn_of_papers(view, papers, t))
+    outlook = t("Nothing more is needed. You will get a message once the sheet is appraised.")
+    if status.period.code is PeriodCode.MID_YEAR:
+        outlook = t("Nothing more is needed. You will get a message with the result.")
     layout = replace(
         lay_out_sheet(status, t),
         title=name_sheet(status, t),
@@ -40,9 +44,7 @@ def lay_out_receipt(view: SheetView, papers: Sequence[SheetPaper], t: Translator
         kind="success" if is_waiting else "card",
         figure=make_total_figure(view, t),
         entries=warnings,
-        footnote=t("Nothing more is needed. You will get a message once the sheet is appraised.")
-        if is_waiting and not warnings
-        else "",
+        footnote=outlook if is_waiting and not warnings else "",
     )
     if receipt is None:
         return layout
