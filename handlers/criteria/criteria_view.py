@@ -6,6 +6,7 @@ from typing import Any
 
 from markupsafe import Markup
 
+from handlers.criteria.difference_words import list_item_differences
 from handlers.criteria.faults_view import describe_cell_fault
 from handlers.criteria.import_report_view import describe_sums, describe_unused_entries
 from handlers.criteria.proposals_view import (
@@ -18,7 +19,6 @@ from handlers.criteria.table_rules_view import (
     warn_of_added_rules,
 )
 from handlers.formatting import (
-    format_standard_points,
     make_home_row,
     period_name,
 )
@@ -40,7 +40,6 @@ from handlers.screen import (
 )
 from models.criteria.queries import Editable, Outline, TablePart, Version
 from models.criteria.rules.comparison import Comparison
-from models.criteria.rules.table import Item
 from models.criteria.rules.terms import UNCAPPED
 from models.criteria.rules.transcript.proposals import RuleProposal, list_proposals
 from models.criteria.tables import SetState
@@ -52,7 +51,8 @@ FAULTS_SHOWN = 15
 FAULTS_KEPT = 300
 """How many faults of a file can be paged through; the rest show after the next upload."""
 MOST_ITEMS = 8
-"""Items listed under each kind of change; the rest are counted."""
+"""Changes listed on a draft; the rest are counted."""
+_CHANGE_SHOWN = 160
 NAME_SHOWN = 70
 PARTS_ROOM = 700
 VALUE_SHOWN = 120
@@ -484,57 +484,24 @@ def _list_change_entries(state: SentTable, t: Translator) -> list[Entry]:
     )
     if len(state.changes.added) >= state.outline.items:
         return [Entry(t("All items are new."), heading=heading)]
-    lines = [t("Nothing that counts is different.")] if state.changes.nothing else []
-    lines += _describe_differences(state.changes, t)
+    changes = [*_describe_differences(state.changes, t)] or [t("Nothing that counts is different.")]
+    lines = [to_plain_text(change, _CHANGE_SHOWN) for change in changes[:MOST_ITEMS]]
+    if more := changes[MOST_ITEMS:]:
+        lines.append(t("Further changes: %(count)s.", count=len(more)))
     return [Entry(line, heading="" if position else heading) for position, line in enumerate(lines)]
 
 
 def list_table_differences(comparison: Comparison, t: Translator) -> Iterable[Markup | bool]:
-    """Yield a line for each kind of difference between two tables."""
+    """Yield a line for each difference between two tables."""
     if comparison.nothing:
         yield t("Nothing that counts is different.")
     yield from map(Markup("• {}").format, _describe_differences(comparison, t))
 
 
 def _describe_differences(comparison: Comparison, t: Translator) -> Iterable[Markup]:
-    yield from _format_change(t("Added"), [_describe_item(item, t) for item in comparison.added], t)
-    yield from _format_change(
-        t("Taken out"), [_describe_item(item, t) for item in comparison.removed], t
-    )
-    yield from _format_change(
-        t("Other maximum"), [_describe_new_maximum(*pair, t) for pair in comparison.revalued], t
-    )
-    codes = [Markup("{}").format(item.code) for item in comparison.reworded]
-    yield from _format_change(t("Changed in name, rule or evidence"), codes, t)
-    if comparison.regrouped:
-        yield t("Groups, or the places of items in them, are different.")
     if comparison.resettled:
         yield t("General information, grades or other lists are different.")
-
-
-def _format_change(heading: Markup, entries: list[Markup], t: Translator) -> Iterable[Markup]:
-    if not entries:
-        return
-    more = len(entries) - MOST_ITEMS
-    items = Markup("; ").join(entries[:MOST_ITEMS])
-    rest = t.n(" and %(count)s more", " and %(count)s more", more) if more > 0 else Markup()
-    yield Markup("{}: {}{}").format(heading, items, rest)
-
-
-def _describe_item(item: Item, t: Translator) -> Markup:
-    name = _shorten_name(t.pick(item.name_vi, item.name_en))
-    return t(
-        "%(code)s %(name)s (%(points)s points)",
-        code=item.code,
-        name=name,
-        points=format_standard_points(item, t),
-    )
-
-
-def _describe_new_maximum(old: Item, new: Item, t: Translator) -> Markup:
-    return Markup("{} {} → {}").format(
-        new.code, format_standard_points(old, t), format_standard_points(new, t)
-    )
+    yield from list_item_differences(comparison, t)
 
 
 def _shorten_name(name: str) -> str:

@@ -1,26 +1,23 @@
 """Word what a vote on criteria changes, for the chair, the ballot and the minutes."""
 
 from collections.abc import Iterator
-from dataclasses import replace
 
 from markupsafe import Markup
 
 from handlers import on
+from handlers.criteria.difference_words import list_item_differences, word_change
 from handlers.criteria.table_rules_view import NAMES, list_rule_entries
-from handlers.formatting import format_standard_points, format_with_code
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
 from handlers.paging import select_page
-from handlers.scoring.periods.criteria_browser_view import describe_scoring
 from handlers.screen import Screen, button, compose, join_lines, to_plain_text
 from handlers.turn import Turn
 from models.criteria.rules.setting_origins import BALLOT, GRADES, HONOURS
-from models.criteria.rules.table import Item
 from models.shared.refusals import UnknownButton
 from models.voting.queries.criteria_changes import CriteriaChanges, find_voted_changes
 from models.voting.queries.motion import motion_for
 
-_CHANGES_SHOWN, _LINE_SHOWN, _NAME_SHOWN = 5, 200, 60
+_CHANGES_SHOWN, _LINE_SHOWN = 5, 200
 _LONGEST_LINE = 600
 """Characters, so that a page of changes fits one message."""
 _WORDED_SETTINGS = (GRADES, HONOURS, BALLOT)
@@ -69,7 +66,7 @@ def list_criteria_changes(changes: CriteriaChanges, t: Translator) -> list[Marku
     if changes.comparison.nothing:
         return [t("Version %(number)s keeps %(base)s unchanged.", number=new.version, base=base)]
     heading = t("Version %(number)s differs from %(base)s:", number=new.version, base=base)
-    return [heading, *_list_settings(changes, t), *_list_items(changes, t)]
+    return [heading, *_list_settings(changes, t), *list_item_differences(changes.comparison, t)]
 
 
 def _list_settings(changes: CriteriaChanges, t: Translator) -> Iterator[Markup]:
@@ -81,50 +78,10 @@ def _list_settings(changes: CriteriaChanges, t: Translator) -> Iterator[Markup]:
     for key, before, after in rules:
         if key in changed and before.note != after.note:
             worded.add(key)
-            yield _word_change(t(NAMES[key]), before.note, after.note, t)
+            yield word_change(t(NAMES[key]), before.note, after.note, t)
     if old.total != new.total:
         worded.add("scale")
         totals = {"old": t.points(old.total), "new": t.points(new.total)}
         yield t("The standard total: from %(old)s to %(new)s points.", **totals)
     if changed - worded:
         yield t("General information, grades or other lists are different.")
-
-
-def _list_items(changes: CriteriaChanges, t: Translator) -> Iterator[Markup]:
-    comparison, before = changes.comparison, changes.old.table.by_code
-    for item in changes.new.table.items:
-        if item.code not in before:
-            points, name = format_standard_points(item, t), format_with_code(item, t)
-            yield t("New item %(name)s (%(points)s points).", name=name, points=points)
-        elif item != before[item.code]:
-            yield from list(_compare_items(before[item.code], item, t)) or [
-                t("%(name)s: its evidence or other details change.", name=_name_item(item, t))
-            ]
-    for item in comparison.removed:
-        yield t("Item %(name)s is dropped.", name=format_with_code(item, t))
-    # New sums of the parts follow from their items, and need no sentence.
-    if comparison.regrouped and not (comparison.added or comparison.removed or comparison.revalued):
-        yield t("Groups, or the places of items in them, are different.")
-
-
-def _compare_items(old: Item, new: Item, t: Translator) -> Iterator[Markup]:
-    name = _name_item(new, t)
-    if old.name_vi != new.name_vi:
-        yield _word_change(t("Item %(code)s", code=new.code), old.name_vi, new.name_vi, t)
-    if old.max != new.max:
-        before, after = (format_standard_points(item, t) for item in (old, new))
-        yield t("%(name)s: from %(old)s to %(new)s points.", name=name, old=before, new=after)
-    old_rule, new_rule = (
-        describe_scoring(item, "", t) for item in (replace(old, max=new.max), new)
-    )
-    if old_rule != new_rule:
-        yield t("%(name)s is now scored so: %(rule)s", name=name, rule=new_rule.striptags())
-
-
-def _name_item(item: Item, t: Translator) -> str:
-    return to_plain_text(format_with_code(item, t), _NAME_SHOWN)
-
-
-def _word_change(name: str, old: str, new: str, t: Translator) -> Markup:
-    old, new = old or t("none"), new or t("none")
-    return t("%(name)s: “%(new)s” instead of “%(old)s”.", name=name, old=old, new=new)

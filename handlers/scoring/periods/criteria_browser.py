@@ -21,6 +21,7 @@ from models.criteria.queries import (
 )
 from models.criteria.refusals import NoCriteria
 from models.criteria.rules.comparison import Comparison, compare_tables
+from models.criteria.rules.editing.settings import move_to_year
 from models.criteria.tables import CriteriaSet, SetState
 from models.people import access
 from models.people.access import Right, may
@@ -96,7 +97,13 @@ def _compare_with_previous(turn: Turn, version: CriteriaSet) -> tuple[int, Compa
     """Return the latest earlier year that has criteria, and the differences from them."""
     before = find_previous_adopted_table(turn.session, version.cluster_id, version.year)
     return (
-        (before.year, compare_tables(read_table_document(before), read_table_document(version)))
+        (
+            before.year,
+            compare_tables(
+                move_to_year(read_table_document(before), version.year),
+                read_table_document(version),
+            ),
+        )
         if before
         else None
     )

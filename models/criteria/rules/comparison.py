@@ -33,6 +33,8 @@ class Comparison:
     """The scale, grades, honours or any other setting differs."""
     settings: frozenset[str] = frozenset()
     """The document's keys of those settings."""
+    changed: tuple[tuple[Item, Item], ...] = ()
+    """The old and the new item of each code that is revalued or reworded."""
 
     @property
     def nothing(self) -> bool:
@@ -57,6 +59,7 @@ def compare_tables(old: Data, new: Data) -> Comparison:
         regrouped=_headings(before) != _headings(after),
         resettled=bool(settings),
         settings=settings,
+        changed=tuple(pair for pair in both if pair[0] != pair[1]),
     )
 
 
