@@ -7,6 +7,7 @@ from decimal import Decimal
 import pytest
 
 from handlers.intents.parsing.score_sentences import (
+    may_name_unit,
     read_ruling,
     read_score_clauses,
     split_off_units,
@@ -76,9 +77,36 @@ def test_any_change_is_read_as_it_was_meant(table, seed):
     [
         ("đề nghị trừ Y tế 1 điểm giải ngân vì chậm", ([1], "I.1", "7", "chậm")),
         ("mục I.1 còn 6 vì Sở Y tế báo lại", ([], "I.1", "6", "Sở Y tế báo lại")),
+        ("Y tế bớt nửa điểm giải ngân", ([1], "I.1", "7,5", "")),
+        ("bên tôi xin tự rút 1 mục I.1", ([], "I.1", "7", "")),
         ("Y tế mục I.1 không nên cho tối đa", ([1], "I.1", "", "")),
         ("Y tế và Xây dựng mỗi sở mục II.1 còn 5", ([1, 3], "II.1", "5", "")),
     ],
 )
 def test_a_sentence_gives_only_what_it_says(table, text, expected):
     assert read(text, table) == expected
+
+
+@pytest.mark.parametrize(
+    ("typed", "expected"), [("cva", [1]), ("CVA", [1]), ("ng trai", [2]), ("NT", []), ("lhp", [])]
+)
+def test_an_abbreviation_names_the_one_unit_that_it_fits(typed, expected):
+    names = enumerate(("Chu Văn An", "Nguyễn Trãi", "Nam Thành"), 1)
+    schools = [
+        MemberUnit(n, f"Trường THPT {name}", f"THPT {name}", frozenset()) for n, name in names
+    ]
+
+    assert split_off_units(f"{typed} muc I.1 con 4", schools)[0] == expected
+
+
+@pytest.mark.parametrize("item", ITEMS)
+@pytest.mark.parametrize("points", POINTS)
+def test_an_unknown_name_is_told_from_no_name(table, item, points):
+    def is_named(pattern):
+        text = f"{pattern.format(item)} {points} vì Sở Nội vụ báo lại"
+        return may_name_unit(text, read_score_clauses(text, table)[0], UNITS)
+
+    unnamed = ["{}", "Sửa điểm {}", "tôi đề nghị sửa {}", "{} của bên tôi"]
+    named = ["lhp {}", "{} lhp", "{} Lê Lợi", "{} của sở du lịch"]
+
+    assert [*filter(is_named, unnamed + named)] == named

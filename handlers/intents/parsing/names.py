@@ -117,8 +117,22 @@ def _map_aliases(units: Names) -> dict[str, int]:
         unit_id: _list_aliases(name, short_name) | (_list_nicknames(short_name) - shared)
         for unit_id, name, short_name in units
     }
+    for part in map_name_parts(units).values():
+        for unit_id in part.unit_ids:
+            aliases[unit_id] |= _abbreviate_proper_name(part.words)
     owners = Counter(alias for unit_aliases in aliases.values() for alias in unit_aliases)
     return {alias: unit for unit, names in aliases.items() for alias in names if owners[alias] == 1}
+
+
+def _abbreviate_proper_name(words: Sequence[str]) -> set[str]:
+    """Return “cva.” for Chu Văn An, and also “ng trai” for Nguyễn Trãi."""
+    if not (words[1:] and all(word.istitle() for word in words)):
+        return set()
+    initials = fold_text("".join(word[0] for word in words))
+    aliases = {f"{initials}."} - {"tp."}  # that is “thành phố”
+    if words[0] == "Nguyễn":
+        aliases.add(" ".join(split_words(" ".join(("ng", *words[1:])))))
+    return aliases
 
 
 def _list_nicknames(short_name: str) -> set[str]:

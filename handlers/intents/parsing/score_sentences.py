@@ -6,16 +6,17 @@ from contextlib import suppress
 from decimal import Decimal
 
 from handlers.intents.definitions import UNIT
-from handlers.intents.parsing.names import mark_units
+from handlers.intents.parsing.names import STRANGER, mark_units
 from handlers.intents.parsing.sentence import Sentence
 from models.criteria.rules.items import compute_item_points
 from models.criteria.rules.readings import parse_points_or_result
+from models.criteria.rules.sentence_answers.answers import USUAL_WORDS
 from models.people.queries.members import MemberUnit
 from models.scoring.rules.appraiser_replies import BECAUSE, names_points
 from models.scoring.rules.clauses import Clause, ItemIndex, read_clauses
-from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points
+from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points, infer_ruling
 from models.shared.refusals import Refusal
-from models.shared.text import fold_text
+from models.shared.text import fold_text, is_syllable
 
 _NAMES = rf"(?:của )?{UNIT}(?: (?:, |và |với )+{UNIT})*(?: mỗi (?:đơn vị|bên|trường|sở|xã|tỉnh))?"
 _PROPOSER = re.compile(
@@ -28,6 +29,18 @@ _NO_POINTS = re.compile(r"\b(?:bo|(?:khong|ko) (?:cho|tinh)) diem\b")
 _ALL_POINTS = re.compile(r"\b(?:cho|len|thanh) (?:diem )?toi da\b")
 _OWN_POINTS = re.compile(r"\b(?:nhu|bang|theo) (?:\w+ ){0,3}tu cham\b")
 _DENIAL = re.compile(r"\b(?:khong|ko|dung|chua)(?: \w+)? $")
+_HALF_POINT = re.compile(r"\bn[ửu]a (?=[đd]i[ểe]m\b)", re.IGNORECASE)
+_OWN_CUT = re.compile(r"^\D*?\bt[ựu] (?:r[úu]t|tr[ừu]) ([0-9][0-9,.]*)(?: ?đ(?:iểm)?\b)?")
+_LEAD_IN = USUAL_WORDS | frozenset(
+    re.findall(
+        r"\w+",
+        """
+        sua chinh tru nang ha giam tang bot con len xuong bo nghi hoi thong nhat tra lai them giup
+        theo kinh cac phan dieu doi nen muon can hay vui long rieng nham ta noi kien y xem xet nua
+        """,
+    )
+)
+"""Words before an item that name no unit."""
 
 
 def split_off_units(text: str, units: Sequence[MemberUnit]) -> tuple[list[int], str]:
@@ -48,7 +61,34 @@ def split_off_units(text: str, units: Sequence[MemberUnit]) -> tuple[list[int], 
 
 def read_score_clauses(text: str, table: ItemIndex) -> list[Clause]:
     """Cut a sentence without its units' names at its items."""
-    return read_clauses(_PROPOSER.sub("", text), table)
+    change = BECAUSE.split(text, maxsplit=1)[0]
+    plain = _OWN_CUT.sub(r"trừ \1 điểm", _HALF_POINT.sub("0,5 ", change))
+    return read_clauses(_PROPOSER.sub("", plain + text[len(change) :]), table)
+
+
+def may_name_unit(text: str, clause: Clause, units: Sequence[MemberUnit]) -> bool:
+    """Tell whether a sentence in which no unit was recognised seems to name one all the same."""
+    change = BECAUSE.split(text, maxsplit=1)[0]
+    item_words = {word for item in clause.items for word in fold_text(item.name_vi).split()}
+    name = clause.code or clause.name
+    item_start = max(change.lower().find(name.lower()), 0)
+    sentence = mark_units(Sentence.read(change), units)
+    owner = sentence.find(r"(?:của|bên|trường|xã|phường) (?P<name>\S+)")
+    after_owner = sentence.extract(owner, "name").tokens if owner else ()
+    for token in sentence.tokens:
+        word, typed = fold_text(token.word), sentence.text[token.start : token.end]
+        if token.word == STRANGER:
+            return True
+        if typed in name.replace(".", " ").split() or not typed.isalpha() or word in item_words:
+            continue
+        if token.start and typed.istitle() and typed[1:]:
+            return True
+        is_initials = not is_syllable(word) and word.strip("divx")  # neither “đ” nor a part
+        if word not in _LEAD_IN and (
+            token.start < item_start or token in after_owner or is_initials
+        ):
+            return True
+    return False
 
 
 def _format_value(points: Decimal) -> str:
@@ -90,4 +130,5 @@ def read_ruling(
         points = compute_item_points(judged.item, answer, assigned_target=target).points
         if points is not None and not (judged.is_computed or answer.not_assigned):
             return Ruling(_format_value(points), ruling.reason)
-    return Ruling(reason=clause.reason)
+    inferred = infer_ruling(clause, judged)
+    return Ruling(inferred.value if inferred else "", clause.reason)
