@@ -11,6 +11,7 @@ from sqlmodel import Session, col
 from models.criteria.queries import get_cached_table
 from models.criteria.rules.parts import items_under
 from models.criteria.tables import CriteriaSet
+from models.people.queries.members import joined_people
 from models.people.tables import (
     Charge,
     EmulationYear,
@@ -292,14 +293,20 @@ def _answerers(survey: Survey, row: Row[Any], offices: _Offices, bodies: _Bodies
     there = row.judges or (row.period_id, row.judge) in bodies.known
     if row.kind == ExchangeKind.EXPLANATION and there:
         return (row.judge,)
-    # Without a deputy, the head's own points are left to the units that she has appointed.
-    judges = offices.judges(row.cluster_id, row.year, row.unit_id) or [
+    is_hers = row.kind == ExchangeKind.OBJECTION and offices.is_head(row.cluster_id, row.unit_id)
+    today = local_date(survey.now)
+    judges = [
+        unit_id
+        for unit_id in offices.judges(row.cluster_id, row.year, row.unit_id)
+        if not is_hers or joined_people(survey.session, row.cluster_id, today, unit_id=unit_id)
+    ]
+    # Without a deputy who has joined, the head's points are left to the units that she appointed.
+    judges = judges or [
         named.unit_id
         for named in fetch_prepared(survey.session, _NAMED, clusters=[row.cluster_id])
         if named.period_id == row.period_id and named.unit_id != row.unit_id
     ]
     # With none of these either, it falls to her to appoint one.
-    is_hers = row.kind == ExchangeKind.OBJECTION and offices.is_head(row.cluster_id, row.unit_id)
     return judges or ([row.unit_id] if is_hers else [])
 
 

@@ -535,12 +535,14 @@ async def test_without_a_deputy_the_appointed_unit_answers_about_the_heads_point
     assert "Trả lời ý kiến về điểm của Cục Thuế" in treasury.card
 
 
-async def test_with_nobody_to_answer_about_her_points_the_head_is_led_to_appoint_a_unit(stage):
+@pytest.mark.parametrize("deputy", ["none", "not joined"])
+async def test_with_nobody_to_answer_about_her_points_the_head_is_led_to_appoint_a_unit(
+    stage, deputy
+):
     customs, head = await stage.joins("Cục Hải quan"), await stage.head()
     await under_review(stage)
-    stage.do(
-        lambda session: session.execute(delete(OfficeTerm).where(OfficeTerm.office == "deputy"))
-    )
+    if deputy == "none":
+        stage.do(lambda session: session.execute(delete(OfficeTerm).filter_by(office="deputy")))
     await customs.send("khiếu nại mục I.1.1 của Cục Thuế vì khảo sát chỉ đạt 87%")
     await customs.tap("Gửi ý kiến")
     await stage.later(seconds=5)
