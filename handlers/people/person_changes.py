@@ -17,7 +17,7 @@ from handlers.people.representatives import (
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.meetings.actions.attendee_names import correct_attendee_name
-from models.people.access import Right
+from models.people.access import Right, may
 from models.people.actions import person_moves as act
 from models.people.actions.person_names import read_name
 from models.people.queries.members import MemberUnit, find_mandate_cluster_and_unit, member_units
@@ -31,7 +31,9 @@ def ask_if_same_person(turn: Turn, mandate_id: int) -> Screen:
     """Ask whether the typed name corrects this person's or names a successor."""
     cluster_id, speaker, _ = load_managed_seat(turn, mandate_id, Right.RESPELL)
     name = read_name(turn.text) if turn.text else _read_stored_name(turn)
-    return view.ask_if_same_person(speaker, name, turn.t, describe_sent_dossier(turn, cluster_id))
+    note = describe_sent_dossier(turn, cluster_id)
+    may_replace = may(turn.me, cluster_id, Right.INVITE)
+    return view.ask_if_same_person(speaker, name, turn.t, note, may_replace=may_replace)
 
 
 def _read_stored_name(turn: Turn) -> str:

@@ -24,7 +24,12 @@ from models.shared.topic_names import cluster_topic
 
 
 def ask_if_same_person(
-    representative: Speaker, name: str, t: Translator, dossier_note: str = ""
+    representative: Speaker,
+    name: str,
+    t: Translator,
+    dossier_note: str = "",
+    *,
+    may_replace: bool = True,
 ) -> Screen:
     """Ask whether a typed name corrects this person's or names a successor."""
     correction = Correction(
@@ -34,21 +39,18 @@ def ask_if_same_person(
         stays=t(
             "If somebody else takes over, %(who)s sees and does nothing for the unit any more.",
             who=address_as_comrade(representative.name, t),
-        ),
+        )
+        if may_replace
+        else t("Only the head in office can give the seat to somebody else."),
         question=t("Is this the same person?"),
     )
+    other = button(t("No, somebody else takes over"), "moving.replace", representative.mandate_id)
     return preview_correction(
         correction,
         button(t("Yes, correct the name"), "moving.name", representative.mandate_id),
         pack("people.person", representative.mandate_id),
         t,
-        other_rows=(
-            (
-                button(
-                    t("No, somebody else takes over"), "moving.replace", representative.mandate_id
-                ),
-            ),
-        ),
+        other_rows=((other,),) if may_replace else (),
         route=pack("moving.typed", representative.mandate_id),
         kept={"name": name},
     )

@@ -12,6 +12,7 @@ from models.elections.tables import Handover
 from models.honours.actions import honours
 from models.honours.tables import HonourProposal, HonourState
 from models.people.refusals import NotForYou
+from models.reminders.duties import head_duties
 from models.scoring.actions import stage_changes as steps
 from models.scoring.actions.score_table import review as agreeing
 from models.scoring.actions.time_limits import end_timer
@@ -26,7 +27,8 @@ from models.year.actions.calendar import put_in_force, set_theme
 from tests.elections.handover_helpers import Handing
 from tests.elections.outgoing_head_helpers import YEAR_END, hand_over
 from tests.honours.honours_helpers import FLAG
-from tests.meetings.meetings import STARTS
+from tests.meetings.meetings import STARTS, Gathering
+from tests.scoring.way import PeriodDriver
 from tests.voting.conference.chairing import Hall
 from tests.voting.corrections.repair_helpers import close
 from tests.voting.corrections.table_votes_helpers import WHY, Review
@@ -173,8 +175,34 @@ async def test_she_corrects_names_but_manages_no_seats(stage):
     await head.tap("Sửa lỗi viết sai")
     await head.tap(sitting.voter("Hải quan")[0].name)
     await head.send("Lê Thị Đúng")
+    assert not [label for label in head.buttons if "người khác" in label]
     await head.tap("Đúng, sửa họ tên")
 
     assert "Cục Hải quan Thanh Hoá" in head.card
     assert "Lê Thị Đúng" in head.buttons
     assert not [label for label in head.buttons if label.startswith("Thêm")]
+
+
+async def test_home_holds_the_handover_back_until_her_conference_is_over(stage):
+    head, handing = await stage.head(), Handing(stage)
+    Gathering(stage, starts_at=STARTS + timedelta(days=33))
+    handing.new_year()
+    await stage.later(seconds=5)
+    await head.send("/start")
+    assert "Bàn giao" not in f"{head.card} {head.buttons}"
+
+    await stage.later(days=9)
+    await head.send("/start")
+
+    assert "Bàn giao" in f"{head.card} {head.buttons}"
+
+
+def test_the_duties_of_her_year_stay_hers(stage):
+    sitting, way = SessionDriver(stage), PeriodDriver(stage)
+    way.submit_all()
+    hand_over(sitting, local_date(stage.clock()) + timedelta(days=1))
+    cluster_ids = [sitting.cluster_id]
+
+    duties = stage.do(lambda session: head_duties.list_duties(session, cluster_ids, stage.clock()))
+
+    assert {duty.unit_id for duty in duties} == {sitting.unit("Cục Thuế")}

@@ -166,7 +166,7 @@ def _list_remedies(
     # One remedy for attendance at a time keeps the menu short.
     if state.meeting_id and state.present < len(state.units) and not handovers:
         remedies.append(button(t("📝 Roll call"), "rollcall.show", state.meeting_id))
-    if any(unit.must_join for unit in state.units):
+    if state.may_invite and any(unit.must_join for unit in state.units):
         remedies.append(button(t("Invite the rest by QR code"), "voting.missing", session_id))
     args = (session_id, state.openings, plan.checksum, 1)
     anyway = button(t("Open anyway"), "voting.opened", *args, role="link")

@@ -14,10 +14,10 @@ from handlers.screen import File, Screen
 from handlers.turn import Turn
 from handlers.voting.open_votes import stand_ins_view as view
 from handlers.voting.open_votes.absent_voters import make_back_button, show_absent_voter
+from models.meetings.queries.meeting import meeting_for
 from models.meetings.queries.rollcall import Roll, RollUnit
 from models.meetings.refusals import NotInvited
 from models.meetings.rules import list_guest_names
-from models.people import access
 from models.people.access import Right
 from models.people.queries.consent import list_waiting
 from models.people.queries.members import Speaker, list_representatives
@@ -28,9 +28,8 @@ from models.voting.actions.stand_ins import correct_stand_in_name, invite_stand_
 
 
 def _load_roll(turn: Turn, meeting_id: int) -> Roll:
-    state = load_roll_as_keeper(turn, meeting_id)
-    access.require(turn.me, state.cluster_id, Right.RUN)
-    return state
+    meeting_for(turn.session, turn.me, meeting_id, Right.RUN)
+    return load_roll_as_keeper(turn, meeting_id)
 
 
 def _load_candidates(turn: Turn, meeting_id: int, unit_id: int) -> tuple[RollUnit, list[str]]:
@@ -100,7 +99,7 @@ def _bring_in(turn: Turn, meeting_id: int, unit_id: int, name: str) -> Screen:
     mandate_id, code = invite_stand_in(turn.session, turn.me, *args)
     if not code:
         return follow_code(turn, meeting_id, unit_id, mandate_id)
-    cluster_id, speaker, _ = load_managed_seat(turn, mandate_id)
+    cluster_id, speaker, _ = load_managed_seat(turn, mandate_id, Right.RESPELL)
     links = find_ways_in(turn).links(code)
     screen = _render_code_card(turn, cluster_id, meeting_id, unit_id, speaker)
     screen = replace(screen, secrets=(view.describe_code(code, links, turn.t),))

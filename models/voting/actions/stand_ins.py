@@ -16,12 +16,12 @@ from models.meetings.actions.stand_in_consent import put_requests_to_hall
 from models.meetings.rules import is_among_guests
 from models.people.access import Actor, Right, require
 from models.people.actions.consent import ask_consent
-from models.people.actions.mandates import add_speaker, create_invitation
+from models.people.actions.mandates import create_invitation, create_seat
 from models.people.actions.person_names import read_name
 from models.people.outbox import invalidate_screens
 from models.people.queries.members import find_namesake, list_representatives
 from models.people.rules.consent import ConsentKind, SeatChange
-from models.people.tables import ConsentRequest, Role
+from models.people.tables import Cluster, ConsentRequest, Role
 from models.shared.dates import local_date
 from models.shared.topic_names import cluster_topic
 from models.voting.queries.agenda import find_running_meeting
@@ -39,7 +39,7 @@ def invite_stand_in(
 ) -> tuple[int, str]:
     """Put somebody on the roll call for a unit; return the seat, and a code unless they joined.
 
-    Who: the cluster's head. When: the roll call has been opened. Does: notes the unit as present,
+    Who: its year's head. When: the roll call has been opened. Does: notes the unit as present,
     and adds this name to those who attend for it; adds a substitute's seat unless the unit has
     somebody of that name. The code needs consent like any other of the head's. Refuses: NotForYou,
     and as `mark_unit_present` and `name_guest`.
@@ -48,24 +48,26 @@ def invite_stand_in(
         lock_ongoing_meeting(session, me, meeting_id, Right.RUN).cluster_id,
         local_date(now),
     )
-    require(me, cluster_id, Right.INVITE)
     name = read_name(typed)
     earlier = sum(stay.unit_id == unit_id for stay in list_stays(session, meeting_id))
     mark_unit_present(session, me, meeting_id, unit_id, earlier, now)
     *_, stay = (stay for stay in list_stays(session, meeting_id) if stay.unit_id == unit_id)
     people = list_representatives(session, cluster_id, today, unit_id=unit_id)
     known = find_namesake(people, name)
+    if known and known.role == Role.LEADER and not known.joined:
+        require(me, cluster_id, Right.INVITE)  # an outgoing head seats no leader
     name = known.name if known else name
     if not is_among_guests(name, stay.name):
         name_guest(session, me, meeting_id, stay.id, name, now, more=True)
     if known and known.joined:
         return known.mandate_id, ""
+    cluster = session.get_one(Cluster, cluster_id)
     mandate_id = (
         known.mandate_id
         if known
-        else add_speaker(session, me, cluster_id, unit_id, name, Role.SUBSTITUTE, now, today)
+        else create_seat(session, me, cluster, unit_id, name, Role.SUBSTITUTE, now, today)
     )
-    return mandate_id, create_invitation(session, me, mandate_id, now, rng)
+    return mandate_id, create_invitation(session, None, mandate_id, now, rng, made_by=me.person_id)
 
 
 def correct_stand_in_name(

@@ -2,6 +2,8 @@
 
 import re
 from datetime import date, timedelta
+from functools import partial
+from random import SystemRandom
 
 import pytest
 
@@ -9,14 +11,16 @@ from models.meetings.actions import rollcall
 from models.meetings.tables import Presence
 from models.people.actions.signing_in.invitation_codes import CODE_LETTERS
 from models.people.queries.consent import find_approvers, find_hall_request
-from models.people.refusals import NotYoursToConfirm
+from models.people.refusals import NotForYou, NotYoursToConfirm
 from models.people.tables import ConsentRequest, Mandate, Person, Role
 from models.personal_data import erase_person
 from models.shared.dates import local_date
+from models.voting.actions.stand_ins import invite_stand_in
 from models.voting.actions.units.consent import give_consent
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import Elector, Motion, OpenVote
 from tests.documents.minutes.minutes_helpers import words
+from tests.elections.outgoing_head_helpers import hand_over
 from tests.meetings.meetings import living
 from tests.people import consents
 from tests.record.record_helpers import checked
@@ -426,3 +430,22 @@ async def test_the_leader_of_a_unit_ticked_in_without_a_name_is_not_called_absen
     assert f"sẽ ghi người dự thay, không ghi đồng chí {LEADER}." in hall.text
     await hall.follow(f"Giao quyền cho {GUEST}")
     assert get_stay(hall, UNIT).name == GUEST
+
+
+async def test_the_outgoing_head_brings_in_a_substitute_but_no_leader(stage):
+    hall, leader, _ = await begin(stage)
+    hand_over(hall.votes, local_date(stage.clock()))
+
+    await consents.use(stage.stranger(), await invite(hall))
+    await consents.answer(leader)
+
+    assert [row.state.value for row in stage.rows(ConsentRequest)] == ["given"]
+    await stage.later(seconds=2)
+    await hall.show()
+    await hall.tap(f"Giao quyền: {UNIT}", f"Giao quyền cho {GUEST}")
+    await open_quick_vote(hall, NAMED)
+    (voter,) = stage.rows(Elector, unit_id=hall.votes.unit(UNIT))
+    assert stage.rows(Person, id=voter.person_id)[0].name == GUEST
+    absent = hall.votes.unit("Hải quan"), hall.meeting.person("Hải quan")
+    with pytest.raises(NotForYou):
+        hall.votes.by(partial(invite_stand_in, rng=SystemRandom()), hall.meeting.id, *absent)

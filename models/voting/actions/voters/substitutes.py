@@ -116,16 +116,17 @@ def invite_delegate(
 ) -> tuple[int, str] | None:
     """Return a seat and a code for a unit's substitute; None for one who has joined, or a leader.
 
-    Who: the unit's leader, or the cluster's head. When: the meeting lies ahead. Does: adds a
+    Who: the unit's leader, or its year's head. When: the meeting lies ahead. Does: adds a
     substitute's seat unless the unit has somebody of that name, and gives it the vote that the
     answer gave. The code needs consent as `list_guarded_units` says. Refuses: DelegateNeeded, and
     as `invited.lock_invitation` (the leader) or `lock_editable_meeting` (anybody else).
     """
-    cluster_id, today = meeting_for(session, me, meeting_id).cluster_id, local_date(now)
+    meeting = meeting_for(session, me, meeting_id)
+    cluster_id, today = meeting.cluster_id, local_date(now)
     if is_unit_leader(me, cluster_id, unit_id):
         meeting, _ = invitation_reply.lock_invitation(session, me, meeting_id, unit_id, now)
     else:
-        require(me, cluster_id, Right.INVITE)
+        require(me, cluster_id, Right.INVITE, meeting.year)
         meeting = lock_editable_meeting(session, me, meeting_id, now)
     row = session.get(Invitee, (meeting_id, unit_id), with_for_update=True, populate_existing=True)
     if row is None or row.reply is not Reply.SUBSTITUTE:
