@@ -614,6 +614,10 @@ class NoScoringSession(Refusal):
     words = "A change of points is put to the vote only during a meeting about these scores."
 
 
+class ScoreMotionOutdated(Refusal):
+    words = "These points have changed since the motion was drafted. Please enter the change anew."
+
+
 class ScoreMotionFixed(Refusal):
     words = (
         "A motion to change points cannot be edited. Please delete it and enter the change anew."

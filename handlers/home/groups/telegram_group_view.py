@@ -103,7 +103,7 @@ def add_open_votes(
     """Name the open votes above the status. Their own cards follow the turnout."""
     lines = [
         Markup("🗳 {} · {}").format(
-            bold(format_title(vote.title, vote.round, t, TITLE)),
+            bold(format_title(vote.group_title or vote.title, vote.round, t, TITLE)),
             name_form_in_sentence(vote.form, t)
             if vote.form is VotingForm.PAPER
             else format_deadline(vote.closes_at, now, t),
@@ -119,7 +119,10 @@ def _list_votes_briefly(votes: Sequence[VoteProgress], t: Translator) -> Markup:
     """List many votes, each with only its title and turnout."""
     listed = votes[:VOTES_SHOWN]
     titles = shorten_names(
-        [str(format_title(vote.title, vote.round, t, TITLE).unescape()) for vote in listed]
+        [
+            str(format_title(vote.group_title or vote.title, vote.round, t, TITLE).unescape())
+            for vote in listed
+        ]
     )
     return join_lines(
         *(
@@ -132,7 +135,7 @@ def _list_votes_briefly(votes: Sequence[VoteProgress], t: Translator) -> Markup:
 
 
 def _describe_vote(vote: VoteProgress, now: datetime, t: Translator) -> Markup:
-    title = bold(format_title(vote.title, vote.round, t, TITLE))
+    title = bold(format_title(vote.group_title or vote.title, vote.round, t, TITLE))
     form = name_form_in_sentence(vote.form, t)
     if vote.form is VotingForm.PAPER:
         return join_lines(title, small(form))

@@ -1,6 +1,7 @@
 """The two posts of a vote in a cluster's group: the call and the result."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import NamedTuple
 
 from markupsafe import Markup
@@ -82,7 +83,11 @@ def describe_call(votes: Sequence[VoteProgress], size: PostSize, t: Translator) 
     ]
     ends = [vote.closes_at for vote in votes if vote.form is not VotingForm.PAPER]
     return join_lines(
-        *_fit_titles("🗳", [format_title(vote.title, vote.round, t) for vote in votes], size),
+        *_fit_titles(
+            "🗳",
+            [format_title(vote.group_title or vote.title, vote.round, t) for vote in votes],
+            size,
+        ),
         _count_others(votes, size, t),
         _list_options(votes[0], t) if len(votes) == 1 else "",
         *dict.fromkeys(forms[vote.form] for vote in votes),
@@ -151,6 +156,7 @@ def describe_results(results: Sequence[Result], size: PostSize, t: Translator) -
     """Give each question with its outcome, and say who vouches for what the office entered."""
     # A result takes two lines.
     size = size._replace(votes=min(size.votes, IN_TELEGRAM.votes // 2))
+    results = [replace(result, title=result.group_title or result.title) for result in results]
     questions = [results_words.format_result_title(result, t) for result in results]
     titles = _fit_titles("📊", questions, size)
     outcomes = [

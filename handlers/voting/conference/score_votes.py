@@ -30,7 +30,12 @@ def open_vote_on_change(
     opened, _, judged = load_editable_item(turn, sheet_id, number)
     ruling = load_pressed_ruling(turn, exchange_id, is_as_proposed=is_as_proposed)
     item, t = judged.item, in_cluster_language(turn, opened.period.cluster_id).t
-    title = _word_title(weigh_change(turn, opened, item.code, ruling, turn.me), ruling.value, t)
+    effect = weigh_change(turn, opened, item.code, ruling, turn.me)
+    unit = to_plain_text(effect.pair_rows()[0][0].name, 150)
+    title = _word_title(effect, unit, ruling.value, t)
+    group_title = t(
+        "Change item %(code)s of %(unit)s as the private ballot says", code=item.code, unit=unit
+    )
     change = ScoreMotion(
         sheet_id,
         item.code,
@@ -39,6 +44,7 @@ def open_vote_on_change(
         exchange_id or None,
         item_name=name_item(item, t, 200),
         answer_if_declined=t("The meeting's vote did not pass this change.").unescape(),
+        group_title=group_title.unescape(),
     )
     motion = draft_score_motion(turn.session, turn.me, change, title, turn.now)
     meeting_id = session_for(turn.session, turn.me, motion.session_id).meeting_id or 0
@@ -46,12 +52,12 @@ def open_vote_on_change(
     return open_step_votes(turn, context, [motion]) or follow_vote(turn, motion.id)
 
 
-def _word_title(change: ChangeEffect, typed: str, t: Translator) -> str:
+def _word_title(change: ChangeEffect, unit: str, typed: str, t: Translator) -> str:
     old, new = (format_points(points, t) for points in change.points)
     title = t(
         "Change item %(code)s of %(unit)s from %(old)s to %(new)s points",
         code=change.item.code,
-        unit=to_plain_text(change.pair_rows()[0][0].name, 150),
+        unit=unit,
         old=old,
         new=new,
     )

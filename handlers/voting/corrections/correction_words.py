@@ -19,6 +19,13 @@ def describe_corrections(result: Result, t: Translator) -> list[Markup]:
     paragraphs = [
         Markup(" ").join(_list_sentences(result, named, t)) for named in result.corrections
     ]
+    if result.is_unapplied:
+        paragraphs.append(
+            t(
+                "This change has passed, but was not applied: the unit's sheet had changed or no "
+                "longer counted."
+            )
+        )
     if result.rule_confirmed_by is not None:
         who = result.rule_confirmed_by or t("The administrator")
         paragraphs.insert(

@@ -22,6 +22,8 @@ def state_result(result: Result, t: Translator) -> Markup:
     if count is None or result.method is Method.COMMENT:
         return results_words.describe_outcome(result, t)
     decision = _name_decision(result, count, t)
+    if result.is_unapplied:
+        decision = t("Passed, but not applied")
     if result.standing_correction:
         return Markup("{}.").format(bold(t("No longer stands")))
     if result.is_provisional:

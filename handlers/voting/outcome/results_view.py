@@ -236,6 +236,8 @@ def name_verdict(result: Result, t: Translator) -> Status:
 
 
 def _name_counted_verdict(result: Result, count: Count, t: Translator) -> Status:
+    if result.is_unapplied:
+        return Status(t("Passed, but not applied"), "bad")
     if count.further:
         return Status(t("Not decided in this round"), "waiting")
     if result.method is Method.APPROVE:

@@ -424,6 +424,8 @@ def _name_verdict(result: Result, t: Translator) -> Markup:
         if result.passed:
             return t("%(unit)s is elected", unit=unit)
         return t("%(unit)s is not elected", unit=unit)
+    if result.is_unapplied:
+        return t("passed, but not applied")
     return t("adopted") if result.passed else t("not adopted")
 
 

@@ -1,4 +1,4 @@
-"""Which office, honour, score table or criteria a motion is about, and which votes decided them."""
+"""Which office, honour, points or criteria a motion is about, and which votes decided them."""
 
 from datetime import date
 from typing import NamedTuple
@@ -8,10 +8,16 @@ from sqlmodel import Session, col, select
 from models.elections.queries.election import OFFICE_OF, find_term_of_vote
 from models.honours.queries.honour_list import identify_honour, is_about_honour, list_honours
 from models.honours.queries.honours import votes_of_year
+from models.scoring.tables import Period, Sheet
 from models.voting.queries.corrections import find_year
 from models.voting.queries.motion import list_unit_ids_on_ballot
-from models.voting.queries.score_table_votes import find_voted_period, find_voted_version
+from models.voting.queries.score_table_votes import (
+    find_voted_period,
+    find_voted_version,
+    list_table_motions,
+)
 from models.voting.rules.motion import MotionKind, TieStep
+from models.voting.rules.score_motion import read_score_motion
 from models.voting.rules.tally import read_count
 from models.voting.tables import Motion, MotionState, is_set_aside
 
@@ -25,6 +31,7 @@ class Matter(NamedTuple):
     honour: str = ""
     period_id: int = 0
     version: int = 0
+    item_code: str = ""
 
 
 def list_matters(session: Session, motion: Motion) -> set[Matter]:
@@ -37,6 +44,12 @@ def list_matters(session: Session, motion: Motion) -> set[Matter]:
             code = identify_honour(motion, honours).code
         units = list_unit_ids_on_ballot(motion)
         return {Matter(MotionKind.HONOUR, year, unit_id, code) for unit_id in units}
+    if change := read_score_motion(motion.subject):
+        sheet, year = session.get_one(Sheet, change.sheet_id), find_year(session, motion)
+        matter = Matter(
+            motion.kind, year, sheet.unit_id, period_id=sheet.period_id, item_code=change.code
+        )
+        return {matter}
     if period := find_voted_period(session, motion):
         is_draft = motion.state is MotionState.DRAFT
         version = period.version if is_draft else find_voted_version(session, motion)
@@ -48,12 +61,13 @@ def list_matters(session: Session, motion: Motion) -> set[Matter]:
 def list_deciding_votes(session: Session, cluster_id: int, matters: set[Matter]) -> list[Motion]:
     """List the votes whose decision on the matters of one motion stands, the latest last.
 
-    A refused honour is decided. An office, a table or criteria that found no majority are not,
-    because the cluster cannot do without them.
+    A refused honour or change of points is decided. An office, a table or criteria that found no
+    majority are not, because the cluster cannot do without them.
     """
     if not matters:
         return []
-    kind, year, *_ = min(matters)
+    first = min(matters)
+    kind, year = first.kind, first.year
     counted = (
         select(Motion)
         .filter_by(cluster_id=cluster_id, state=MotionState.CLOSED)
@@ -66,11 +80,17 @@ def list_deciding_votes(session: Session, cluster_id: int, matters: set[Matter])
             if Matter(kind, year, unit_id, code) in matters and not (vote.waits or vote.is_replaced)
         ]
         return [*session.exec(counted.where(col(Motion.id).in_(motion_ids)))] if motion_ids else []
-    return [
+    votes = [
         motion
         for motion in session.exec(counted.filter_by(kind=kind)).all()
-        if list_matters(session, motion) & matters and _has_decided(motion)
+        if list_matters(session, motion) & matters
     ]
+    if not first.item_code:
+        return [vote for vote in votes if _has_decided(vote)]
+    # The approval of any version counts, or one change would lay all other items open.
+    on_table = list_table_motions(session, session.get_one(Period, first.period_id))
+    votes += [vote for vote in on_table if vote.state is MotionState.CLOSED and _has_decided(vote)]
+    return sorted(votes, key=lambda vote: (vote.closed_at, vote.id))
 
 
 def _has_decided(motion: Motion) -> bool:

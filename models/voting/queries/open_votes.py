@@ -44,6 +44,7 @@ from models.voting.rules.motion import (
     read_options,
     read_terms,
 )
+from models.voting.rules.score_motion import read_group_title
 from models.voting.rules.tally import quorum_met
 from models.voting.rules.voting_method import allows_hands
 from models.voting.tables import Elector, Motion, MotionState, ReviewSession
@@ -89,6 +90,8 @@ class VoteProgress:
     options: tuple[Option, ...] = ()
     is_quick: bool = False
     """It is a question put on the spot, so its screens lead to no list of motions."""
+    group_title: str = ""
+    """What a chat group reads, if the title is not for it."""
 
     @property
     def is_open(self) -> bool:
@@ -262,6 +265,7 @@ def _progress(
         raise NotOpenYet
     return VoteProgress(
         **same_fields(VoteProgress, motion),
+        group_title=read_group_title(motion.subject),
         motion_id=motion.id,
         method=choose_method(motion.kind, read_options(motion.options)),
         terms=read_terms(motion.terms),

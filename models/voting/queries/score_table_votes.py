@@ -7,12 +7,12 @@ from models.meetings.tables import Meeting, MeetingKind
 from models.scoring.queries.period import find_period
 from models.scoring.queries.score_table.changes import is_item_voted
 from models.scoring.rules.stages import TableApproval
-from models.scoring.tables import Period, PeriodCode, Sheet
+from models.scoring.tables import Period, PeriodCode, ScoreChange, Sheet
 from models.shared import audit_verbs
 from models.shared.audit import Audit
 from models.shared.tables import select_columns
 from models.voting.rules.motion import YES, MotionKind
-from models.voting.rules.score_motion import read_score_motion
+from models.voting.rules.score_motion import CHANGE, read_score_motion
 from models.voting.rules.tally import read_count
 from models.voting.tables import OWN_HAND, HandDispute, Motion, MotionState, OpenVote, ReviewSession
 
@@ -128,3 +128,20 @@ def overrules_points(session: Session, motion: Motion) -> bool:
         or is_item_voted(session, change.sheet_id, change.code)
         or find_approval(session, period) is TableApproval.APPROVED
     )
+
+
+def is_unapplied_change(session: Session, motion: Motion) -> bool:
+    """Tell whether a change of points has passed, but its count could not make it."""
+    if CHANGE not in motion.subject or motion.state is not MotionState.CLOSED:
+        return False
+    versions = session.exec(select(ScoreChange.version).filter_by(motion_id=motion.id)).all()
+    return read_count(motion.result).passed and not any(versions)
+
+
+def quotes_old_points(session: Session, draft: Motion) -> bool:
+    """Tell whether the item of a drafted change has been changed since, so its title is false."""
+    change = read_score_motion(draft.subject)
+    if change is None:
+        return False
+    changes = select(ScoreChange.id).filter_by(sheet_id=change.sheet_id, code=change.code)
+    return bool(session.exec(changes.where(col(ScoreChange.version) > change.version)).all())

@@ -20,8 +20,18 @@ class ScoreMotion(NamedTuple):
     item_name: str = ""
     answer_if_declined: str = ""
     """Worded beforehand, because the count knows no language."""
+    group_title: str = ""
+    """The title without the points, which people without a seat must not read yet."""
+    version: int = 0
+    """The version of the table whose points the title quotes."""
 
 
 def read_score_motion(subject: Mapping[str, Any]) -> ScoreMotion | None:
     """Return the change that a motion's subject holds; None for any other motion."""
     return ScoreMotion(**subject[CHANGE]) if CHANGE in subject else None
+
+
+def read_group_title(subject: Mapping[str, Any]) -> str:
+    """Return what a chat group reads in place of a motion's title; empty if it reads the title."""
+    change = read_score_motion(subject)
+    return change.group_title if change else ""

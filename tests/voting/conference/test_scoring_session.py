@@ -1,10 +1,14 @@
 """A meeting goes through the scores, changes some, and agrees."""
 
+from dataclasses import replace
 from decimal import Decimal
 from random import SystemRandom
 
 import pytest
+from sqlalchemy import update
 
+from handlers.home.groups import vote_posts_view as posts
+from handlers.home.groups.telegram_group_view import render_voting_status
 from handlers.i18n import translator
 from handlers.voting.conference.hall_slides import render_hall_slide
 from models.criteria.rules.answers import Answer
@@ -18,18 +22,27 @@ from models.scoring.queries.score_table.ranking import serialize_score_table
 from models.scoring.queries.time_limits import Timer
 from models.scoring.refusals import AnsweredAlready, ChangeNeedsApproval, ObjectionLate
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import Agreed, Exchange, Period, ScoreChange
+from models.scoring.tables import Agreed, Exchange, Period, ScoreChange, Sheet, SheetState
 from models.voting.actions.conferences.hall_codes import make_code
 from models.voting.actions.conferences.scoring_session import draft_score_motion, propose_change
 from models.voting.actions.motion import change_motion
 from models.voting.actions.score_table_votes import lock_table
 from models.voting.actions.show_of_hands import enter_remaining_hands
 from models.voting.queries.conferences.conference import load_conference
-from models.voting.refusals import AlreadyBeingVoted, NoScoringSession, ScoreMotionFixed
-from models.voting.rules.motion import MotionKind
+from models.voting.queries.open_votes import list_open_vote_progress
+from models.voting.queries.results import load_group_result
+from models.voting.refusals import (
+    AlreadyBeingVoted,
+    NoScoringSession,
+    NotRepeatable,
+    RevoteWeaker,
+    ScoreMotionFixed,
+    ScoreMotionOutdated,
+)
+from models.voting.rules.motion import MotionKind, VotingForm, read_terms
 from models.voting.rules.motion_edits import MotionPart
 from models.voting.rules.score_motion import ScoreMotion
-from models.voting.tables import MotionState
+from models.voting.tables import Motion, MotionState
 from tests.documents.minutes.minutes_helpers import words
 from tests.record.record_helpers import checked
 from tests.scoring.score_table.correcting_helpers import DEPUTY, confirm
@@ -289,3 +302,82 @@ def test_locked_points_change_by_a_vote_but_not_by_unwitnessed_hands(either_stag
 
     assert (room.motion(motion).state, list_agreed(stage)) == (MotionState.OPEN, [95])
     assert checked(stage).startswith("ĐẠT")
+
+
+@pytest.mark.parametrize("first", ["declined change", "approved table"])
+def test_a_change_is_voted_as_strictly_as_what_it_overturns(either_stage, first):
+    stage, room = either_stage, Sitting(either_stage)
+    early, is_table = room.draft("94"), first == "approved table"
+    motion = room.add(kind=MotionKind.SCORE_TABLE) if is_table else room.draft("95")
+    terms = replace(read_terms(room.motion(motion).terms), min_yes=8).stored()
+    strict = update(Motion).filter_by(id=motion).values(form=VotingForm.SECRET, terms=terms)
+    stage.do(lambda session: session.execute(strict))
+    room.decide(motion, "yes" if is_table else "no")
+
+    with pytest.raises(RevoteWeaker):
+        room.open(early)
+    with pytest.raises(NotRepeatable):
+        room.declare_revote(early)
+    room.decide(room.draft("94"), "yes")
+
+    same, other = room.motion(room.draft("93")), room.motion(room.draft("10", code="I.1.2"))
+    assert list_agreed(stage) == [94]
+    assert (same.form, read_terms(same.terms).min_yes) == (VotingForm.SECRET, 8)
+    assert other.form is (VotingForm.SECRET if is_table else VotingForm.OPEN)
+
+
+def test_a_kept_draft_opens_neither_with_old_points_nor_beside_another(stage):
+    room = Sitting(stage)
+    outdated = room.draft("95")
+    room.by(review.record_agreed_points, room.sheet_id, "I.1.1", "99", WHY)
+    first, second = room.draft("95"), room.draft("94")
+
+    with pytest.raises(ScoreMotionOutdated):
+        room.open(outdated)
+    room.open(first)
+    with pytest.raises(AlreadyBeingVoted):
+        room.open(second)
+
+
+async def put_cut_to_vote(stage):
+    hall = await begin_session(stage)
+    await hall.phone.send(f"Thống kê mục I.1.1 còn 85 vì {WHY}")
+    await hall.tap("Đưa ra biểu quyết")
+    return hall, hall.open_motions[0]
+
+
+async def test_a_group_reads_the_item_of_a_change_but_not_its_points(stage):
+    (hall, motion), t, now = await put_cut_to_vote(stage), translator("vi"), stage.clock()
+    votes = stage.do(lambda session: list_open_vote_progress(session, motion.cluster_id, now))
+    await hall.vote(*YES)
+    result = stage.do(lambda session: load_group_result(session, motion.id))
+
+    texts = (
+        posts.describe_call(votes, posts.IN_TELEGRAM, t),
+        render_voting_status(motion.cluster_id, "", votes, "", now, t).text,
+        posts.describe_results([result], posts.IN_ZALO, t),
+    )
+    assert ("85" in result.title, result.is_unapplied) == (True, False)
+    assert [("I.1.1" in text, "85" in text) for text in texts] == [(True, False)] * 3
+
+
+async def test_a_change_that_passes_but_cannot_be_made_says_so(stage):
+    hall, motion = await put_cut_to_vote(stage)
+    sheet = update(Sheet).filter_by(id=motion.subject["change"]["sheet_id"])
+    stage.do(lambda session: session.execute(sheet.values(state=SheetState.RETURNED)))
+
+    await hall.vote(*YES)
+
+    assert list_agreed(stage) == []
+    assert "không áp dụng được" in hall.text
+    await hall.phone.tap_data(f"rollcall.minutes:{hall.meeting.id}")
+    assert "không áp dụng được" in words(hall.phone.files[-2][1])
+
+
+async def test_an_unknown_unit_is_not_taken_for_the_one_on_screen(stage):
+    hall = await begin_session(stage)
+    await hall.tap("Kho bạc")
+
+    await hall.phone.send("lhp mục I.1.1 còn 85")
+
+    assert ("đơn vị nào" in hall.text, "→ 85" in hall.text) == (True, False)

@@ -12,6 +12,7 @@ from models.scoring.actions.score_table.review import object_to
 from models.shared.dates import local_date
 from models.voting.actions.agenda import ensure_session, lock_agenda
 from models.voting.actions.conferences.conference import draft_votes
+from models.voting.actions.corrections.revoting import tighten_draft
 from models.voting.queries.conferences.conference import load_conference
 from models.voting.queries.conferences.conference_plan import NextVotes, fit_to_hall
 from models.voting.queries.conferences.scoring_session import (
@@ -43,8 +44,9 @@ def draft_score_motion(
 ) -> Motion:
     """Put a change of points on the running meeting's agenda, under the cluster's voting rule.
 
-    Who: the head. When: no other vote about the scores is open. The same change again returns its
-    draft. Refuses: NoScoringSession, AlreadyBeingVoted, and what `draft_request` refuses.
+    Who: the head. When: no other vote about the scores is open. Does: makes it as strict and secret
+    as earlier votes on the item or its table. The same change again returns its draft. Refuses:
+    NoScoringSession, AlreadyBeingVoted, and what `draft_request` refuses.
     """
     period = access.any_sheet(session, me, change.sheet_id, local_date(now)).period
     running = find_scoring_meeting(session, period, now)
@@ -56,7 +58,8 @@ def draft_score_motion(
     request = draft_request(
         session, me, change.sheet_id, change.code, change.typed, change.why, now, change.exchange_id
     )
-    subject = {CHANGE: change._replace(typed=request.typed, why=request.why)._asdict()}
+    change = change._replace(typed=request.typed, why=request.why, version=period.version)
+    subject = {CHANGE: change._asdict()}
     conference = load_conference(session, meeting, now)
     for motion in conference.motions:
         is_about_scores = classify_motion(motion.kind, motion.subject) is StepKind.TABLE
@@ -64,8 +67,11 @@ def draft_score_motion(
             raise AlreadyBeingVoted(motion.title)
     for motion in conference.motions:
         if (motion.state, motion.subject, motion.title) == (MotionState.DRAFT, subject, title):
+            tighten_draft(session, motion, now)
             return motion
     terms = usual_terms(MotionKind.QUICK, conference.ballot)
     draft = MotionDraft(MotionKind.QUICK, VotingForm.OPEN, terms, subject=subject)
     votes = NextVotes(new=(fit_to_hall(draft, conference),))
-    return draft_votes(session, me, session_id, votes, lambda _: title, now)[0]
+    (motion,) = draft_votes(session, me, session_id, votes, lambda _: title, now)
+    tighten_draft(session, motion, now)
+    return motion

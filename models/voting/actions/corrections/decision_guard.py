@@ -1,7 +1,8 @@
 """The guard before what the units have decided: it takes a new vote or a second office to change.
 
 A count overturns a result only if its motion names that vote in `replaces_id`, and
-`guard_decisions` opens no other motion about a decided matter.
+`guard_decisions` opens no other motion about a decided matter. A change of points is the exception:
+it has a reason of its own and amends what stands, so it only has to be as strict.
 """
 
 from collections.abc import Collection, Sequence
@@ -51,9 +52,16 @@ from models.voting.queries.motion import list_session_motions, motion_for, sessi
 from models.voting.queries.opening import load_voting_rules
 from models.voting.queries.provisional_results import require_final_vote
 from models.voting.queries.rule_consents import SECONDED
+from models.voting.queries.score_table_votes import quotes_old_points
 from models.voting.queries.voted_criteria import differs_from_voted_criteria
-from models.voting.refusals import AlreadyBeingVoted, AlreadyDecided, RevoteWeaker
+from models.voting.refusals import (
+    AlreadyBeingVoted,
+    AlreadyDecided,
+    RevoteWeaker,
+    ScoreMotionOutdated,
+)
 from models.voting.rules.motion import MotionKind, MotionTerms, VotingForm, read_terms, usual_terms
+from models.voting.rules.score_motion import CHANGE
 from models.voting.rules.strictness import is_weaker
 from models.voting.tables import Motion, MotionState, ReviewSession, is_set_aside
 
@@ -63,15 +71,22 @@ def guard_decisions(
 ) -> None:
     """Refuse to open drafts that would decide a matter twice, or again by a weaker vote.
 
-    Who: `open_motions`. Refuses: AlreadyBeingVoted, AlreadyDecided, RevoteWeaker.
+    Who: `open_motions`. Refuses: AlreadyBeingVoted, AlreadyDecided, RevoteWeaker,
+    ScoreMotionOutdated.
     """
     guarded = [draft for draft in drafts if draft.replaces_id or list_matters(session, draft)]
     if not guarded:
         return
     _refuse_parallel_votes(session, guarded)
     for draft in guarded:
+        if quotes_old_points(session, draft):
+            raise ScoreMotionOutdated
         challenged = list_challenged_votes(session, draft, local_date(now))
-        if challenged and find_vote_to_replace(session, draft) is None:
+        if (
+            challenged
+            and CHANGE not in draft.subject
+            and find_vote_to_replace(session, draft) is None
+        ):
             raise AlreadyDecided(draft.id)
         for earlier in challenged:
             loses_secrecy = draft.form is VotingForm.OPEN and earlier.form is not VotingForm.OPEN

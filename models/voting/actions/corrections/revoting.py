@@ -30,6 +30,7 @@ from models.voting.queries.motion import find_last_agenda_position, motion_for
 from models.voting.refusals import NotRepeatable, StillOpen
 from models.voting.rules.motion import Absent, Option, VotingForm, read_terms
 from models.voting.rules.motion_edits import TITLE_LIMIT, MotionPart, edit_content
+from models.voting.rules.score_motion import CHANGE
 from models.voting.rules.strictness import tighten_terms
 from models.voting.tables import Motion, MotionState, ReviewSession, draft_like
 
@@ -99,7 +100,7 @@ def draft_revote(
     )
     session.add(revote)
     session.flush()  # the audit log needs its id
-    _tighten_draft(session, revote, now)
+    tighten_draft(session, revote, now)
     note_motion(session, me, revote, "motion-added", now, new=revote.kind.value)
     return revote
 
@@ -114,15 +115,16 @@ def declare_revote(session: Session, me: Actor, motion_id: int, why: str, now: d
     draft = lock_editable_draft(session, me, motion_id)
     reason = checked_reason(" ".join(why.split()), WHY_AT_MOST)
     challenged = list_challenged_votes(session, draft, local_date(now))
-    if not challenged or any(is_award_decided(session, earlier) for earlier in challenged):
+    is_awarded = any(is_award_decided(session, earlier) for earlier in challenged)
+    if not challenged or is_awarded or CHANGE in draft.subject:
         raise NotRepeatable
     draft.replaces_id, draft.replaces_why = challenged[-1].id, reason
-    _tighten_draft(session, draft, now)
+    tighten_draft(session, draft, now)
     draft.version += 1
     note_motion(session, me, draft, "motion-changed", now, new=draft.title)
 
 
-def _tighten_draft(session: Session, draft: Motion, now: datetime) -> None:
+def tighten_draft(session: Session, draft: Motion, now: datetime) -> None:
     """Raise a draft to the quorum, majority and secrecy of each vote that it could overturn."""
     entitled = len(member_units(session, draft.cluster_id, local_date(now)))
     content = read_motion_content(draft)

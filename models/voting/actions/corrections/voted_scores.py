@@ -36,7 +36,7 @@ def lock_voted_sheet(session: Session, motion: Motion, now: datetime) -> OpenShe
 def apply_score_motion(session: Session, motion: Motion, now: datetime) -> None:
     """Make the change of a counted motion if it has passed, and answer its objection either way."""
     proposed, opened = read_score_motion(motion.subject), lock_voted_sheet(session, motion, now)
-    if proposed is None or opened is None:
+    if proposed is None or opened is None or not opened.period.stage.is_open:
         return
     chair, change = load_actor(session, motion.made_by, local_date(now)), None
     waiting = waiting_reopening(session, opened.period.id)
@@ -45,7 +45,8 @@ def apply_score_motion(session: Session, motion: Motion, now: datetime) -> None:
     objection = session.get(Exchange, proposed.exchange_id) if proposed.exchange_id else None
     if read_count(motion.result).passed:
         # A vote must be counted even if its sheet was replaced by one without this item.
-        with suppress(Refusal):
+        # Its result then says that it changed nothing.
+        with suppress(Refusal), session.begin_nested():
             request = _make_request(opened, proposed, chair, now)
             change = make_approved_change(session, chair, opened, request, now)
     elif objection is not None and objection.answered_at is None:
