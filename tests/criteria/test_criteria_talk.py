@@ -49,7 +49,7 @@ async def test_a_changed_table_is_previewed_and_adopted(stage, head):
     await sends(head, LOWERED)
 
     assert "bản 2 (dự thảo)" in head.card
-    assert re.search(r"I.1.1 .*: từ 100 thành 95 điểm.\n.*I.1.2 .*: từ 60 thành 65", head.card)
+    assert re.search(r"I.1.1. .*: từ 100 thành 95 điểm.\n.*I.1.2. .*: từ 60 thành 65", head.card)
     assert states(stage) == [(1, SetState.ADOPTED), (2, SetState.DRAFT)]
 
     await adopts(head)
@@ -76,8 +76,8 @@ async def test_added_and_removed_items_are_told(stage, head):
     book.save(out)
     await sends(head, out.getvalue())
 
-    assert "Thêm mục I.4.9 Kê khai tài sản" in head.card
-    assert "Bỏ mục I.4.2 Kê khai tài sản" in head.card
+    assert "Thêm mục I.4.9. Kê khai tài sản" in head.card
+    assert "Bỏ mục I.4.2. Kê khai tài sản" in head.card
 
 
 async def test_faults_are_told_with_their_cells_and_the_table_stays(stage, head):
@@ -287,7 +287,7 @@ async def test_the_paper_to_sign_says_what_changes_since_last_year(stage, head):
 
     assert "So với bảng năm 2026" in head.card
     assert "Thông tin chung" not in head.card
-    assert re.search("I.1.1 .*: từ 100 thành 95 điểm", head.card)
+    assert re.search("I.1.1. .*: từ 100 thành 95 điểm", head.card)
 
     await head.tap("Bản in để ký")
     name, content = head.files[-1]

@@ -125,7 +125,7 @@ async def test_an_adopted_table_is_edited_as_a_new_version_and_offered_to_the_op
     assert stage.rows(CriteriaSet, id=in_use.id)[0].content == in_use.content
 
     await head.tap("dự thảo")
-    assert re.search("I.1.1 .*: từ 100 thành 95 điểm", head.card)
+    assert re.search("I.1.1. .*: từ 100 thành 95 điểm", head.card)
 
     await adopts(head)
     assert "vẫn đang chấm theo bản cũ" in head.card

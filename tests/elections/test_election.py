@@ -447,7 +447,7 @@ def test_the_former_head_runs_nothing_of_the_new_year(flat):
     (seat,) = me.seats
     assert seat.was_head == frozenset({2026})
     assert not seat.offices
-    assert not any(access.has_right(seat, right) for right in Right)
+    assert [right for right in Right if access.has_right(seat, right)] == [Right.RESPELL]
 
 
 def test_the_former_head_reads_only_the_year_that_it_headed(flat):

@@ -159,14 +159,18 @@ def list_moves(change: ChangeEffect, t: Translator, others: int = OTHERS_SHOWN) 
     for old, new in pairs:
         if old.honour != new.honour and not change.has_honours:
             yield Entry(_describe_honour(change.after, old, new, t), warns=True)
-    moved = [(old, new) for old, new in pairs if old.rank != new.rank]
+    moved = [(old, new) for old, new in pairs if (old.rank, old.tied) != (new.rank, new.tied)]
     for old, new in moved[: others + 1]:
-        ranks = f"{old.rank or '–'} → {new.rank or '–'}"
+        ranks = f"{_format_rank(old, t)} → {_format_rank(new, t)}"
         yield Entry(t("Rank of %(unit)s", unit=old.short_name), ranks)
     if more := len(moved[others + 1 :]):
         yield Entry(t.n("%(count)s more rank changes", "%(count)s more ranks change", more))
     if not moved:
         yield Entry(t("No rank changes"))
+
+
+def _format_rank(row: TableRow, t: Translator) -> str:
+    return t("%(rank)s (shared)", rank=row.rank) if row.rank and row.tied else str(row.rank or "–")
 
 
 def _describe_honour(table: ScoreTable, old: TableRow, new: TableRow, t: Translator) -> Markup:

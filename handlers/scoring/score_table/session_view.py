@@ -60,7 +60,7 @@ def describe_unit_state(row: TableRow, changes: Sequence[ListedChange], t: Trans
 def tabulate_parts(
     table: ScoreTable, changes: Sequence[ListedChange], t: Translator, own: Collection[int] = ()
 ) -> WideTable:
-    """Return the units by rank with the points of each part, their self-score and their total."""
+    """Return the units by rank with their self-score, the points of each part and their total."""
     criteria = table.table
     parts = [part.code for part in criteria.sections]
     titles = [t("Part %(code)s", code=code) for code in parts]
@@ -70,8 +70,8 @@ def tabulate_parts(
             titles.append(title)
     columns = (
         t("Unit"),
-        *titles,
         label_score_layer(Layer.SELF, t).capitalize(),
+        *titles,
         t("Total"),
         t("Note"),
     )
@@ -79,11 +79,11 @@ def tabulate_parts(
         WideRow(
             (
                 name_ranked_unit(table, row),
+                _format_cell(row.layers.get(Layer.SELF), t),
                 *(
                     _format_cell(row.by_part.get(code) if row.submitted else None, t)
                     for code in parts
                 ),
-                _format_cell(row.layers.get(Layer.SELF), t),
                 format_points(row.final, t),
                 describe_unit_state(row, changes, t),
             ),

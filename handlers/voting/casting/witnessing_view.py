@@ -233,7 +233,12 @@ def _lay_out_lists(lists: Sequence[HandList], reader: WitnessReader, t: Translat
     for name, hand_list in zip(titles, lists, strict=True):
         figure, progress = _count_agreeing(hand_list, t)
         if progress and progress.done == progress.total and not hand_list.written:
-            unanimous.append(Markup("{}: {}/{}").format(name, progress.done, progress.total))
+            share = Markup("{}: {}/{}").format(name, progress.done, progress.total)
+            if hand_list.own_votes:
+                share += " " + t(
+                    "(hands only, without %(count)s cast by phone)", count=hand_list.own_votes
+                )
+            unanimous.append(share)
         else:
             details = _describe_list(hand_list, reader, _ROOM // len(lists), t)
             divided.append(join_lines(bold(name), figure and figure.to_text(), details))

@@ -10,13 +10,13 @@ from sqlmodel import Session
 from handlers.formatting import describe_departure
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, ProgressBar, Status
-from handlers.scoring.layouts import join_with_dots
+from handlers.scoring.layouts import join_with_dots, name_item
 from handlers.scoring.papers.score_table_words import format_points
 from handlers.scoring.score_table.ranking_view import make_rank_status
 from handlers.scoring.score_table.session_view import (
     tabulate_parts,
 )
-from handlers.screen import WideTable, join_lines
+from handlers.screen import WideTable, join_lines, to_plain_text
 from handlers.voting.casting.score_words import describe_score_motion
 from handlers.voting.conference.hall_scores import tabulate_shown_items
 from handlers.voting.conference.words import name_step
@@ -26,7 +26,8 @@ from handlers.voting.outcome.hands_words import describe_entered_vote_count
 from handlers.voting.outcome.results_view import list_votes, name_verdict
 from handlers.voting.words import format_deadline, format_title
 from models.elections.queries.election import OFFICE_OF
-from models.scoring.queries.score_table.ranking import objections_in
+from models.scoring.queries.score_table.ranking import Objection, objections_in
+from models.scoring.queries.score_table.scores import ScoreTable
 from models.shared.dates import local_date
 from models.voting.queries.conferences.conference import Conference, Step
 from models.voting.queries.conferences.hall_screen import (
@@ -158,15 +159,13 @@ def _render_ranking(
     layout = Layout(title, status=status, entries=entries)
     if conference.current.kind is not StepKind.TABLE:
         return Slide(layout)
-    layout = replace(
-        layout, body=_describe_session(session, conference, table.period.period_id, now, t)
-    )
+    layout = replace(layout, body=_describe_session(session, conference, table, now, t))
     by_parts = tabulate_parts(table, list_meeting_changes(session, conference.meeting), t)
     return Slide(layout, table=by_parts if len(entries) <= _UNITS_BY_PARTS else None)
 
 
 def _describe_session(
-    session: Session, conference: Conference, period_id: int, now: datetime, t: Translator
+    session: Session, conference: Conference, table: ScoreTable, now: datetime, t: Translator
 ) -> Markup:
     """Name the result of a vote that has just ended, and the objection that is next."""
     fresh = [
@@ -176,16 +175,26 @@ def _describe_session(
     ]
     results = load_motion_results(session, fresh) if fresh else ()
     objections = (
-        join_with_dots(
-            t("Objection of %(unit)s", unit=objection.by_unit),
-            not objection.is_about_own_points
-            and t("On the points of %(unit)s", unit=objection.unit),
-            f"{objection.code} → {objection.typed}" if objection.typed else objection.code,
-        )
-        for objection in objections_in(session, period_id, local_date(now))[:1]
+        _describe_objection(objection, table, t)
+        for objection in objections_in(session, table.period.period_id, local_date(now))[:1]
         if objection.waits
     )
     return join_lines(*(_summarize_result(result, t).to_text() for result in results), *objections)
+
+
+def _describe_objection(objection: Objection, table: ScoreTable, t: Translator) -> Markup:
+    item, points = objection.code, ""
+    row = next((row for row in table.rows if row.sheet_id == objection.sheet_id), None)
+    if row and objection.code in row.items:
+        item = name_item(table.table_for(row).item(objection.code), t, 50)
+        points = t("%(points)s points", points=format_points(row.items[objection.code].final, t))
+    return join_with_dots(
+        t("Objection of %(unit)s", unit=objection.by_unit),
+        not objection.is_about_own_points and t("On the points of %(unit)s", unit=objection.unit),
+        item,
+        f"{points} → {objection.typed}" if objection.typed else points,
+        f"“{to_plain_text(objection.said, 80)}”",
+    )
 
 
 def _render_shown_unit(

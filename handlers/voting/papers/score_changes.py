@@ -3,6 +3,7 @@
 from handlers.documents.paper_content import Column, Official, to_paper_text
 from handlers.i18n import Translator
 from handlers.scoring.papers.score_table_words import format_points
+from handlers.screen import to_plain_text
 from handlers.voting.outcome.hands_words import describe_entered_vote_count
 from handlers.voting.outcome.results_words import get_base_size
 from models.scoring.queries.score_table.changes import ListedChange
@@ -14,17 +15,17 @@ def add_score_changes(paper: Official, state: Minutes, part: str, t: Translator)
     """Add each change with its unit, item, points before and after, reason and approval."""
     paper.heading(f"{part}. {to_paper_text(t('POINTS CHANGED AT THE MEETING'))}")
     columns = [
-        Column(to_paper_text(t("Unit")), 3.3),
-        Column(to_paper_text(t("Item")), 1.7, centred=True),
+        Column(to_paper_text(t("Unit")), 2.8),
+        Column(to_paper_text(t("Item")), 3.4),
         Column(to_paper_text(t("Points before")), 1.8, centred=True),
         Column(to_paper_text(t("Points after")), 1.8, centred=True),
-        Column(to_paper_text(t("Reason")), 3.7),
-        Column(to_paper_text(t("How it was decided")), 3.7),
+        Column(to_paper_text(t("Reason")), 3.1),
+        Column(to_paper_text(t("How it was decided")), 3.1),
     ]
     rows = [
         [
             change.unit_name,
-            change.code,
+            to_plain_text(f"{change.code} {change.item_name}", 80),
             format_points(change.old_points, t),
             format_points(change.new_points, t),
             change.why,

@@ -1,5 +1,6 @@
 """A meeting goes through the scores, changes some, and agrees."""
 
+import re
 from dataclasses import replace
 from decimal import Decimal
 from random import SystemRandom
@@ -150,9 +151,9 @@ async def test_three_changes_reach_the_ballot_and_the_minutes(stage):
     await hall.vote(*YES)
     await head.tap_data(f"rollcall.minutes:{hall.meeting.id}")
     minutes = " ".join(words(head.files[-2][1]).split())
-    assert f"I.1.1 90,00 85,00 {WHY} Không biểu quyết riêng" in minutes
-    assert "I.1.1 100,00 97,00 cộng nhầm Đồng chí" in minutes
-    assert "7/8" in minutes.partition("I.1.1 90,00 93,00 đã có minh chứng")[2][:60]
+    assert re.search(f"I.1.1 .{{9,80}} 90,00 85,00 {WHY} Không biểu quyết riêng", minutes)
+    assert re.search("I.1.1 .{9,80} 100,00 97,00 cộng nhầm Đồng chí", minutes)
+    assert re.search("I.1.1 .{9,80} 90,00 93,00 đã có minh chứng.{,57}7/8", minutes)
 
 
 async def test_the_chair_accepts_one_proposal_and_declines_another(stage):
@@ -207,7 +208,7 @@ async def test_the_hall_follows_the_chair(stage):
         return render_hall_slide(session, conference, stage.clock(), translator("vi")).table
 
     overview = stage.do(look)
-    assert (overview.columns[1], len(overview.rows)) == ("Phần I", 8)
+    assert (overview.columns[2], len(overview.rows)) == ("Phần I", 8)
     await hall.tap("Kho bạc", "I.1.1")
     items = stage.do(look)
     assert [row.cells[0].split()[0] for row in items.rows if row.mine] == ["I.1.1"]
@@ -381,3 +382,19 @@ async def test_an_unknown_unit_is_not_taken_for_the_one_on_screen(stage):
     await hall.phone.send("lhp mục I.1.1 còn 85")
 
     assert ("đơn vị nào" in hall.text, "→ 85" in hall.text) == (True, False)
+
+
+async def test_the_hall_reads_a_proposal_and_the_chair_sees_its_tie(stage):
+    hall = await begin_session(stage)
+    await hall.tap("Kho bạc")
+    sheet_id = int(hall.card.route.split(":")[1])
+    hall.votes.by(propose_change, sheet_id, "I.1.1", "98", WHY, who=DEPUTY)
+    await hall.show()
+
+    def look(session):
+        meeting, now = session.get_one(Meeting, hall.meeting.id), stage.clock()
+        conference = load_conference(session, meeting, now)
+        return render_hall_slide(session, conference, now, translator("vi")).layout.body
+
+    assert "2 → 1 (đồng hạng)" in hall.text
+    assert f"100,00 điểm → 98 · “{WHY}”" in stage.do(look)

@@ -9,8 +9,9 @@ from sqlmodel import Session, col, select
 
 from models.people.queries.members import unit_names
 from models.people.tables import Person
+from models.scoring.queries.progress_board import table_for
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
-from models.scoring.tables import ScoreChange, Sheet
+from models.scoring.tables import Period, ScoreChange, Sheet
 from models.shared.points import ZERO
 from models.shared.tables import same_fields, select_columns
 
@@ -30,6 +31,7 @@ class ListedChange:
     unit_name: str
     short_name: str
     confirmer: str
+    item_name: str = ""
 
 
 def list_changes(session: Session, period_id: int, today: date) -> tuple[ListedChange, ...]:
@@ -41,7 +43,10 @@ def list_changes(session: Session, period_id: int, today: date) -> tuple[ListedC
         .where(col(ScoreChange.period_id) == period_id, col(ScoreChange.version).is_not(None))
         .order_by(col(ScoreChange.version))
     ).all()
-    names = unit_names(session, [unit_id for _, unit_id, _ in rows], today) if rows else {}
+    if not rows:
+        return ()
+    names = unit_names(session, [unit_id for _, unit_id, _ in rows], today)
+    items = table_for(session, session.get_one(Period, period_id)).items
     return tuple(
         ListedChange(
             **same_fields(ListedChange, change),
@@ -49,6 +54,7 @@ def list_changes(session: Session, period_id: int, today: date) -> tuple[ListedC
             unit_name=names[unit_id][0],
             short_name=names[unit_id][1],
             confirmer=confirmer or "",
+            item_name=items[change.code].name_vi if change.code in items else "",
         )
         for change, unit_id, confirmer in rows
     )
