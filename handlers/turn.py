@@ -22,6 +22,8 @@ from models.voting.ballot_sealing import Keys, NoKeys
 _NUMBER = re.compile(r"-?[0-9]{1,9}")
 """Ids and counts, short enough for any integer column."""
 _PAIR = re.compile(r"^\s*([^\s=]{1,20})\s*=\s*(.+?)\s*$")
+_SHORT_PAIR = re.compile(r"([\w.]{1,20})=([^\s=]+?)[,;]?")
+"""One of several pairs on a line: `I.1=26 I.2=17`."""
 LINES_AT_MOST = 60
 """Lines such as `3=8` that one message may hold."""
 
@@ -157,5 +159,8 @@ class Turn:
         """
         if len(self.text) > at_most:
             raise TextTooLong(at_most)
-        matches = [_PAIR.match(line) for line in self.text.splitlines() if line.strip()]
+        matches = list[re.Match[str] | None]()
+        for line in filter(str.strip, self.text.splitlines()):
+            short = [_SHORT_PAIR.fullmatch(word) for word in line.split()]
+            matches += short if short[1:] and all(short) else [_PAIR.match(line)]
         return [(match[1], match[2]) for match in matches if match] if all(matches) else []

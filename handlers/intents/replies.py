@@ -6,6 +6,7 @@ from typing import NamedTuple
 from markupsafe import Markup
 
 from handlers import on
+from handlers.field_kinds import OwnDraft
 from handlers.formatting import office_name
 from handlers.intents.answering.small_talk import Remark, reply_to_remark
 from handlers.intents.answering.stage_answers import describe_stage
@@ -13,7 +14,7 @@ from handlers.intents.commands import confirmation as card
 from handlers.intents.commands.command import Command, explain_unknown_name
 from handlers.intents.conversation_keys import TYPED
 from handlers.intents.facts import FEATURES, RIGHTS, STAGES, Facts
-from handlers.intents.fields.unconfirmed_text import is_readable, submit_text
+from handlers.intents.fields.unconfirmed_text import get_kind, is_readable, submit_text
 from handlers.intents.interpretation import Request
 from handlers.intents.reply_view import add_reply, list_examples, render_reply
 from handlers.route import unpack
@@ -45,9 +46,15 @@ class ScreenOpening(NamedTuple):
     notice: Markup = NO_WORDS
     is_explicit: bool = False
     is_guess: bool = False
+    is_question: bool = False
 
     def is_only_offered(self, screen: Screen) -> bool:
-        """Say whether a button stands in for the screen: no guess opens a form."""
+        """Say whether a button stands in for the screen.
+
+        No guess opens a form, and no question opens a draft, which would take any further text.
+        """
+        if self.is_question and screen.asks and isinstance(get_kind(screen.asks), OwnDraft):
+            return True
         layout = screen.layout
         is_prompt = layout is None or layout.question or layout.kind == "question"
         is_form = screen.fills or (screen.asks and is_prompt)
@@ -105,7 +112,7 @@ def _serve_one(turn: Turn, request: Request) -> Screen | ScreenOpening:
     if request.is_sure and not request.strangers and not has_question:
         notice = join_lines(_mention_minutes(turn, request), _mention_unused(turn, request))
         link, is_guess = request.offers[0], request.is_guess and not request.is_explicit
-        opening = ScreenOpening(link, notice, request.is_explicit, is_guess)
+        opening = ScreenOpening(link, notice, request.is_explicit, is_guess, request.is_question)
         return pass_on_dictated(turn, link, request.dictated) or opening
     return render_offers(turn, request)
 

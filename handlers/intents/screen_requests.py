@@ -29,6 +29,7 @@ from models.scoring.rules.clauses import read_clauses
 
 _HOW_MANY = "(?:bao nhiêu|mấy)(?! mục| tiêu chí| ngày| giờ)"
 _GOES_TO = "sang|qua|mở|xem|vào|đến|tới|chuyển|tiếp|quay|lại|về|chấm|làm|đi"
+_ORDINALS = ("một", "hai", "ba", "bốn")
 _FEW_WORDS = 2
 """So many words beside a name say nothing of their own: “xã”, “giúp tôi”."""
 
@@ -81,7 +82,8 @@ def _find_part(place: TypingPlace, sheet: SheetView, sentence: Sentence) -> int 
         here = int(unpack(place.route)[1][1])
     for index, part in enumerate(parts):
         relative = {here: "|này", -1 if here is None else here + 1: "|sau|tiếp"}.get(index, "")
-        if sentence.find(f"phần (?:{index + 1}|{re.escape(part.code.lower())}{relative})"):
+        number = "|".join([str(index + 1), *_ORDINALS[index : index + 1]])
+        if sentence.find(f"phần (?:{number}|{re.escape(part.code.lower())}{relative})"):
             return index
     named = choose_among(rank_texts(sentence, [(x.name_vi, "") for x in parts]), MENTIONED)
     return named[0] if len(named) == 1 else None

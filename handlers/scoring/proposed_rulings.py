@@ -17,6 +17,7 @@ from handlers.scoring.typed_points_view import lay_out_proposal, store_ruling
 from handlers.screen import Screen, button, compose, to_plain_text
 from handlers.turn import Turn
 from models.scoring.rules.appraiser_replies import names_points, only_agrees, only_keeps
+from models.scoring.rules.clauses import split_off_rejection
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points
 from models.shared.refusals import StaleCard
 
@@ -85,10 +86,17 @@ def load_confirmed_rulings(turn: Turn, shown: int, version: int, stamp: str) -> 
     return rulings
 
 
+def _drop_rejected(pending: RulingList, text: str, subjects: Sequence[Subject]) -> RulingList:
+    """Forget a single ruling if a text says no to it and goes on to other items."""
+    is_left = pending.is_single and pending.rows.keys().isdisjoint(x.number for x in subjects)
+    return RulingList({}) if is_left and split_off_rejection(text) else pending
+
+
 def join_rulings(
     turn: Turn, sheet: ScoredSheet, pending: RulingList, subjects: Sequence[Subject]
 ) -> Screen | None:
     """Propose a message's points together with the pending ones; None if that makes no list."""
+    pending = _drop_rejected(pending, turn.text, subjects)
     if pending.is_single and len({*pending.rows, *(x.number for x in subjects)}) <= 1:
         return None
     rows, unused, unexplained = dict(pending.rows), [], list[int]()

@@ -9,6 +9,7 @@ from markupsafe import Markup
 from handlers.field_kinds import ForOthers
 from handlers.turn import LINES_AT_MOST, Turn
 from models.criteria.queries import Loaded
+from models.criteria.rules.item_names import list_rival_items
 from models.scoring.refusals import ItemUnclear, UnknownItem
 from models.scoring.rules.appraiser_replies import (
     ends_by_keeping,
@@ -17,7 +18,7 @@ from models.scoring.rules.appraiser_replies import (
     parse_appraisal_command,
     split_off_address,
 )
-from models.scoring.rules.clauses import Clause, decides_points, read_clauses
+from models.scoring.rules.clauses import Clause, decides_points, read_clauses, split_off_rejection
 from models.scoring.rules.stages import TypedVerdict, read_verdict
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_answer, infer_ruling
 from models.shared.refusals import StaleCard
@@ -88,6 +89,11 @@ def list_subjects(
     on_screen = loaded.item_by_number(shown or 0)
     clauses = read_clauses(turn.text, loaded, shown=on_screen, has_value=has_points)
     first = clauses[0]
+    is_rejected = is_proposing and split_off_rejection(turn.text)
+    if is_rejected and first.item and not any(map(has_points, clauses)):
+        is_protest = load_ruling(turn).reason and not (first.reason or names_points(address.rest))
+        if is_protest or first.item != on_screen:
+            return [Subject(loaded.number_of[first.item.code], "")]
     # Beside proposed points, “I.2.1 đã tính nội dung này” is the reason that was asked for.
     is_reason = is_proposing and (first.words or first.name) and not decides_points(first)
     if is_reason and load_ruling(turn).reason and first.item != on_screen:
@@ -96,6 +102,12 @@ def list_subjects(
         first.name and not (first.item == on_screen and turn.text[0].isdigit())
     )
     is_result = shown and not (is_proposing or address.corrects_last or first.name or first.code)
+    if (
+        is_result
+        and not (clauses[1:] or decides_points(first))
+        and any(map(str.isdigit, first.value))
+    ):
+        clauses = [_reassign_result(loaded, first, has_points)]
     if clauses[1:] or (is_named and not is_reason) or is_result:
         return [_make_subject(loaded, x, judge, corrects=address.corrects_last) for x in clauses]
     if address.corrects_last and just_saved and not is_proposing:
@@ -104,6 +116,19 @@ def list_subjects(
         raise UnknownItem(turn.text)
     is_other = address.code and first.item != on_screen
     return [Subject(shown, turn.text if is_other else address.rest, address.corrects_last)]
+
+
+def _reassign_result(
+    loaded: Loaded, clause: Clause, has_points: Callable[[Clause], bool]
+) -> Clause:
+    """Take a result from the item on screen if it is told in the words of another."""
+    rivals = list_rival_items(clause.value, clause.items[0], loaded.table.items)
+    fitting = [item for item in rivals if has_points(replace(clause, items=(item,)))]
+    if not fitting:
+        return clause
+    named = read_clauses(clause.text, loaded, has_value=has_points)[0]
+    unclear = replace(clause, items=(*fitting, *clause.items), name=clause.value)
+    return named if named.item in fitting else unclear
 
 
 def _make_subject(

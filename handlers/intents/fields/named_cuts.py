@@ -16,7 +16,7 @@ from handlers.intents.request import LONGEST
 from handlers.route import pack
 from handlers.screen import Screen
 from handlers.turn import Turn
-from models.scoring.rules.appraiser_replies import BECAUSE, names_points
+from models.scoring.rules.appraiser_replies import BECAUSE, names_points, parse_appraisal_command
 from models.scoring.rules.clauses import read_clauses
 
 
@@ -42,7 +42,10 @@ def propose_named_cuts(turn: Turn, place: TypingPlace) -> Screen | None:
     elif units:
         sheet_id = 0
     clauses = read_clauses(text, facts.criteria) if sheet_id else []
-    if not any(clause.items and names_points(clause.words) for clause in clauses):
+    # What begins with a unit's name must never reach the field of another unit.
+    is_addressed = is_in_field and statement.find(f"^(?:\\S+ )?{UNIT}")
+    is_order = is_in_field and units and sheet_id and parse_appraisal_command(text)
+    if not (is_order or any(x.items and (is_addressed or names_points(x.words)) for x in clauses)):
         return None
     if is_in_field and sheet_id == shown:
         return submit_text(replace(turn, text=text), place.route, place.asks)

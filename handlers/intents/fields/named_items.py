@@ -1,7 +1,7 @@
 """Propose what a message says of the own sheet: “giải ngân 5, I.3 93%, còn lại đạt hết”."""
 
 import re
-from functools import partial
+from dataclasses import replace
 
 from handlers.intents.conversation_keys import COMMAND, DONE
 from handlers.intents.current_screen import Reply, TypingPlace
@@ -22,51 +22,126 @@ from handlers.scoring.sheets.next_step import PartPage, find_page, list_part_ite
 from handlers.scoring.sheets.proposed_answers import ProposedAnswers, propose_answers
 from handlers.screen import NO_WORDS, Button, button, to_plain_text
 from handlers.turn import Turn
+from models.criteria.rules.answers import IN_POINTS
+from models.criteria.rules.item_names import has_negation, list_rival_items
 from models.criteria.rules.partial_answers import is_answer
+from models.criteria.rules.sentence_answers.answers import is_asked as is_question
 from models.criteria.rules.sentence_answers.answers import is_bare_answer, says_unknown
 from models.criteria.rules.sentence_answers.sentences import write_figure
 from models.criteria.rules.table import Item
 from models.scoring.queries.sheets.claims import find_claim
 from models.scoring.queries.sheets.sheet import SheetView
-from models.scoring.rules.appraiser_replies import parse_points_and_reason, split_off_difference
-from models.scoring.rules.clauses import Clause, read_clauses
+from models.scoring.rules.appraiser_replies import (
+    BECAUSE,
+    parse_points_and_reason,
+    split_off_address,
+    split_off_difference,
+)
+from models.scoring.rules.clauses import Clause, read_clauses, split_off_rejection
 from models.scoring.rules.sheet_shortcuts import SheetOrder, drop_rest_clause, read_sheet_order
+from models.shared.text import fold_text, is_syllable
 
+_PROPOSALS = (PROPOSING, "sheet.again")
+_TAKES_BACK = "^không|^sai|nhầm"
 _OF_ANSWERS = frozenset({"item", "correct", "what_if", "score", "rule_item"})
 """The intents for which the classifier takes an item's answer."""
 
 
 def propose_named_items(turn: Turn, place: TypingPlace) -> Reply | None:
     """Serve a statement about items of the own sheet; None if it is for the field, or a request."""
-    text = drop_rest_clause(turn.text)
-    has_rest, sentence = text != turn.text, Sentence.read(turn.text[:LONGEST])
-    if grammar.is_question(sentence) or is_supposed(sentence) or ("=" in text and not has_rest):
+    amendment = split_off_rejection(turn.text) if place.route.startswith(_PROPOSALS) else ""
+    message = amendment or turn.text
+    text, sentence = drop_rest_clause(message), Sentence.read(message[:LONGEST])
+    has_rest = text != message
+    if ("=" in text and not has_rest) or not _may_state_results(place, sentence):
         return None
-    is_past = sentence.find("^năm (?:ngoái|trước)") and not sentence.find("năm nay")
-    if is_past or (sheet := _find_open_sheet(turn, place)) is None:
+    is_lone_word = get_route_name(place.route) == "sheet.item" and is_syllable(fold_text(text))
+    if is_lone_word or (sheet := _find_open_sheet(turn, place)) is None:
         return None
-    pending = _load_pending(turn, place, sentence)
-    if order := read_sheet_order(turn.text):
+    pending = _load_pending(turn, place, is_rejected=bool(amendment or sentence.find(_TAKES_BACK)))
+    if not amendment and (order := read_sheet_order(turn.text)):
         adds_rest = order is SheetOrder.ALL_MET and pending.figures
         return _propose(turn, place, sheet, pending, [], has_rest=True) if adds_rest else None
     is_list = bool(pending.figures) and not place.asks
     number = [*pending.figures][-1] if is_list else place.is_at_item and place.exchange.item
-    shown, page = sheet.loaded.item_by_number(number), _find_shown_page(place, sheet, number)
+    first, *others = clauses = _cut_message(place, sheet, text, number)
+    is_shown = sheet.loaded.item_by_number(number) in first.items
+    is_named = first.code or (first.name and (is_list or not is_shown))
+    amends = is_correction(sentence) if is_list else amendment and not _is_of_last_item(amendment)
+    if not (has_rest or others or (first.items and (is_named or amends))):
+        return _ask_which_item(turn, place, sheet, first) if place.is_at_item else None
+    is_asked = _is_asked(sentence) and not _is_plain_denial(clauses[-1])
+    if is_asked or (not (has_rest or amendment) and _is_request(turn, place, sheet, clauses)):
+        return None
+    return _propose(turn, place, sheet, pending, clauses, has_rest=has_rest)
+
+
+def _is_of_last_item(text: str) -> bool:
+    return split_off_address(text).corrects_last
+
+
+def _is_asked(sentence: Sentence) -> bool:
+    """Say whether a sentence asks, and does not merely end like “không có vụ nào”."""
+    statement = sentence.drop("(?:nào|ai|gì)") if grammar.denies_any(sentence) else sentence
+    return grammar.is_question(statement) or grammar.asks_how(sentence)
+
+
+def _may_state_results(place: TypingPlace, sentence: Sentence) -> bool:
+    """Say whether a sentence may tell this year's results, before the sheet is loaded for it."""
+    is_past = sentence.find("^năm (?:ngoái|trước)") and not sentence.find("năm nay")
+    may_deny = place.route.startswith("sheet.") and sentence.find("(?:không|chưa)$")
+    return not (is_past or is_supposed(sentence) or (_is_asked(sentence) and not may_deny))
+
+
+def _is_plain_denial(clause: Clause) -> bool:
+    """Say whether a clause is an item and a “không” alone, which only looks like a question."""
+    name = re.escape(clause.code or clause.name)
+    return bool(re.fullmatch(rf"(?i)(?:m[ụu]c )?{name}:?(?: th[ìi]| l[àa])? \w+", clause.text))
+
+
+def _cut_message(place: TypingPlace, sheet: SheetView, text: str, shown: int) -> list[Clause]:
+    """Return the clauses of a text that is typed with the item of number `shown` on screen."""
+    page = _find_shown_page(place, sheet, shown)
+    may_be_remark = place.is_at_item or BECAUSE.search(text)
+
+    def has_value(clause: Clause) -> bool:
+        # A denial that cannot be read must not pass to the item before it.
+        return _has_figures(sheet, clause) or (not may_be_remark and has_negation(clause.words))
+
     clauses = read_clauses(
         re.sub(r"(?<![\w.])([0-9]+) ?=", r"mục \1 ", text),
         sheet.loaded,
-        shown=shown,
+        shown=sheet.loaded.item_by_number(shown),
         nearby=[x.item.code for x in list_part_items(sheet, page.part_index)] if page else (),
-        has_value=partial(_has_figures, sheet),
+        has_value=has_value,
     )
-    first = clauses[0]
-    if not (has_rest or clauses[1:]):
-        is_named = first.code or (first.name and (is_list or shown not in first.items))
-        if not (first.items and (is_named or (is_list and is_correction(sentence)))):
-            return None
-    if not has_rest and _is_request(turn, place, sheet, clauses):
+    return [piece for clause in clauses for piece in _split_off_stray(sheet, clause)]
+
+
+def _split_off_stray(sheet: SheetView, clause: Clause) -> list[Clause]:
+    """Set apart a second figure that has another item's word: “giường bệnh 92%, tiêm 98%”."""
+    words, _, stray = clause.words.rpartition(", ")
+    has_two = all(any(map(str.isdigit, part)) for part in (words, stray))
+    if clause.item is None or clause.reason or not (has_two and (clause.name or clause.code)):
+        return [clause]
+    if not list_rival_items(stray, clause.item, sheet.loaded.table.items):
+        return [clause]
+    own = replace(clause, words=words, text=clause.text.removesuffix(f", {stray}"))
+    return [own, Clause((), stray, stray)]
+
+
+def _ask_which_item(
+    turn: Turn, place: TypingPlace, sheet: SheetView, clause: Clause
+) -> Reply | None:
+    """Offer both items for a figure that is told in the words of one that is not on screen."""
+    if clause.item is None or clause.name or not any(map(str.isdigit, clause.value)):
         return None
-    return _propose(turn, place, sheet, pending, clauses, has_rest=has_rest)
+    rivals = list_rival_items(clause.value, clause.item, sheet.loaded.table.items)
+    fitting = [item for item in rivals if _read_clause(sheet, clause, item)]
+    if not fitting or is_question(clause.text) or _is_request(turn, place, sheet, [clause]):
+        return None
+    links = [_link_clause(turn, sheet, clause, item) for item in (*fitting, clause.item)]
+    return add_reply(place.redraw(), turn.t("Which item is that for?"), links)
 
 
 def _find_open_sheet(turn: Turn, place: TypingPlace) -> SheetView | None:
@@ -85,17 +160,12 @@ def _find_open_sheet(turn: Turn, place: TypingPlace) -> SheetView | None:
     return sheet if sheet.status.editable else None
 
 
-def _load_pending(turn: Turn, place: TypingPlace, sentence: Sentence) -> ProposedAnswers:
+def _load_pending(turn: Turn, place: TypingPlace, *, is_rejected: bool) -> ProposedAnswers:
     """Return the answers on screen that are not saved yet, and that further ones join."""
     name, args = unpack(place.route) if place.route else ("", ())
     if name == "sheet.again" and args[1:2] == ("1",):
         return ProposedAnswers.load(turn)
-    if (
-        name == PROPOSING
-        and OR not in args[2]
-        and args[3:4] != ("1",)
-        and not sentence.find("^không|nhầm")
-    ):
+    if name == PROPOSING and OR not in args[2] and args[3:4] != ("1",) and not is_rejected:
         return ProposedAnswers({int(args[1]): args[2]})
     return ProposedAnswers({})
 
@@ -179,13 +249,23 @@ def _propose(
         is_meant = is_asked or clause.code or clause.name
         state = sheet.items[clause.item.code] if clause.item and is_meant else None
         readings = _read_clause(sheet, clause, state.item).split(OR) if state else []
-        if state and all(x and is_answer(state.item, x, state.target) for x in readings):
+        # A list can ask “points or results?”, but not which of several figures is meant.
+        is_open = readings[1:] and not readings[-1].endswith(IN_POINTS)
+        if (
+            state
+            and not is_open
+            and all(x and is_answer(state.item, x, state.target) for x in readings)
+        ):
             figures[state.number] = OR.join(readings)
         else:
+            if state and clause.words:  # what was proposed for it is in dispute
+                figures.pop(state.number, None)
             unused.append(clause if is_meant else Clause((), clause.words, clause.text))
     rest = pending.rest
     if has_rest and figures:
         rest = _find_shown_page(place, sheet, next(iter(figures)))
+        if clauses and clauses[0].item and re.match(r"(?i)ph[ầa]n (?!n[àa]y)", turn.text):
+            rest = find_page(sheet, clauses[0].item.code)
     # “The rest” must not give full marks to an item that was named and not understood.
     if any(not x.item or find_claim(sheet, sheet.items[x.item.code]) for x in unused):
         rest = None

@@ -44,8 +44,6 @@ from handlers.turn import Turn
 from models.criteria.rules.sentence_answers.answers import says_unknown
 from models.criteria.rules.sentence_answers.sentences import is_remark
 
-_DENIES_ANY = r"(?:không|chưa)(?! biết| hiểu| rõ)(?: (?!thì|thế|là)\S+){0,5} (?:ai|nào|gì)|thì chưa"
-"""These state that there was none, with the words of a question: “không có vụ nào”."""
 _LONGEST_ANSWER = 5
 """A question of more words, without a figure, is no hesitant answer."""
 
@@ -58,7 +56,7 @@ def handle_request_in_open_field(turn: Turn, place: TypingPlace) -> Reply | None
         return None
     sentence = Sentence.read(text[:LONGEST])
     is_asked = len(text) <= LONGEST and _is_question(sentence)
-    if place.is_at_item and sentence.find(_DENIES_ANY) and not grammar.is_yes_no_question(sentence):
+    if place.is_at_item and grammar.denies_any(sentence):
         is_asked = False
     kind = get_kind(place.asks)
     if not is_asked and isinstance(kind, ForOthers) and kind.claims and kind.claims(text):

@@ -109,6 +109,12 @@ def is_question(sentence: Sentence) -> bool:
     return asks_for_facts(sentence) or is_yes_no_question(sentence)
 
 
+def denies_any(sentence: Sentence) -> bool:
+    """Say whether a sentence states in a question's words that there was none: “không vụ nào”."""
+    denial = r"(?:không|chưa)(?! biết| hiểu| rõ)(?: (?!thì|thế|là)\S+){0,5} (?:ai|nào|gì)|thì chưa"
+    return bool(sentence.find(denial)) and not is_yes_no_question(sentence)
+
+
 def asks_how(sentence: Sentence) -> bool:
     """Say whether a sentence asks how or where something is done."""
     return bool(

@@ -21,6 +21,7 @@ from models.consultation.rules.consultation import ConsultedKind
 from models.criteria.rules.item_names import HINTED, MENTIONED, choose_among
 from models.criteria.rules.sentence_answers.answers import read_worded_answer
 from models.pledges.queries.agreement import load_current_contents
+from models.scoring.rules.clauses import read_clauses
 from models.shared.number_words import find_numbers, split_sentence
 from models.shared.refusals import Refusal
 
@@ -108,7 +109,15 @@ def _list_subjects(
         return [last.item]
     if sentence.find("mục nào|những mục|các mục"):
         return subjects
-    return subjects or _list_extra_part(facts, sentence) or ([last.item] if last.item else [])
+    return subjects or _list_extra_part(facts, sentence) or _list_topic(facts, sentence, last.item)
+
+
+def _list_topic(facts: Facts, sentence: Sentence, shown: int) -> list[int]:
+    """Return the item on screen, unless a question begins with the name of another."""
+    if not (shown and facts.criteria):
+        return []
+    clause = read_clauses(sentence.typed, facts.criteria, shown=facts.get_item(shown))[0]
+    return [facts.find_item(item.code) for item in clause.items] or [shown]
 
 
 def _list_extra_part(facts: Facts, sentence: Sentence) -> list[int]:

@@ -13,6 +13,7 @@ from typing import NamedTuple
 
 from models.criteria.rules.sentence_answers.answers import USUAL_WORDS
 from models.criteria.rules.sentence_answers.idioms import standardize_words
+from models.criteria.rules.sentence_answers.sentences import NEGATION, list_names
 from models.criteria.rules.table import Item
 from models.shared.text import fold_text, is_syllable
 
@@ -22,6 +23,8 @@ LEAD = 1.25
 """How many times the next one's score the best must have to be the only one."""
 SHORTEST_INITIALS = 3
 _OFFERED = 3
+_USUAL_RUN = 3
+"""Words that any answer may have point to an item only if so many follow each other."""
 _HEAD_WORDS = 5
 """Two words alone are a clear name only if they stand this early: “Tỷ lệ giải ngân …”."""
 _WORD_WEIGHT, _DETAIL_WEIGHT, _HALF_GENERIC = 0.25, 0.7, 0.35
@@ -125,6 +128,33 @@ def guess_item(text: str, items: Sequence[Item]) -> Item | None:
     return items[fitting[0]] if len(fitting) == 1 else None
 
 
+def has_negation(text: str) -> bool:
+    """Say whether a text has a “không” or a “chưa”, however it is spelt."""
+    return bool(NEGATION.search(standardize_words(fold_text(text))))
+
+
+def list_rival_items(text: str, shown: Item, items: Sequence[Item]) -> list[Item]:
+    """Return the items whose words begin a text that has no word of the `shown` one.
+
+    That is too little to name them, and too much to pass over: “tiêm được 1470 cháu”.
+    """
+    spell = fold_text if text.isascii() else str.lower
+    opening = re.findall(r"\w+", re.split(r"[0-9,;]", spell(text))[0])
+    own = _list_words(" ".join(list_names(shown)))
+    if not opening or {*_list_words(text)}.intersection(own) - USUAL_WORDS - _GENERIC:
+        return []
+    length = _USUAL_RUN if fold_text(opening[0]) in USUAL_WORDS | _GENERIC else 1
+    phrase = " ".join(opening[:length])
+    if len(opening) < length or fold_text(phrase) in " ".join(own):
+        return []
+    rivals = [
+        item
+        for item, names in zip(items, _list_names(items), strict=True)
+        if re.search(rf"\b{phrase}\b", spell(" ".join(names)))
+    ]
+    return rivals if len(rivals) < _OFFERED else []
+
+
 def find_item_names(text: str, items: Sequence[Item]) -> list[ItemName]:
     """Return the stretches of a text that name items, in their order."""
     names = _list_names(items)
@@ -134,6 +164,7 @@ def find_item_names(text: str, items: Sequence[Item]) -> list[ItemName]:
         if (
             stretches
             and _GAP.fullmatch(text, stretches[-1][1], start)
+            and not has_negation(text[stretches[-1][1] : start])
             and not _is_usual(text[start:stop])
         ):
             first, _, earlier = stretches[-1]

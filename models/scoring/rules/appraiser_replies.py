@@ -157,7 +157,7 @@ _UNCHANGED = _compile(_any_of("giữ|như cũ|như trước|keep"))
 _ALL_THE_REST = _compile(_any_of("còn lại|hết|tất cả|toàn bộ"))
 _SENDING = _compile(rf"{_any_of('gửi|nộp')}(?: {_any_of('luôn|lại')})?(?: {_any_of('kết quả')})?")
 _AROUND_ORDER = _compile(
-    _any_of("các|những|cả|theo|như|tự chấm|chấm chéo|họ|bảng|giúp|anh|chị|em|cô|chú|cháu")
+    _any_of("các|những|cả|theo|như|tự chấm|chấm chéo|họ|bảng|xong|giúp|anh|chị|em|cô|chú|cháu")
 )
 _RUN_ON = _compile(
     rf"^(?:\S+ ){{0,3}}{_any_of('trừ|bớt|cho|chấm|xuống')} [0-9]+(?:[.,][0-9]+)?"

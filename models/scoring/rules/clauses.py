@@ -13,9 +13,8 @@ from typing import NamedTuple, Protocol
 from unicodedata import normalize
 
 from models.criteria.rules.item_codes import list_item_codes
-from models.criteria.rules.item_names import ItemName, find_item_names, guess_item
+from models.criteria.rules.item_names import ItemName, find_item_names, guess_item, has_negation
 from models.criteria.rules.sentence_answers.answers import USUAL_WORDS
-from models.criteria.rules.sentence_answers.sentences import NEGATION
 from models.criteria.rules.table import Item
 from models.scoring.rules.appraiser_replies import (
     BECAUSE,
@@ -36,21 +35,27 @@ _JOINT = re.compile(
     r"|(?<!\S)(?:v[àa]|v[ớo]i|c[òo]n(?! [0-9])|nh[ưu]ng|ri[êe]ng)(?=\s)",
     re.IGNORECASE,
 )
-_LABEL = re.compile(r"\b(?:m[ụu]c|ti[êe]u ch[íi])\s+$", re.IGNORECASE)
+_LABEL = re.compile(r"\b(?:m[ụu]c|ti[êe]u ch[íi]|l[àa] c[ủu]a)\s+$", re.IGNORECASE)
 _SHORT_CODE = re.compile(
     r"(?<![\w.,/])(?:([ivx]{1,4})([0-9]{1,2})\b|[0-9]{1,2}(?:\.[0-9]{1,2})+(?=:? ))", re.IGNORECASE
 )
 """“II3”, and “2.1” without a label, which may also be a figure."""
 _ROW = re.compile(
-    r"(?:^|(?<=[,;] )|(?<=\n))[0-9]{1,2}(?=(?::| (?:được|duoc|[đd]c|l[àa]|cho)) [0-9])"
+    r"(?:^|(?<=[,;] )|(?<=\n))(?:[Ss][ốo] ([0-9]{1,2})(?=:? )"
+    r"|[0-9]{1,2}(?=(?::| (?:được|duoc|[đd]c|l[àa]|cho)) [0-9]))"
 )
-"""The number of a row on screen: “3 được 4,5”."""
+"""The number of a row on screen: “3 được 4,5”, “số 9 trừ 1”."""
 _PART = r"ph[ầa]n ([ivx]{1,4}|[1-9])\b"
 _IN_PART = re.compile(
     rf"(?:{_PART},? )?m[ụu]c ([0-9]+(?:\.[0-9]+)*)(?:,? (?:c[ủu]a )?{_PART})?", re.IGNORECASE
 )
 _ENDS_IN_FIGURE = re.compile(r"[0-9]%?(?: ?[^\W\d]+)?\s+$")
 _LIKEWISE = re.compile(r"^(?:[đd][ềe]u|c[ũu]ng|m[ỗo]i m[ụu]c)\b(?: v[ậa]y| th[ếe])?\s*")
+_REJECTION = re.compile(
+    r"(?:(?:[àaơ]|[ấa]y),? )?(?:(?:kh[ôo]ng|ko)(?: ph[ảa]i| [đd][úu]ng)?|ch[ưu]a [đd][úu]ng|sai"
+    r"|sao l[ạa]i(?: \S+){1,3}?)(?: r[ồo]i| [đd][âa]u)?(?: ch[áa]u| em)?(?: [ơo]i| [ạa])?[,;.!?] +",
+    re.IGNORECASE,
+)
 _EDGE = " \n,;.:=!"
 _LEAD_WORDS = 2
 """So many words of their own may stand before a clause's topic: “còn cái …”."""
@@ -115,6 +120,13 @@ def decides_points(clause: Clause) -> bool:
     return bool(words) and (names_points(words) or only_keeps(words) or only_agrees(words))
 
 
+def split_off_rejection(message: str) -> str:
+    """Return what follows “sai rồi,” or “sao lại 13,”; empty if a message does not begin so."""
+    text = normalize("NFC", message).strip()
+    match = _REJECTION.match(text)
+    return text[match.end() :] if match else ""
+
+
 def read_clauses(
     message: str,
     table: ItemIndex,
@@ -168,7 +180,7 @@ def _cut_clause(text: str, mention: _Mention, stop: int) -> Clause:
     lead, words = _LABEL.sub("", lead).strip(), _LIKEWISE.sub("", text[end:stop].strip(_EDGE))
     # “sửa giúp tôi” says nothing of the value, unlike “trừ”, “không có” or “có 2”.
     is_difference = split_off_difference(f"{lead} 1 điểm")[0] and words[:1].isdigit()
-    if is_difference or any(map(str.isdigit, lead)) or NEGATION.search(fold_text(lead)):
+    if is_difference or any(map(str.isdigit, lead)) or has_negation(lead):
         words = f"{lead} {words}" if is_difference else lead + text[end:stop].rstrip(_EDGE)
     return Clause(items, words, typed, mention.code, "" if mention.code else text[start:end])
 

@@ -25,7 +25,7 @@ _ASKING = re.compile(r"\?|\b(?:à|hả|nhỉ|chứ|sao)\b")
 _ALL = (
     r"(?:tat ca|toan bo|ca (?:phan(?: nay)?|[0-9]+ muc)|phan nay"
     r"|(?:cac|nhung|moi) (?:muc|tieu chi|noi dung)"
-    r"|(?:[0-9]+ |cac |nhung )?(?:muc |cai |phan |tieu chi )?(?:con lai|khac))"
+    r"|(?:(?:[0-9]+|hai|ba|bon|may|cac|nhung) )?(?:muc |cai |phan |tieu chi )?(?:con lai|khac))"
 )
 _MET = r"(?:dat|(?:cho )?du diem|(?:dat |cham |cho )?(?:diem |muc )?(?:toi da|cao nhat))"
 _SUBJECT = rf"(?:(?:don vi|ben) (?:toi |minh )?)?(?:{_ALL} )*(?:deu |da |cung )*"
@@ -62,7 +62,8 @@ _EXCEPT = rf"[,;.]? (?:ngoai tru|tru|chi tru|rieng|chi co|chi|con) (?={_ITEM})"
 _REST_CLAUSE = re.compile(
     rf"\b{_OTHERS}(?: phan nay)? {_FULL_MARKS}(?:{_EXCEPT}|(?= ?(?:$|[,;.!]|{_ITEM})))"
     rf"|^(?:(?:tat ca|toan bo|cac muc|ca phan) )*{_FULL_MARKS}{_EXCEPT}"
-    rf"|^{_SUBJECT}{_MET} (?:het|ca)[,;]? (?:ngoai tru|chi tru|tru|rieng|chi co|chi) (?=[a-z])"
+    rf"|^(?:phan (?:[ivx]+|[1-9]) )?{_SUBJECT}{_MET} (?:het|ca)[,;]? "
+    r"(?:ngoai tru|chi tru|tru|rieng|chi co|chi) (?=[a-z])"
 )
 
 

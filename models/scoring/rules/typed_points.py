@@ -12,7 +12,7 @@ from decimal import Decimal
 
 from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.readings import compute_reading
-from models.criteria.rules.sentence_answers.answers import read_worded_answer
+from models.criteria.rules.sentence_answers.answers import list_choices, read_worded_answer
 from models.criteria.rules.sentence_answers.sentences import write_figure
 from models.criteria.rules.table import CriteriaTable, Item
 from models.scoring.refusals import PointsNeeded
@@ -122,7 +122,8 @@ def infer_ruling(clause: Clause, judged: JudgedItem) -> Ruling | None:
     elif "%" in clause.value or not item.is_given:
         text = BECAUSE.split(clause.text)[0] if clause.name and item.counted else clause.value
         is_stated = any(map(str.isdigit, text)) or item.tiers
-        reading = read_worded_answer(item, text) if is_stated else None
+        is_clear = is_stated and not list_choices(item, text)
+        reading = read_worded_answer(item, text) if is_clear else None
         working = compute_reading(item, reading.figures) if reading else None
         points = working.points if working and not working.not_assigned else None
     return (

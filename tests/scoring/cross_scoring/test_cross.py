@@ -492,3 +492,18 @@ async def test_a_rater_sees_evidence_of_what_is_asked_and_comes_back_to_the_item
 
     assert "I.1.1 không thuộc phạm vi" in phone.card
     assert "b.pdf" not in phone.card
+
+
+async def test_several_items_are_scored_in_one_message_and_one_press(stage):
+    phone, crossing = await given(stage)
+    await phone.send("I.2.2 cho 30, II.2.2 cho 0 vì thiếu hồ sơ")
+    outdated = phone.data("Đúng, lưu")
+    await phone.send("I.2.2 cho 35")
+    await phone.tap_data(outdated)
+    assert not scores(stage, crossing)
+
+    await phone.tap("Đúng, lưu")
+
+    saved = scores(stage, crossing)
+    assert {code: row.points for code, row in saved.items()} == {ITEM: 35, "II.2.2": 0}
+    assert saved["II.2.2"].comment == "thiếu hồ sơ"

@@ -144,8 +144,10 @@ def _denies_something_else(item: Item, line: str, reading: Reading) -> bool:
     """Say whether a zero comes only from a “không” that is not about the item."""
     if reading.figures != "0" or list_amounts(line) or not NEGATION.search(line):
         return False
-    if item.is_given:
-        return not (_is_plain(item, line) or re.search(r"\bdiem\b", line))
+    if item.is_given:  # “không bị trừ điểm” is the opposite of no points
+        denies_loss = _NO_FAULT.search(line) or re.search(r"\b(bi|tru|mat)\b", line)
+        is_about_points = _is_plain(item, line) or re.search(r"\bdiem\b", line)
+        return bool(denies_loss) or not is_about_points
     is_about_faults = _NO_FAULT.search(line) or FAULT.search(line)
     return not (is_about_faults or _is_about_item(item, line))
 
@@ -178,7 +180,8 @@ def list_choices(item: Item, text: str) -> list[str]:
     is_count = not (item.is_given or item.tiers or isinstance(item.rule, Measured))
     # The other kinds read several figures as one answer, such as a result and its target.
     is_open = reading is None or (is_count and not reading.is_sure)
-    if item.counted or not (is_open and stated[1:]):
+    is_sum = reading is not None and reading.figures not in ("0", *stated)
+    if item.counted[1:] or (item.counted and not is_sum) or not (is_open and stated[1:]):
         return []
     if reading and reading.figures in stated:
         return list(dict.fromkeys([reading.figures, *stated]))

@@ -21,6 +21,7 @@ from models.criteria.rules.sentence_answers.sentences import (
     split_clauses,
     write_figure,
 )
+from models.criteria.rules.spoken_answers import strip_wording
 from models.criteria.rules.table import Item
 
 _VAGUE = re.compile(r"\b(vai|may|nhieu|tung)\b|[0-9] (\w+ )?(den|toi|hay|hoac) [0-9]|[0-9] , [0-9]")
@@ -68,12 +69,26 @@ def read_points(item: Item, line: str) -> Reading | None:
     named = [amount for amount in amounts if amount.after.startswith("diem")] or amounts
     if is_left:  # “trừ 1 điểm, vậy còn 14”
         named = [last._replace(before="")]
-    if named[1:] or named[0].is_percent or _VAGUE.search(line) or _NO_COUNT.search(line):
+    if (
+        named[1:]
+        or not (is_left or _are_only_points(named[0], amounts))
+        or _VAGUE.search(line)
+        or _NO_COUNT.search(line)
+    ):
         return None
     if re.search(r"\b(tru|mat|bot|thieu)\b(?!.* xuong$)", named[0].before):
         left = item.max - named[0].value
         return Reading(write_figure(left), False) if left >= 0 else None
     return Reading(write_figure(named[0].value), not amounts[1:] and not NEGATION.search(line))
+
+
+def _are_only_points(amount: Amount, amounts: Sequence[Amount]) -> bool:
+    """Say whether an amount counts nothing else, as “có 3 buổi” does, and has no bare rival."""
+    has_rival = any(not (x.before or x.after or x.is_percent) and x != amount for x in amounts)
+    is_awarded = re.search(r"\b(tru|mat|bot|cho|tu cham|xuong|len|ghi|lay)$", amount.before)
+    is_alone = re.match(r"(diem|d|vi|do|la|thi|cho|nhu|theo|gi|thoi|vay|duoc)\b", amount.after)
+    counts_things = strip_wording(f"0 {amount.after}") != "0" and not (is_awarded or is_alone)
+    return not (amount.is_percent or has_rival or counts_things)
 
 
 def read_share(item: Item, line: str) -> Reading | None:
@@ -93,6 +108,9 @@ def read_share(item: Item, line: str) -> Reading | None:
 def _read_points_idiom(item: Item, line: str) -> Reading | None:
     if re.search(r"\b(toi da|tuyet doi|(tron|du|het|full) diem|kich khung)\b", line):
         return None if NEGATION.search(line) else Reading(write_figure(item.max), True)
+    if re.search(r"\b(tru|mat|bot)( di)? nua diem", line):
+        left = item.max - Decimal("0.5")
+        return None if NEGATION.search(line) or left < 0 else Reading(write_figure(left), False)
     if re.search(r"\bnua (so )?diem", line):
         return Reading(write_figure(item.max / 2), False)
     return Reading("0", False) if NEGATION.search(line) else None

@@ -141,7 +141,7 @@ def _propose_pair(part: Decimal, whole: Decimal) -> Reading | None:
 
 def _find_direction(item: Item, amount: Amount) -> int:
     """Return 1 for an amount above the plan, -1 for one that is missing from it, or else 0."""
-    name = standardize_name(item.name_vi)
+    name = standardize_name(item.name_vi.partition(" (")[0])  # without “(thiếu 1% trừ …)”
     if _REACHED.search(amount.before) and not re.search(r"\b(chua|khong) dat la$", amount.before):
         is_late = re.search(r"\b(cham|thieu|con lai) (la|chiem)$", amount.before)
         return -1 if is_late and not _SHORTFALL.search(name) else 0
