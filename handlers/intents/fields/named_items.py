@@ -28,6 +28,7 @@ from models.criteria.rules.partial_answers import is_answer
 from models.criteria.rules.sentence_answers.answers import is_asked as is_question
 from models.criteria.rules.sentence_answers.answers import is_bare_answer, says_unknown
 from models.criteria.rules.sentence_answers.sentences import write_figure
+from models.criteria.rules.spoken_answers import strip_wording
 from models.criteria.rules.table import Item
 from models.scoring.queries.sheets.claims import find_claim
 from models.scoring.queries.sheets.sheet import SheetView
@@ -55,8 +56,7 @@ def propose_named_items(turn: Turn, place: TypingPlace) -> Reply | None:
     has_rest = text != message
     if ("=" in text and not has_rest) or not _may_state_results(place, sentence):
         return None
-    is_lone_word = get_route_name(place.route) == "sheet.item" and is_syllable(fold_text(text))
-    if is_lone_word or (sheet := _find_open_sheet(turn, place)) is None:
+    if _is_lone_answer(place, turn.text) or (sheet := _find_open_sheet(turn, place)) is None:
         return None
     pending = _load_pending(turn, place, is_rejected=bool(amendment or sentence.find(_TAKES_BACK)))
     if not amendment and (order := read_sheet_order(turn.text)):
@@ -74,6 +74,13 @@ def propose_named_items(turn: Turn, place: TypingPlace) -> Reply | None:
     if is_asked or (not (has_rest or amendment) and _is_request(turn, place, sheet, clauses)):
         return None
     return _propose(turn, place, sheet, pending, clauses, has_rest=has_rest)
+
+
+def _is_lone_answer(place: TypingPlace, text: str) -> bool:
+    """Say whether an item got one figure or one word, which needs no look at the other items."""
+    value = strip_wording(text[:LONGEST]).removesuffix(" diem")
+    is_lone = is_syllable(fold_text(text)) or (text[:1].isdigit() and " " not in value)
+    return place.is_at_item and is_lone
 
 
 def _is_of_last_item(text: str) -> bool:

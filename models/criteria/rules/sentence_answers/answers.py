@@ -86,6 +86,7 @@ _YES = re.compile(
 _NO_FAULT = re.compile(
     r"\b(khong|chua) (co |ai |bi |de )*(vi pham|khieu nai|van de|sai|xay|loi|thieu|sot|\w+ \w+ nao)"
 )
+_LOSS = re.compile(r"\b(bi|tru|mat)\b")
 _SLIP = re.compile(r"[0-9](?![hg])[a-zA-Z][0-9]")
 _NO_FIGURE = re.compile(rf"[0-9%] đâu\b\D*$|{_SLIP.pattern}")
 """A figure that is denied, or has a typing slip in it."""
@@ -145,7 +146,7 @@ def _denies_something_else(item: Item, line: str, reading: Reading) -> bool:
     if reading.figures != "0" or list_amounts(line) or not NEGATION.search(line):
         return False
     if item.is_given:  # “không bị trừ điểm” is the opposite of no points
-        denies_loss = _NO_FAULT.search(line) or re.search(r"\b(bi|tru|mat)\b", line)
+        denies_loss = _NO_FAULT.search(line.partition("diem")[0]) or _LOSS.search(line)
         is_about_points = _is_plain(item, line) or re.search(r"\bdiem\b", line)
         return bool(denies_loss) or not is_about_points
     is_about_faults = _NO_FAULT.search(line) or FAULT.search(line)
