@@ -37,9 +37,10 @@ _FEW_WORDS = 2
 def serve_screen_request(turn: Turn, place: TypingPlace) -> Reply | None:
     """Serve a text about a part of the own sheet or about an appraisal; None for any other."""
     is_elsewhere = place.asks and not (place.is_at_sheet or place.exchange.appraised_sheet)
+    is_answer = place.is_at_sheet and not Sentence.read(turn.text[:LONGEST]).find("phần")
     is_busy = place.holds_input or place.is_ballot or {COMMAND, PROPOSAL} & turn.kept.keys()
-    facts = Facts(turn)
-    if is_elsewhere or is_busy or not any(map(str.isalpha, turn.text)) or not facts.running:
+    facts, has_words = Facts(turn), any(map(str.isalpha, turn.text))
+    if is_elsewhere or is_answer or is_busy or not (has_words and facts.running):
         return None
     sentence = mark_slots(facts, turn.text[:LONGEST])
     if is_supposed(sentence):

@@ -90,9 +90,9 @@ async def test_the_head_names_a_body_whose_person_scores_its_part_of_all_sheets(
 
     way.open()
     await stage.later(seconds=5)
-    await head.tap_data(f"ranking.unit:{way.sheet_of(UNIT)}:1")
+    await head.tap_data(f"ranking.unit:{way.sheet_of(UNIT)}:0")
 
-    assert "20" in next(row for row in head.card.splitlines() if "II.1.1" in row)
+    assert "20" in next(row for row in head.card.splitlines() if row.startswith("II.1.1"))
 
 
 async def test_until_a_body_has_scored_the_head_does_the_rest_and_can_do_without_it(stage):

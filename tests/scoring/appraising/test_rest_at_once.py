@@ -29,7 +29,9 @@ class Scorer:
         return self.stage.do(lambda s: action(s, self.me, self.thing, *facts, self.stage.clock()))
 
     def agrees_with_one(self):
-        self._do(self.actions.agree, CODE, None)
+        is_appraiser = self.actions is appraisal
+        accept = appraisal.accept_item if is_appraiser else cross_scores.accept_declared_points
+        self._do(accept, CODE, None)
 
     def agrees_with_the_rest(self):
         every_part = [""] if self.actions is appraisal else []

@@ -668,7 +668,7 @@ async def test_later_evidence_does_not_prove_the_submitted_sheet(stage):
 async def test_where_the_table_says_so_evidence_may_follow_until_the_unit_is_told(either_stage):
     stage = either_stage
     phone = await at_item(stage, GRADE)
-    await phone.tap("1. ")
+    await phone.tap("Hoàn thành xuất sắc")
     await hands_in(phone)
     sheet, points = sheet_of(phone), phone.points
     await phone.tap_data(f"sheet.item:{sheet}:{GRADE}")
@@ -699,7 +699,7 @@ async def test_where_the_table_says_so_evidence_may_follow_until_the_unit_is_tol
 
 async def test_late_evidence_joins_a_withdrawn_sheet(stage):
     phone = await at_item(stage, GRADE)
-    await phone.tap("1. ")
+    await phone.tap("Hoàn thành xuất sắc")
     await hands_in(phone)
     sheet = sheet_of(phone)
     await phone.tap_data(f"evidence.show:{sheet}:{GRADE}")
@@ -712,7 +712,7 @@ async def test_late_evidence_joins_a_withdrawn_sheet(stage):
 
 async def test_an_item_that_was_appraised_is_seen_again_with_what_followed(stage):
     phone = await at_item(stage, GRADE)
-    await phone.tap("1. ")
+    await phone.tap("Hoàn thành xuất sắc")
     await hands_in(phone)
     sheet = sheet_of(phone)
     move_to(stage, Stage.APPRAISAL)
