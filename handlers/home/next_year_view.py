@@ -69,7 +69,7 @@ def _describe_table(plan: CarryOver, t: Translator) -> Markup:
         return t("The units are commenting on it, so it is adopted later.")
     params = {"year": plan.table.year, "points": t.points(plan.table.base_max)}
     return {
-        TableSource.IN_FORCE: t("In force already; it stays as it is."),
+        TableSource.IN_FORCE: t("The table of %(year)s is adopted (%(points)s points).", **params),
         TableSource.DRAFT: t("Adopt the draft of %(year)s (%(points)s points).", **params),
         TableSource.EARLIER: t("Use the table of %(year)s again (%(points)s points).", **params),
     }[plan.source]

@@ -202,7 +202,9 @@ def _explain_lack(turn: Turn, what: str, lack: str) -> Markup:
         cluster_id = Facts(turn).cluster
         head = cluster_id and name_head_unit(turn.session, cluster_id, turn.today)
         return join_lines(
-            t("“%(what)s” is for those who run the cluster.", what=what),
+            t("“%(what)s” is now for the head of the new term.", what=what)
+            if turn.me.seat and turn.me.seat.finishes
+            else t("“%(what)s” is for those who run the cluster.", what=what),
             head and t("Please turn to %(unit)s.", unit=head),
         )
     if lack in FEATURES:

@@ -294,5 +294,5 @@ async def test_the_paper_to_sign_says_what_changes_since_last_year(stage, head):
     words = text_of(content)
 
     assert name == "bang-tieu-chi_cum-thi-dua-so-10_2027.pdf"
-    for phrase in ("THAY ĐỔI SO VỚI NĂM 2026", "100 → 95", "III.1", "CỤM TRƯỞNG"):
+    for phrase in ("THAY ĐỔI SO VỚI NĂM 2026", "100 THÀNH 95", "III.1", "CỤM TRƯỞNG"):
         assert phrase in words.upper()

@@ -11,6 +11,7 @@ from bot.page.templating import ENVIRONMENT
 _TAG = re.compile(r"<[^<>]*>?")
 _ALLOWED = re.compile(
     r'</?(?:b|i|u|s|code|pre|blockquote)>|<blockquote expandable>|<a href="https?://[^"<>]*">|</a>'
+    r'|<a href="/chieu#[\w-]+">'
 )
 _SIGN = re.compile(
     r"(?:[\u2139\u2190-\u21ff\u2300-\u23ff\u25a0-\u25af\u25b2-\u27bf\u2934\u2935\u2b00-\u2bff"

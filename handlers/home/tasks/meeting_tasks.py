@@ -13,7 +13,7 @@ from handlers.layout import Layout, ProgressBar, Status
 from handlers.meetings.rollcall_view import make_present_button
 from handlers.people.consent_summary import describe_change
 from handlers.people.consent_votes import describe_vote_request
-from handlers.screen import button
+from handlers.screen import button, join_lines
 from handlers.turn import Turn
 from handlers.voting.casting.witnessing_view import name_witness_request
 from handlers.voting.open_votes.latecomers_view import advise_latecomer
@@ -239,9 +239,13 @@ def _list_meetings(situation: Situation, row: Row[Any] | None) -> Iterator[Task]
             )
         else:
             action = button(t("Run today's conference"), "chair.show", row.id)
-            yield make_task_from_button(
-                action, body=t("Begins at %(when)s", when=t.moment(row.starts_at))
+            is_between_heads = (row.cluster_id, row.year) in situation.survey.outgoing_heads
+            body = join_lines(
+                t("Begins at %(when)s", when=t.moment(row.starts_at)),
+                is_between_heads
+                and t("The head of %(year)s still chairs its conference.", year=row.year),
             )
+            yield make_task_from_button(action, body=body)
     if row is not None or not situation.chairs or not situation.calendar.planned_at:
         return
     for step, kind in MEETING_OF.items():

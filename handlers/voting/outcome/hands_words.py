@@ -62,7 +62,8 @@ def list_reservations(result: Result, t: Translator) -> list[Markup]:
         unwitnessed = t("No other unit confirmed the list of hands.")
         objected = t("%(units)s called the list of hands wrong.", units=objectors)
     sentences = (
-        result.is_provisional and t("The result is provisional until another unit confirms it."),
+        result.is_provisional
+        and t("The result is provisional until another unit confirms it, when the chair asks."),
         result.is_unwitnessed and unwitnessed,
         result.objections and objected,
         result.disputes

@@ -384,7 +384,7 @@ def _make_repeat_button(result: Result, t: Translator) -> Button:
 
 def _make_follow_up_button(result: Result, t: Translator) -> Button | None:
     if result.kind in (MotionKind.HEAD, MotionKind.DEPUTY):
-        label = t("🏛 Record the term of office")
+        label = t("See the election") if result.has_term else t("🏛 Record the term of office")
         return button(label, "election.show", result.motion_id, style="primary")
     if result.honour is not None:
         where = (result.cluster_id, result.year)

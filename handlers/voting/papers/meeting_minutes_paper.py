@@ -287,6 +287,8 @@ def _make_letterhead(state: Minutes) -> Letterhead:
 def _add_attendance(paper: Official, state: Minutes, part: str, t: Translator) -> None:
     roll = state.roll
     office = to_paper_text(office_name(Office.HEAD, state.issuing.kind, t))
+    if state.is_chair_outgoing:
+        office = to_paper_text(t("%(office)s of %(year)s", office=office, year=roll.year))
     chair = describe_member(state.chair, t)
     attendance = t(
         "representatives of %(present)s/%(all)s units that were invited.",

@@ -10,7 +10,7 @@ from handlers.voting.preparing import motion_view as view
 from handlers.voting.preparing.motion_rules_view import PARTS
 from handlers.voting.words import Wording, make_motion_wording
 from models.criteria.rules.settings import Honour
-from models.people.access import Right
+from models.people.access import Right, may
 from models.people.queries.members import member_units
 from models.people.tables import Cluster
 from models.shared.refusals import FileNotExpected, UnknownButton
@@ -67,7 +67,9 @@ def _load_draft(turn: Turn, motion_id: int) -> MotionItem:
 @on.show("agenda.kinds")
 def ask_motion_kind(turn: Turn, session_id: int) -> Screen:
     """Ask which kind of motion is to be added."""
-    return view.ask_motion_kind(_load_agenda(turn, session_id), turn.t)
+    agenda = _load_agenda(turn, session_id)
+    may_elect = may(turn.me, agenda.cluster_id, Right.PREPARE)
+    return view.ask_motion_kind(agenda, turn.t, may_elect=may_elect)
 
 
 def _load_agenda(turn: Turn, session_id: int) -> Agenda:

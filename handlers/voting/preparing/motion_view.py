@@ -52,7 +52,7 @@ WITH_OPTIONS = frozenset(
 )
 
 
-def ask_motion_kind(agenda: Agenda, t: Translator) -> Screen:
+def ask_motion_kind(agenda: Agenda, t: Translator, *, may_elect: bool = True) -> Screen:
     """Ask which kind of motion is to be added."""
     session_id, cluster = agenda.session_id, agenda.cluster_kind
     last_place = max((motion.place for motion in agenda.motions), default=0)
@@ -63,6 +63,7 @@ def ask_motion_kind(agenda: Agenda, t: Translator) -> Screen:
             to=pack("agenda.add", session_id, kind.value, last_place),
         )
         for kind in _PREPARED
+        if may_elect or kind not in (MotionKind.HEAD, MotionKind.DEPUTY)
     )
     layout = Layout(t("What are the units to vote on?"), entries=entries, section=t("Add an item"))
     return compose_agenda_screen(session_id, layout, (), t, route=pack("agenda.kinds", session_id))

@@ -119,7 +119,9 @@ async def test_a_sent_score_is_corrected_voted_on_again_and_sent_again(stage):
 
     hand = Counted(head)
     await hand.tap(await go_home(head), "Mở bỏ phiếu")
-    review.decide(stage.rows(Motion)[-1].id)
+    motion = stage.rows(Motion)[-1].id
+    review.cast_all(motion, *["yes"] * 8)
+    review.close_early(motion)
     assert read_period(stage).stage is Stage.PUBLISHED
     assert hand.taps == 2
     assert await go_home(head) == "Đính chính hồ sơ"
@@ -199,6 +201,9 @@ async def test_after_the_handover_each_head_gets_the_steps_that_she_can_take(sta
     assert not [label for label in former.buttons if "Công bố" in label]
     await Counted(successor).tap("Biểu quyết lại", "Mở bỏ phiếu")
     review.decide(stage.rows(Motion)[-1].id)
+    # The clock has counted, and it publishes nothing.
+    assert await go_home(former) == await go_home(successor) == "Công bố lại kết quả"
+    await Counted(former).tap("Công bố lại", "Công bố")
     assert await go_home(former) == await go_home(successor) == "Đính chính hồ sơ"
 
 

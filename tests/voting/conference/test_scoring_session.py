@@ -8,6 +8,7 @@ from random import SystemRandom
 import pytest
 from sqlalchemy import update
 
+from bot.page.rendering.richtext import sanitize_html
 from handlers.home.groups import vote_posts_view as posts
 from handlers.home.groups.telegram_group_view import render_voting_status
 from handlers.i18n import translator
@@ -398,3 +399,15 @@ async def test_the_hall_reads_a_proposal_and_the_chair_sees_its_tie(stage):
 
     assert "2 → 1 (đồng hạng)" in hall.text
     assert f"100,00 điểm → 98 · “{WHY}”" in stage.do(look)
+
+
+def test_only_the_hall_screen_is_linked_without_an_address(stage):
+    room = Room(stage)
+    code = room.by(
+        lambda session, me, now: make_code(session, me, room.meeting.id, now, SystemRandom())
+    )
+    targets = (f"/chieu#{code}", "/chieu/../thoat", "//example.org/chieu#A")
+
+    links = [sanitize_html(f'<a href="{target}">') for target in targets]
+
+    assert [link.startswith("<a ") for link in links] == [True, False, False]
