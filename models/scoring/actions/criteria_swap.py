@@ -127,7 +127,8 @@ def _move_sheet(
     lost = _move_entries(session, sheet, swap, targets)
     sheet.extras_declared = False  # the new table may have other bonuses and penalties
     matches = swap.matches
-    sheet.postponed = [matches[code] for code in sheet.postponed or () if code in matches]
+    if sheet.postponed:
+        sheet.postponed = [matches[code] for code in sheet.postponed if code in matches]
     if entry:
         swap = swap.adapt(entry)
         matches = {**matches, **swap.matches}

@@ -49,6 +49,9 @@ class Row:
             return max(left, 0) if self.points else left
         return min(given * self.price, self.points) if self.price else given
 
+    def means(self, remedy):
+        return remedy == self.meant != "" or (remedy == "once" and self.most_times == 1)
+
     def walk(self):
         yield self
         for row in self.rows:
@@ -155,7 +158,7 @@ def test_a_table_is_right_once_it_is_ticked_and_its_remedies_lead_there(seed):
             x
             for issue in issues
             for x in issue.remedies
-            if x.rows == 1 and x.value == meanings[issue.row].meant != ""
+            if x.rows == 1 and meanings[issue.row].means(x.value)
         )
         remedy = next(right, None)
         assert remedy, issues
