@@ -112,8 +112,7 @@ def build_minutes_paper(
     _add_conclusions(paper, state, next(parts), t)
     add_reopenings(paper, state, t)
     _add_ending(paper, state, list_later_events(state, results, table, t), t)
-    paper.signatures(_list_signers(state, t))
-    paper.recipients(to_paper_text(t("Recipients:")), list_recipients(state.issuing, t))
+    _add_signatures(paper, state, t)
     if with_annex:
         codes = [cite_checkpoint(checkpoint, t) for checkpoint in state.checkpoints]
         annex = [
@@ -474,6 +473,17 @@ def _add_ending(paper: Official, state: Minutes, later: Sequence[str], t: Transl
 def _format_closing(roll: Roll, t: Translator) -> str:
     ended = _format_moment(roll.closed_at, t) if roll.closed_at else BLANK * 4
     return to_paper_text(t("The meeting ended at %(when)s./.", when=ended))
+
+
+def _add_signatures(paper: Official, state: Minutes, t: Translator) -> None:
+    """Add the signers and the recipients, who stand beside the chair if she signs alone."""
+    secretary, chair = _list_signers(state, t)
+    title, recipients = to_paper_text(t("Recipients:")), list_recipients(state.issuing, t)
+    if secretary["name"]:
+        paper.signatures([secretary, chair])
+        paper.recipients(title, recipients)
+    else:
+        paper.closing(title, recipients, chair)
 
 
 def _list_signers(state: Minutes, t: Translator) -> list[dict[str, str]]:
