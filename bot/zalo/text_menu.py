@@ -110,6 +110,8 @@ class Prompt:
     """The key that the person sent last."""
     repeats: int = 0
     """How often the bot has written again, because no answer came."""
+    after_saving: bool = False
+    """It follows an answer that was saved at once, which an “A” may still be meant to confirm."""
 
     @classmethod
     def from_stored(cls, stored: StoredScreen) -> Self:
@@ -263,6 +265,7 @@ def compose_prompt(
         ballots_linked=ballots,
         repeats=0,
         chosen="",
+        after_saving=False,
     )
 
 

@@ -102,6 +102,8 @@ def _decline_message(turn: Turn, event: Event, card: Card, reading: timedelta) -
     if event.kind == "text" and _repeats_key(event, card, prompt, reading):
         card.screen = replace(prompt, is_doubted=True).store_in(card.screen)
         return render_card_route(turn, card).with_notice(view.warn_of_repeated_letter(turn.t))
+    if event.kind == "text" and prompt.after_saving and parse_option_key(event.text) == WAY_ON:
+        return render_card_route(turn, card).with_notice(view.say_saved_already(turn.t))
     return None
 
 
@@ -326,6 +328,11 @@ def store_reply(
         after_photo=event.upload is not None,
         chosen=parse_option_key(event.text),
     )
+    if _is_saved_at_once(event, card, screen):
+        way_on = get_route_name(prompt.options.get(WAY_ON, [""])[0])
+        # From item to item “A” is the usual answer, unless a read-back has just asked for it.
+        was_asked = card.route.startswith("sheet.propose") and way_on == "sheet.set"
+        prompt = replace(prompt, after_saving=was_asked or way_on == "sheet.rest")
     card.dead, card.used_at = False, turn.now
     if event.file:
         card.not_before = now + ALBUM_PAUSE
@@ -337,6 +344,13 @@ def store_reply(
         chat_id=card.chat_id,
         secrets=screen.secrets,
     )
+
+
+def _is_saved_at_once(event: Event, card: Card, screen: Screen) -> bool:
+    """Say whether a screen acknowledges an item's typed answer that was not read back."""
+    is_typed = event.kind == "text" and not Prompt.from_stored(card.screen).find_key(event.text)
+    is_at_item = card.asks.startswith(SHEET) and not card.route.startswith("sheet.part")
+    return is_typed and is_at_item and screen.notice.striptags().startswith("✓")
 
 
 def _is_same_matter(route: str, other: str) -> bool:

@@ -146,6 +146,11 @@ def warn_of_ambiguous_answer(t: Translator) -> Markup:
     )
 
 
+def say_saved_already(t: Translator) -> Markup:
+    """Say why an “A” after an answer that needed no confirmation has done nothing."""
+    return t("Your answer is saved already. If you do mean choice A below, send A again.")
+
+
 def warn_of_repeated_letter(t: Translator) -> Markup:
     """Say why the second of two equal letters has done nothing."""
     return t("⚠️ The same letter came twice in a row, so the step below has not been taken yet.")

@@ -352,3 +352,18 @@ async def test_an_item_that_is_put_off_is_marked_and_not_claimed_with_the_rest(e
     await phone.tap("5 mục còn lại đạt tối đa")
 
     assert read_answers(either_stage).keys() == PLAIN_IN_FIRST_PART - {"I.2.1", "I.2.3"}
+
+
+async def test_a_habitual_letter_after_a_saved_answer_gives_no_full_marks(stage):
+    adopt_free_table(stage, [3])
+    by_parts(stage)
+    chat = await reminded(stage)
+    for text in ("a", "1", "7"):
+        await chat.send(text)
+
+    assert "đã lưu rồi" in await chat.send("A")
+    assert len(read_answers(stage)) == 1
+
+    await chat.send("A")
+
+    assert len(read_answers(stage)) == 3
