@@ -166,7 +166,8 @@ def _serve_request(turn: Turn, place: TypingPlace, words: Words, *, is_control: 
         raise NotUnderstood
     may_be_for_head = first.remark is Remark.CHAT and turn.text.rstrip().endswith("?")
     if first.remark and not may_be_for_head and not place.route.startswith("ask.offer"):
-        return place.redraw().with_notice(compose_reply(turn, first)[0])
+        dropped = cancel_open_command(turn, first)
+        return dropped or place.redraw().with_notice(compose_reply(turn, first)[0])
     if place.holds_input or _keeps_confirmation(Facts(turn), place, first):
         return reply_aside(turn, place, requests)
     if COMMAND in turn.kept:

@@ -140,10 +140,18 @@ def _continues(present: Command, command: Command) -> bool:
 
 def cancel_open_command(turn: Turn, request: Request) -> Screen | None:
     """Close the card for “thôi không gửi nữa”; “khoan đã” and “đừng nhắc Kho bạc” leave it."""
-    if COMMAND not in turn.kept or not request.is_refusal:
+    command = confirmation.find_command(turn)
+    # A reminder without any text of the writer's is as quickly made again.
+    is_put_off = (
+        request.remark is Remark.LATER
+        and command
+        and command.verb is Verb.REMIND
+        and not command.text
+    )
+    if COMMAND not in turn.kept or not (request.is_refusal or is_put_off):
         return None
     sentence = mark_slots(Facts(turn), turn.text[:LONGEST])
-    if not sentence.find(_FOR_GOOD) or sentence.find(UNIT):
+    if not sentence.find("^thôi" if is_put_off else _FOR_GOOD) or sentence.find(UNIT):
         return None
     dropped = turn.t("All right, the draft is dropped. Nothing was sent.")
     return render_reply(dropped, [], turn.t, route="ask.offer")

@@ -2,6 +2,7 @@
 
 import re
 
+from handlers.intents.appraisal_questions import serve_appraised_unit, serve_question_to_unit
 from handlers.intents.conversation_keys import COMMAND, PROPOSAL
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.definitions import ITEM, UNIT
@@ -46,12 +47,24 @@ def serve_screen_request(turn: Turn, place: TypingPlace) -> Reply | None:
     if is_supposed(sentence):
         return None
     if place.route.startswith("explaining.show"):
-        return _explain_named_item(turn, place, sentence)
+        explanation = _explain_named_item(turn, place, sentence, int(unpack(place.route)[1][0]))
+        return explanation or serve_appraised_unit(facts, place, sentence)
     if place.is_at_sheet:
         return _serve_part(turn, place, sentence, int(unpack(place.asks)[1][0]))
     if facts.look_up("appraisal"):
-        return _serve_appraiser(facts, place, sentence)
+        return _serve_during_appraisal(facts, place, sentence)
     return _serve_part(turn, place, sentence, facts.sheet) if facts.sheet else None
+
+
+def _serve_during_appraisal(facts: Facts, place: TypingPlace, sentence: Sentence) -> Reply | None:
+    is_at_cuts = place.exchange.question == "rule-changed" and not sentence.find(UNIT)
+    if is_at_cuts and facts.sheet and facts.told:
+        return _explain_named_item(facts.turn, place, sentence, facts.sheet)
+    return (
+        serve_question_to_unit(facts, place, sentence)
+        or _serve_appraiser(facts, place, sentence)
+        or serve_appraised_unit(facts, place, sentence)
+    )
 
 
 def _serve_part(turn: Turn, place: TypingPlace, sentence: Sentence, sheet_id: int) -> Reply | None:
@@ -123,14 +136,15 @@ def _tell_total(turn: Turn, place: TypingPlace, sheet_id: int) -> Reply | None:
     return place.redraw().with_notice(answer)
 
 
-def _explain_named_item(turn: Turn, place: TypingPlace, sentence: Sentence) -> Reply | None:
+def _explain_named_item(
+    turn: Turn, place: TypingPlace, sentence: Sentence, sheet_id: int
+) -> Reply | None:
     """Make a statement about a changed item the draft of its explanation."""
     if grammar.is_question(sentence):
         return None
     if sentence.find("không(?: có)? ý kiến|(?<!không )(?<!chưa )(?:đồng ý|nhất trí)"):
         accepting = [x for x in place.actions if x.to.startswith("explaining.accept")]
         return point_to_button(turn, place, accepting[0]) if accepting else None
-    sheet_id = int(unpack(place.route)[1][0])
     appraisal = load_own_appraisal(turn.session, turn.me, sheet_id, turn.now)
     changed = {item.code: item.state.number for item in appraisal.differing}
     clause = read_clauses(turn.text, appraisal.sheet.loaded, nearby=changed)[0]

@@ -47,6 +47,9 @@ def serve_yes_or_no(turn: Turn, place: TypingPlace) -> TypedPress | Screen | Non
     is_cancel = match_control_phrase(extract_meaningful_words(turn.text)) is ControlWord.CANCEL
     if refusal and (is_cancel or rest.find(_DENIAL) or ends_by_keeping(turn.text)):
         return TypedPress(refusal.to)
+    trials = [link for link in place.buttons if link.to.startswith("sheet.propose")]
+    if len(trials) == 1 and rest.find("^(?:ghi|lưu)(?: như)?$") and not refusal:
+        return TypedPress(trials[0].to)
     if sentence.find(_GO_AHEAD):  # “thôi” before an order only ends the hesitating
         sentence = sentence.drop("^(?:mà )?thôi")
     if sentence.find("đồng ý|đúng|xác nhận"):
@@ -56,9 +59,9 @@ def serve_yes_or_no(turn: Turn, place: TypingPlace) -> TypedPress | Screen | Non
         return place.redraw().with_notice(turn.t("All right, nothing has been done."))
     if main is None or has_other_words or not (rest.tokens or sentence.find(_MILD)):
         return None
-    if place.is_interrupted:  # the “ok” may be meant for the reminder
-        return point_to_button(turn, place, main)
-    return _press_or_point(turn, place, main)
+    # After a reminder the “ok” may be meant for that.
+    serve = point_to_button if place.is_interrupted else _press_or_point
+    return serve(turn, place, main)
 
 
 def serve_action_label(turn: Turn, place: TypingPlace) -> TypedPress | Screen | None:

@@ -287,3 +287,20 @@ def test_a_button_that_a_reply_names_is_added_though_another_leads_there():
     rows = add_reply(screen, Markup("Bấm “Kiểm tra và nộp”."), ways).rows
 
     assert [link.label for row in rows for link in row] == ["Kiểm tra và nộp", "Mục sau"]
+
+
+async def test_a_reminder_that_is_put_off_trails_no_later_answer(stage):
+    await stage.joins("Hải quan")
+    head, _ = await running(stage)
+    await head.send("nhắc các đơn vị chưa nộp")
+    await head.send("thôi để mai")
+
+    assert "đã bỏ bản nháp" in head.card
+
+
+async def test_a_trial_result_is_proposed_on_request(stage):
+    phone = await at_item(stage, 2)
+    await phone.send("nếu mục I.1.1 đạt 90% thì được mấy điểm")
+    await phone.send("the ghi vay di")
+
+    assert "Đúng, lưu: 90%" in phone.buttons

@@ -352,9 +352,11 @@ def _quote_table(facts: Facts, topic: RuleTopic, subject: int, figures: str) -> 
     source = t(
         "Criteria table, %(period)s", period=period_name(facts.latest.code, facts.latest.year, t)
     )
-    return join_lines(small(source), sentence), _link_item(facts, subject) if item else _link_table(
-        facts
-    )
+    link = _link_item(facts, subject) if item else _link_table(facts)
+    if item and topic is RuleTopic.SUPPOSED and figures and facts.unsent:
+        label = t("Enter it for %(code)s", code=item.code)
+        link = button(label, "sheet.propose", facts.sheet, subject, figures.replace("~", "/"))
+    return join_lines(small(source), sentence), link
 
 
 @on.show("ask.rule")

@@ -216,7 +216,24 @@ def _propose_points(turn: Turn, appraisal: AppraisalView, subject: Subject, vers
         if not ruling.value and item.mark is AppraisalMark.WAITING:  # to keep them is to agree
             return point_to_main_button(screen, turn.t)
         return screen.with_notice(say_unchanged(turn.t))
-    return _render_proposal(turn, appraisal, item, amended, version)
+    answer = _propose_as_answer(turn, appraisal, item, amended)
+    return answer or _render_proposal(turn, appraisal, item, amended, version)
+
+
+def _propose_as_answer(
+    turn: Turn, appraisal: AppraisalView, item: AppraisedItem, ruling: Ruling
+) -> Screen | None:
+    """Make higher points the answer to the item's explanation, if one waits."""
+    waiting = [x for x in item.of_kind(ExchangeKind.EXPLANATION) if x.waits]
+    if not (waiting and ruling.value and view.can_appraise(appraisal)):
+        return None
+    before = describe_judged_item(appraisal, item).points
+    after = act.parse_recognition(item, ruling.value).points
+    if before is None or after is None or after <= before:
+        return None
+    reason = ruling.reason or item_view.name_verdict(item, ruling, turn.t).unescape()
+    ruling = check_reason(replace(ruling, reason=reason))
+    return item_view.confirm_answer(appraisal, item, waiting[0], ruling, turn.t)
 
 
 def _render_proposal(

@@ -1,0 +1,73 @@
+"""Serve words about the appraiser's questions to a unit: asking, answering, and asking after."""
+
+import re
+
+from handlers.intents.answering.stage_answers import describe_stage
+from handlers.intents.current_screen import Reply, TypingPlace
+from handlers.intents.definitions import ITEM, UNIT
+from handlers.intents.facts import Facts
+from handlers.intents.parsing import grammar
+from handlers.intents.parsing.sentence import Sentence
+from handlers.intents.replies import ScreenOpening, pass_on_dictated
+from handlers.intents.rulebook.subjects import find_item_subject
+from handlers.screen import button, join_lines, to_plain_text
+from models.scoring.queries.appraisal import load_appraisal, load_own_appraisal
+from models.scoring.rules.clauses import read_clauses
+from models.scoring.tables import ExchangeKind
+
+_REPLIES_SHOWN, _REPLY_LENGTH = 3, 200
+
+
+def serve_question_to_unit(facts: Facts, place: TypingPlace, sentence: Sentence) -> Reply | None:
+    """Draft the question of “hỏi Hải quan xem …”, or say whether the unit has answered."""
+    turn, t, units = facts.turn, facts.turn.t, sentence.list_values(UNIT)
+    sheet = facts.waiting.find_sheet(units[0]) if len(units) == 1 else None
+    if sheet is None:
+        return None
+    if sentence.find(f"^hỏi (?:lại )?{UNIT}") and (number := _find_item(facts, sentence)):
+        link = button("", "appraisal.question", sheet.sheet_id, number)
+        words = turn.text.partition(sentence.list_typed(UNIT)[0])[2]
+        draft = pass_on_dictated(turn, link, re.sub(r"^\W*(?:xem )?", "", words))
+        return draft or ScreenOpening(link, is_explicit=True)
+    if not (sentence.find("trả lời") and grammar.is_question(sentence)) or sentence.find("họp"):
+        return None
+    appraisal = load_appraisal(turn.session, turn.me, sheet.sheet_id, turn.now)
+    questions = [x for y in appraisal.items.values() for x in y.of_kind(ExchangeKind.QUESTION)]
+    lines = []
+    for question in sorted(questions, key=lambda x: x.at)[-_REPLIES_SHOWN:]:
+        matter = f"“{to_plain_text(question.said)}”"
+        reply = to_plain_text(question.answer, _REPLY_LENGTH)
+        lines.append(
+            t("%(matter)s has no answer yet.", matter=matter)
+            if question.waits
+            else t("%(matter)s has been answered: %(reply)s", matter=matter, reply=reply)
+        )
+    return place.redraw().with_notice(join_lines(*lines)) if lines else None
+
+
+def _find_item(facts: Facts, sentence: Sentence) -> int:
+    codes = sentence.list_values(ITEM)
+    return facts.find_item(codes[0]) if codes else find_item_subject(facts, sentence)
+
+
+def serve_appraised_unit(facts: Facts, place: TypingPlace, sentence: Sentence) -> Reply | None:
+    """Open the own unit's waiting question, draft its answer, or say whether the result is in."""
+    turn, is_asked = facts.turn, grammar.is_question(sentence)
+    if not (facts.sheet and facts.sent) or facts.appraises or sentence.find(UNIT):
+        return None
+    if is_asked and sentence.find("kết quả thẩm định") and sentence.find("chưa"):
+        link = button("", "explaining.show", facts.sheet)
+        stage = describe_stage(facts)
+        return ScreenOpening(link) if facts.told else place.redraw().with_notice(stage)
+    appraisal = load_own_appraisal(turn.session, turn.me, facts.sheet, turn.now)
+    waiting = {x.code: x.exchange_id for x in appraisal.waiting(ExchangeKind.QUESTION)}
+    if waiting and sentence.find("hỏi (?:\\S+ )?gì"):
+        link = button("", "explaining.question", next(iter(waiting.values())))
+        return ScreenOpening(link, is_explicit=True)
+    if is_asked or not waiting or sentence.find("giải trình"):
+        return None
+    clause = read_clauses(turn.text, appraisal.sheet.loaded, nearby=waiting)[0]
+    if not (clause.item and clause.item.code in waiting and clause.words.split()[1:]):
+        return None
+    link = button("", "explaining.question", waiting[clause.item.code])
+    return pass_on_dictated(turn, link, turn.text)
