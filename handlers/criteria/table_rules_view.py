@@ -116,6 +116,7 @@ def warn_of_added_rules(table: Editable, t: Translator) -> Markup:
         t(NAMES[key]).lower()
         for key in RULE_KEYS
         if table.data.get(key)
+        and table.data[key] != NO_GRADES
         and find_origin(table.data, key) not in (RuleOrigin.FILE, RuleOrigin.HEAD)
     ]
     if not added:

@@ -109,7 +109,7 @@ MOVEMENT = Form[MovementDraft](
     ),
     Field(
         "starts",
-        N_("On which day does it start? Press a day, or type it: 15/11 or 15/11/2026."),
+        N_("On which day does it start? Press a day, or type it: 15/11."),
         lambda text, _draft, now: parse_day(text, now, local_date(now)),
         N_("It starts on"),
         offers=_offer_first_days,
@@ -117,7 +117,7 @@ MOVEMENT = Form[MovementDraft](
     ),
     Field(
         "ends",
-        N_("On which day does it end? Press a day, or type it: 15/11 or 15/11/2026."),
+        N_("On which day does it end? Press a day, or type it: 15/11."),
         lambda text, draft, now: parse_day(text, now, draft.starts or local_date(now)),
         N_("It ends on"),
         offers=_offer_last_days,

@@ -208,7 +208,7 @@ def ask_date(
     layout = Layout(
         t("Move: %(step)s", step=name_calendar_step(state.step, t)),
         entries=(Entry(t("Date until now"), format_step_date(state.at, t)),),
-        question=t("Press a date, or type it: 15/11, 15/11/2026 17:00, next Friday."),
+        question=t("Press a date, or type it: 15/11, 15/11 17:00, next Friday."),
         placeholder="15/11",
     )
     dates = [

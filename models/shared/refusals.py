@@ -183,7 +183,7 @@ class WholeNumberNeeded(Refusal):
 @dataclass(eq=False)
 class NotADate(Refusal):
     shown: str
-    words = "“%(shown)s” is not read as a date. Please type for example 15/11 or 15/11/2026 17:00."
+    words = "“%(shown)s” is not read as a date. Please type for example 15/11 or 15/11 17:00."
 
     def _values(self, _t: Language) -> dict[str, object]:
         return {"shown": self.shown[:30]}

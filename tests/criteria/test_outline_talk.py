@@ -101,7 +101,8 @@ async def test_a_draft_that_changed_since_it_was_shown_is_not_adopted(stage):
     head = await previewing(stage, imported())
     await head.tap("Thông qua bản này")
     assert "Tệp ghi tổng 100 điểm" in head.card
-    assert "sẽ được áp dụng: xếp loại." in head.card
+    assert "Xếp loại: không có" in head.card
+    assert "sẽ được áp dụng" not in head.card
 
     press = head.data("Đồng ý, thông qua")
     await taps(head, "◀️", "Sửa từng dòng", "Cải cách", "Đổi loại dòng", "Bỏ qua")

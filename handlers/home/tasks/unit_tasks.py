@@ -68,7 +68,9 @@ def list_unit_tasks(here: Situation) -> Iterator[Task]:
         if period and sheet and (duty.thing, duty.ref) == (f"sheet:{period.id}", str(sheet.id)):
             yield replace(make_sheet_task(here, period, sheet), duty=duty)
         elif here.is_soon(duty) and not here.is_for_cluster(duty):
-            yield make_duty_task(here, duty)
+            is_listed = appraisal and appraisal.questions and duty.about.get("what") == "question"
+            if not is_listed:
+                yield make_duty_task(here, duty)
     yield from _explain_missed_vote(here)
 
 

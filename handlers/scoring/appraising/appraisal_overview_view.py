@@ -124,7 +124,8 @@ def _describe_progress(row: UnitAppraisal, t: Translator) -> Markup:
         return t("appraised, tell the unit yourself") if row.unreachable else t("result sent")
     if not row.done:
         return t("not appraised")
-    return t("%(done)s/%(all)s items", done=row.done, all=row.whole)
+    done, whole = row.progress
+    return t("%(done)s/%(all)s items", done=done, all=whole)
 
 
 def _describe_appraisers(state: AppraisalOverview, t: Translator) -> Markup:

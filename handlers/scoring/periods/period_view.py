@@ -135,8 +135,7 @@ def ask_due(
         question=t("Until when are units to submit their sheets?"),
         placeholder="15/11 17:00",
         footnote=t(
-            "Press a date, or type it: 15/11 or 15/11/2026 17:00. Without an hour it ends at "
-            "23:59:59."
+            "Press a date, or type it: 15/11 or 15/11 17:00. Without an hour it ends at 23:59:59."
         ),
     )
     dates = [(t.day(due_at), due_at) for due_at in offers]
@@ -334,7 +333,7 @@ def ask_new_deadline(period: PeriodState, now: datetime, t: Translator) -> Scree
         period,
         t,
         due=format_deadline(period.due_at, now, t),
-        question=t("Please type the new deadline, for example 15/11 or 15/11/2026 17:00."),
+        question=t("Please type the new deadline, for example 15/11 or 15/11 17:00."),
         footnote=t("Everybody will be told. Sheets that were returned keep their own deadline."),
         placeholder="15/11 17:00",
     )

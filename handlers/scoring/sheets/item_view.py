@@ -1,5 +1,6 @@
 """Text about one item, for every screen that shows it: answer, points, rules and evidence."""
 
+import re
 from decimal import Decimal
 
 from markupsafe import Markup
@@ -107,9 +108,19 @@ def _format_result(item: Item, answer: Answer, t: Translator) -> Markup:
     return result
 
 
+def _drop_price(name: str) -> str:
+    """Shorten “Mỗi báo cáo chậm trừ 2 điểm” to what is counted."""
+    match = re.fullmatch(r"[Mm]ỗi (\w)(\w* .+?)[,:]? (?:bị )?trừ [0-9.,]+ điểm\.?", name)
+    return match[1].upper() + match[2] if match else name
+
+
 def _format_counts(item: Item, answer: Answer, t: Translator) -> Markup:
     counts = [
-        t("%(what)s × %(times)s", what=t.pick(event.vi, event.en), times=answer.counts[event.code])
+        t(
+            "%(what)s × %(times)s",
+            what=_drop_price(t.pick(event.vi, event.en)),
+            times=answer.counts[event.code],
+        )
         for event in item.counted
         if answer.counts.get(event.code)
     ]

@@ -57,6 +57,8 @@ class UnitAppraisal:
     """The reader still has to appraise something, or to send the result to the unit."""
     unreachable: bool = False
     """Nobody of the unit receives messages."""
+    progress: tuple[int, int] = (0, 0)
+    """`done` and `whole` as the sheet counts them: without bonuses and deductions."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -207,6 +209,7 @@ class _Progress:
         loaded = table_for(session, period)
         self.part = next((part for sheet in sheets if (part := reader.part(sheet))), None)
         self.whole = frozenset(loaded.items) if self.part is None else self.part
+        self.counted = self.whole & loaded.table.standard_codes or self.whole
         self.bodies = list_outside_bodies(session, period.cluster_id, period.year, loaded, today)
         codes_by_sheet = appraised_codes(session, [period.id])
         self.done = defaultdict(
@@ -272,6 +275,7 @@ def _row(
         nobody=nobody and progress.part is None,
         awaited=progress.awaited(sheet_id),
         left=progress.left(sheet),
+        progress=(len(progress.done[sheet_id] & progress.counted), len(progress.counted)),
     )
 
 

@@ -36,6 +36,7 @@ from models.criteria.rules.plausibility import is_implausible
 from models.reports.queries.papers import SheetPaper
 from models.scoring.queries.sheets.evidence import Uses
 from models.scoring.queries.sheets.sheet import ItemState, SheetStatus, SheetView
+from models.scoring.rules.stages import Stage
 from models.scoring.tables import SheetState
 from models.shared.points import ZERO, to_hundredths
 from models.shared.topic_names import sheet_topic
@@ -129,7 +130,8 @@ def list_lateness(view: SheetView, t: Translator) -> tuple[Entry, ...]:
     if not (lateness := describe_lateness(view.status, t)):
         return ()
     if not can_ask_for_time(view):
-        return (Entry(lateness),)
+        # A draft that can no longer be handed in is missing, not late.
+        return (Entry(lateness),) if view.status.period.stage is Stage.SCORING else ()
     action = t("⏳ Ask for more time").removeprefix("⏳ ")
     return list_warnings(lateness, action=action, to=pack("extension.ask", view.status.sheet_id))
 
