@@ -97,6 +97,7 @@ class LetterResult:
     """The letter has rewritten an earlier message."""
 
 
+_HALL_QUESTIONS = ("ballot-open", "ballot-remind", "roll-open", "witness-asked", "tellers-called")
 UNANSWERED = 5
 """After this many unanswered attempts, about a minute, a notification points to the page."""
 SENDING, REDRAWING = "carrier", "steward"
@@ -402,7 +403,8 @@ def record_letter_results(session: Session, results: Sequence[LetterResult], now
         elif result.later is not None:
             letter.not_before = result.later
             letter.attempts += result.tried
-    enqueue_notifications(session, _find_letters_to_notify(session, results), now)
+    urgent = {row.person_id for x, row in added if row.kind in _HALL_QUESTIONS and not x.silent}
+    enqueue_notifications(session, _find_letters_to_notify(session, results), now, urgent)
     defer_notifications(session, _list_letters_to_notify_later(posted), now)
     if followed:
         invalidate_screens(session, *sorted(followed))

@@ -445,3 +445,18 @@ def test_several_letters_are_read_only_from_a_message_of_letters():
     texts = ("a, c và d", "C>A>B", "A A", "A là tôi", "AC", "")
 
     assert [*map(split_letters, texts)] == [[*"ACD"], [*"CAB"], ["A"], [], [], []]
+
+
+async def test_a_ballot_comes_at_once_and_takes_gathered_news_along(stage):
+    voter, sitting = await seat_voter(stage)
+    stage.open_period()
+    await stage.later(seconds=1)
+    await stage.later(seconds=10)
+    assert "Hạn nộp" not in voter.last
+
+    sitting.add(form=VotingForm.OPEN, title=PLAN)
+    sitting.open()
+    await stage.settle()
+    await stage.later(seconds=1)
+
+    assert re.search(rf"Hạn nộp.*Nộp muộn.*{PLAN}.*\nA\. Đồng ý", voter.last, re.DOTALL)

@@ -18,21 +18,29 @@ from models.shared.tables import insert_new
 
 GATHERED = timedelta(seconds=20)
 """Letters that arrive within this time share one notification."""
+GATHERED_IN_HALL = timedelta(seconds=1)
+"""The same for a question whose answer a meeting may be waiting for."""
 
 
 def enqueue_notifications(
-    session: Session, letters: Mapping[int, Collection[int]], now: datetime
+    session: Session,
+    letters: Mapping[int, Collection[int]],
+    now: datetime,
+    urgent: Collection[int | None] = (),
 ) -> None:
     """Queue notifications and pushes for letters delivered to pages, given by person id.
 
     Runs in the transaction that marks the letters as sent. Only people with a working notification
     address get a `PendingNotification`; the letters are added to a pending one, if there is one.
+    That of the `urgent` people leaves at once.
     """
     if not letters:
         return
-    enqueue_pushes(session, letters, now, now + GATHERED)
+    enqueue_pushes(session, letters, now, now + (GATHERED_IN_HALL if urgent else GATHERED))
     for person_id in _find_people_with_address(session, letters):
-        _add_to_notification(session, person_id, letters[person_id], now)
+        _add_to_notification(
+            session, person_id, letters[person_id], now, is_urgent=person_id in urgent
+        )
 
 
 def defer_notifications(session: Session, letters: Sequence[Letter], now: datetime) -> None:
@@ -61,6 +69,8 @@ def _add_to_notification(
     letter_ids: Collection[int],
     now: datetime,
     delay: timedelta = timedelta(),
+    *,
+    is_urgent: bool = False,
 ) -> None:
     """Add letters to a person's notification, which comes forward if it was deferred further."""
     insert_new(
@@ -79,6 +89,8 @@ def _add_to_notification(
     since = now + delay
     if ring.due_at is None or ring.since > since:
         ring.since, ring.due_at, ring.attempts, ring.passed = since, since + GATHERED, 0, []
+    if is_urgent:
+        ring.due_at = min(ring.due_at, now + GATHERED_IN_HALL)
     ring.letters = [*ring.letters, *sorted(set(letter_ids) - set(ring.letters))]
     session.flush()  # further letters of this transaction read the row afresh
 
@@ -91,7 +103,8 @@ def finish_notification(ring: PendingNotification, letters: Iterable[int], now: 
     ring.letters = [letter_id for letter_id in ring.letters if letter_id not in set(letters)]
     ring.number += 1
     ring.attempts, ring.passed, ring.since = 0, [], now
-    ring.due_at = now + GATHERED if ring.letters else None
+    # An urgent letter that came during the sending has brought the time forward.
+    ring.due_at = min(ring.due_at or now, now + GATHERED) if ring.letters else None
 
 
 def ask_to_tell_by_hand(session: Session, person_id: int, now: datetime) -> None:
