@@ -1,15 +1,21 @@
 """Who has only the page hears nothing: the head gets their names, and a text to pass on."""
 
 import re
+from dataclasses import replace
+from datetime import timedelta
 
 import pytest
 
 from models.people.queries.members import member_units
 from models.people.tables import Role
+from models.reminders import queries
 from models.shared.dates import local_date
+from models.shared.duties import DutyKind
 from models.shared.messaging_tables import Letter
+from tests.people.consents import actor
 from tests.reminders.passing_on_helpers import moves_to_the_page, passed_on
 from tests.reminders.reminding_helpers import DUE_IN, until
+from tests.reminders.rules.reminding_helpers import at, sheet
 from tests.year.calendar_helpers import Year
 
 PASTE = "🔔 "
@@ -89,3 +95,27 @@ async def test_the_heads_own_duty_is_never_passed_on(stage):
 
     assert stage.rows(Letter, kind="remind")
     assert passed_on(stage) == []
+
+
+@pytest.mark.parametrize(("hour", "days"), [(8, 0), (15, 0), (8, 3), (15, 3)])
+async def test_different_hours_give_the_head_one_message_at_the_earliest(
+    stage, monkeypatch, hour, days
+):
+    """The unit is behind today, or has three days left and must be told by hand."""
+    head, due = await stage.head(), at(13, 23)
+    own = replace(
+        sheet(actor(head).seat.unit_id, due), kind=DutyKind.APPRAISAL, thing="appraisal:1"
+    )
+    own = replace(own, about={"code": "TK", "year": 2026, "count": 2})
+    other = sheet(own.unit_id + 1, due + timedelta(days=days))
+    monkeypatch.setattr(queries, "list_all_duties", lambda *_: (own, other))
+    await head.tap_data(f"ladders.hour:1:sheet:{hour}")
+    await until(stage, 12, 20)
+    count, counts = len(head.texts), []
+    for moment in sorted((9, hour)):
+        await until(stage, 13, moment)
+        counts.append(len(head.texts) - count)
+
+    assert counts == [1, 1]
+    assert "còn 2 bảng" in head.texts[-1]
+    assert ("được nhắc trực tiếp" if days else "Cần đôn đốc") in head.texts[-1]

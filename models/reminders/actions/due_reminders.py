@@ -31,6 +31,7 @@ from models.reminders.rules.plan import (
     find_step_to_pass_on,
     list_digest_readers,
 )
+from models.shared.dates import local_date
 from models.shared.messaging_tables import Alarm, Letter, LetterState
 from models.shared.tables import CLUSTERS, fetch_prepared, insert_all_new, select_columns
 
@@ -96,9 +97,9 @@ def queue_due_reminders(
         if alarm.at <= now:  # skip the steps from before a duty arose by the passing of time
             since = max(since, alarm.at - timedelta.resolution)
         step = find_latest_reminders(book, since, now)
+        others += [*_digests(book, since, now), *_to_pass_on(book, since, now, step)]
         for person, slot in step.items():
             due[person] = max(slot, due.get(person, slot))
-        others += [*_digests(book, since, now), *_to_pass_on(book, since, now)]
         for post in plan_posts(book, since, now) if alarm.cluster_id in linked else ():
             enqueue_group_news(
                 session, post.at, post.kind, post.key, book.cluster_id, **post.params
@@ -133,6 +134,7 @@ def _merge_letters(
             letters.append(letter)
         elif letter["kind"] == "pass-on":
             reminder["pass_on"] = letter["params"]["cluster"]
+            letters.append(letter | {"state": LetterState.DROPPED})  # takes the day's key
     return letters
 
 
@@ -145,12 +147,27 @@ def _digests(book: ReminderSnapshot, since: datetime, now: datetime) -> Iterable
         yield _letter("week", key, person, slot, now, cluster=book.cluster_id)
 
 
-def _to_pass_on(book: ReminderSnapshot, since: datetime, now: datetime) -> Iterable[dict[str, Any]]:
-    """Yield letters that tell the head's and secretary's people which units to remind by hand."""
+def _to_pass_on(
+    book: ReminderSnapshot, since: datetime, now: datetime, reminded: dict[Recipient, datetime]
+) -> Iterable[dict[str, Any]]:
+    """Yield letters that tell the head's and secretary's people which units to remind by hand.
+
+    A day's list and reminder come together at the earlier hour, which may add to `reminded`.
+    """
     for person in list_office_recipients(book):
-        others = tuple(duty for duty in book.duties if duty.unit_id != person.unit_id)
-        if slot := find_step_to_pass_on(replace(book, duties=others), since, now):
-            key = f"{book.cluster_id}:{slot.strftime(STAMP)}"
+        duties = tuple(duty for duty in book.duties if duty.unit_id != person.unit_id)
+        others = replace(book, duties=duties)
+        slot = find_step_to_pass_on(others, since, now)
+        if not (slot or person in reminded):
+            continue
+        later = (book.list_later_today(duty, person.zone, now) for duty in book.duties)
+        for at in sorted({step.at for steps in later for step in steps}):
+            if slot is None and find_step_to_pass_on(others, now, at):
+                slot = now
+            if slot and person in find_latest_reminders(book, now, at):
+                reminded.setdefault(person, slot)
+        if slot:
+            key = f"{book.cluster_id}:{local_date(slot)}"
             yield _letter("pass-on", key, person, slot, now, cluster=book.cluster_id, people=[])
 
 

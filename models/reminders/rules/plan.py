@@ -122,6 +122,16 @@ class ReminderSnapshot:
         slot = _find_present(duty, self._steps(duty, zone), now)
         return None if slot and (duty.thing, slot.at) in self.held else slot
 
+    def list_later_today(self, duty: Duty, zone: str, now: datetime) -> list[ReminderTime]:
+        """List the duty's slots that are still to come on the day of `now`."""
+        later = (slot for slot in self.steps(duty, zone) if slot.at > now)
+        return [slot for slot in later if not days_between(now, slot.at)]
+
+    def is_at_desk(self, person_id: int) -> bool:
+        """Say whether a person belongs to the head's or the secretary's unit."""
+        people = (person for unit_id in self.desk for person in self.of_unit.get(unit_id, []))
+        return any(person.person_id == person_id for person in people)
+
     def reached(self, duty: Duty) -> list[Recipient]:
         """Return the reachable people of the unit who can carry out the duty."""
         unit = self.of_unit.get(duty.unit_id, [])
@@ -184,20 +194,21 @@ def list_reminder_items(
     """List what a person is to be reminded of at `now`: own duties first, each by deadline.
 
     `asked` holds the (cluster id, `Duty.thing`) pairs for which the head sent a reminder by hand;
-    these are included regardless of their schedule.
+    these are included regardless of their schedule. The desk gets the whole day's steps at once.
     """
     items: dict[str, ReminderItem] = {}
     for book in books:
         zones = {person.zone for person in book.people if person.person_id == person_id}
+        is_at_desk = book.is_at_desk(person_id)
         for duty in book.duties if zones else ():
             slot = book.present(duty, min(zones), now)
             if (book.cluster_id, duty.thing) in asked:
                 slot = _by_hand(slot, now)
-            if slot is None:
-                continue
-            for person, own in book.addressed(duty, slot):
-                if person.person_id == person_id and (own or duty.key not in items):
-                    items[duty.key] = ReminderItem(duty, slot, own)
+            later = book.list_later_today(duty, min(zones), now) if is_at_desk else []
+            for step in filter(None, (slot, *later)):
+                for person, own in book.addressed(duty, step):
+                    if person.person_id == person_id and (own or duty.key not in items):
+                        items[duty.key] = ReminderItem(duty, step, own)
     return sorted(items.values(), key=lambda item: (not item.own, item.duty.due_at, item.duty.key))
 
 
@@ -259,7 +270,8 @@ def list_unreached(
     """List the members' duties of which nothing audibly reminds their unit or these `people`."""
     duties = []
     for duty in book.duties:
-        slot = book.present(duty, min(book.zones), now)
+        later = book.list_later_today(duty, min(book.zones), now)
+        slot = book.present(duty, min(book.zones), now) or next(iter(later), None)
         if slot is None or not duty.is_members:
             continue
         named = any(

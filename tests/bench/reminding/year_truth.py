@@ -215,7 +215,11 @@ class Oracle:
             if sends:
                 self._wrong("never joined", person, moments[0])
             return
-        candidates = self._candidates(person)
+        candidates, early = [], []
+        for candidate in self._candidates(person):
+            told = self._list_told_early(person, sends, *candidate[:2])
+            candidates += [] if told else [candidate]
+            early += told
         for candidate in candidates:
             self._is_there(person, candidate, moments)
         before, place = datetime.min.replace(tzinfo=UTC), 0
@@ -223,8 +227,16 @@ class Oracle:
             first = place
             while place < len(candidates) and candidates[place][0] <= sent.at:
                 place += 1
-            self._was_due(person, sent, candidates[first:place], before)
+            if first < place or sent not in early:
+                self._was_due(person, sent, candidates[first:place], before)
             before = sent.at
+
+    def _list_told_early(self, person, sends, moment, debt):
+        """The day's first message tells the head and the secretary of its later steps too."""
+        if not any(unit in unit.cluster.desk for unit, _ in person.seats):
+            return []
+        midnight = moment.astimezone(VIETNAM).replace(hour=0, minute=0)
+        return [sent for sent in sends if midnight <= sent.at < moment and debt.key in sent.keys]
 
     def _is_there(self, person, candidate, moments):
         moment, debt, span = candidate
