@@ -25,7 +25,15 @@ from bot.zalo.meeting_questions import (
     render_question,
 )
 from bot.zalo.numbering_escape import reword_lines_resembling_options
-from bot.zalo.text_menu import WAY_ON, Prompt, compose_prompt, is_code, write_unkeyed_text
+from bot.zalo.text_menu import (
+    LONGEST,
+    WAY_ON,
+    Prompt,
+    compose_prompt,
+    is_code,
+    strip_tags,
+    write_unkeyed_text,
+)
 from handlers.home import zalo_view as view
 from handlers.reminders.letters import find_letter_link, rewrite_sent_letter
 from handlers.reminders.notification_text import Alert
@@ -51,6 +59,8 @@ _CALLS = (
     "consultation",
 )
 """These letters only call to a duty. Their excerpt is enough, and “ok” to it opens the duty."""
+_OWN_WORDS = ("reminders.pending", "announce.show")
+"""News about these screens carry what somebody has typed, and do not share their room."""
 _BLANK = Screen(Markup())
 _RESTING = (allowed_routes.HOME, CHAIR, "ballot.", "hands.", "results.", "rollcall.", "voting.")
 """On these screens people wait for news, which may outdate their choices."""
@@ -95,17 +105,21 @@ def collect_news(turn: Turn, letters: Sequence[Letter]) -> list[News]:
         if letter not in others
     )
     told = {str(screen.text): _read_letter(screen) for screen in screens if screen}
-    news = sorted(told.values(), key=lambda item: not item.route.startswith("results."))
     # The last one gets the reply, so what asks for nothing must not hide a task.
-    if any(_find_main_route(item.letter) for item in news if item.letter):
-        return [*summary, *news]
-    return [*news, *summary]
+    news = sorted(
+        told.values(), key=lambda item: (not item.route.startswith("results."), _has_task(item))
+    )
+    return [*summary, *news] if any(map(_has_task, news)) else [*news, *summary]
+
+
+def _has_task(item: News) -> bool:
+    return item.letter is None or bool(_find_main_route(item.letter))
 
 
 def _is_mere_call(turn: Turn, letter: Letter) -> bool:
-    """Say whether a letter only calls to the reader's duties, and names no unit that is behind."""
+    """Say whether a letter only calls to the reader's duties, and names no late unit or venue."""
     own = tuple(f"/{seat.unit_id}" for seat in turn.me.everywhere)
-    is_own = all(key.endswith(own) for key, _ in letter.tells or ())
+    is_own = all(key.endswith(own) and "/meeting:" not in key for key, _ in letter.tells or ())
     return letter.kind in _CALLS and is_own and "pass_on" not in letter.params
 
 
@@ -136,12 +150,13 @@ def prepare_message(turn: Turn, card: Card, news: Sequence[News], *, can_reply: 
     before = replace(before, waiting=[*questions][1:])
     if can_reply and (questions or secret):  # these say more than the calls to them
         news = [item for item in news if not item.question]
+    postponed = view.postpone_news(turn.t) if questions and _list_receipts(news) else ""
+    text = join_paragraphs(_join_news(turn, news), postponed, secret)
     if questions:
         first, *later = questions.values()
         titles = (view.announce_next_question(screen, turn.t) for screen in later)
-        notice = join_paragraphs(_join_news(turn, news), secret, *titles)
+        notice = join_paragraphs(text, *titles)
         return _ask(turn, card, before, first.with_notice(notice) if notice else first)
-    text = join_paragraphs(_join_news(turn, news), secret)
     if secret:
         route = next(iter(allowed_routes.list_linked_routes(secret, turn.page)), called[0])
         return _offer(turn, card, before, text, route, is_offered=False)
@@ -151,8 +166,9 @@ def prepare_message(turn: Turn, card: Card, news: Sequence[News], *, can_reply: 
     is_aside = is_aside or (_is_fetching_paper(card, turn.now) and not _list_disputes(news))
     if is_aside or _is_at_work(card, before, news[-1], turn.now):
         card.screen = before.interrupt().store_in(card.screen)
-        has_task = news[-1].letter is None or _find_main_route(news[-1].letter)
-        text = join_lines(text, has_task and not turn.page and view.postpone_news(turn.t))
+        text = join_lines(
+            text, _has_task(news[-1]) and not turn.page and view.postpone_news(turn.t)
+        )
         return Outgoing(*split_bold(reword_lines_resembling_options(text, "", turn.t)))
     if can_reply and (screen := _offer_letter(turn, news)):
         return _ask(turn, card, before, screen)
@@ -248,16 +264,18 @@ def _awaits_file_or_choice(card: Card, before: Prompt, now: datetime) -> bool:
 def _join_news(turn: Turn, news: Sequence[News]) -> Markup:
     """Join the news, each cut to its share and with its link. Only the last checkpoint stays."""
     room = max(NEWS_ROOM // max(len(news), 1), SHORTEST_NEWS)
-    texts = list[Markup]()
-    for item in reversed(news[-(NEWS_ROOM // SHORTEST_NEWS + 1) :]):
+    sharing = [item for item in news if item.letter and not item.route.startswith(_OWN_WORDS)]
+    earlier, texts = sharing[: -(NEWS_ROOM // SHORTEST_NEWS + 1)], list[Markup]()
+    for item in reversed([item for item in news if item not in earlier]):
         told = {line for text in texts for line in text.split("\n")}
         lines = [x for x in item.text.split("\n") if x not in told or not view.is_checkpoint(x)]
         text = Markup("\n").join(lines).strip()
         if item.letter:
             text = join_lines(text, format_link(turn.page, item.route, turn.t))
-            text = Markup(drop_middle_lines(text, room))  # noqa: S704 - lines of formatted text
+            share = room if item in sharing else NEWS_ROOM
+            text = Markup(drop_middle_lines(text, share))  # noqa: S704 - lines of formatted text
         texts.insert(0, text)
-    if earlier := news[: len(news) - len(texts)]:
+    if earlier:
         texts.insert(0, _mention_earlier_news(turn, earlier))
     return join_paragraphs(*texts)
 
@@ -280,7 +298,7 @@ def _offer_letter(turn: Turn, news: Sequence[News]) -> Screen | None:
         return None
     rows = (
         tuple(b for b in row if allowed_routes.is_offered(turn.session, b.to))
-        for row in (*last.letter.rows, *_list_disputes(earlier))
+        for row in (*last.letter.rows, *_list_disputes(earlier), *_list_receipts(earlier))
     )
     screen = replace(last.letter, rows=tuple(filter(None, rows)), route=last.route)
     if measure_markup(last.text) > NEWS_ROOM:
@@ -298,11 +316,23 @@ def _list_disputes(news: Sequence[News]) -> Rows:
     return tuple(row for row in rows if row[0].to.startswith(("hands.counted", "hands.disputing")))
 
 
+def _list_receipts(news: Sequence[News]) -> Rows:
+    """Return the buttons that acknowledge announcements, each naming its own."""
+    return tuple(
+        (replace(letter.rows[0][0], label=strip_tags(label), style=""),)
+        for item in news
+        if (letter := item.letter) and item.route.startswith("announce.show")
+        for _, label in letter.tells[:1]
+    )
+
+
 def _ask(turn: Turn, card: Card, before: Prompt, screen: Screen) -> Outgoing:
     """Make a screen the chat's question."""
     unsent = before.warnings if card.made < card.wanted else ""
     before = replace(before, is_doubted=before.is_doubted and screen.route == card.route)
-    prompt = compose_prompt(screen, before, turn.page, turn.t, unsent)
+    # With a page a long text would be cut; without one it goes on in a second message.
+    page = turn.page if measure_markup(screen.notice) <= LONGEST // 2 else ""
+    prompt = compose_prompt(screen, before, page, turn.t, unsent)
     return _take_card(turn, card, screen, prompt)
 
 

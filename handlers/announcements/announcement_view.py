@@ -129,6 +129,7 @@ def render_letter(
         replace(lay_out_announcement(announcement, t), question=question),
         (make_confirm_row(announcement, t), *list_file_rows(announcement, t)),
         matter=question if again else t("An announcement waits to be read"),
+        link=button(t("Announcement"), "announce.show", announcement.announcement_id),
         tells=_list_duties(announcement, units, t),
     )
 

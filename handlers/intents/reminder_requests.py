@@ -452,7 +452,7 @@ def _suggest_times(turn: Turn, named: datetime | None) -> list[datetime]:
     moments = {find_snooze_end(turn.session, turn.me, span, turn.now) for span in Snooze}
     if named:
         moments.add(named + timedelta(days=max(0, (turn.now - named).days + 1)))
-    return sorted(moments)
+    return sorted(moments, key=lambda moment: (moment != named, moment))
 
 
 @on.show(_QUESTION)

@@ -139,7 +139,7 @@ def _name_invitation(duty: Duty, _names: Names, t: Translator) -> Markup:
 
 
 def _name_meeting(duty: Duty, _names: Names, t: Translator) -> Markup:
-    return t("Meeting: %(title)s", title=duty.about["title"])
+    return t("Attend “%(title)s”", title=duty.about["title"])
 
 
 def _name_comments(duty: Duty, t: Translator) -> Markup:
@@ -230,6 +230,7 @@ def lay_out_duty(duty: Duty, names: Names, now: datetime, t: Translator) -> Layo
     return replace(
         layout,
         status=Status(t("Not handed in"), status.tone),
+        due=t("due today") if layout.due == t("today") else layout.due,
         figure=Figure(str(done), t("/%(all)s items", all=countable)),
         progress=ProgressBar(done, countable),
         body=join_lines(
@@ -302,7 +303,7 @@ def _label_action(duty: Duty, names: Names, t: Translator) -> Markup:
         DutyKind.ANSWER: lambda: _name_answer(duty, names, t),
         DutyKind.CROSS: lambda: t("Score %(unit)s", unit=names.units.get(duty.about["unit"], "")),
         DutyKind.INVITATION: lambda: t("Invitation: %(title)s", title=duty.about["title"]),
-        DutyKind.MEETING: lambda: t("Meeting: %(title)s", title=duty.about["title"]),
+        DutyKind.MEETING: lambda: t("Attend “%(title)s”", title=duty.about["title"]),
         DutyKind.DOCUMENT: lambda: _name_year_step(duty, names, t),
         DutyKind.MOVEMENT: lambda: t("Movement: %(name)s", name=duty.about["name"]),
         DutyKind.BALLOT: lambda: t("Vote"),

@@ -23,7 +23,7 @@ from handlers.screen import (
     join_lines,
     to_plain_text,
 )
-from handlers.year.calendar_words import name_calendar_step
+from handlers.year.calendar_words import describe_step_task, name_calendar_step
 from models.people.tables import Office
 from models.reminders.plan import DutyGroup, PlanState, ReminderScope, SlotState, WeekState
 from models.reminders.rules.plan import Planned, hash_duty_subject
@@ -223,14 +223,17 @@ def render_week_letter(
     due = [
         *(_make_due_entry(pending, now, t) for pending in state.due),
         *(
-            Entry(name_calendar_step(step.step, t), note=format_moment(step.at, now, t))
+            Entry(
+                name_calendar_step(step.step, t),
+                note=Markup(" · ").join((t.day(step.at, now), describe_step_task(step.step, t))),
+            )
             for step in state.steps
         ),
     ]
     layout = Layout(
         t("The cluster's work this week"),
         context=state.desk.cluster_name,
-        due=t("Until %(when)s", when=format_moment(state.until, now, t)),
+        due=t("From now until %(day)s", day=t.day(state.until, now)),
         entries=(
             *_group(t("Due this week"), due, t),
             *_group(t("Behind"), [_make_behind_entry(pending, t) for pending in state.behind], t),

@@ -27,10 +27,13 @@ from handlers.screen import (
     compose,
     join_lines,
 )
+from handlers.year.calendar_words import describe_step_task
 from models.reminders.rules.group_reminders import is_public
 from models.reminders.rules.plan import ReminderItem, find_most_urgent_tone, sort_by_urgency
 from models.reminders.rules.schedule import Tone
+from models.shared.dates import days_between
 from models.shared.duties import Duty
+from models.year.rules.steps import YearStep
 
 MAX_BUTTONS = 4
 PER_PAGE = 6
@@ -56,11 +59,13 @@ class Reminder:
 
     @property
     def behind(self) -> Mapping[tuple[int, str], list[Duty]]:
-        """The duties of other units, grouped by cluster and subject."""
+        """The duties of other units by cluster and subject; her own unit counts among them."""
         groups: dict[tuple[int, str], list[Duty]] = {}
         for item in self.items:
             if not item.own:
                 groups.setdefault((item.duty.cluster_id, item.duty.thing), []).append(item.duty)
+        for duty in self.own:
+            groups.get((duty.cluster_id, duty.thing), []).append(duty)
         return groups
 
 
@@ -73,9 +78,9 @@ def render_reminder(state: Reminder, now: datetime, t: Translator) -> Screen:
     if state.items[0].own:
         card = lay_out_duty(own[0], state.names, now, t)
         card, entries = replace(card, title=t("Reminder: %(what)s", what=card.title)), entries[1:]
+        card = replace(card, body=join_lines(card.body, _explain_duty(own[0], t)))
     else:
         card = behind.pop(0)
-        card = replace(card, title=t("Units have not finished: %(what)s", what=card.title))
     entries += [Entry(row.title, note=_join(row.context, *row.body.splitlines())) for row in behind]
     if state.unreached:
         by_hand = _lay_out_unreached(state.unreached, now, t)
@@ -92,11 +97,21 @@ def render_reminder(state: Reminder, now: datetime, t: Translator) -> Screen:
     silent = find_most_urgent_tone(state.items) is Tone.CALM
     return compose(
         layout,
-        tuple(_make_rows(state, t)),
+        tuple(_make_rows(state, now, t)),
         silent=silent,
-        link=None if state.items[0].own else _make_board_link(state.items[0].duty, t),
         tells=tuple(_list_mentioned_duties(state, t)),
     )
+
+
+def _explain_duty(duty: Duty, t: Translator) -> str:
+    """Say where a meeting is held, or what the head does in a step of the calendar."""
+    if place := duty.about.get("place"):
+        return Markup("{}: {}").format(t("Venue"), place)
+    if duty.is_members or not duty.thing.startswith("step:"):
+        return ""
+    if duty.about["code"] == YearStep.SIGNING:
+        return t("Draft the agreement and send it to the units for signing.")
+    return describe_step_task(duty.about["code"], t)
 
 
 def _make_board_link(duty: Duty, t: Translator) -> Button:
@@ -215,13 +230,13 @@ def _lay_out_behind(duties: Sequence[Duty], names: Names, now: datetime, t: Tran
     """Lay out a duty that other units have not finished."""
     duty, units = duties[0], sorted({names.units.get(duty.unit_id, "") for duty in duties})
     unit_list = t.n(
-        "%(count)s unit has not finished: %(units)s.",
-        "%(count)s units have not finished: %(units)s.",
+        "%(count)s unit has not finished: %(units)s",
+        "%(count)s units have not finished: %(units)s",
         len(units),
         units=_join_unit_names(units, t),
     )
     return Layout(
-        name_shared_duty(duty, t),
+        t("Units have not finished: %(what)s", what=name_shared_duty(duty, t)),
         context=names.clusters.get(duty.cluster_id, ""),
         body=join_lines(
             _join(format_duty_deadline(duty, now, t), unit_list), describe_cutoff(duty, now, t)
@@ -237,18 +252,18 @@ def _join_unit_names(units: Sequence[str], t: Translator) -> str:
     )
 
 
-def _make_rows(state: Reminder, t: Translator) -> Iterable[tuple[Button, ...]]:
+def _make_rows(state: Reminder, now: datetime, t: Translator) -> Iterable[tuple[Button, ...]]:
     if state.items[0].own:
         yield (make_duty_button(state.own[0], state.names, t, first=True),)
     if state.behind:
-        cluster_id = next(iter(state.behind.values()))[0].cluster_id
-        style = "" if state.items[0].own else "primary"
-        yield (button(t("📨 The cluster's reminders"), "reminders.plan", cluster_id, style=style),)
-    if not all(duty.is_expected for duty in state.own):
-        yield (
+        link = _make_board_link(next(iter(state.behind.values()))[0], t)
+        yield (replace(link, style="") if state.items[0].own else link,)
+    if ends := [duty.until for duty in state.own if not duty.is_expected]:
+        snoozes = (
             button(t("⏰ In 3 hours"), "reminders.snooze", "hours", role="link"),
             button(t("⏰ Tomorrow morning"), "reminders.snooze", "morning", role="link"),
         )
+        yield snoozes if any(end is None or days_between(now, end) for end in ends) else snoozes[:1]
 
 
 def _list_mentioned_duties(state: Reminder, t: Translator) -> Iterable[tuple[str, str]]:

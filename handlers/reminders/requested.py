@@ -1,5 +1,6 @@
 """List, cancel and deliver the reminders that people have asked for."""
 
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import Any
@@ -9,20 +10,30 @@ from markupsafe import Markup
 from handlers import on
 from handlers.formatting import home_button, make_home_row, quote
 from handlers.layout import Entry, Layout
-from handlers.reminders.duty_view import name_shared_duty
+from handlers.reminders.duty_view import (
+    NO_NAMES,
+    format_duty_deadline,
+    make_duty_button,
+    name_shared_duty,
+)
 from handlers.reminders.reminders_view import format_snoozed
 from handlers.screen import Button, Screen, button, compose, join_lines, to_plain_text
 from handlers.turn import Turn
 from models.people.queries.delivery_settings import find_quiet_hours_ends, is_reached
 from models.people.queries.members import member_units, unit_names
 from models.reminders.actions import requested as act
-from models.reminders.queries import list_all_duties, load_snapshots
+from models.reminders.queries import list_all_duties, load_snapshots, own_duties
 from models.reminders.requested import (
     Addressees,
     PendingReminder,
     list_delivered_words,
     list_pending_reminders,
 )
+from models.shared.dates import days_between
+from models.shared.duties import DutyKind
+from models.shared.text import fold_text
+
+_ABOUT_SHEET = re.compile(r"\b(?:tu cham|cham (?:diem|tiep)|bang diem|nop bang|so lieu)\b")
 
 
 def format_reminder_time(turn: Turn, at: datetime) -> str:
@@ -170,9 +181,18 @@ def _name_reminder(turn: Turn, at: datetime) -> Markup:
 def write_own_reminder(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Bring a person's own words back. Mail and push only say where they are."""
     t, title = turn.t, _name_reminder(turn, datetime.fromisoformat(params["promised"]))
+    lines, rows = [quote(params["text"])], [make_home_row(t)]
+    written = datetime.fromisoformat(params.get("written", turn.now.isoformat()))
+    if days_between(written, turn.now):  # her “mai” counts from that day
+        lines.append(t("Written on %(day)s.", day=t.day(written, turn.now)))
+    if _ABOUT_SHEET.search(fold_text(params["text"])):
+        duties = own_duties(turn.session, turn.me, turn.now)
+        if sheet := next((duty for duty in duties if duty.kind is DutyKind.SHEET), None):
+            lines += [name_shared_duty(sheet, t), format_duty_deadline(sheet, turn.now, t)]
+            rows.insert(0, (make_duty_button(sheet, NO_NAMES, t, first=True),))
     return compose(
-        Layout(title, body=quote(params["text"])),
-        ((home_button(t),),),
+        Layout(title, body=join_lines(*lines)),
+        tuple(rows),
         matter=t("%(reminder)s. Open the bot's page to read it", reminder=title),
         link=button(t("Read the reminder"), "reminders.pending", style="primary"),
     )

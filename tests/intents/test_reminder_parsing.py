@@ -64,8 +64,11 @@ OWN = [
     ("mai nhac toi ban giao ho so", "10/11 09:00", "ban giao ho so"),
     ("nhắc tôi 9h và 14h mai uống thuốc", None, "uống thuốc"),
     ("nhăc toi ngày 30/11 nộp quỹ", "30/11 09:00", "nộp quỹ"),
+    ("Tôi đi vắng hết tuần, đầu tuần sau hãy nhắc in", "16/11 09:00", "Tôi đi vắng hết tuần, in"),
+    ("Bữa nay kẹt quá, sáng mốt nhắc tui làm bảng điểm nghen", "11/11 09:00", "làm bảng điểm"),
 ]
 FOR_UNITS = [
+    ("Đơn vị nào chưa nộp thì 8h 16/11 nhắc họ hộ anh", (), Matter.ANY, ""),
     ("8h thứ hai nhắc ai chưa nộp", (), Matter.ANY, ""),
     ("8h sáng thứ hai nhắc các đơn vị gửi báo cáo bản giấy", (), None, "gửi báo cáo bản giấy"),
     ("nhắc các đơn vị chưa bỏ phiếu vào 8h ngày 16/11", (), Matter.BALLOT, ""),

@@ -226,9 +226,9 @@ def test_the_head_of_two_clusters_reads_of_each_under_its_own_name():
     heading, first, second = said(duty(1), duty(2))
 
     assert "Cụm số 1" in heading
-    assert "Kho bạc." in first
+    assert first.endswith(": Kho bạc")
     assert "Khối Đảng" in second
-    assert "Thống kê." in second
+    assert second.endswith(": Thống kê")
 
 
 def test_a_meeting_is_not_called_a_deadline():

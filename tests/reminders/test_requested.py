@@ -239,3 +239,37 @@ async def test_limits_rights_and_erasure(stage):
 
     assert stage.rows(Letter, kind="own-reminder") == stage.rows(Announcement) == []
     assert stage.rows(Letter, kind="units-reminder")[0].params["reminded"] is None
+
+
+async def test_a_zalo_bundle_keeps_all_words_and_offers_each_receipt(stage):
+    chat, head = await (await start(stage)).join("Kho bạc"), await stage.head()
+    errands = [f"in {'hồ sơ ' * 45}tập {number}" for number in range(7)]
+    for errand in errands:
+        await chat.send(f"10h mai nhắc tôi {errand}")
+    for words in ("mang dấu", "đóng quỹ"):
+        await head.send(f"10h mai nhắc các đơn vị {words}")
+        await head.tap("Hẹn nhắc")
+    count = len(chat.received)
+    await until(stage, 10, 10)
+    await notified(stage)
+    bundle = "\n".join(chat.received[count:])
+
+    assert [errand for errand in errands if errand not in bundle] == []
+    assert "A. ✅ Đã nhận\nB. Đã nhận" in chat.last
+    assert "Đã nhận: đ/c" in await chat.send("A")
+
+
+async def test_words_about_the_sheet_come_with_their_day_its_deadline_and_its_button(stage):
+    head = await stage.head()
+    stage.open_period()
+    await stage.settle()
+    await head.send("Đơn vị nào chưa nộp thì trước hạn 2 ngày nhắc họ hộ anh")
+    assert "Nhắc lúc 09:00 thứ Bảy 21/11?" in head.card
+
+    await head.send("Tôi đi công tác hết tuần, chiều mai hãy nhắc tự chấm điểm")
+    await until(stage, 10, 14)
+
+    (text,) = list_own_reminders(head)
+    assert "thứ Hai 09/11" in text
+    assert "23/11" in text
+    assert any(label.startswith("Tự chấm điểm") for label in head.buttons)

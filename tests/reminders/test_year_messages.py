@@ -112,3 +112,10 @@ def test_a_meetings_mail_has_a_calendar_file_with_cluster_kind_and_time_only(yea
     assert event["dtstart"].to_ical() == b"20270115T010000Z"
     assert event["uid"].endswith(".thidua")
     assert not event.keys() & {"LOCATION", "DESCRIPTION", "URL"}
+
+
+@on_each_channel
+def test_a_meetings_reminder_names_the_venue_except_in_mail(year, channel):
+    texts = [one.text for one in year.read("diligent", channel) if "Kính nhắc: Dự họp" in one.text]
+
+    assert {"Địa điểm: " in text for text in texts} == {channel != "mail"}

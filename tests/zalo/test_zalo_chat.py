@@ -47,7 +47,7 @@ async def test_from_the_reminder_to_the_receipt_without_leaving_zalo(stage, kind
     chat = await reminded(stage, kind)
     reminder = len(chat.messages) - 1
 
-    assert "Nhắn A để làm ngay tại đây" in chat.last
+    assert "Nhắn A để mở ngay tại đây" in chat.last
     assert "Excel" not in await chat.send("a")
 
     await chat.send("95")

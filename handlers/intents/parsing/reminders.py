@@ -89,7 +89,7 @@ _MATTERS = {
 _URGING = r"nộp|gửi|làm|xong|hoàn thành|thì|gấp|ngay|sớm|khẩn trương|(?:lúc|khi) (?:đó|ấy)|,"
 _CLOSING = (
     r"cho (?:anh|chị|em)(?=$| nhé)|[,;:?]|nhé|nhen|ạ|a|với|nhớ|đi"
-    r"|giúp(?: tôi| em| chị| anh| mình)?|hộ|bot|được không|please"
+    r"|(?:giúp|hộ)(?: tôi| em| chị| anh| mình)?|bot|được không|please"
     r"|cảm ơn(?: em| nhiều| cháu| bạn)?|(?:nhé|nhen) (?:em|cháu|bạn)|kẻo (?:tôi |lại )?quên"
 )
 _OPENING = (
@@ -98,7 +98,9 @@ _OPENING = (
     r"|nếu|mà|(?:kính )?đề nghị"
 )
 _LEAD_IN = r"[,;:]|là|rằng|nhớ|về việc|to"
-_BUSY = r"đang|bận|chưa rảnh|để sau|chưa làm được|không kịp|à không|nhầm|mệt|(?:hay|sợ) quên"
+_BUSY = (
+    r"đang|bận|kẹt quá|chưa rảnh|để sau|chưa làm được|không kịp|à không|nhầm|mệt|(?:hay|sợ) quên"
+)
 _COMPOUNDS = r"ký|bài|tin|nhập|giao|hành"
 """Without diacritics, “đăng ký” and “bàn giao” begin like an excuse."""
 _NO_MATTER = (
@@ -203,10 +205,13 @@ def _read_parts(
     )
     if not is_for_me:
         if subject := before.find(
-            rf"(?P<units>(?:{_EVERYBODY}) (?:vẫn |còn |mà )*(?:chưa|thiếu).*?)(?: thì)?$"
+            rf"(?P<units>(?:{_EVERYBODY}) (?:vẫn |còn |mà )*(?:chưa|thiếu).*?)"
+            rf"(?: thì| (?:thì|,) (?P<time>{_TIME_PHRASE}))?$"
         ):
             # “… xã nào chưa gửi thì nhắc” names the units first.
-            after = replace(after, tokens=before.extract(subject, "units").tokens + after.tokens)
+            time = before.extract(subject, "time").tokens if subject["time"] else ()
+            units, rest = before.extract(subject, "units"), after.drop("^họ")
+            after = replace(after, tokens=time + units.tokens + rest.tokens)
             before = before.cut(0, before.locate(subject)[0])
         named = after if after.find(_ADDRESSEES) else mark_units(after, load_units())
         addressed = named.drop(f"^{_AT_ONCE}(?: cho)?")
@@ -261,8 +266,11 @@ def _read_own(
         is_request = is_timed and is_direct and not (is_question or after.find("họp|vắng|bận"))
     elif not is_for_me:
         is_about_schedule = verb.find("cài") or when.find(times.REPEATED)
+        is_direct_clause = is_direct or bool(before.find("[,;] (?:hãy|hẵng|nhớ)$"))
         is_plain = (
-            is_timed and is_direct and not (is_question or after.find("rồi|cho (?:tất cả|các)"))
+            is_timed
+            and is_direct_clause
+            and not (is_question or after.find("rồi|cho (?:tất cả|các)"))
         )
         is_request = (
             bool(is_time_near or (is_plain and when.find(f"^(?:lúc|vào)|{times.HOUR}")))
@@ -316,6 +324,8 @@ def _take_time(before: Sentence, after: Sentence) -> tuple[Sentence, Sentence, S
     """
     when, parts = before.cut(0, 0), [before, after]
     places = (
+        # In “đi vắng hết tuần, thứ hai nhắc tôi” the first day ends its own clause.
+        (0, rf"(?:{times.DAY}|{times.VAGUE}) , (?=.*{times.DAY}){_TIME_BEFORE_VERB}"),
         (0, _TIME_BEFORE_VERB),
         (0, rf"(?<=, ){_TIME_BEFORE_VERB}"),
         (1, rf"^(?:(?:[,:]|lại) )?(?P<time>{_TIME_PHRASE})"),

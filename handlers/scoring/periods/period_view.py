@@ -394,6 +394,7 @@ def render_moved_letter(period: PeriodState, sheet_id: int | None, t: Translator
         t("The deadline of self-scoring has changed"),
         period,
         t,
+        body=t("A unit that has submitted need not do so again."),
         entries=entries,
         footnote=t("No sheet is accepted after %(when)s.", when=t.moment(period.closes_at)),
     )

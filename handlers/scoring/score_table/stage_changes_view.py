@@ -236,7 +236,10 @@ def _lead_to_result(title: Markup, period: PeriodState, t: Translator, body: str
 
 def render_closed_letter(period: PeriodState, t: Translator) -> Screen:
     """Announce that self-scoring is closed."""
-    body = t("The sheets are being appraised. Each unit will get its result and may explain.")
+    body = join_lines(
+        t("From now on no further sheet is accepted."),
+        t("The sheets are being appraised. Each unit will get its result and may explain."),
+    )
     layout = lay_out_news(t("Self-scoring is closed"), period, t, body=body)
     return compose(layout, ((button(t("📊 Progress board"), "board.show", period.period_id),),))
 

@@ -75,7 +75,9 @@ def _enqueue_promised(
         raise DateInPast(at)
     params = {**params, "promised": at.isoformat()}
     key = sha256(json.dumps(params).encode()).hexdigest()[:32]
-    enqueue_letter_at(session, now, at, kind, key, me.person_id, params)
+    enqueue_letter_at(
+        session, now, at, kind, key, me.person_id, params | {"written": now.isoformat()}
+    )
     pending = list_pending_reminders(session, me.person_id, now)
     if sum(not reminder.is_snooze for reminder in pending) > MOST_PENDING:
         raise TooManyReminders(MOST_PENDING)

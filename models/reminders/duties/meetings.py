@@ -21,6 +21,7 @@ _INVITED = (
         Meeting.id,
         Meeting.cluster_id,
         Meeting.title,
+        Meeting.place,
         Meeting.starts_at,
         Meeting.answer_by,
         Meeting.called_at,
@@ -113,7 +114,7 @@ def _meeting(row: Row[Any]) -> Duty:
         unit_id=row.unit_id,
         due_at=row.starts_at,
         until=row.starts_at,
-        about=_about(row.title, row.starts_at),
+        about=_about(row.title, row.starts_at) | {"place": row.place},
     )
 
 

@@ -88,7 +88,7 @@ async def test_the_head_leads_the_period_from_closing_to_publishing_in_nine_taps
     await head.tap("📣")
 
     assert stage_of(stage) is Stage.PUBLISHED
-    assert any("Trân trọng thông báo kết quả" in text for text in member.texts)
+    assert any("Đã có kết quả chính thức" in text for text in member.texts)
 
 
 async def test_a_version_keeps_every_number_as_it_was_agreed(stage):

@@ -80,7 +80,7 @@ async def test_a_conference_costs_one_message_for_each_vote_on_every_channel(sta
     alerts = zalo.received[before[2] :]
     assert sum("được tính theo giơ tay" in text for text in alerts[:-1]) == votes + 1
     assert read_checkpoint(stage, hall.votes) in alerts[-1]
-    assert sum("Trân trọng thông báo kết quả" in text for text in telegram.texts) == 1
+    assert sum("Đã có kết quả chính thức" in text for text in telegram.texts) == 1
     assert sum("Nhiệm kỳ: từ ngày 01/01/2027" in text for text in telegram.texts) == 2
     assert sum("được tính theo giơ tay" in text for text in telegram.texts) == votes
     assert CONFIRM not in list_buttons(telegram)
