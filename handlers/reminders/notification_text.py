@@ -223,8 +223,8 @@ def _list_lines(layout: Layout, t: PublicTranslator) -> Iterator[str]:
             yield f"• {text}" if entry.note else text
         elif entry.warns and label and entry.heading:
             yield f"• {_keep_public(entry.heading, t)}"
-    footnotes = (_keep_public(line, t) for line in escape(layout.footnote).splitlines())
-    yield from filter(t.has_date, footnotes)
+    if t.has_date(layout.footnote):  # then it states terms, such as the cost of being late
+        yield from filter(None, (_keep_public(x, t) for x in escape(layout.footnote).splitlines()))
 
 
 def _keep_public(line: str, t: PublicTranslator) -> str:

@@ -48,7 +48,11 @@ UNQUEUED = {
         (2, "seat-ended seat-given seat-taken", SEAT),
         (1, "conference-offered", {"cluster": 1, "code": "TK", "at": "2027-01-15T01:00+00:00"}),
         (1, "standing-notice", {"text": WORDS}),
-        (1, "own-reminder units-reminder", {"text": WORDS, "promised": NOON, "reminded": [2]}),
+        (
+            1,
+            "own-reminder units-reminder",
+            {"text": WORDS, "promised": NOON, "cluster": 1, "things": [], "reminded": [2]},
+        ),
         (1, "year-to-begin", {"cluster": 1, "year": 2027}),
     ],
     "troubles": [

@@ -268,7 +268,7 @@ async def test_a_choice_that_was_read_back_is_finished_before_the_next_call(stag
 async def test_a_call_that_has_not_arrived_takes_no_answer(stage):
     voter, sitting = await seat_voter(stage)
     await voter.send("menu")
-    voter.platform.timeouts = 1
+    voter.platform.timeouts = 2  # the call, and its first repetition
     await call_vote(sitting)
 
     assert PLAN not in voter.last
