@@ -1,9 +1,9 @@
 """The opening text of a first draft without a predecessor, made from the year's own data."""
 
+from handlers.criteria.scoring_words import describe_scoring
 from handlers.documents.paper_content import to_paper_text
 from handlers.formatting import format_standard_points
 from handlers.i18n import Translator
-from handlers.scoring.periods.criteria_browser_view import describe_scoring
 from handlers.year.calendar_words import (
     describe_step_task,
     format_step_date,

@@ -5,9 +5,9 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
+from handlers.criteria.scoring_words import describe_scoring
 from handlers.formatting import format_standard_points, format_with_code
 from handlers.i18n import Translator
-from handlers.scoring.periods.criteria_browser_view import describe_scoring
 from handlers.screen import to_plain_text
 from models.criteria.rules.comparison import Comparison
 from models.criteria.rules.table import Item

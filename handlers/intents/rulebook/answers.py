@@ -5,6 +5,7 @@ from decimal import Decimal
 from markupsafe import Markup
 
 from handlers import on
+from handlers.criteria.scoring_words import explain_scoring
 from handlers.criteria.table_rules_view import describe_band
 from handlers.formatting import bold, period_name, period_of, quote, small
 from handlers.intents.commands.command import name_units
@@ -15,7 +16,7 @@ from handlers.intents.rulebook.subjects import list_headings
 from handlers.route import pack
 from handlers.scoring.appraising import appraisal_view
 from handlers.scoring.score_table.ranking import read_table
-from handlers.scoring.sheets.item_view import explain_scoring, format_answer, format_calculation
+from handlers.scoring.sheets.item_view import format_answer, format_calculation
 from handlers.screen import Button, Screen, button, join_lines, to_plain_text
 from handlers.turn import Turn
 from models.criteria.rules.items import compute_item_points, parse_answer

@@ -6,6 +6,7 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
+from handlers.criteria.scoring_words import explain_scoring
 from handlers.formatting import PART_SHOWN, address_as_comrade, bold
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout, Status
@@ -30,7 +31,6 @@ from handlers.scoring.layouts import join_with_dots, name_item
 from handlers.scoring.sheets.attachments.evidence_words import list_reuse_warnings
 from handlers.scoring.sheets.item_view import (
     describe_declaration,
-    explain_scoring,
     format_answer,
     lay_out_item,
     name_required_evidence,

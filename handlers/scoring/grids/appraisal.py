@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from functools import cached_property
 
+from handlers.criteria.scoring_words import explain_scoring
 from handlers.grid import Cell, Column, Edit, NotSavedError, Row, RowDetail, Summary, write_number
 from handlers.layout import Figure, Status
 from handlers.scoring.appraising.appraisal_view import can_appraise, format_declared_points
@@ -11,7 +12,6 @@ from handlers.scoring.grids.cells import format_answer_for_cell
 from handlers.scoring.rule_repair import offer_rule_repair
 from handlers.scoring.sheets.item_view import (
     describe_declaration,
-    explain_scoring,
     mark_confirmed_together,
     mark_stated_points,
     name_required_evidence,

@@ -6,6 +6,7 @@ from decimal import Decimal
 from functools import cached_property
 
 from handlers.criteria.kinds.view import format_unit_suffix, get_target
+from handlers.criteria.scoring_words import describe_violation, explain_scoring
 from handlers.documents.paper.typesetting import unescape_text
 from handlers.formatting import period_of, quote
 from handlers.grid import (
@@ -35,8 +36,6 @@ from handlers.scoring.sheets.item_hints_view import (
     describe_midyear,
 )
 from handlers.scoring.sheets.item_view import (
-    describe_violation,
-    explain_scoring,
     explain_stating_points,
     format_answer,
     mark_confirmed_together,

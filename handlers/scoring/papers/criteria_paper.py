@@ -6,13 +6,13 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.criteria.criteria_view import list_table_differences
+from handlers.criteria.scoring_words import describe_scoring
 from handlers.documents.paper.letterhead import Letterhead, format_letterhead, list_signers
 from handlers.documents.paper_content import Column, Official, render_pdf, to_paper_text
 from handlers.formatting import format_standard_points
 from handlers.i18n import Translator
 from handlers.scoring.papers.score_paper import walk_nodes
 from handlers.scoring.papers.score_table_words import format_maximum_points
-from handlers.scoring.periods.criteria_browser_view import describe_scoring
 from models.criteria.rules.comparison import Comparison
 from models.criteria.rules.table import CriteriaTable, Group, Item
 from models.criteria.rules.terms import UNCAPPED

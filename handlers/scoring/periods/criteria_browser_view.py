@@ -3,8 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from markupsafe import Markup
-
+from handlers.criteria.scoring_words import describe_scoring
 from handlers.formatting import describe_highest_points, format_highest_points, format_with_code
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
@@ -12,14 +11,11 @@ from handlers.paging import select_page
 from handlers.route import pack
 from handlers.scoring.buttons import go_back, go_home, make_secondary_button
 from handlers.scoring.layouts import join_with_dots
-from handlers.scoring.sheets.item_view import explain_scoring
 from handlers.screen import Screen, button, compose, join_lines, split_into_rows
 from models.criteria.queries import Outline
-from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.table import CriteriaTable, Item
 from models.criteria.rules.terms import UNCAPPED
 from models.criteria.tables import SetState
-from models.scoring.queries.sheets.sheet import ItemState
 from models.shared.topic_names import cluster_topic
 
 PER_PAGE = 6
@@ -98,24 +94,6 @@ def _list_item(item: Item, code: str, t: Translator) -> Entry:
         f"{item.code} {t.pick(item.name_vi, item.name_en)}",
         "" if item.highest == UNCAPPED else highest,
         note=describe_scoring(item, code, t),
-    )
-
-
-def describe_scoring(item: Item, code: str, t: Translator) -> Markup:
-    """Say how an item is scored for a unit that has no target of its own."""
-    if item.tiers:
-        return Markup("; ").join(
-            t(
-                "%(level)s: %(points)s points",
-                level=t.pick(tier.vi, tier.en),
-                points=t.points(tier.points),
-            )
-            for tier in item.tiers
-        )
-    if item.kind is RuleKind.BINARY:
-        return t("Met: %(points)s points; not met: 0 points.", points=t.points(item.max))
-    return explain_scoring(
-        ItemState(item, 0, code, None, False, None, "", 0, "", None, None, False), t
     )
 
 

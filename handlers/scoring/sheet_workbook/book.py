@@ -12,6 +12,7 @@ from io import BytesIO
 from typing import TYPE_CHECKING, Any
 
 from handlers.criteria.kinds import get_kind_view
+from handlers.criteria.scoring_words import describe_violation
 from handlers.criteria.sheetbook.cells import (
     allow_amount,
     allow_choices,
@@ -52,7 +53,6 @@ from handlers.documents.file_names import build_file_name, name_period_in_file
 from handlers.formatting import period_of
 from handlers.i18n import Translator
 from handlers.scoring.sheet_workbook.formulas import Formulas
-from handlers.scoring.sheets.item_view import describe_violation
 from handlers.scoring.sheets.on_behalf.proxy_words import describe_proxy
 from models.criteria.rules.answers import NOTE_LIMIT, to_json
 from models.criteria.rules.kinds.rule import Compared

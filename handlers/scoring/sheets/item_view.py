@@ -7,6 +7,7 @@ from markupsafe import Markup
 
 from handlers.criteria.kinds import get_kind_view
 from handlers.criteria.kinds.view import format_count, format_unit_suffix
+from handlers.criteria.scoring_words import describe_violation
 from handlers.formatting import describe_highest_points, format_with_code
 from handlers.i18n import Translator
 from handlers.layout import Layout
@@ -187,30 +188,6 @@ def _explain_rate(item: Item, working: Working, t: Translator) -> list[Markup]:
 
 
 # -- question -------------------------------------------------------------------------------------
-
-
-def explain_scoring(state: ItemState, t: Translator) -> Markup:
-    """Describe how the item is scored, and what its violations cost."""
-    count = len(state.item.violations)
-    basis = get_kind_view(state.item).basis(state, t)
-    return join_lines(basis, *(describe_violation(state.item, index, t) for index in range(count)))
-
-
-def describe_violation(item: Item, index: int, t: Translator) -> Markup:
-    """Describe what one of the item's violations costs each time, and at most."""
-    violation = item.violations[index]
-    line = t(
-        "%(what)s: −%(points)s points",
-        what=t.pick(violation.vi, violation.en),
-        points=t.points(violation.points),
-    )
-    if violation.every > 1:
-        line += t(" for each full %(every)s times", every=violation.every)
-    if violation.cap is not None:
-        line += t(" (at most −%(cap)s)", cap=t.points(violation.cap))
-    if violation.auto_from:
-        line += t(" – counted by the system")
-    return line
 
 
 # -- item -----------------------------------------------------------------------------------------

@@ -7,6 +7,7 @@ from markupsafe import Markup
 
 from handlers.criteria.kinds import get_kind_view
 from handlers.criteria.kinds.view import SuggestedAnswer, format_unit_suffix, get_target
+from handlers.criteria.scoring_words import explain_scoring
 from handlers.formatting import address_as_comrade
 from handlers.i18n import Translator
 from handlers.layout import Details, ProgressBar
@@ -22,7 +23,6 @@ from handlers.scoring.sheets.item_hints_view import (
 )
 from handlers.scoring.sheets.item_view import (
     explain_late_evidence,
-    explain_scoring,
     explain_stating_points,
     format_answer,
     format_calculation,
