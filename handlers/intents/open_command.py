@@ -51,7 +51,8 @@ def choose_duration(turn: Turn, place: TypingPlace) -> str:
 def change_command(turn: Turn, asked: str = "") -> Screen | None:
     """Change a slot other than the one `asked` for, or repeat the last command for other units."""
     facts, command = Facts(turn), confirmation.find_command(turn)
-    if command is None and DONE in turn.kept:
+    # “cho tôi xem bảng của Kho bạc” names a unit, and repeats nothing.
+    if command is None and DONE in turn.kept and not Sentence.read(turn.text[:LONGEST]).find("xem"):
         command = replace(Command.from_stored(turn.kept[DONE]), units=(), stamp=turn.draft_id)
     if command is None or command.cluster != facts.cluster or len(turn.text) > LONGEST:
         return None

@@ -30,6 +30,7 @@ from models.scoring.rules.clauses import read_clauses
 
 _HOW_MANY = "(?:bao nhiêu|mấy)(?! mục| tiêu chí| ngày| giờ)"
 _GOES_TO = "sang|qua|mở|xem|vào|đến|tới|chuyển|tiếp|quay|lại|về|chấm|làm|đi"
+_SCORES_OWN = r"(?:để \S+|muốn) (?:tự )?chấm (?:điểm )?cho (?:\S+ ){1,2}(?:tôi|mình)"
 _ORDINALS = ("một", "hai", "ba", "bốn")
 _FEW_WORDS = 2
 """So many words beside a name say nothing of their own: “xã”, “giúp tôi”."""
@@ -53,24 +54,43 @@ def serve_screen_request(turn: Turn, place: TypingPlace) -> Reply | None:
         return _serve_part(turn, place, sentence, int(unpack(place.asks)[1][0]))
     if facts.look_up("appraisal"):
         return _serve_during_appraisal(facts, place, sentence)
-    return _serve_part(turn, place, sentence, facts.sheet) if facts.sheet else None
+    part = _serve_part(turn, place, sentence, facts.sheet) if facts.sheet else None
+    return part or _tell_of_named_sheet(facts, sentence)
+
+
+def _tell_of_named_sheet(facts: Facts, sentence: Sentence) -> Reply | None:
+    """Tell the head how far another unit's sheet is, if she asks for it before the appraisal."""
+    if not sentence.find(f"xem bảng (?:của )?(?:bên )?{UNIT}$"):
+        return None
+    unit_id = sentence.list_values(UNIT)[-1]
+    is_early = unit_id != facts.unit and facts.look_up("run") and facts.look_up("scoring")
+    return ScreenOpening(button("", "ask.answer", "status", unit_id)) if is_early else None
 
 
 def _serve_during_appraisal(facts: Facts, place: TypingPlace, sentence: Sentence) -> Reply | None:
-    is_at_cuts = place.exchange.question == "rule-changed" and not sentence.find(UNIT)
-    if is_at_cuts and facts.sheet and facts.told:
-        return _explain_named_item(facts.turn, place, sentence, facts.sheet)
+    last, explanation = place.exchange, None
+    contests = last.question == "rule-changed" or sentence.find(
+        "(?:không|chưa) (?:đồng ý|nhất trí)|đề nghị giữ"
+    )
+    is_of_others = last.appraised_sheet or last.dispute or sentence.find(UNIT)
+    if contests and not is_of_others and facts.sheet and facts.told:
+        explanation = _explain_named_item(facts.turn, place, sentence, facts.sheet)
     return (
-        serve_question_to_unit(facts, place, sentence)
+        explanation
+        or serve_question_to_unit(facts, place, sentence)
         or _serve_appraiser(facts, place, sentence)
         or serve_appraised_unit(facts, place, sentence)
     )
 
 
 def _serve_part(turn: Turn, place: TypingPlace, sentence: Sentence, sheet_id: int) -> Reply | None:
-    """Open the part that a text names, or say its points."""
+    """Open the own sheet or the part that a text names, or say the part's points."""
+    if sentence.find(_SCORES_OWN) and not (place.asks or grammar.is_question(sentence)):
+        return ScreenOpening(button("", "sheet.show", sheet_id), is_explicit=True)
     is_asked = sentence.find(_HOW_MANY) and not sentence.find("tối đa")
-    is_opened = sentence.find(rf"(?<!còn )(?:{_GOES_TO}) phần (?!này|trăm)\S+\D*$|^phần \S+$")
+    is_opened = sentence.find(
+        rf"(?<!còn )(?:{_GOES_TO}) phần (?!này|trăm)\S+\D*$|^phần \S+(?: trước)?$"
+    )
     if not (sentence.find("phần") and (is_asked or is_opened)) or sentence.find(f"{ITEM}|{UNIT}"):
         return None
     t, sheet = turn.t, load_sheet(turn, sheet_id)

@@ -10,15 +10,23 @@ from handlers.field_kinds import ForOthers
 from handlers.turn import LINES_AT_MOST, Turn
 from models.criteria.queries import Loaded
 from models.criteria.rules.item_names import list_rival_items
+from models.criteria.rules.sentence_answers.answers import read_worded_answer
 from models.scoring.refusals import ItemUnclear, UnknownItem
 from models.scoring.rules.appraiser_replies import (
     ends_by_keeping,
+    is_confirmation,
     names_points,
     only_keeps,
     parse_appraisal_command,
     split_off_address,
 )
-from models.scoring.rules.clauses import Clause, decides_points, read_clauses, split_off_rejection
+from models.scoring.rules.clauses import (
+    Clause,
+    decides_points,
+    drop_agreement_with_rest,
+    read_clauses,
+    split_off_rejection,
+)
 from models.scoring.rules.stages import TypedVerdict, read_verdict
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_answer, infer_ruling
 from models.shared.refusals import StaleCard
@@ -44,7 +52,11 @@ def _decides_points(text: str) -> bool:
 def _steers_scoring(text: str) -> bool:
     address = split_off_address(text)
     opens_item = (address.code or address.corrects_last) and not address.rest
-    return bool(opens_item or parse_appraisal_command(text)) or _decides_points(text)
+    rest = drop_agreement_with_rest(text)
+    confirms_all = rest != text and is_confirmation(rest)
+    return bool(opens_item or confirms_all or parse_appraisal_command(text)) or _decides_points(
+        text
+    )
 
 
 ANSWER_FIELD = ForOthers(draft="why", claims=_decides_points)
@@ -126,6 +138,10 @@ def _reassign_result(
     fitting = [item for item in rivals if has_points(replace(clause, items=(item,)))]
     if not fitting:
         return clause
+    if clause.items[0].tiers and not (
+        fitting[1:] or read_worded_answer(clause.items[0], clause.value)
+    ):
+        return replace(clause, items=(*fitting,))
     named = read_clauses(clause.text, loaded, has_value=has_points)[0]
     unclear = replace(clause, items=(*fitting, *clause.items), name=clause.value)
     return named if named.item in fitting else unclear

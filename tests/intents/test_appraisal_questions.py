@@ -36,8 +36,7 @@ async def test_points_that_are_given_back_answer_the_explanation(stage):
     await head.tap("Đúng, lưu lại")
     await head.tap_data(f"appraisal.tell:{way.sheet_of(UNIT)}")
     await unit.send("/start")
-    await unit.send("bên cô bị trừ những mục nào")
-    await unit.send("cô không đồng ý mục I.1.1, hồ sơ đã gửi qua thư điện tử rồi")
+    await unit.send("cô ko đồng ý mục I.1.1, hồ sơ đã gửi qua thư điện tử rồi")
     await unit.tap("Gửi")
 
     await to_sheet(head)

@@ -304,3 +304,23 @@ async def test_a_trial_result_is_proposed_on_request(stage):
     await phone.send("the ghi vay di")
 
     assert "Đúng, lưu: 90%" in phone.buttons
+
+
+async def test_a_request_after_a_reminder_does_not_repeat_it(stage):
+    await stage.joins("Hải quan")
+    head, _ = await running(stage)
+    await head.send("nhắc Hải quan nộp bảng")
+    await confirm(stage, head)
+    await head.send("cho tôi xem bảng của bên Kho bạc")
+    assert route_of(stage, head).startswith(f"ask.answer:status:{TREASURY}")
+
+    await head.send("à quên, để tôi chấm cho công ty tôi đã")
+    assert route_of(stage, head).startswith("sheet.")
+
+
+async def test_the_writers_own_office_is_no_unknown_unit(stage):
+    phone = await at_item(stage, 1)
+    await phone.send("vậy giờ sở cô còn bao nhiêu điểm")
+
+    assert "Không tìm thấy đơn vị" not in phone.card
+    assert "Đơn vị tự chấm" in phone.card

@@ -48,6 +48,7 @@ def clinic(stage, document):
         ("báo cáo đồng chí, được 95%", []),
         ("tiêm nhiều nên giường đạt 95%", []),
         ("kế hoạch 100 làm được 95", []),
+        ("được giao 200, đã tiêm chủng 170", ["I.2"]),
         ("95% theo tài chính", []),
     ],
 )
@@ -80,6 +81,8 @@ def test_a_rejection_is_told_from_an_answer(text, rest):
         ("II.2", "không bị trừ điểm", None),
         ("II.2", "không có sai phạm", None),
         ("II.2", "không được điểm nào", "0"),
+        ("I.3", "ấy, không có ngộ độc", "0"),
+        ("I.3", "không mở được tệp", None),
         ("I.1", "thiếu 5%", "95%"),
     ],
 )
@@ -140,3 +143,38 @@ async def test_a_cut_goes_to_its_own_item_and_unit_and_a_rejected_one_is_gone(cl
     await head.tap("✅ Lưu mục")
     await head.send("các mục còn lại của Hải quan tôi nhất trí")
     assert route_of(clinic, head) == f"appraisal.sure:{way.sheet_of('Hải quan')}:0"
+
+
+@pytest.mark.parametrize(
+    ("text", "level"),
+    [
+        ("đã bảo là bằng năm trước mà", "2"),
+        ("vẫn như năm ngoái, không tăng", "2"),
+        ("không bằng năm trước", None),
+    ],
+)
+def test_a_level_may_compare_with_last_year(text, level):
+    row = "5 | Thu nhập | 5 | Tăng so với năm trước: 5 điểm; bằng năm trước: 3 điểm; giảm: 0 điểm"
+    tables = find_criteria_tables(make_rows(TABLE.replace("| 21 |", "| 26 |") + row))
+    item = read_table(write_document(*tables)[0] | {"year": 2026}).item("II.5")
+    reading = read_worded_answer(item, text)
+
+    assert (reading and reading.figures) == level
+
+
+async def test_neither_an_address_nor_an_order_becomes_a_reason(stage):
+    head, way = await closed(stage)
+    await head.send("ben hai quan tru 1 diem muc I.1.1 do thieu chung tu")
+    await head.send("lưu lại, các mục khác giữ nguyên")
+    await head.tap("Đúng, lưu lại")
+
+    assert rows(stage, way)["I.1.1"].reason == "thieu chung tu"
+    assert "I.1.2" in rows(stage, way)
+
+
+async def test_faults_that_are_counted_at_a_level_go_to_their_own_item(clinic):
+    head, _ = await closed(clinic, {})
+    await to_item(head, "I.4")
+    await head.send("sở này nộp chậm 2 báo cáo mà không tự trừ")
+
+    assert "✅ Lưu mục II.3: 5" in head.buttons

@@ -38,7 +38,10 @@ def propose_named_cuts(turn: Turn, place: TypingPlace) -> Screen | None:
     text, sheet_id, units = turn.text, shown, statement.list_values(UNIT)
     if len(units) == 1 and (named := facts.waiting.find_sheet(units[0])):
         name = re.escape(statement.list_typed(UNIT)[0])
-        text, sheet_id = re.sub(rf"(?:c[ủu]a )?{name}:?", "", text, count=1), named.sheet_id
+        text, sheet_id = (
+            re.sub(rf"(?:c[ủu]a )?(?:[Bb][êe]n )?{name}:?", "", text, count=1),
+            named.sheet_id,
+        )
     elif units:
         sheet_id = 0
     clauses = read_clauses(text, facts.criteria) if sheet_id else []

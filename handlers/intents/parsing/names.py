@@ -30,7 +30,7 @@ _AFTER_NAME = (
 )
 _OTHER_BODY = (
     r"(?:sở|chi cục|cục|công an|tòa án|bưu điện|điện lực|viện kiểm)"
-    r"(?! (?:trưởng|phó|nào|vừa|mới|gì|đó|này|mình|tôi|em|ta)(?!\S))"
+    r"(?! (?:trưởng|phó|nào|vừa|mới|gì|đó|này|mình|tôi|em|ta|anh|chị|cô|chú)(?!\S))"
     rf"(?: (?!(?:{_AFTER_NAME})(?!\S)|x)[^\W\d]+){{1,4}}"
 )
 LONGEST_NAME = 12

@@ -55,6 +55,7 @@ from models.criteria.rules.table import Item
 from models.pledges.queries.goal_items import GoalOffer
 from models.scoring.queries.sheets.claims import find_claim
 from models.scoring.queries.sheets.sheet import ItemState, SheetView, explain_item_points
+from models.scoring.rules.stages import Stage
 from models.shared.topic_names import sheet_topic
 
 GUARDED = ("0", "", "1")
@@ -98,6 +99,9 @@ def ask_item(
         _name_target(state, known, t, has_fields=bool(fields)),
         *list_note_lines(state, t),
         warn_no_evidence(state, t),
+        t("Self-scoring is closed, and the sheets are being appraised.")
+        if status.period.stage is Stage.APPRAISAL
+        else Markup(),
     )
     layout = replace(
         lay_out_item(view, state, t, *stored, explain_late_evidence(view, code, t)),

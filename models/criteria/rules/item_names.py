@@ -136,8 +136,25 @@ def has_negation(text: str) -> bool:
 def list_rival_items(text: str, shown: Item, items: Sequence[Item]) -> list[Item]:
     """Return the items whose words begin a text that has no word of the `shown` one.
 
-    That is too little to name them, and too much to pass over: “tiêm được 1470 cháu”.
+    That is too little to name them, and too much to pass over: “tiêm được 1470 cháu”. So is a
+    name beside a figure further on: “được giao 20 tỷ, đã giải ngân 17 tỷ”.
     """
+    return _list_opening_items(text, shown, items) or _list_measured_items(text, shown, items)
+
+
+def _list_measured_items(text: str, shown: Item, items: Sequence[Item]) -> list[Item]:
+    names = find_item_names(text, items)
+    if text[:1].isdigit() or any(shown in name.items for name in names):
+        return []
+    for start, stop, named, is_clear in names:
+        is_measured = re.match(" [0-9]", text[stop:]) and not _is_usual(text[start:stop])
+        is_counted = shown.tiers and named[0].counted and re.search("[0-9] ", text[:start][-2:])
+        if is_clear and not named[1:] and (is_measured or is_counted):
+            return [*named]
+    return []
+
+
+def _list_opening_items(text: str, shown: Item, items: Sequence[Item]) -> list[Item]:
     spell = fold_text if text.isascii() else str.lower
     opening = re.findall(r"\w+", re.split(r"[0-9,;]", spell(text))[0])
     own = _list_words(" ".join(list_names(shown)))

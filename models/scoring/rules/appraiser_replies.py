@@ -130,7 +130,8 @@ _ASKS_CHANGE = _compile(
     rf"(?:.{{0,30}}{_UNIT}|\s+{_any_of('lên|thành|xuống|thêm')})"
 )
 _CONFIRMATION = _compile(
-    rf"(?:\W|{_COURTESY}|{_any_of('ok|oke|yes|dạ|vâng|ừ|đúng|được|gửi|lưu|xác nhận|chuẩn')})+"
+    rf"(?:\W|{_COURTESY}"
+    rf"|{_any_of('ok|oke|yes|dạ|vâng|ừ|đúng|được|gửi|lưu lại|lưu|xác nhận|chuẩn')})+"
 )
 _EDGE = " \n,;.:!-–"
 _DIFFERENCE = _compile(
@@ -154,7 +155,7 @@ _LAST_ITEM = _compile(rf"{_any_of('mục|cái|câu')} {_any_of('vừa rồi|vừ
 _BEFORE_CODE = _compile(_any_of("mở|xem|sang|qua|đến|ở|tại|với|thẩm định"))
 _AS_BEFORE = _compile(rf"{_KEEP}|{_any_of('như cũ|như trước|như vậy|cứ|để')}")
 _UNCHANGED = _compile(_any_of("giữ|như cũ|như trước|keep"))
-_ALL_THE_REST = _compile(_any_of("còn lại|hết|tất cả|toàn bộ"))
+_ALL_THE_REST = _compile(_any_of("còn lại|mục khác|hết|tất cả|toàn bộ"))
 _SENDING = _compile(rf"{_any_of('gửi|nộp')}(?: {_any_of('luôn|lại')})?(?: {_any_of('kết quả')})?")
 _AROUND_ORDER = _compile(
     _any_of("các|những|cả|theo|như|tự chấm|chấm chéo|họ|bảng|xong|giúp|anh|chị|em|cô|chú|cháu")

@@ -24,7 +24,7 @@ _COURTESY = re.compile(r"\b(?:dạ|vâng|ạ|nhé|nha|nhá|ok|oke|em|cháu|giúp
 _ASKING = re.compile(r"\?|\b(?:à|hả|nhỉ|chứ|sao)\b")
 _ALL = (
     r"(?:tat ca|toan bo|ca (?:phan(?: nay)?|[0-9]+ muc)|phan nay"
-    r"|(?:cac|nhung|moi) (?:muc|tieu chi|noi dung)"
+    r"|(?:cac|nhung|moi) (?:muc|tieu chi|noi dung)|(?:may|cac|nhung) (?:muc|cai) kia"
     r"|(?:(?:[0-9]+|hai|ba|bon|may|cac|nhung) )?(?:muc |cai |phan |tieu chi )?(?:con lai|khac))"
 )
 _MET = r"(?:dat|(?:cho )?du diem|(?:dat |cham |cho )?(?:diem |muc )?(?:toi da|cao nhat))"

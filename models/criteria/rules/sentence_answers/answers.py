@@ -6,6 +6,7 @@ itself. Anything else that holds a likely answer is only a proposal, which someb
 
 import re
 from decimal import Decimal
+from itertools import pairwise
 from unicodedata import normalize
 
 from models.criteria.rules.answers import (
@@ -134,11 +135,24 @@ def read_worded_answer(item: Item, text: str, *, is_supposed: bool = False) -> R
     if not list_amounts(line) and (_UNKNOWN.search(line) or (is_question and not item.tiers)):
         return None
     reading = _read_stated_points(item, line) or _read_by_kind(item, line)
+    reading = reading or _read_comparison(item, text)
     if reading is None or _denies_something_else(item, line, reading):
         return None
     is_doubtful = is_asked(text) or THOUSANDS.search(text) or _RETORT.search(fold_text(text))
     is_stated = sentence.is_whole and not is_doubtful
     return Reading(reading.figures, reading.is_sure and is_stated and _is_plain(item, line))
+
+
+def _read_comparison(item: Item, text: str) -> Reading | None:
+    """Read a level such as “Bằng năm trước”, whose words are elsewhere dropped as an aside."""
+    words = fold_text(text).replace("nam ngoai", "nam truoc").replace("nhu nam", "bang nam")
+    levels = [
+        level
+        for level, tier in enumerate(item.tiers, 1)
+        if "nam truoc" in (name := fold_text(tier.vi)) and name in words
+        if not NEGATION.search(standardize_name(words.partition(name)[0]))
+    ]
+    return Reading(str(levels[0]), False) if len(levels) == 1 and not is_asked(text) else None
 
 
 def _denies_something_else(item: Item, line: str, reading: Reading) -> bool:
@@ -149,7 +163,10 @@ def _denies_something_else(item: Item, line: str, reading: Reading) -> bool:
         denies_loss = _NO_FAULT.search(line.partition("diem")[0]) or _LOSS.search(line)
         is_about_points = _is_plain(item, line) or re.search(r"\bdiem\b", line)
         return bool(denies_loss) or not is_about_points
-    is_about_faults = _NO_FAULT.search(line) or FAULT.search(line)
+    faults = standardize_name(" ".join(fault.vi for fault in item.counted)).split()
+    shared = {*pairwise(faults)}.intersection(pairwise(line.split()))
+    is_named = any(not USUAL_WORDS.issuperset(pair) and "khong" not in pair for pair in shared)
+    is_about_faults = is_named or _NO_FAULT.search(line) or FAULT.search(line)
     return not (is_about_faults or _is_about_item(item, line))
 
 
