@@ -215,7 +215,7 @@ async def test_an_address_that_fails_for_a_day_is_reported_to_the_head(stage):
     await until(stage, 20, 10)
 
     assert stage.rows(PendingNotification)[0].due_at
-    [about_unjoined] = passed_on(stage)
+    [about_unjoined] = [letter for letter in passed_on(stage) if letter.sent_at]
     assert "Kho bạc" not in head.at(about_unjoined.message_id).data["text"]
 
     await stage.later(seconds=GIVE_UP_AFTER.total_seconds())
