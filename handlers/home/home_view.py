@@ -113,6 +113,8 @@ def _list_quick_choices(situation: Situation, task: Task) -> Rows:
     if not (turn.by_page and duty and duty.kind is DutyKind.BALLOT and duty.about["all"] == 1):
         return ()
     ballot = ballot_state(turn.session, turn.me, duty.about["motion"], turn.now)
+    if ballot.score_motion:  # only its ballot gives the reason for the change
+        return ()
     # The card cuts a long question, and does not say which option a later round is about.
     is_told = ballot.is_quick and ballot.round == 1 and len(ballot.title) <= QUESTION_SHOWN
     return list_choice_buttons(turn, ballot) if is_told and fits_other_message(ballot) else ()
