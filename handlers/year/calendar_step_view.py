@@ -59,23 +59,24 @@ def render_step(
     calendar: YearCalendar, state: StepState, reader: CalendarReader, now: datetime, t: Translator
 ) -> Screen:
     """Show what a step asks and until when; the main button leads to its task."""
-    day_off = explain_day_off(local_date(state.at), t)
+    is_undated = calendar.is_undated(state)
+    day_off = "" if is_undated else explain_day_off(local_date(state.at), t)
     missing = [name for unit, name in calendar.units.items() if unit not in state.done_by]
     is_counted = bool(state.asked and state.by_units) and not state.done
     done, units = len(state.done_by), len(calendar.units)
-    is_over = calendar.passed(state, now) and not state.done
+    is_over = calendar.passed(state, now) and not (state.done or is_undated)
     move = (t("Move the date"), pack("calendar.move", *_get_step_key(calendar, state)))
     layout = Layout(
         name_calendar_step(state.step, t),
         context=t("%(cluster)s · %(year)s", cluster=calendar.cluster_name, year=calendar.year),
-        status=_find_status(calendar, state, now, t),
+        status=Status(t("Optional")) if is_undated else _find_status(calendar, state, now, t),
         figure=count_units(done, units, t("units have done it")) if is_counted else None,
         progress=ProgressBar(done, units) if is_counted else None,
         body=describe_step_task(state.step, t),
         entries=collect(
             Entry(
                 t("Planned for") if state.done or state.is_suggested else t("Due on"),
-                format_step_date(state.at, t),
+                _format_date(calendar, state, t),
                 note=_describe_link(state, t),
             ),
             state.at != state.usual_at
@@ -100,6 +101,10 @@ def render_step(
     )
     route = pack("calendar.step", *_get_step_key(calendar, state))
     return compose(layout, rows, route=route, topic=make_topic(calendar))
+
+
+def _format_date(calendar: YearCalendar, state: StepState, t: Translator) -> str:
+    return t("No date chosen") if calendar.is_undated(state) else format_step_date(state.at, t)
 
 
 def _find_status(calendar: YearCalendar, state: StepState, now: datetime, t: Translator) -> Status:
@@ -185,6 +190,8 @@ def _list_other_buttons(
             yield button(t("Not done after all"), "calendar.done", *args, 0)
     if state.movable:
         yield button(t("Move the date"), "calendar.move", *args)
+    if state.step is YearStep.PREPARATORY and calendar.can_drop_preparatory:
+        yield button(t("Remove the date"), "calendar.undate", *get_calendar_key(calendar))
 
 
 # -- moving a step ---------------------------------------------------------------------------------
@@ -207,7 +214,7 @@ def ask_date(
     key = _get_step_key(calendar, state)
     layout = Layout(
         t("Move: %(step)s", step=name_calendar_step(state.step, t)),
-        entries=(Entry(t("Date until now"), format_step_date(state.at, t)),),
+        entries=(Entry(t("Date until now"), _format_date(calendar, state, t)),),
         question=t("Press a date, or type it: 15/11, 15/11 17:00, next Friday."),
         placeholder="15/11",
     )
@@ -245,7 +252,7 @@ def confirm_step_rescheduling(
     layout = Layout(
         t("Move: %(step)s", step=name_calendar_step(state.step, t)),
         entries=(
-            Entry(t("Date until now"), format_step_date(state.at, t)),
+            Entry(t("Date until now"), _format_date(calendar, state, t)),
             Entry(t("New date"), format_step_date(new, t)),
             *list_warnings(day_off, *repair),
             *list_warnings(warnings, t("Another date"), pack("calendar.move", *key)),

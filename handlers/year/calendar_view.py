@@ -240,6 +240,8 @@ def _describe_owner(calendar: YearCalendar, state: StepState, t: Translator) -> 
 
 def _describe_date(calendar: YearCalendar, state: StepState, t: Translator) -> str:
     """Return a step's day and its holiday. A deadline must not read as the day it was done on."""
+    if calendar.is_undated(state):
+        return t("No date chosen")
     day = format_short_date(state.at, t, get_reference_day(calendar))
     if not state.done or (state.link and state.link.kind is LinkKind.MEETING):
         return " · ".join(filter(None, (day, name_holiday(local_date(state.at), t.locale))))

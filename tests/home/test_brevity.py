@@ -73,7 +73,11 @@ async def test_duties_that_are_months_ahead_are_not_listed(stage):
     stage.clock.advance(timedelta(days=14))
     listed = list_buttons(draw(stage, head, "reminders.mine"))
 
-    assert [button.to for button in listed] == ["agreement.year:1:2026", "home.show"]
+    assert [button.to for button in listed] == [
+        "agreement.year:1:2026",
+        "reminders.pending",
+        "home.show",
+    ]
 
 
 async def test_last_years_conference_and_dossier_come_before_preparing_the_new_year(stage):

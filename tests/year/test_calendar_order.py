@@ -121,6 +121,35 @@ async def test_typed_dates_are_not_asked_for_again(either_stage):
     assert head.data("Mời dự").endswith("preparatory:20270117T0700Z")
 
 
+async def test_the_preparatory_date_can_be_removed(stage):
+    year, head = date_january_meetings(stage), await stage.head()
+    await head.tap_data(f"calendar.step:{year.at('preparatory')}")
+    press = head.data("Bỏ ngày đã chọn")
+
+    await head.tap("Bỏ ngày đã chọn")
+    assert "Đã bỏ ngày" in head.card
+    await head.tap_data(press)
+
+    assert not year.state(YearStep.PREPARATORY).is_chosen
+    assert "17/01" not in head.card
+    assert "21/01" in head.card
+
+
+async def test_a_preparatory_meeting_that_nobody_dated_shows_no_date(stage):
+    year, head = Year(stage, 2026), await stage.head()
+
+    def adopt(session, me):
+        args = (session, me, year.cluster_id, PeriodCode.YEAR_END, at_hour(date(2027, 1, 21)))
+        adopt_schedule(*args, propose_schedule(*args, stage.clock()).fingerprint, stage.clock())
+
+    year.does(adopt)
+
+    await head.tap_data(f"calendar.step:{year.at('preparatory')}")
+
+    assert "Chưa chọn ngày" in head.card
+    assert "Bỏ ngày đã chọn" not in head.buttons
+
+
 def test_an_upgrade_finds_the_dates_that_were_typed(flat):
     date_january_meetings(flat)
     command.downgrade(alembic_config(flat.database.url), "0078")

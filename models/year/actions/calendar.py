@@ -406,6 +406,35 @@ def move_step(
     return changes
 
 
+def drop_preparatory_date(
+    session: Session, me: Actor, cluster_id: int, year: int, now: datetime
+) -> None:
+    """Take back the date that the head has given the preparatory meeting.
+
+    Who: the cluster's head. When: the meeting is not called and the year can do without it; else
+    nothing changes. Does: ends its reminders. Refuses: NotForYou, NotYourCluster.
+    """
+    access.require(me, cluster_id, Right.RUN, year)
+    lock_year(session, cluster_id, year)
+    if not year_calendar(session, cluster_id, year, now).can_drop_preparatory:
+        return
+    row = session.get_one(CalendarStep, (cluster_id, year, YearStep.PREPARATORY.value))
+    write_audit_entry(
+        session,
+        now,
+        "undated-step",
+        f"year:{cluster_id}:{year}",
+        person_id=me.person_id,
+        cluster_id=cluster_id,
+        part=row.code,
+        old=row.at.isoformat(),
+    )
+    session.delete(row)
+    session.flush()  # the calendar is read again without the row
+    invalidate_year_screens(session, me, cluster_id)
+    recheck_reminders(session, cluster_id, now)
+
+
 def _write(
     session: Session, me: Actor, calendar: YearCalendar, change: StepMove, now: datetime
 ) -> None:

@@ -165,6 +165,18 @@ class YearCalendar:
             YearStep.YEAR_REVIEW in self.scheduled or bool(find_unordered(self.plan))
         )
 
+    def is_undated(self, state: StepState) -> bool:
+        """Return whether this is a preparatory meeting whose date only follows the conference."""
+        is_left_out = state.step is YearStep.PREPARATORY and self.is_optional(state)
+        return is_left_out and YearStep.YEAR_REVIEW in self.scheduled
+
+    @property
+    def can_drop_preparatory(self) -> bool:
+        """Whether a preparatory meeting is dated but not called, and the year can do without it."""
+        state = self.state(YearStep.PREPARATORY)
+        is_spare = self.planned_at is None or self.is_optional(replace(state, is_chosen=False))
+        return state.is_chosen and state.link is None and is_spare
+
     def find_dated_start(self, kind: MeetingKind, now: datetime) -> datetime | None:
         """Return the start of a coming meeting that the head has dated but not called yet."""
         for state in self.steps:

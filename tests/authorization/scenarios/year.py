@@ -23,7 +23,9 @@ def play_calendar(play):
     play.attempt("schedule.show:1")
     head.press("calendar.moved:*", "calendar.copying:1:2027", "calendar.copied:1:2027")
     head.type("schedule.day:1", "18/12/2026 8:00")
-    head.press("schedule.adopt:*", "year.start:1:2027", "year.begin:*")
+    head.press("schedule.adopt:*")
+    head.type("calendar.move:1:2026:preparatory", "17/12/2026 14:00")
+    head.press("calendar.moved:*", "calendar.undate:1:2026", "year.start:1:2027", "year.begin:*")
 
 
 def play_meeting(play):
