@@ -171,8 +171,8 @@ def name_voting_form(form: VotingForm, t: Translator) -> Markup:
 
 
 def format_result_title(result: Result, t: Translator) -> Markup:
-    """Format the title, with the number of a later round or the version of a score table."""
-    if result.table_version:
+    """Format the title, with the number of a later round or of a table that has changed since."""
+    if result.table_version and result.is_table_changed:
         return t("%(title)s (version %(number)s)", title=result.title, number=result.table_version)
     if result.round == 1:
         return Markup("{}").format(result.title)

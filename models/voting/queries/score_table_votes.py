@@ -53,6 +53,12 @@ def find_voted_version(session: Session, motion: Motion) -> int:
     return int(session.execute(query).scalar_one())
 
 
+def is_table_changed(session: Session, motion: Motion) -> bool:
+    """Tell whether a vote was on a score table that has a later version by now."""
+    period = find_voted_period(session, motion)
+    return period is not None and find_voted_version(session, motion) < period.version
+
+
 def list_table_motions(session: Session, period: Period) -> list[Motion]:
     """List the motions on a period's table that are not void, as they were opened; drafts last."""
     query = (
