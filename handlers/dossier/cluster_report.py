@@ -30,6 +30,7 @@ from handlers.dossier.cluster_report_scores import (
 from handlers.formatting import office_name
 from handlers.honours.honour_words import cite_vote, name_proposed_honour, name_proposed_unit
 from handlers.i18n import Translator
+from handlers.voting.criteria_changes import list_criteria_changes
 from handlers.voting.papers.signers import add_elected_name
 from handlers.year.report_names import format_report_subject
 from models.dossier.queries.cluster_report import ClusterReport, OfficeHolder
@@ -391,6 +392,7 @@ def _write_outlook(
     else:
         if offices := _describe_offices(report.next_offices, year + 1, head, t, elected=True):
             paper.say(offices)
+        _write_next_criteria(paper, report, t)
         contents = list(report.tasks)
         lead = t("The agreement that is put to the units for %(year)s says:", year=year + 1)
         if report.tasks_signed:
@@ -403,3 +405,18 @@ def _write_outlook(
     if contents:
         paper.say(to_paper_text(lead))
     _list_contents(paper, contents)
+    if report.sign_by and report.tasks_signed:
+        day = t.date(report.sign_by)
+        paper.say(to_paper_text(t("The other units can sign until %(day)s.", day=day)))
+
+
+def _write_next_criteria(paper: Official, report: ClusterReport, t: Translator) -> None:
+    if report.next_criteria is None:
+        return
+    year, changes = report.half.year + 1, list_criteria_changes(report.next_criteria, t)[1:]
+    lead = t("The units have adopted the criteria of %(year)s.", year=year)
+    if changes:
+        lead = t("The units have adopted the criteria of %(year)s with these changes:", year=year)
+    paper.say(to_paper_text(lead))
+    for change in changes:
+        paper.say(f"- {to_paper_text(change)}")

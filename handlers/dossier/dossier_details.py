@@ -33,9 +33,9 @@ def _suggest_answers(turn: Turn, details: PaperDetails) -> dict[PaperDetail, str
     """Suggest what the data show; the causes of shortcomings only the head can know."""
     suggestions = suggest_details(turn.session, details, turn.today)
     suggestions[PaperDetail.CONCLUSION] = view.suggest_conclusion(details.half, turn.t)
-    suggestions[PaperDetail.PREPARATORY_CONCLUSION] = turn.t(
-        "The meeting agreed to report the results above to the year-end conference."
-    ).unescape()
+    suggestions[PaperDetail.PREPARATORY_CONCLUSION] = view.suggest_conclusion(
+        details.half, turn.t, is_preparatory=True
+    )
     is_asked = PaperDetail.SHORTCOMINGS in details.lacking
     if is_asked and (table := find_agreed_table(turn, *details.half)):
         suggestions[PaperDetail.SHORTCOMINGS] = describe_weakest_criteria(table, turn.t)

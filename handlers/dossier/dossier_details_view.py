@@ -57,9 +57,11 @@ def _explain_detail(details: PaperDetails, detail: PaperDetail, t: Translator) -
     }.get(detail, Markup())
 
 
-def suggest_conclusion(half: Half, t: Translator) -> str:
+def suggest_conclusion(half: Half, t: Translator, *, is_preparatory: bool = False) -> str:
     """Return a usual conclusion, for the head to confirm or rewrite."""
-    if half.code is PeriodCode.MID_YEAR:
+    if is_preparatory:
+        conclusion = t("The meeting agreed to report the results above to the year-end conference.")
+    elif half.code is PeriodCode.MID_YEAR:
         conclusion = t(
             "The meeting agreed on the above. The units go on with their emulation tasks in the "
             "second half of %(year)s.",

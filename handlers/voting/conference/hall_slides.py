@@ -80,14 +80,18 @@ def list_agenda(
     """Return each step's title with its state; `current` is the one shown, else the running one."""
     current = shown or conference.current.kind
     return [
-        (name_step(conference, x.kind, t), "current" if x.kind is current else _name_state(x))
+        (
+            name_step(conference, x.kind, t),
+            "current" if x.kind is current else _name_state(conference, x),
+        )
         for x in conference.steps
     ]
 
 
-def _name_state(step: Step) -> str:
-    """Name a step's state. One that was skipped after a counted vote is not struck out."""
+def _name_state(conference: Conference, step: Step) -> str:
+    """Name a step's state. One that was left after a count or amid signing is not struck out."""
     has_result = any(motion.state is MotionState.CLOSED for motion in step.motions)
+    has_result |= step.kind is StepKind.AGREEMENT and conference.agreement is not None
     return "partial" if step.state is StepProgress.SKIPPED and has_result else step.state.value
 
 

@@ -23,7 +23,11 @@ def name_rest_of_step(
 def describe_unfinished_step(
     session: Session, conference: Conference, kind: StepKind, t: Translator
 ) -> Markup:
-    """Say that the chair has skipped a step, or else that it is still to do."""
+    """Say that a step was skipped, goes on after the meeting, or is still to do."""
+    agreement = conference.agreement
+    if kind is StepKind.AGREEMENT and agreement and kind in conference.meeting.skipped_steps:
+        figures = {"signed": agreement.signed, "all": len(agreement.units)}
+        return t("Agreement: %(signed)s/%(all)s have signed, the others sign later", **figures)
     name = name_rest_of_step(session, conference, kind, t)
     if kind in conference.meeting.skipped_steps:
         return t("Left out: %(step)s", step=name)

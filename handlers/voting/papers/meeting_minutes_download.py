@@ -7,6 +7,7 @@ from functools import partial
 from handlers import on
 from handlers.documents.file_names import build_file_name
 from handlers.documents.paper_content import SUFFIXES, make_deferred_paper_file
+from handlers.dossier.dossier_details_view import suggest_conclusion
 from handlers.meetings import rollcall_view as view
 from handlers.meetings.rollcall import load_roll_as_keeper
 from handlers.scoring.score_table.ranking import find_agreed_table
@@ -19,6 +20,7 @@ from models.dossier.rules.dossier import PaperKind
 from models.meetings.queries.rollcall import Roll
 from models.meetings.tables import MeetingKind
 from models.scoring.queries.score_table.scores import ScoreTable
+from models.scoring.rules.stages import TableApproval
 from models.voting.queries.conferences.programme import REVIEWED
 from models.voting.queries.minutes import Minutes, load_minutes
 from models.voting.rules.conference import StepKind
@@ -31,7 +33,8 @@ def send_minutes(turn: Turn, meeting_id: int, with_annex: bool = False) -> Scree
     state = load_roll_as_keeper(turn, meeting_id)
     screen = view.render_attendance(state, 0, turn.now, turn.t)
     table, dates = _find_reviewed_table(turn, state), _find_correction_dates(turn, state)
-    return screen.with_files(*make_minutes_files(turn, state, table, *dates, with_annex=with_annex))
+    files = make_minutes_files(turn, state, table, *dates, with_annex=with_annex, is_handout=True)
+    return screen.with_files(*files)
 
 
 def make_minutes_files(
@@ -42,16 +45,23 @@ def make_minutes_files(
     sent_on: date | None = None,
     *,
     with_annex: bool = False,
+    is_handout: bool = False,
 ) -> list[File]:
     """Return the minutes with these agreed points as Word and PDF.
 
-    With both dates they say that they correct the minutes that were sent.
+    With both dates they say that they correct the minutes that were sent. A handout proposes the
+    usual conclusion where none is written; the dossier's copy waits for the head to confirm it.
     """
     minutes = load_minutes(turn.session, state, turn.now)
     if sent_on and view.get_meeting_day(state) <= sent_on:  # else these were never sent
         minutes = replace(minutes, corrected_on=corrected_on, sent_on=sent_on)
     if table and state.kind is MeetingKind.PREPARATORY:
         table = _drop_later_decisions(turn, minutes, table)
+    if is_handout and table and table.approval is TableApproval.APPROVED and state.closed_at:
+        review = Half(state.cluster_id, state.year, table.period.code)
+        is_preparatory = state.kind is MeetingKind.PREPARATORY
+        usual = suggest_conclusion(review, turn.t, is_preparatory=is_preparatory)
+        minutes = replace(minutes, conclusion=minutes.conclusion or usual)
     paper = minutes_paper(minutes, turn.t, table, with_annex=with_annex)
     name = partial(
         build_file_name, "bien-ban", state.cluster_name, f"{view.get_meeting_day(state):%Y-%m-%d}"

@@ -205,6 +205,10 @@ def _list_conclusions(state: Minutes, t: Translator) -> list[str]:
         conclusions.append(
             t("%(signed)s/%(all)s units signed the emulation agreement for %(year)s.", **figures)
         )
+        if held.sign_by:
+            conclusions.append(
+                t("The other units can sign until %(day)s.", day=t.date(held.sign_by))
+            )
     for office in held.skipped_offices if StepKind.ELECTION in kinds else ():
         name = office_name(office, state.issuing.kind, t)
         conclusions.append(t("The meeting held no vote on the %(office)s.", office=name))

@@ -25,16 +25,22 @@ from models.movements.queries import (
 from models.people.access import Actor
 from models.people.queries.members import member_units, unit_names
 from models.people.tables import EmulationYear, Office, OfficeTerm
-from models.pledges.queries.agreement import agreement_state, find_current_agreement_id
+from models.pledges.queries.agreement import (
+    AgreementState,
+    agreement_state,
+    find_current_agreement_id,
+)
 from models.pledges.queries.goal import GoalsState, load_goals
-from models.pledges.rules.agreement import AgreementItem, as_contents
+from models.pledges.rules.agreement import AgreementItem
 from models.pledges.tables import Agreement
 from models.practices.queries import PracticeState, list_cluster_practices
 from models.reports.queries.report import ReportState, list_unit_reports
 from models.scoring.tables import PeriodCode
 from models.shared.dates import ZONE, local_date
 from models.shared.tables import select_columns
+from models.voting.queries.criteria_changes import CriteriaChanges
 from models.voting.queries.minutes import find_office_day
+from models.voting.queries.voted_criteria import find_passed_changes
 from models.voting.tables import Motion
 from models.year.queries.half_years import Half
 
@@ -97,6 +103,10 @@ class ClusterReport:
     """How many units have signed the next year's agreement."""
     until: datetime | None = None
     """The cut-off: later events are left out, however late the report is written."""
+    sign_by: datetime | None = None
+    """The deadline of the next year's agreement, while units still have time to sign it."""
+    next_criteria: CriteriaChanges | None = None
+    """The next year's criteria, if the units have passed them."""
 
     def covers(self, moment: datetime) -> bool:
         """Say whether something that happened then belongs in this report."""
@@ -112,7 +122,8 @@ def cluster_report(session: Session, me: Actor, half: Half, now: datetime) -> Cl
     practices = list_cluster_practices(session, half.cluster_id, today)
     year = session.get(EmulationYear, (half.cluster_id, half.year))
     until = now if whole else min(now, _find_mid_year_end(session, half))
-    tasks, tasks_signed = _read_next_agreement(session, half, now) if whole else ((), 0)
+    agreement = _read_next_agreement(session, half, now) if whole else None
+    criteria = find_passed_changes(session, half.cluster_id, half.year + 1, now) if whole else None
     office_day = find_office_day(session, half.cluster_id, half.year, local_date(until))
     return ClusterReport(
         half,
@@ -134,12 +145,14 @@ def cluster_report(session: Session, me: Actor, half: Half, now: datetime) -> Cl
         _figures(session, half.cluster_id, half.year, now),
         _before(session, half.cluster_id, half.year - 1, now),
         theme=(year.theme or "") if year else "",
-        tasks=tasks,
+        tasks=agreement.contents if agreement else (),
         honours=honours.honours if whole else (),
         offices=_name_holders(session, _select_terms(half, office_day), today),
         next_offices=_list_elected(session, half, now) if whole else (),
-        tasks_signed=tasks_signed,
+        tasks_signed=agreement.signed if agreement else 0,
         until=until,
+        sign_by=agreement.find_open_deadline(now) if agreement else None,
+        next_criteria=criteria,
     )
 
 
@@ -182,10 +195,8 @@ def _name_holders(
     )
 
 
-def _read_next_agreement(
-    session: Session, half: Half, now: datetime
-) -> tuple[tuple[AgreementItem, ...], int]:
-    """Return the contents of the next year's agreement as of `now`, and how many signed it."""
+def _read_next_agreement(session: Session, half: Half, now: datetime) -> AgreementState | None:
+    """Return the next year's agreement as of `now`."""
     query = (
         select(Agreement)
         .filter_by(cluster_id=half.cluster_id, year=half.year + 1)
@@ -193,9 +204,7 @@ def _read_next_agreement(
         .order_by(col(Agreement.id).desc())
     )
     row = session.exec(query).first()
-    if row is None:
-        return (), 0
-    return as_contents(row.contents), agreement_state(session, row, local_date(now)).signed
+    return agreement_state(session, row, local_date(now)) if row else None
 
 
 def _movements(session: Session, cluster_id: int, year: int) -> list[MovementState]:

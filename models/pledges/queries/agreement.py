@@ -67,6 +67,11 @@ class AgreementState:
         """Whether every member unit has signed."""
         return bool(self.units) and self.signed == len(self.units)
 
+    def find_open_deadline(self, moment: datetime) -> datetime | None:
+        """Return the deadline for signing, if it lay ahead then and a unit had yet to answer."""
+        is_awaited = any(unit.at is None or unit.at > moment for unit in self.units)
+        return self.sign_by if is_awaited and moment < self.sign_by else None
+
     def unit(self, unit_id: int) -> UnitWord:
         """Return that unit's answer; raise NotYourCluster if it is not a member."""
         for unit in self.units:

@@ -13,7 +13,7 @@ from models.meetings.tables import Meeting, MeetingKind
 from models.shared import audit_verbs
 from models.shared.audit import Audit
 from models.voting.queries.agenda import is_running
-from models.voting.queries.criteria_changes import VOTED_SET
+from models.voting.queries.criteria_changes import VOTED_SET, CriteriaChanges, find_voted_changes
 from models.voting.queries.decisions import Matter, list_deciding_votes
 from models.voting.queries.provisional_results import is_provisional
 from models.voting.rules.conference import StepKind
@@ -61,6 +61,17 @@ def find_base_version(session: Session, version: CriteriaSet) -> CriteriaSet:
         if vote.subject.get(VOTED_SET, version.id) != version.id:
             return session.get_one(CriteriaSet, vote.subject[VOTED_SET])
     return find_previous_adopted_table(session, version.cluster_id, version.year) or version
+
+
+def find_passed_changes(
+    session: Session, cluster_id: int, year: int, now: datetime
+) -> CriteriaChanges | None:
+    """Find what the last final vote on a year's criteria had changed in them by `now`."""
+    votes = list_deciding_votes(session, cluster_id, {Matter(MotionKind.DOCUMENT, year)})
+    for vote in reversed(votes):
+        if vote.closed_at and vote.closed_at <= now and not is_provisional(session, vote.id):
+            return find_voted_changes(session, vote.subject)
+    return None
 
 
 def find_meeting_to_adopt(session: Session, version: CriteriaSet, now: datetime) -> int | None:

@@ -418,3 +418,14 @@ async def test_going_back_to_the_choice_of_an_honour_shows_the_present_step(stag
         await scored.vote(*[keys] * 8)
     await scored.phone.tap_data(picker)
     assert scored.card.route == f"chair.show:{scored.meeting.id}"
+
+
+async def test_an_agreement_that_is_being_signed_is_not_called_skipped(election):
+    await election.tap("Bỏ qua bước", "Soạn giao ước")
+    await election.phone.send("Hưởng ứng các phong trào thi đua")
+    await election.tap("Tiếp tục", "Gửi các đơn vị ký", "Họp tiếp, ký sau")
+
+    assert "0/8 đã ký, còn lại ký sau" in election.text + "".join(election.phone.buttons)
+    await election.tap("Bế mạc ")
+    minutes = next(read_word(x) for name, x in election.phone.files if name.endswith(".docx"))
+    assert "Các đơn vị còn lại tiếp tục ký đến ngày" in minutes

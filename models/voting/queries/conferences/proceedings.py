@@ -51,6 +51,8 @@ class Proceedings:
     """(unit id, honour code) of what was proposed without a vote after the closing."""
     reopenings: tuple[tuple[datetime, datetime], ...] = ()
     """Each earlier closing, with the time at which the meeting went on."""
+    sign_by: datetime | None = None
+    """The agreement's deadline, if units still had time to sign it."""
 
 
 def read_proceedings(session: Session, meeting_id: int, until: datetime) -> Proceedings:
@@ -73,6 +75,7 @@ def read_proceedings(session: Session, meeting_id: int, until: datetime) -> Proc
         *_divide_offices(session, conference, until),
         later_honours=_list_later_honours(session, meeting),
         reopenings=list_reopenings(session, meeting_id, until),
+        sign_by=conference.agreement.find_open_deadline(until) if conference.agreement else None,
     )
 
 
