@@ -107,7 +107,7 @@ async def test_the_head_gets_a_report_that_invents_nothing(stage):
     assert "- Kho bạc Nhà nước tỉnh: Thu ngân sách đạt 105% dự toán." in lines
     assert list_headings(lines)[:2] == ["I. TÌNH HÌNH CHUNG", "II. KẾT QUẢ ĐẠT ĐƯỢC"]
     assert not re.search("……|chấm điểm|Khó khăn|KIẾN NGHỊ|Hải quan Thanh Hóa:", "".join(lines))
-    assert "Chưa chốt điểm" in head.card
+    assert "Còn chỗ trống" in head.card, "without a period, no points are awaited"
 
     await officer.tap_data(f"report.draft:{cluster_in(stage)}:{YEAR_END}")
     assert not officer.files
