@@ -139,7 +139,7 @@ async def test_closing_an_ordinary_meeting_records_its_election(stage):
     hall = await begin_election(stage)
 
     def make_ordinary(session):
-        session.get_one(Meeting, hall.meeting.id).kind = MeetingKind.MID_YEAR
+        session.get_one(Meeting, hall.meeting.id).kind = MeetingKind.THEMATIC
 
     stage.do(make_ordinary)
     Elections(stage, meeting_id=hall.meeting.id).elected(MotionKind.HEAD, "Kho bạc")
