@@ -5,7 +5,7 @@ Source: the dates found in clusters' own news (2012-2026) and provinces' instruc
 
 from calendar import monthrange
 from collections.abc import Collection, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime, time, timedelta
 from enum import StrEnum
 
@@ -391,7 +391,31 @@ def shift_dates_to_year(
         if before.instead_of is not None:
             back = days_between(before.at, end_of_day(before.instead_of))
             copies[step] = Copied(step, before.at + timedelta(days=back))
+    for step in (step for step in _DEADLINES if step in copies):
+        plan = _with(copies, present or usual_plan(year))
+        earlier = _keep_before_meetings(step, plan, last)
+        if not find_disorder(plan | {step: earlier}, {step}, unordered):
+            copies[step] = replace(copies[step], at=earlier)
     return tuple(copies[step] for step in YearStep if step in copies)
+
+
+_MEETINGS = frozenset({YearStep.MID_REVIEW, YearStep.PREPARATORY, YearStep.YEAR_REVIEW})
+_DEADLINES = (
+    YearStep.MID_REPORT,
+    YearStep.GUIDANCE,
+    YearStep.YEAR_REPORT,
+    YearStep.APPRAISAL,
+    YearStep.CROSS,
+)
+
+
+def _keep_before_meetings(step: YearStep, plan: Plan, last: Plan) -> datetime:
+    """Return a deadline, a working day earlier if it no longer precedes its meeting."""
+    at, day = plan[step], local_date(plan[step])
+    meetings = (meeting for meeting in LATER[step] & _MEETINGS if meeting in last)
+    if any(last[step] < last[meeting] and at >= plan[meeting] for meeting in meetings):
+        return at - (day - working_day_by(day - timedelta(days=1)))
+    return at
 
 
 def _with(copies: Mapping[YearStep, Copied], present: Plan) -> dict[YearStep, datetime]:

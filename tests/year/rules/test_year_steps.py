@@ -172,6 +172,17 @@ def test_a_date_on_a_day_off_is_put_on_the_working_day_before_and_said():
     assert copy.instead_of == date(2026, 2, 18)
 
 
+def test_a_deadline_stays_before_its_conference_when_both_fall_on_a_weekend():
+    last = usual_plan(2027) | {
+        YearStep.MID_REPORT: end_of_day(date(2027, 7, 8)),
+        YearStep.MID_REVIEW: datetime(2027, 7, 9, 1, 0, tzinfo=UTC),
+    }
+    deadline, conference = shift_dates_to_year(last, 2028)
+
+    assert deadline.at == end_of_day(date(2028, 7, 6))
+    assert conference.at == datetime(2028, 7, 7, 1, 0, tzinfo=UTC)
+
+
 def test_the_hour_of_a_date_is_kept():
     nine = datetime(2025, 7, 8, 2, 0, tzinfo=UTC)
     (copy,) = shift_dates_to_year(usual_plan(2025) | {YearStep.MID_REVIEW: nine}, 2026)
