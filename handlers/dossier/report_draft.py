@@ -26,6 +26,7 @@ from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.tables import PeriodCode
 from models.shared.issued_papers import list_editions
 from models.shared.refusals import UnknownButton
+from models.voting.queries.conferences.programme import find_report_cutoff
 from models.voting.queries.minutes import load_issuer
 from models.year.queries.half_years import Half
 
@@ -64,8 +65,12 @@ def _prepare_report(turn: Turn, half: Half, *, is_downloaded: bool) -> Screen:
     session = turn.session
     sent = dossiers_sent(session, half.cluster_id, [half.year])
     then = replace(turn, now=sent[0].at) if sent else turn  # a closed year keeps its members
-    report = cluster_report(session, turn.me, half, then.now)
     details, table = read_details(session, half, turn.now), find_agreed_table(then, *half)
+    # The annual report is dated with its dossier instead.
+    if half.code is PeriodCode.MID_YEAR and details.meeting_id:
+        cutoff = find_report_cutoff(session, details.meeting_id)
+        then = replace(then, now=min(then.now, cutoff or then.now))
+    report = cluster_report(session, turn.me, half, then.now)
     issuer = load_issuer(session, half.cluster_id, then.today, half.year)
     number, dated = details.values[_NUMBERS[half.code]], then.today
     if sent_number := details.sent_numbers.get(

@@ -7,6 +7,7 @@ from models.scoring.actions.score_table.self_scores import publish_self_scores
 from models.scoring.refusals import AppraisalNeeded
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode, TableVersion
+from models.shared.dates import local_date
 from models.shared.refusals import UnknownButton
 from models.voting.actions.conferences.conference import finish_spoken_step
 from models.voting.rules.conference import StepKind
@@ -73,6 +74,12 @@ async def test_a_mid_year_review_is_report_discussion_and_tasks(either_stage):
         assert line in minutes
     assert "08:10" in minutes.partition("Địa điểm")[0], "the roll was called ten minutes late"
     assert not stage.rows(Motion)
+
+    day = local_date(stage.clock())
+    await stage.later(days=3)
+    await head.send("/start")
+    await head.tap_data("report.draft:1:2026:SK6")
+    assert f"ngày {day.day:02} tháng {day.month} năm 2026" in read_word(head.files[-1][1])
 
 
 async def test_a_preparatory_meeting_does_not_minute_the_table_that_it_left_open(stage):

@@ -5,6 +5,7 @@ numbered within its step (3.1, 3.2) and keeps that number from its opening on.
 """
 
 from collections.abc import Iterable, Sequence
+from datetime import datetime
 from itertools import count
 
 from sqlmodel import Session, col, select
@@ -14,6 +15,7 @@ from models.dossier.rules.paper_details import REPORT_TEXTS
 from models.meetings.tables import Meeting, MeetingKind
 from models.scoring.queries.period import find_period
 from models.scoring.tables import Period, PeriodCode
+from models.shared.dates import end_of_day, local_date
 from models.voting.queries.motion import find_repetition
 from models.voting.rules.conference import SPOKEN_STEPS, StepKind, classify_motion, order_steps
 from models.voting.tables import Motion, MotionState, ReviewSession
@@ -75,6 +77,13 @@ def list_spoken_steps(session: Session, meeting: Meeting) -> set[StepKind]:
         return with_report | {StepKind.DECISIONS}
     texts = load_details(session, find_review(meeting), None).values
     return with_report if any(texts[part] for part in REPORT_TEXTS) else steps
+
+
+def find_report_cutoff(session: Session, meeting_id: int) -> datetime | None:
+    """Return the end of a meeting's day, if the cluster's report was presented there."""
+    meeting = session.get_one(Meeting, meeting_id)
+    is_presented = StepKind.REPORT in meeting.held_steps
+    return end_of_day(local_date(meeting.starts_at)) if is_presented else None
 
 
 def list_motions(session: Session, **of_sessions: int) -> Sequence[Motion]:
