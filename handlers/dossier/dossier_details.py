@@ -20,6 +20,7 @@ from models.dossier.rules.paper_details import REPORT_TEXTS, PaperDetail
 from models.scoring.tables import PeriodCode
 from models.shared.name_parsing import strip_name_courtesies
 from models.shared.refusals import Refusal, UnknownButton
+from models.voting.queries.minutes import only_announces_results
 
 
 def _load_details(turn: Turn, cluster_id: int, year: int, code: str) -> PaperDetails:
@@ -32,7 +33,12 @@ def _load_details(turn: Turn, cluster_id: int, year: int, code: str) -> PaperDet
 def _suggest_answers(turn: Turn, details: PaperDetails) -> dict[PaperDetail, str]:
     """Suggest what the data show; the causes of shortcomings only the head can know."""
     suggestions = suggest_details(turn.session, details, turn.today)
-    suggestions[PaperDetail.CONCLUSION] = view.suggest_conclusion(details.half, turn.t)
+    only_announces = bool(
+        details.meeting_id and only_announces_results(turn.session, details.meeting_id)
+    )
+    suggestions[PaperDetail.CONCLUSION] = view.suggest_conclusion(
+        details.half, turn.t, only_announces=only_announces
+    )
     suggestions[PaperDetail.PREPARATORY_CONCLUSION] = view.suggest_conclusion(
         details.half, turn.t, is_preparatory=True
     )

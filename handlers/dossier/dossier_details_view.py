@@ -57,10 +57,18 @@ def _explain_detail(details: PaperDetails, detail: PaperDetail, t: Translator) -
     }.get(detail, Markup())
 
 
-def suggest_conclusion(half: Half, t: Translator, *, is_preparatory: bool = False) -> str:
+def suggest_conclusion(
+    half: Half, t: Translator, *, is_preparatory: bool = False, only_announces: bool = False
+) -> str:
     """Return a usual conclusion, for the head to confirm or rewrite."""
     if is_preparatory:
         conclusion = t("The meeting agreed to report the results above to the year-end conference.")
+    elif only_announces:
+        conclusion = t(
+            "The conference took note of the preparatory meeting's results. The head unit "
+            "completes the dossier of %(year)s and submits it for consideration.",
+            year=half.year,
+        )
     elif half.code is PeriodCode.MID_YEAR:
         conclusion = t(
             "The meeting agreed on the above. The units go on with their emulation tasks in the "

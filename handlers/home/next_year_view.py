@@ -27,6 +27,7 @@ def render_carry_over(
     table = _offer_table(plan, t)
     steps = sorted((state.step for state in plan.calendar.steps), key=lambda step: plan.dates[step])
     days = {step: _say_date(step, plan.dates[step], t) for step in steps if plan.dates[step] > now}
+    other_days = [day for step, day in days.items() if step not in _MAIN_STEPS]
     is_draft = plan.issues_calendar and plan.dates == plan.calendar.plan
     layout = Layout(
         t("Begin the year %(year)s", year=year),
@@ -42,8 +43,8 @@ def render_carry_over(
                 else t("In force already; it stays as it is."),
             ),
         ),
-        details=Details(t("All dates"), join_lines(*days.values()))
-        if plan.issues_calendar
+        details=Details(t("Other dates"), join_lines(*other_days))
+        if plan.issues_calendar and other_days
         else None,
         footnote=t("The units will be told. Table and dates can still be changed afterwards."),
     )

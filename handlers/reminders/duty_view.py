@@ -272,6 +272,8 @@ def format_duty_deadline(duty: Duty, now: datetime, t: Translator) -> Markup:
         return say_expected_day(duty, now, t)
     if duty.kind is DutyKind.MEETING:
         return t("Begins at %(when)s", when=t.moment(duty.due_at))
+    if duty.is_suggested and duty.about.get("begin") == Begin.MEETING:
+        return t("Best send the invitation by %(day)s", day=t.day(duty.due_at, now))
     return format_deadline(duty.due_at, now, t, is_suggested=duty.is_suggested)
 
 

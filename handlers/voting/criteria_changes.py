@@ -60,13 +60,28 @@ def list_criteria_changes(changes: CriteriaChanges, t: Translator) -> list[Marku
     params = {"number": new.version, "points": t.points(new.total)}
     if new.set_id == old.set_id:
         return [t("Version %(number)s, with %(points)s standard points.", **params)]
-    base = t("the table of %(year)s", year=changes.old_year)
-    if changes.old_year == new.table.year:
-        base = t("version %(number)s", number=old.version)
+    base = _name_base(changes, t)
     if changes.comparison.nothing:
         return [t("Version %(number)s keeps %(base)s unchanged.", number=new.version, base=base)]
     heading = t("Version %(number)s differs from %(base)s:", number=new.version, base=base)
     return [heading, *_list_settings(changes, t), *list_item_differences(changes.comparison, t)]
+
+
+def introduce_changes_in_minutes(changes: CriteriaChanges, t: Translator) -> Markup:
+    """Return the sentence before the changes, without the number of the voted version."""
+    if changes.new.set_id == changes.old.set_id:
+        return t(
+            "The criteria have %(points)s standard points.", points=t.points(changes.new.total)
+        )
+    if changes.comparison.nothing:
+        return t("The criteria keep %(base)s unchanged.", base=_name_base(changes, t))
+    return t("The changes from %(base)s:", base=_name_base(changes, t))
+
+
+def _name_base(changes: CriteriaChanges, t: Translator) -> Markup:
+    if changes.old_year == changes.new.table.year:
+        return t("version %(number)s", number=changes.old.version)
+    return t("the table of %(year)s", year=changes.old_year)
 
 
 def _list_settings(changes: CriteriaChanges, t: Translator) -> Iterator[Markup]:

@@ -6,9 +6,13 @@ from datetime import date
 from io import BytesIO
 from zipfile import ZipFile
 
+from handlers.i18n import translator
+from handlers.voting.conference.hall_slides import render_hall_slide
 from models.criteria.queries import current_set, get_cached_table
 from models.elections.tables import Handover
+from models.meetings.tables import Meeting, MeetingKind
 from models.people.tables import EmulationYear
+from models.voting.queries.conferences.conference import load_conference
 from tests.newcomer.checks import REPORT, Paper, check_offices, check_record, check_year
 from tests.newcomer.cluster import open_cluster
 from tests.newcomer.mind import ACHIEVEMENTS
@@ -52,6 +56,16 @@ async def revise_criteria(head):
         await head.tap(onward)
 
 
+def read_hall_slide(stage):
+    def render(session):
+        meeting = session.get_one(Meeting, meeting_id)
+        conference = load_conference(session, meeting, stage.clock())
+        return render_hall_slide(session, conference, stage.clock(), translator("vi"))
+
+    meeting_id = stage.rows(Meeting, kind=MeetingKind.YEAR_END)[0].id
+    return stage.do(render).layout.to_text()
+
+
 def assert_says(paper, *passages):
     text = " ".join(paper.text.split())
     assert [passage for passage in passages if passage not in text] == [], text
@@ -59,7 +73,11 @@ def assert_says(paper, *passages):
 
 
 async def test_a_year_with_three_meetings_leaves_papers_that_tell_it(empty_url, tmp_path):
-    mid_year = {}
+    mid_year, slides = {}, []
+
+    async def keep_hall_slide(head):
+        slides.append(read_hall_slide(cluster.stage))
+        await head.tap("Đã công bố kết quả")
 
     async def keep_mid_year_papers(head):
         for link in head.browser.files:
@@ -73,6 +91,7 @@ async def test_a_year_with_three_meetings_leaves_papers_that_tell_it(empty_url, 
             ("lưu về máy.*Báo cáo sơ kết chung", keep_mid_year_papers),
             (Moment.TABLE.value, change_three_scores),
             ("Sửa bảng tiêu chí", revise_criteria),
+            ("Đã công bố kết quả", keep_hall_slide),
         ]
         await cluster.live_until(date(2027, 2, 1))
 
@@ -83,6 +102,8 @@ async def test_a_year_with_three_meetings_leaves_papers_that_tell_it(empty_url, 
         check_record(cluster, 2026)
         check_new_year(cluster.stage)
 
+    for announced in ("1. Quảng Ninh: 100", "Cờ thi đua", "Hải Dương trúng cử"):
+        assert announced in slides[0]
     assert_says(mid_year["bao-cao-so-ket"], ACHIEVEMENTS, "tự chấm, không qua thẩm định")
     assert_says(mid_year["bien-ban"], "2. Trình bày báo cáo.", OPINION, "ĐIỂM TỰ CHẤM")
     assert "biểu quyết" not in mid_year["bien-ban"].text.lower()
@@ -100,6 +121,7 @@ def check_january_minutes(dossier):
     number = re.search(r"Số: (\S+)", preparatory.text)[1]
     cited = f"họp trù bị ngày 17/01/2027 (Biên bản số {number})"
     assert_says(conference, *in_both, cited, "2. Trình bày báo cáo.", "5/5 đơn vị đã ký giao ước")
+    assert_says(conference, "Hội nghị ghi nhận kết quả họp trù bị")
 
 
 def check_new_year(stage):

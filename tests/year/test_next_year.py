@@ -54,7 +54,7 @@ async def test_the_main_button_leads_both_heads_into_the_next_year(either_stage)
     assert await follow_main(stage, old, 3) == ["handover.show", "handover.all", "handover.give"]
     assert await follow_main(stage, new, 3) == ["handover.show", "handover.take", "year.start"]
     assert "Dùng lại bảng năm 2026" in new.card
-    assert "Báo cáo, tự chấm điểm cuối năm: thứ Ba 23/11/2027" in new.card
+    assert new.card.count("Báo cáo, tự chấm điểm cuối năm: thứ Ba 23/11/2027") == 1
     assert not stage.rows(CriteriaSet, year=2027), "nothing happens before she confirms"
 
     payload = new.data("Xác nhận, bắt đầu")

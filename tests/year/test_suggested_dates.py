@@ -8,8 +8,12 @@ from alembic import command
 
 from bot.admin.admin_request import ROOT
 from bot.database import Database, alembic_config
+from handlers.i18n import translator
+from handlers.reminders.duty_view import format_duty_deadline
 from models.people.tables import EmulationYear
+from models.reminders.duties.head_duties import Begin
 from models.shared.audit import write_audit_entry
+from models.shared.duties import Duty, DutyKind
 from tests.newcomer.cluster import open_cluster
 from tests.newcomer.plan import UNITS, Plan
 from tests.stage import MONDAY
@@ -103,3 +107,12 @@ def test_an_upgrade_leaves_an_issued_calendar_binding(either_url, cluster_id, is
         year = database.do(lambda session: session.get_one(EmulationYear, (cluster_id, 2026)))
 
     assert year.is_tentative is is_tentative
+
+
+@pytest.mark.parametrize(
+    ("begin", "words"), [(Begin.MEETING, "Nên gửi giấy mời: "), (Begin.PERIOD, "Dự kiến: ")]
+)
+def test_the_day_to_invite_does_not_read_as_the_day_of_the_meeting(begin, words):
+    duty = Duty(DutyKind.DOCUMENT, "", "", 1, 1, MONDAY, about={"begin": begin}, is_suggested=True)
+
+    assert format_duty_deadline(duty, MONDAY, translator("vi")).startswith(words)

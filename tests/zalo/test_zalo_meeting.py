@@ -385,6 +385,16 @@ async def test_a_witness_denies_a_list_in_two_messages(stage, titles):
     assert [motion.title for motion in stage.rows(Motion, state=MotionState.VOID)] == [PLAN]
 
 
+async def test_votes_whose_titles_begin_alike_have_different_choices(stage):
+    honour = "Đề nghị tặng Bằng khen của Chủ tịch UBND tỉnh cho Trường Tiểu học"
+    schools = ("Kim Đồng", "Tân Lập")
+    witness, _ = await ask_witness(stage, *(f"{honour} {school}" for school in schools))
+
+    for school in schools:
+        assert re.search(f"Đơn vị tôi bị ghi sai: Đề nghị.*{school}", witness.transcript())
+        assert re.search(f"Chưa đúng: Đề nghị.*{school}", witness.last)
+
+
 async def test_a_letter_that_may_be_for_the_menu_witnesses_nothing(stage):
     witness, motions = await ask_witness(stage, PLAN, after_menu=True)
 

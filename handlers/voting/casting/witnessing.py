@@ -328,7 +328,9 @@ def write_counted_hands(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     hands = _list_own_hands(turn, reader, MotionState.CLOSED)
     hands = [hand for hand in hands if hand.motion.opening == params["opening"]]
     message = write_results_letter(turn, params)
-    return view.add_own_hands(message, hands, reader, turn.t) if message and hands else message
+    if not (message and hands):
+        return message
+    return view.add_own_hands(message, hands, reader, turn.t, by_zalo=turn.by_zalo)
 
 
 @on.follow_up("hands-counted")

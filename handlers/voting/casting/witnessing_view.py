@@ -42,6 +42,8 @@ _ROOM = 1200
 """Characters that the titles of a list share, and that its units share."""
 _HANDS_IN_MESSAGE = 12
 _ANSWER_SHOWN = 60
+_TITLE_START, _TITLE_END = 22, 24
+"""Characters of a long title's two ends that fit on a button."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -113,19 +115,36 @@ def render_witness_request(
     return replace(screen, matter=Markup("{}. {}").format(name_witness_request(lists, t), notice))
 
 
+def _cut_middle(title: str) -> str:
+    """Shorten a title but keep its end, which names the unit that is proposed."""
+    if len(title) <= _TITLE_START + _TITLE_END + 1:
+        return title
+    return f"{title[:_TITLE_START]}…{title[-_TITLE_END:]}"
+
+
+def _tell_titles_apart(titles: Sequence[str]) -> list[str]:
+    """Cut the middle out of the titles that would look alike on buttons."""
+    starts = [title[: _TITLE_START + _TITLE_END] for title in titles]
+    return [
+        _cut_middle(title) if starts.count(start) > 1 else title
+        for title, start in zip(titles, starts, strict=True)
+    ]
+
+
 def list_objections(
     lists: Sequence[HandList], checksum: str, reader: WitnessReader, t: Translator
 ) -> Rows:
     """Return a button for each list that says that this one is wrong."""
+    titles = _tell_titles_apart([_name_list(hand_list, t) for hand_list in lists])
     objections = [
         button(
-            t("Not right: %(title)s", title=_name_list(hand_list, t)),
+            t("Not right: %(title)s", title=title),
             "hands.object",
             reader.session_id,
             checksum,
             hand_list.motion_id,
         )
-        for hand_list in lists
+        for hand_list, title in zip(lists, titles, strict=True)
     ]
     return split_into_rows(objections, 1)
 
@@ -193,14 +212,10 @@ def render_unwitnessed_hands(
 def ask_which_list(lists: Sequence[HandList], reader: WitnessReader, t: Translator) -> Screen:
     """Ask which of several lists is wrong."""
     args = (reader.session_id, hash_hand_lists(lists))
+    titles = _tell_titles_apart([_name_list(hand_list, t) for hand_list in lists])
     wrong = [
-        button(
-            _name_list(hand_list, t),
-            "hands.object",
-            *args,
-            hand_list.motion_id,
-        )
-        for hand_list in lists
+        button(title, "hands.object", *args, hand_list.motion_id)
+        for hand_list, title in zip(lists, titles, strict=True)
     ]
     back = button(t("◀️ Back"), "hands.check", reader.session_id, role="link")
     layout = Layout(t("Which vote was entered wrongly?"), section=name_witness_request(lists, t))
@@ -383,16 +398,18 @@ def render_counted_hands(
     can_vote: bool = False,
 ) -> Screen:
     """List a unit's counted hands; those in the motions `disputable` lead to their dispute."""
+    entries = _list_entries(hands, reader, t)
+    titles = _tell_titles_apart([entry.label for entry in entries])
     linked = tuple(
         replace(
             _add_entry_time(entry, hand, t),
             to=pack("hands.disputing", hand.motion.id, hand.unit_id),
             action=t("Report an error"),
-            short=t("Not right: %(title)s", title=entry.label),
+            short=t("Not right: %(title)s", title=title),
         )
         if hand.motion.id in disputable and not hand.is_disputed
         else entry
-        for entry, hand in zip(_list_entries(hands, reader, t), hands, strict=True)
+        for entry, title, hand in zip(entries, titles, hands, strict=True)
     )
     layout = Layout(
         _name_counted(hands, t),
@@ -414,7 +431,12 @@ def render_counted_hands(
 
 
 def add_own_hands(
-    message: Screen, hands: Sequence[OwnHand], reader: WitnessReader, t: Translator
+    message: Screen,
+    hands: Sequence[OwnHand],
+    reader: WitnessReader,
+    t: Translator,
+    *,
+    by_zalo: bool = False,
 ) -> Screen:
     """Begin a message about results with the reader's hands, and offer to dispute them."""
     results = message.layout or Layout("", footnote=message.text)
@@ -429,6 +451,10 @@ def add_own_hands(
     dispute = button(t("That is not how we voted"), "hands.counted", reader.session_id)
     if len(hands) == 1:
         dispute = button(dispute.label, "hands.disputing", hands[0].motion.id, hands[0].unit_id)
+        if by_zalo:  # where the buttons of several messages share one menu
+            title = _cut_middle(_list_entries(hands, reader, t)[0].label)
+            label = t("Our vote was entered wrongly: %(title)s", title=title)
+            dispute = replace(dispute, full_label=label.unescape())
     matter = Markup("{}. {}").format(
         t("A vote entered for your unit was counted: please check it"), message.matter
     )

@@ -40,6 +40,7 @@ from models.voting.queries.conferences.scoring_session import (
     list_meeting_changes,
 )
 from models.voting.queries.criteria_changes import find_voted_changes
+from models.voting.queries.minutes import load_preparation
 from models.voting.queries.open_votes import OnRoll
 from models.voting.queries.results import Result, load_motion_results
 from models.voting.rules.conference import StepKind, StepProgress
@@ -50,6 +51,7 @@ from models.voting.tables import Motion, MotionState
 RESULT_STAYS = timedelta(minutes=2)
 """How long a result is shown before a step that has content of its own replaces it."""
 _OPTIONS_SHOWN = 6
+_PLACES_ANNOUNCED = 3
 _UNITS_BY_PARTS = 14
 """More units are listed with their totals alone, in columns."""
 _MAX_NAME_LENGTH = 100
@@ -129,6 +131,8 @@ def _render_step(
     title = name_step(conference, kind, t)
     if kind in _RANKING_STEPS:
         return _render_ranking(session, conference, title, now, t)
+    if kind is StepKind.DECISIONS:
+        return _render_decisions(session, conference, title, now, t)
     if kind is StepKind.ROLL:
         layout = Layout(
             title,
@@ -141,6 +145,23 @@ def _render_step(
         figure = Figure(str(agreement.signed), t("/%(all)s units have signed", all=total))
         return Slide(Layout(title, figure=figure, progress=ProgressBar(agreement.signed, total)))
     return None
+
+
+def _render_decisions(
+    session: Session, conference: Conference, title: str, now: datetime, t: Translator
+) -> Slide | None:
+    """Draw what the preparatory meeting has decided, below the first places of a locked table."""
+    preparation = load_preparation(session, conference.meeting)
+    if preparation is None:
+        return None
+    table = read_open_table(session, conference, now)
+    leaders = (
+        f"{row.rank}. {row.short_name}: {format_points(row.final, t)}"
+        for row in (table.rows if table and table.stage.is_fixed else ())
+        if row.rank and row.rank <= _PLACES_ANNOUNCED
+    )
+    entries = tuple(_summarize_result(result, t) for result in preparation.results)
+    return Slide(Layout(title, body=join_with_dots(*leaders), entries=entries))
 
 
 def _render_ranking(

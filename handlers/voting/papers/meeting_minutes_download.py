@@ -22,7 +22,7 @@ from models.meetings.tables import MeetingKind
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.rules.stages import TableApproval
 from models.voting.queries.conferences.programme import REVIEWED
-from models.voting.queries.minutes import Minutes, load_minutes
+from models.voting.queries.minutes import Minutes, load_minutes, only_announces_results
 from models.voting.rules.conference import StepKind
 from models.year.queries.half_years import Half
 
@@ -60,7 +60,10 @@ def make_minutes_files(
     if is_handout and table and table.approval is TableApproval.APPROVED and state.closed_at:
         review = Half(state.cluster_id, state.year, table.period.code)
         is_preparatory = state.kind is MeetingKind.PREPARATORY
-        usual = suggest_conclusion(review, turn.t, is_preparatory=is_preparatory)
+        only_announces = only_announces_results(turn.session, state.meeting_id)
+        usual = suggest_conclusion(
+            review, turn.t, is_preparatory=is_preparatory, only_announces=only_announces
+        )
         minutes = replace(minutes, conclusion=minutes.conclusion or usual)
     paper = minutes_paper(minutes, turn.t, table, with_annex=with_annex)
     name = partial(

@@ -7,7 +7,7 @@ from types import MappingProxyType
 
 from handlers.documents.paper_content import Official, to_paper_text
 from handlers.i18n import Translator
-from handlers.voting.criteria_changes import list_criteria_changes
+from handlers.voting.criteria_changes import introduce_changes_in_minutes, list_criteria_changes
 from handlers.voting.outcome import results_words
 from handlers.voting.outcome.hands_words import describe_who_witnessed, list_reservations
 from handlers.voting.papers.corrections import add_corrections
@@ -125,10 +125,9 @@ def add_resolutions(
 
 def _add_criteria_changes(paper: Official, result: Result, t: Translator) -> None:
     if result.criteria and result.count:
-        heading, *changes = map(to_paper_text, list_criteria_changes(result.criteria, t))
-        paper.say(heading)
-        for change in changes:
-            paper.say(f"- {change}")
+        paper.say(to_paper_text(introduce_changes_in_minutes(result.criteria, t)))
+        for change in list_criteria_changes(result.criteria, t)[1:]:
+            paper.say(f"- {to_paper_text(change)}")
 
 
 def _names_its_subject(result: Result) -> bool:

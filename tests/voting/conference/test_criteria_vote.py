@@ -79,7 +79,7 @@ async def test_the_chair_edits_a_row_and_the_meeting_adopts_it(stage):
     assert list_states(stage) == ["adopted"]
     await hall.follow("Bế mạc")
     minutes = next(read_word(x) for name, x in hall.phone.files if name.endswith(".docx"))
-    assert "Bản 1 sửa đổi so với bảng năm 2026" in minutes
+    assert "Nội dung sửa đổi so với bảng năm 2026" in minutes
     assert "thành 17 điểm" in minutes
     assert "tiêu chí và quy chế" not in minutes
     assert "CHÚ Ý" not in checked(stage)
