@@ -10,19 +10,22 @@ from sqlmodel import Session
 from handlers.formatting import office_name, period_name
 from handlers.i18n import Translator
 from handlers.screen import Rows, button, join_lines, shorten_names, to_plain_text
-from models.criteria.tables import CriteriaSet
+from models.criteria.queries import find_current, find_previous_adopted_table
+from models.criteria.tables import CriteriaSet, SetState
 from models.honours.tables import HonourProposal
 from models.people.queries.members import unit_names
 from models.people.rules.consent import ConsentKind
 from models.people.tables import Cluster, ConsentRequest, Office
 from models.scoring.tables import Period
 from models.shared.dates import local_date
+from models.voting.queries.criteria_changes import compare_versions
 from models.voting.rules.motion import read_terms
 from models.voting.rules.strictness import count_fewest_in_favour
 from models.voting.rules.tally import quorum_needed
 from models.voting.tables import Motion, ReviewSession
 
 _TITLES_ROOM = 1000
+_CHANGES_SHOWN, _NAME_ROOM = 8, 60
 
 
 def describe_vote_request(session: Session, request: ConsentRequest, t: Translator) -> Markup:
@@ -108,8 +111,34 @@ def _describe_criteria(session: Session, details: Mapping[str, Any], t: Translat
         t("Adopt a changed criteria table for %(year)s.", year=year),
         details["is_voted"] and t("It is not the one that the units voted for."),
         codes and t("Items that differ from the table in use: %(codes)s", codes=codes),
+        *_list_differences(session, details, t),
         "rule" in details and _compare_rules(details, t),
     )
+
+
+def _list_differences(session: Session, details: Mapping[str, Any], t: Translator) -> list[Markup]:
+    """Word the first changed maximums, as long as the draft is the one that was asked for."""
+    draft = session.get_one(CriteriaSet, details["set"])
+    if draft.state != SetState.DRAFT or draft.stamp != details["stamp"]:
+        return []
+    place = (session, draft.cluster_id, draft.year)
+    current = find_current(*place) or find_previous_adopted_table(*place)
+    if current is None:
+        return []
+    comparison = compare_versions(draft, current).comparison
+    lines = [
+        t(
+            "%(name)s: at most %(old)s → %(new)s points",
+            name=to_plain_text(f"{new.code} {t.pick(new.name_vi, new.name_en)}", _NAME_ROOM),
+            old=t.points(old.max),
+            new=t.points(new.max),
+        )
+        for old, new in comparison.revalued
+    ]
+    shown = lines[:_CHANGES_SHOWN]
+    if more := len(lines) - len(shown):
+        shown.append(t("Further changes: %(count)s.", count=more))
+    return shown
 
 
 def _compare_rules(details: Mapping[str, Any], t: Translator) -> Markup:

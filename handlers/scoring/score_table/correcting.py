@@ -92,7 +92,8 @@ def weigh_change(
     )
 
 
-def _read_proposal(objection: Objection) -> Ruling:
+def read_proposal(objection: Objection) -> Ruling:
+    """Return the points that an objection proposes, if any, and its reason."""
     return Ruling(objection.typed, read_verdict(objection.said).reason or objection.said)
 
 
@@ -101,14 +102,14 @@ def weigh_proposal(turn: Turn, objection: Objection) -> view.ChangeEffect | None
     if objection.typed and objection.waits:
         with suppress(Refusal):  # its sheet may have been replaced since
             opened = access.any_sheet(turn.session, turn.me, objection.sheet_id, turn.today)
-            return weigh_change(turn, opened, objection.code, _read_proposal(objection), turn.me)
+            return weigh_change(turn, opened, objection.code, read_proposal(objection), turn.me)
     return None
 
 
 def load_pressed_ruling(turn: Turn, exchange_id: int, *, is_as_proposed: bool) -> Ruling:
     """Return the points and reason of a pressed button: an objection's own, or the typed ones."""
     objection = find_objection(turn.session, exchange_id, turn.today) if is_as_proposed else None
-    return _read_proposal(objection) if objection else load_ruling(turn)
+    return read_proposal(objection) if objection else load_ruling(turn)
 
 
 def _show_waiting_request(turn: Turn, period: Period) -> Screen | None:

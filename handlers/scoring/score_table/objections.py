@@ -11,7 +11,7 @@ from handlers.arguments import PageNumber
 from handlers.field_kinds import OwnDraft
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.score_table import objections_view as view
-from handlers.scoring.score_table.correcting import weigh_change, weigh_proposal
+from handlers.scoring.score_table.correcting import read_proposal, weigh_change, weigh_proposal
 from handlers.scoring.score_table.ranking import leads_period
 from handlers.scoring.score_table.ranking_view import label_score_layer
 from handlers.scoring.score_table.stage_changes import load_unit_scores
@@ -29,6 +29,7 @@ from models.scoring.queries.score_table.ranking import Objection, find_objection
 from models.scoring.queries.score_table.scores import TableRow
 from models.scoring.queries.sheets.sheet import load_sheet_table
 from models.scoring.refusals import PointsNeeded
+from models.scoring.rules.appraiser_replies import asks_for_vote, strip_own_request
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_answer
 from models.scoring.visibility import build_reader
 from models.shared.refusals import Refusal, UnknownButton
@@ -60,7 +61,8 @@ def read_back_objection(turn: Turn, sheet_id: int, number: int) -> Screen:
     opened = access.any_sheet(turn.session, turn.me, sheet_id, turn.today)
     text, typed = checked_reason(turn.text), ""
     with suppress(Refusal):  # a figure that cannot be the item's points stays a part of the text
-        ruling = amend_answer(Ruling(), text, _load_judged_item(turn, opened, item.code), "")
+        judged = _load_judged_item(turn, opened, item.code)
+        ruling = amend_answer(Ruling(), strip_own_request(text), judged, "")
         typed = ruling.value and act.check_proposed_points(
             turn.session, opened, item.code, ruling.value
         )
@@ -153,9 +155,24 @@ def _check_points(judged: JudgedItem, ruling: Ruling) -> None:
 def read_back_objection_answer(turn: Turn, exchange_id: int) -> Screen:
     """Read the typed answer back, and ask for the points or the reason that it lacks."""
     objection, judged = _load_disputed_item(turn, exchange_id)
+    if asks_for_vote(turn.text):
+        notice = turn.t(
+            "Nothing is sent yet. The chair puts named points to the vote in a meeting."
+        )
+        return _prepare_vote(turn, objection, judged.item).with_notice(notice)
     ruling = read_answer(turn, judged, turn.t("Accept the objection").unescape())
     _check_points(judged, ruling)
     return _render_answer(turn, objection, judged.item, ruling)
+
+
+def _prepare_vote(turn: Turn, objection: Objection, item: Item) -> Screen:
+    """Show the points that could be voted on, or ask for them."""
+    ruling = load_ruling(turn)
+    if ruling.accepts:
+        return _render_answer(turn, objection, item, ruling)
+    if objection.typed:
+        return show_objection(turn, objection.exchange_id)
+    return view.ask_accepted_points(objection, item, read_proposal(objection).reason, turn.t)
 
 
 @on.show("objections.answered")

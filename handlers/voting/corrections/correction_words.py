@@ -10,6 +10,7 @@ from models.voting.queries.agenda import MotionItem
 from models.voting.queries.results import NamedCorrection, ReplacedVote, Result
 from models.voting.rules.corrections import CorrectionKind
 from models.voting.rules.motion import MotionKind
+from models.voting.tables import MotionState
 
 _ELECTIONS = (MotionKind.HEAD, MotionKind.DEPUTY)
 
@@ -33,7 +34,13 @@ def describe_corrections(result: Result, t: Translator) -> list[Markup]:
         )
     if result.replaces_why:
         again = _cite_replaced_vote(result.replaced, t)
-        paragraphs.insert(0, Markup(" ").join((again, state_reason(result.replaces_why, t))))
+        reason = state_reason(result.replaces_why, t)
+        if result.state is MotionState.VOID:  # the units have not borne the reason out
+            reason = t("The chair gave this reason: “%(why)s”.", why=result.replaces_why)
+        paragraphs.insert(0, Markup(" ").join((again, reason)))
+    if result.keeps_earlier_result:
+        stands = t("The result of the earlier vote still stands.")
+        paragraphs[:1] = [Markup(" ").join((stands, *paragraphs[:1]))]
     return [paragraph for paragraph in paragraphs if paragraph]
 
 

@@ -311,7 +311,9 @@ def _list_buttons(result: Result, reader: ResultsReader, t: Translator) -> Rows:
     rows: list[tuple[Button, ...]] = []
     step = _make_next_step_button(result, t) if reader.runs else None
     lot = _make_lot_button(result, t)
-    if step:
+    if step and result.keeps_earlier_result:
+        rows += as_links(replace(step, style=""))
+    elif step:
         rows.append((step,))
     if lot:
         rows.append((lot,))

@@ -392,7 +392,7 @@ def _describe_undecided_places(result: Result, count: Count, names: str, t: Tran
 def abbreviate_outcome(result: Result, t: Translator) -> Markup:
     """Describe the outcome in a few words, for lists."""
     if result.state is MotionState.VOID:
-        return t("void")
+        return t("void; the earlier result stands") if result.keeps_earlier_result else t("void")
     if result.state is not MotionState.CLOSED or result.count is None:
         return t("still open")
     if set_aside := name_standing_correction(result, t):

@@ -390,6 +390,7 @@ def _describe_attendance(unit: RollUnit, state: Minutes, t: Translator) -> str:
     remarks = [t("authorised")] if is_announced or unit.unit_id in state.units_with_stand_in else []
     if unit.late:
         remarks.append(t.n("%(count)s minute late", "%(count)s minutes late", unit.late))
+    reopenings = dict(state.proceedings.reopenings)
     for stay, following in zip_longest(unit.stays, unit.stays[1:]):
         if stay.span.until is None:
             continue
@@ -398,6 +399,10 @@ def _describe_attendance(unit: RollUnit, state: Minutes, t: Translator) -> str:
             remarks.append(t("present until the closing at %(when)s", when=left))
         elif following is None:
             remarks.append(t("left early, at %(when)s", when=left))
+        elif reopened_at := reopenings.get(stay.span.until):
+            back = format_hour(following.span.since, roll, t)
+            if back != format_hour(reopened_at, roll, t):
+                remarks.append(t("noted again at %(when)s", when=back))
         elif (back := format_hour(following.span.since, roll, t)) != left:
             remarks.append(t("away %(since)s–%(until)s", since=left, until=back))
     return "\n".join(map(to_paper_text, remarks))

@@ -29,7 +29,7 @@ def add_score_changes(paper: Official, state: Minutes, part: str, t: Translator)
             format_points(change.old_points, t),
             format_points(change.new_points, t),
             change.why,
-            _describe_approval(change, state, t),
+            _describe_approval(change, state, t) + _name_proposer(change, t),
         ]
         for change in state.score_changes
     ]
@@ -49,3 +49,9 @@ def _describe_approval(change: ListedChange, state: Minutes, t: Translator) -> s
             t("Confirmed by %(name)s, without a vote of its own.", name=change.confirmer)
         )
     return to_paper_text(t("Without a vote of its own."))
+
+
+def _name_proposer(change: ListedChange, t: Translator) -> str:
+    if not change.proposer:
+        return ""
+    return " " + to_paper_text(t("Raised by %(unit)s.", unit=change.proposer))

@@ -173,6 +173,24 @@ _RESTORING = _compile(
 _NO_POINTS = _compile(
     rf"{_NOT} {_any_of('cho|tính|được|công nhận')}(?: {_UNIT})?{_CLAUSE_END.pattern}"
 )
+_OWN_REQUEST = _compile(
+    rf"^(?:\W|{_any_of('dạ|kính|xin|chúng|tôi|em|mình|bên|đơn vị|trường')})*"
+    rf"{_any_of('đề nghị|đề xuất|kiến nghị')}[\s:]*"
+)
+_AROUND_VOTE = _any_of("đưa|đem|ra|cho|mở|để|đề nghị|hội nghị|cả cụm|các|lấy|tiến hành|việc|cái")
+_VOTE = _compile(_any_of("biểu quyết|bỏ phiếu"))
+
+
+def strip_own_request(text: str) -> str:
+    """Drop the “đề nghị” that opens a unit's proposal; in a reply it would quote somebody."""
+    return _OWN_REQUEST.sub("", normalize("NFC", text))
+
+
+def asks_for_vote(text: str) -> bool:
+    """Say whether a text, apart from any reason, only calls for a vote: “đưa ra biểu quyết”."""
+    statement = BECAUSE.split(normalize("NFC", text)[:WORDS_AT_MOST])[0]
+    rest, mentions = _VOTE.subn("", statement)
+    return mentions > 0 and not _PADDING.sub("", _compile(_AROUND_VOTE).sub("", rest))
 
 
 def restores_points(text: str) -> bool:

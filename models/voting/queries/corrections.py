@@ -116,7 +116,10 @@ def list_remote_revotes(session: Session, motions: Sequence[Motion]) -> list[Mot
 
 
 def find_waiting_revote(session: Session, cluster_id: int, now: datetime) -> Motion | None:
-    """Find a new vote that is not opened, came to no decision, or whose term is not recorded."""
+    """Find a new vote that needs a further round, or whose term is not recorded.
+
+    A void or unopened one needs nothing while the earlier result stands.
+    """
     query = (
         select(Motion)
         .join(ReviewSession, col(ReviewSession.id) == Motion.session_id)
@@ -128,8 +131,14 @@ def find_waiting_revote(session: Session, cluster_id: int, now: datetime) -> Mot
 
 
 def _is_waiting(session: Session, revote: Motion, now: datetime) -> bool:
+    is_unopened = revote.state is MotionState.DRAFT
+    if is_unopened and revote.round > 1 and revote.follows_id:
+        return _is_waiting(session, session.get_one(Motion, revote.follows_id), now)
+    is_uncounted = is_unopened or revote.state is MotionState.VOID
+    if is_uncounted and not is_set_aside(session.get_one(Motion, revote.replaces_id)):
+        return False
     if revote.closed_at is None:
-        return revote.state is MotionState.DRAFT
+        return is_unopened
     if is_set_aside(revote) or now > revote.closed_at + _REMINDED_FOR:
         return False
     if revote.state is MotionState.VOID or read_count(revote.result).further:

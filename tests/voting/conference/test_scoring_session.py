@@ -20,9 +20,11 @@ from models.meetings.tables import Meeting
 from models.scoring.actions.score_table import review
 from models.scoring.actions.time_limits import end_timer
 from models.scoring.queries.progress_board import table_for
+from models.scoring.queries.score_table.changes import list_changes
 from models.scoring.queries.score_table.ranking import serialize_score_table
 from models.scoring.queries.time_limits import Timer
 from models.scoring.refusals import AnsweredAlready, ChangeNeedsApproval, ObjectionLate
+from models.scoring.rules.appraiser_replies import asks_for_vote
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Agreed, Exchange, Period, ScoreChange, Sheet, SheetState
 from models.voting.actions.conferences.hall_codes import make_code
@@ -155,6 +157,7 @@ async def test_three_changes_reach_the_ballot_and_the_minutes(stage):
     assert re.search(f"I.1.1 .{{9,80}} 90,00 85,00 {WHY} Không biểu quyết riêng", minutes)
     assert re.search("I.1.1 .{9,80} 100,00 97,00 cộng nhầm Đồng chí", minutes)
     assert re.search("I.1.1 .{9,80} 90,00 93,00 đã có minh chứng.{,57}7/8", minutes)
+    assert re.findall(r"Theo ý kiến của (.+?)\.", minutes) == ["Cục Hải quan Thanh Hóa"]
 
 
 async def test_the_chair_accepts_one_proposal_and_declines_another(stage):
@@ -194,6 +197,42 @@ async def test_a_change_is_proposed_and_put_to_the_vote_in_zalo(stage):
 
     assert "từ 90 thành 93 điểm" in member.last
     assert "Lý do: đã có minh chứng" in member.last
+
+
+async def test_points_that_are_requested_at_an_item_in_zalo_can_be_voted_on_at_once(stage):
+    chair, member = await join_without_page(stage, "Cục Thuế", "Hải quan")
+    Sitting(stage)
+    await notified(stage)
+    await member.send("đề nghị nâng mục I.1.1 lên 91 vì gõ nhầm")
+    await member.send("quay lại")
+    await member.choose("ý kiến")
+    assert "90 → 93" in await member.send("Đề nghị nâng lên 93 điểm vì có giải nhất hội thi")
+    await member.choose("Gửi ý kiến")
+    await notified(stage)
+
+    assert "A. Đưa ra biểu quyết" in await chair.send("điều hành hội nghị")
+
+
+@pytest.mark.parametrize("typed", ["", "99"])
+async def test_a_typed_call_for_a_vote_does_not_decline_an_objection(stage, typed):
+    hall = Hall(stage, await stage.head())
+    room = Sitting(stage)
+    room.by(propose_change, room.sheet_id, "I.1.1", typed, WHY, who=DEPUTY)
+    await hall.phone.tap_data("objections.objection:1")
+    await hall.phone.send("đưa ra biểu quyết")
+    assert "Giữ nguyên điểm." not in hall.text
+    if not typed:
+        await hall.phone.send("99")
+    await hall.tap("Đưa ra biểu quyết")
+
+    assert "từ 100 thành 99" in stage.rows(Motion)[0].title
+
+
+def test_a_reason_that_mentions_a_vote_calls_for_none():
+    assert all(map(asks_for_vote, ["dua ra bieu quyet", "Đưa ý kiến này ra biểu quyết nhé"]))
+    assert not any(
+        map(asks_for_vote, ["không biểu quyết", "đã biểu quyết rồi", "cho", "9 vì bỏ phiếu"])
+    )
 
 
 async def test_the_hall_follows_the_chair(stage):
@@ -411,3 +450,13 @@ def test_only_the_hall_screen_is_linked_without_an_address(stage):
     links = [sanitize_html(f'<a href="{target}">') for target in targets]
 
     assert [link.startswith("<a ") for link in links] == [True, False, False]
+
+
+def test_only_the_change_that_answers_an_objection_names_its_unit(either_stage):
+    room = Sitting(either_stage)
+    room.by(propose_change, room.sheet_id, "I.1.1", "99", WHY, who="Hải quan")
+    room.by(review.accept_objection, either_stage.rows(Exchange)[0].id, "99", WHY)
+    room.by(review.record_agreed_points, room.sheet_id, "I.1.1", "100", "trừ nhầm")
+
+    changes = room.by(lambda session, _, now: list_changes(session, room.way.period_id, now.date()))
+    assert [change.proposer for change in changes] == ["Cục Hải quan Thanh Hóa", ""]

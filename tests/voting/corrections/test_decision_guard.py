@@ -227,6 +227,21 @@ async def test_a_slip_in_voted_criteria_is_mended_with_the_deputy(stage):
     assert entry.unit_id == sitting.unit("Quản lý thị trường")
 
 
+async def test_who_confirms_changed_criteria_reads_the_old_and_new_points(stage):
+    head, deputy = await stage.head(), await join_deputy(stage)
+    sitting = SessionDriver(stage)
+    hold_vote(sitting, sitting.add(subject={"criteria": 2027}))
+    parts = sample_document()["sections"]
+    first, _, second, _ = parts[0]["children"][0]["children"]
+    old = first["max"]
+    first["max"], second["max"] = old + 5, second["max"] - 5
+
+    await head.tap_data(f"criteria.adopt:{draft_criteria(sitting, sections=parts)}")
+    await deputy.send("/start")
+
+    assert f"tối đa {old} → {old + 5} điểm" in living(deputy)
+
+
 def test_a_vote_without_a_draft_keeps_the_last_criteria(stage):
     sitting = SessionDriver(stage)
     hold_vote(sitting, sitting.add(subject={"criteria": 2027}))

@@ -2,14 +2,18 @@
 
 from datetime import date, timedelta
 
+import pytest
+
 from models.elections.tables import Handover
 from models.honours.tables import HonourProposal
+from models.meetings.actions.rollcall import mark_unit_present, resume_meeting
 from models.meetings.tables import Meeting
 from models.people.tables import ConsentRequest, OfficeTerm
 from models.scoring.actions.score_table.correcting import ask_correction
 from models.shared.dates import local_date
 from models.voting.actions.units.unit_spelling import respell_unit
 from models.voting.tables import Motion, MotionState, ReviewSession
+from tests.documents.minutes.minutes_helpers import words
 from tests.honours.honour_years import reach_honours
 from tests.late_starter.late_starter_helpers import read_word
 from tests.people.consents import actor, sees
@@ -371,7 +375,7 @@ async def test_a_head_in_office_by_mistake_hands_over_on_the_day_after_the_new_e
     assert second.unit_id == hall.votes.unit("Hải quan")
 
 
-async def test_a_new_vote_in_which_too_few_take_part_changes_nothing_and_is_homes_task(stage):
+async def test_a_new_vote_in_which_too_few_take_part_changes_nothing_and_is_no_task(stage):
     hall = await begin_election(stage)
     await elect(hall, "Kho bạc")
     await close(hall)
@@ -382,9 +386,33 @@ async def test_a_new_vote_in_which_too_few_take_part_changes_nothing_and_is_home
 
     assert list_elected_heads(stage) == [hall.votes.unit("Kho bạc")]
     await hall.phone.send("/start")
-    await hall.follow("Hoàn tất việc biểu quyết lại", "bỏ phiếu lại")
+    usual_action = hall.action
+    assert "biểu quyết lại" not in usual_action
+    await hall.phone.tap_data(f"rollcall.minutes:{hall.meeting.id}")
+    minutes = words(hall.phone.files[-2][1])
+    await hall.phone.tap_data(f"results.show:{stage.rows(Motion, replaces_id=1)[0].id}")
+    for text in (hall.text, minutes):
+        assert "Kết quả biểu quyết lần trước vẫn có hiệu lực." in text
+        assert "Chủ trì nêu lý do: “Có phiếu bỏ nhầm" in text
+    await hall.tap("bỏ phiếu lại")
     await hall.phone.send("/start")
-    assert hall.action == "Mở biểu quyết lại"
+    assert hall.action == usual_action
+
+
+@pytest.mark.parametrize("delay", [0, 10])
+async def test_nobody_is_absent_while_the_meeting_is_closed(stage, delay):
+    hall = await begin_election(stage)
+    await elect(hall, "Kho bạc")
+    await close(hall)
+    stage.clock.advance(timedelta(minutes=30))
+    hall.votes.by(resume_meeting, hall.meeting.id)
+    stage.clock.advance(timedelta(minutes=delay))
+    hall.votes.by(mark_unit_present, hall.meeting.id, hall.votes.unit("Kho bạc"), 1)
+    await hall.phone.tap_data(f"rollcall.minutes:{hall.meeting.id}")
+
+    minutes = words(hall.phone.files[-2][1])
+    assert "vắng từ" not in minutes
+    assert ("điểm danh lại lúc" in minutes) is bool(delay)
 
 
 async def test_a_reminder_of_a_new_vote_is_no_main_button_while_it_would_be_refused(stage):

@@ -218,7 +218,7 @@ async def seat_officer(stage):
 async def test_a_secret_vote_warns_of_an_absent_voter_and_offers_the_remedy(stage, taps, role):
     hall, motion = await seat_officer(stage)
     assert f"{LEADER} chưa có mặt" in hall.text
-    assert "đã có người bỏ phiếu" not in hall.text
+    assert "có đại diện để bỏ phiếu" not in hall.text
 
     await hall.tap(*taps)
     await hall.follow("Mở bỏ phiếu")

@@ -85,7 +85,7 @@ async def test_the_head_opens_everything_by_one_press_and_follows_it(either_stag
     assert "1. Thông qua bảng điểm <2026>" in living(head)
     assert "ít nhất 70% số đơn vị có quyền biểu quyết (cần 6/8 phiếu)" in living(head)
     assert "Chỉ kiểm phiếu khi có ít nhất 6/8 đơn vị bỏ phiếu (2/3)" in living(head)
-    assert "8/8 đơn vị đã có người bỏ phiếu" in living(head)
+    assert "8/8 đơn vị có đại diện để bỏ phiếu" in living(head)
     assert "23:59 ngày 12/11/2026" in living(head)
     assert primary(head) == ["🗳 Mở bỏ phiếu: 2 nội dung"]
 
@@ -341,7 +341,7 @@ async def test_the_preview_warns_of_what_may_go_wrong(stage):
     assert "Nghị định 91/2017/NĐ-CP, Điều 45) hiện không có hiệu lực" in card
     assert "không gắn với hội nghị nào" in card
     assert "Chưa có người bỏ phiếu cho: " in card
-    assert "7/8 đơn vị đã có người" in card
+    assert "7/8 đơn vị có đại diện" in card
     assert primary(head) == []
 
     await head.tap("👥 Người bỏ phiếu")

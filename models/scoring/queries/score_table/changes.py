@@ -11,7 +11,7 @@ from models.people.queries.members import unit_names
 from models.people.tables import Person
 from models.scoring.queries.progress_board import table_for
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
-from models.scoring.tables import Period, ScoreChange, Sheet
+from models.scoring.tables import Exchange, ExchangeKind, Period, ScoreChange, Sheet
 from models.shared.points import ZERO
 from models.shared.tables import same_fields, select_columns
 
@@ -32,12 +32,24 @@ class ListedChange:
     short_name: str
     confirmer: str
     item_name: str = ""
+    proposer: str = ""
+    """The unit whose objection led to it."""
 
 
 def list_changes(session: Session, period_id: int, today: date) -> tuple[ListedChange, ...]:
     """List the changes since the table was opened to the units, oldest first."""
+    # An objection is accepted at the moment of its change, with that change's reason.
+    objector = (
+        select(Exchange.unit_id)
+        .where(Exchange.kind == ExchangeKind.OBJECTION, col(Exchange.accepted).is_(True))
+        .where(Exchange.sheet_id == ScoreChange.sheet_id, Exchange.code == ScoreChange.code)
+        .where(Exchange.answered_at == ScoreChange.at, Exchange.answer == ScoreChange.why)
+        .order_by(col(Exchange.id))
+        .limit(1)
+        .scalar_subquery()
+    )
     rows = session.execute(
-        select_columns(ScoreChange, Sheet.unit_id, Person.name)
+        select_columns(ScoreChange, Sheet.unit_id, objector, Person.name)
         .join(Sheet, col(Sheet.id) == ScoreChange.sheet_id)
         .outerjoin(Person, col(Person.id) == ScoreChange.confirmed_by)
         .where(col(ScoreChange.period_id) == period_id, col(ScoreChange.version).is_not(None))
@@ -45,7 +57,7 @@ def list_changes(session: Session, period_id: int, today: date) -> tuple[ListedC
     ).all()
     if not rows:
         return ()
-    names = unit_names(session, [unit_id for _, unit_id, _ in rows], today)
+    names = unit_names(session, [unit for _, *units, _ in rows for unit in units if unit], today)
     items = table_for(session, session.get_one(Period, period_id)).items
     return tuple(
         ListedChange(
@@ -55,8 +67,9 @@ def list_changes(session: Session, period_id: int, today: date) -> tuple[ListedC
             short_name=names[unit_id][1],
             confirmer=confirmer or "",
             item_name=items[change.code].name_vi if change.code in items else "",
+            proposer=names[objector_id][0] if objector_id else "",
         )
-        for change, unit_id, confirmer in rows
+        for change, unit_id, objector_id, confirmer in rows
     )
 
 
