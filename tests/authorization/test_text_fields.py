@@ -40,7 +40,9 @@ AROUND_A_VALUE = (
 STORED_DRAFTS = {
     "agenda.lines": "motion",
     "consult.more": "consulteddraft",
+    "dossier.written": "dossierdraft",
     "meeting.place": "meeting",
+    "rollcall.said": "meeting",
     "transcript.paste": "transcription",
 }
 """The fields that add to something unsent and then preview it, with the tables that hold it."""
