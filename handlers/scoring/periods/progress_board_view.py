@@ -376,7 +376,7 @@ def render_reminder(status: SheetStatus, key: str, now: datetime, t: Translator)
         ),
     )
     label = t("📋 Continue self-scoring") if status.answered else t("📋 Begin self-scoring")
-    to_sheet = button(label, "sheet.show", status.sheet_id, style="primary")
+    to_sheet = button(label, "sheet.next", status.sheet_id, style="primary")
     subject = t("Self-score sheet, %(period)s", period=period_of(status.period, t))
     return compose(layout, ((to_sheet,),), tells=((key, str(subject.striptags())),))
 
