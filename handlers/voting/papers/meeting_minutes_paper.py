@@ -80,8 +80,8 @@ def build_minutes_paper(
 ) -> Official:
     """Write the minutes: place, attendance, quorum, programme, points and votes.
 
-    `table` holds the points that were agreed, if the meeting is about any. The annex can be left
-    out, because the count minutes and the score table have its notes and codes, too.
+    `table` holds the points that were agreed, if the meeting is about any. Without the annex, its
+    notes on hands, witnesses and new voters follow the results, since units check them there.
     """
     roll = state.roll
     head = _make_letterhead(state)
@@ -109,6 +109,8 @@ def build_minutes_paper(
     if held:
         paper.heading(f"{next(parts)}. {to_paper_text(t('RESULTS OF VOTES AND BALLOTS'))}")
         add_resolutions(paper, held, t, state.named)
+        for note in () if with_annex else list_vote_notes(held, t):
+            paper.say(note)
     _add_conclusions(paper, state, next(parts), t)
     add_reopenings(paper, state, t)
     _add_ending(paper, state, list_later_events(state, results, table, t), t)
