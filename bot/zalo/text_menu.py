@@ -112,6 +112,8 @@ class Prompt:
     """How often the bot has written again, because no answer came."""
     after_saving: bool = False
     """It follows an answer that was saved at once, which an “A” may still be meant to confirm."""
+    has_read_back: bool = False
+    """Answers have been read back in this chat, so the person is used to confirming them."""
 
     @classmethod
     def from_stored(cls, stored: StoredScreen) -> Self:

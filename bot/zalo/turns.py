@@ -49,6 +49,7 @@ WORDS = {
 }
 """Whole messages that mean the same on every screen."""
 SHEET = "sheet.typed"
+_READ_BACKS = ("sheet.propose", "sheet.again")
 _TAKE_LINES = (SHEET, "evidence.typed", "filing.typed")
 """Questions at which `3=95` can only be meant for the sheet."""
 _ITEM = r"[\w.]{0,9}\d[\w.]{0,9} ?="
@@ -327,8 +328,9 @@ def store_reply(
         heard=max(before.heard, event.sent_at),
         after_photo=event.upload is not None,
         chosen=parse_option_key(event.text),
+        has_read_back=before.has_read_back or screen.route.startswith(_READ_BACKS),
     )
-    if _is_saved_at_once(event, card, screen):
+    if prompt.has_read_back and _is_saved_at_once(event, card, screen):
         way_on = get_route_name(prompt.options.get(WAY_ON, [""])[0])
         # From item to item “A” is the usual answer, unless a read-back has just asked for it.
         was_asked = card.route.startswith("sheet.propose") and way_on == "sheet.set"

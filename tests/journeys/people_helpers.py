@@ -54,7 +54,7 @@ class ZaloUser:
                 await self.send(named[1] if named else self.find_key(label))
 
     async def follow_reminder(self):
-        await self.send(re.search(r"Nhắn (\w) để làm ngay", self.screen)[1])
+        await self.send(re.search(r"Nhắn (\w) để mở ngay", self.screen)[1])
 
     async def go_home(self):
         await self.send("menu")

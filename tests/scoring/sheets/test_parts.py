@@ -358,7 +358,7 @@ async def test_a_habitual_letter_after_a_saved_answer_gives_no_full_marks(stage)
     adopt_free_table(stage, [3])
     by_parts(stage)
     chat = await reminded(stage)
-    for text in ("a", "1", "7"):
+    for text in ("a", "1", "6 điểm vì còn thiếu một báo cáo", "7"):
         await chat.send(text)
 
     assert "đã lưu rồi" in await chat.send("A")
