@@ -19,31 +19,31 @@ from models.shared.duties import DutyKind
 from models.shared.refusals import Refusal
 
 _SUBJECTS = {
-    "announcements": N_("Announcement"),
-    "consultation": N_("Comments on drafts"),
-    "elections": N_("Handover of the head's office"),
-    "home.account": N_("Devices"),
-    "honours": N_("Honours"),
-    "meetings": N_("Meeting"),
-    "movements": N_("Emulation movement"),
-    "people": N_("Representatives of the units"),
-    "pledges.agreement": N_("Emulation agreement"),
-    "pledges": N_("Registration for the year"),
-    "practices": N_("Good practices"),
-    "reminders": N_("Things to do"),
-    "scoring.appraising": N_("Appraisal of the scores"),
-    "scoring.cross_scoring": N_("Cross-scoring"),
-    "scoring.score_table": N_("Score table"),
-    "scoring": N_("Self-score sheet"),
-    "voting": N_("Voting"),
-    "year": N_("The year's calendar"),
+    "handlers.announcements.": N_("Announcement"),
+    "handlers.consultation.": N_("Comments on drafts"),
+    "handlers.elections.": N_("Handover of the head's office"),
+    "handlers.home.account": N_("Devices"),
+    "handlers.honours.": N_("Honours"),
+    "handlers.meetings.": N_("Meeting"),
+    "handlers.movements.": N_("Emulation movement"),
+    "handlers.people.": N_("Representatives of the units"),
+    "handlers.pledges.agreement": N_("Emulation agreement"),
+    "handlers.pledges.": N_("Registration for the year"),
+    "handlers.practices.": N_("Good practices"),
+    "handlers.reminders.": N_("Things to do"),
+    "handlers.scoring.appraising": N_("Appraisal of the scores"),
+    "handlers.scoring.cross_scoring": N_("Cross-scoring"),
+    "handlers.scoring.score_table": N_("Score table"),
+    "handlers.scoring.": N_("Self-score sheet"),
+    "handlers.voting.": N_("Voting"),
+    "handlers.year.": N_("The year's calendar"),
 }
 
 
 def find_letter_subject(kind: str) -> str:
     """Return the message id that names the feature to which a kind of letter belongs."""
     writer = LETTERS.get(kind)
-    module = getattr(getattr(writer, "func", writer), "__module__", "").partition("handlers.")[2]
+    module = getattr(getattr(writer, "func", writer), "__module__", "")
     subjects = (subject for package, subject in _SUBJECTS.items() if module.startswith(package))
     return next(subjects, N_("Announcement"))
 
