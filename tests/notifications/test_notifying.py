@@ -95,11 +95,10 @@ async def test_two_processes_send_one_notification(postgresql_stage):
     bell = stage.notifiers[AddressKind.MAIL]
     database = Database(stage.url)
     other = NotificationSender(database, stage.notifiers, stage.clock, stage.rng, "b" * 32, "")
-    for number in range(5):
+    [opened] = stage.rows(Letter, kind="opened", person_id=person)
+    for _ in range(5):
         stage.do(
-            lambda session, number=number: enqueue_notifications(
-                session, {person: [number]}, stage.clock()
-            )
+            lambda session: enqueue_notifications(session, {person: [opened.id]}, stage.clock())
         )
         stage.clock.advance(timedelta(minutes=1))
         await asyncio.gather(stage.app.notification_sender.send_due(), other.send_due())
