@@ -129,7 +129,7 @@ def test_nobody_commits_below_bot():
     ]
 
     # A savepoint lies inside the turn's transaction, and ends nothing of it.
-    assert set(calls) == {("savepoint.py", "begin_nested"), ("savepoint.py", "rollback")}
+    assert sorted(calls) == [("savepoint.py", "begin_nested"), ("savepoint.py", "rollback")]
 
 
 def test_no_assertion_passes_by_either_of_two_conditions():

@@ -2,13 +2,11 @@
 
 import re
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 
 from sqlalchemy import event
 from sqlalchemy.orm import SessionTransaction
 from sqlmodel import Session
-
-from models.shared.refusals import Refusal
 
 _WRITE = re.compile(r"\b(?:INSERT INTO|DELETE FROM|UPDATE \S+ SET)\b")
 
@@ -44,10 +42,3 @@ def open_savepoint(session: Session) -> Iterator[Savepoint]:
             yield savepoint
         finally:
             event.remove(connection, "before_cursor_execute", savepoint.note_statement)
-
-
-@contextmanager
-def undo_if_refused(session: Session) -> Iterator[None]:
-    """Undo what the block has written if it raises a Refusal, and go on after it."""
-    with suppress(Refusal), session.begin_nested():
-        yield

@@ -17,7 +17,7 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import Exchange, Reopening, ScoreChange
 from models.shared.dates import local_date
 from models.shared.refusals import Refusal
-from models.shared.savepoint import undo_if_refused
+from models.shared.savepoint import open_savepoint
 from models.voting.rules.score_motion import ScoreMotion, read_score_motion
 from models.voting.rules.tally import read_count
 from models.voting.tables import Motion
@@ -47,7 +47,7 @@ def apply_score_motion(session: Session, motion: Motion, now: datetime) -> None:
     if read_count(motion.result).passed:
         # A vote must be counted even if its sheet was replaced by one without this item.
         # Its result then says that it changed nothing.
-        with undo_if_refused(session):
+        with suppress(Refusal), open_savepoint(session):
             request = _make_request(opened, proposed, chair, now)
             change = make_approved_change(session, chair, opened, request, now)
     elif objection is not None and objection.answered_at is None:
