@@ -49,7 +49,7 @@ def list_consent_requests(here: Situation) -> Iterator[Task]:
             t("👤 See the request (%(count)s)", count=len(requests)), "consent.show", requests[0].id
         )
         status = Status(t("New"), "waiting")
-        yield Task(Layout(t("Your confirmation is needed"), status=status, body=body), action)
+        yield Task(Layout(t("A request waits for your answer"), status=status, body=body), action)
 
 
 def list_unit_tasks(here: Situation) -> Iterator[Task]:
