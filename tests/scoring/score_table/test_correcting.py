@@ -59,7 +59,8 @@ async def test_a_locked_score_is_corrected_in_three_taps(stage):
     taps, preview = await ask_from_table(head, way.period_id, points="80")
 
     assert taps == 3
-    for line in ("I.1.1: 100 → 80 điểm", REASON, "Hạng của Kho bạc", "1 → 8", "xác nhận"):
+    rank = "Hạng của Kho bạc Nhà nước: 1 (đồng hạng) → 8"
+    for line in ("I.1.1: 100 → 80 điểm", REASON, rank, "xác nhận"):
         assert line in preview
     assert "thông qua lại" not in preview
     assert stage.rows(Agreed) == []

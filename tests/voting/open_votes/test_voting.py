@@ -423,11 +423,11 @@ async def test_the_secretary_follows_and_reminds_but_ends_nothing(stage):
         assert "Việc này do Cụm trưởng" in living(secretary)
 
 
-def _gives_office(stage, sitting, unit, office):
+def _gives_office(stage, sitting, unit, office, days=300):
     unit_id, cluster_id, today = sitting.unit(unit), sitting.cluster_id, local_date(stage.clock())
-    days = {"from_on": today, "to_on": today + timedelta(days=300)}
+    term = {"from_on": today, "to_on": today + timedelta(days=days)}
     stage.do(
-        lambda s: s.add(OfficeTerm(cluster_id=cluster_id, unit_id=unit_id, office=office, **days))
+        lambda s: s.add(OfficeTerm(cluster_id=cluster_id, unit_id=unit_id, office=office, **term))
     )
 
 
@@ -628,7 +628,8 @@ async def test_a_head_who_left_office_runs_it_no_more_and_the_next_one_does(stag
                 term.from_on, term.to_on = min(term.from_on, yesterday), yesterday
 
     stage.do(hand_over)
-    _gives_office(stage, sitting, "Hải quan", Office.HEAD)
+    # For the year's rest: a successor for the next year would leave this one to the head.
+    _gives_office(stage, sitting, "Hải quan", Office.HEAD, days=50)
     await head.tap("⏹ Kết thúc")
 
     assert sitting.motion(motion).state is MotionState.OPEN
