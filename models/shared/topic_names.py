@@ -9,7 +9,10 @@ from collections.abc import Callable, Iterable
 
 
 def read_topic_id(topic: str, make_topic: Callable[[int], str]) -> int | None:
-    """Return the id from which `make_topic` makes this topic; None for a topic of another kind."""
+    """Return the id from which `make_topic` makes this topic; None for a topic of another kind.
+
+    It suits only topics that end in their one id.
+    """
     prefix = make_topic(0).removesuffix("0")
     return int(topic.removeprefix(prefix)) if topic.startswith(prefix) else None
 

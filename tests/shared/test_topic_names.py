@@ -2,14 +2,18 @@
 
 from inspect import getmembers, isfunction, signature
 
+from models.people.actions.channels.notification_addresses import addresses_topic
 from models.shared import topic_names
+from models.shared.duties import duties_topic
 from models.shared.topic_names import list_topic_ids, read_topic_id, sheet_topic
+from models.shared.topic_versions import chat_topic, draft_topic
+from models.voting.queries.conferences.vote_auto_open import opening_topic
 
 ONE_ID_TOPICS = [
     function
     for name, function in getmembers(topic_names, isfunction)
     if name.endswith("_topic") and len(signature(function).parameters) == 1
-]
+] + [addresses_topic, chat_topic, draft_topic, duties_topic, opening_topic]
 
 
 def test_a_topic_gives_its_id_only_to_the_function_that_made_it():

@@ -66,14 +66,18 @@ def log_change(
     )
 
 
+def list_period_topics(period: Period) -> list[str]:
+    """List the topics of the screens that show a whole period, without those of its sheets."""
+    cluster_id = period.cluster_id
+    return [board_topic(period.id), cluster_topic(cluster_id), group_topic(cluster_id)]
+
+
 def refresh_period(session: Session, me: Actor | None, period: Period, now: datetime) -> None:
     """Have every card about the period redrawn and its reminders planned again. Call it last."""
     invalidate_screens(
         session,
         *(sheet_topic(sheet.id) for sheet in sheets_in(session, period)),
-        board_topic(period.id),
-        cluster_topic(period.cluster_id),
-        group_topic(period.cluster_id),
+        *list_period_topics(period),
         but=me.chat if me else None,
     )
     recheck_reminders(session, period.cluster_id, now)

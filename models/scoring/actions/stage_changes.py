@@ -25,6 +25,7 @@ from models.record.rules import hash_value
 from models.record.tables import RecordEntry
 from models.scoring import access
 from models.scoring.actions.outside_bodies import notify_outside_bodies
+from models.scoring.actions.period_helpers import list_period_topics
 from models.scoring.actions.score_table.versions import begin_version, freeze_targets
 from models.scoring.actions.sheets.submission import compute_leaders
 from models.scoring.queries.score_table.ranking import serialize_score_table
@@ -65,7 +66,7 @@ from models.shared.dates import local_date
 from models.shared.refusals import DateInPast
 from models.shared.tables import select_columns
 from models.shared.text import checked_reason
-from models.shared.topic_names import board_topic, cluster_topic, group_topic, sheet_topic
+from models.shared.topic_names import sheet_topic
 
 # -- the agreed table in the record ----------------------------------------------------------------
 
@@ -451,9 +452,4 @@ def _refresh(session: Session, me: Actor, period: Period, now: datetime) -> None
 
 
 def _mark(session: Session, period: Period, me: Actor) -> None:
-    topics = [
-        board_topic(period.id),
-        cluster_topic(period.cluster_id),
-        group_topic(period.cluster_id),
-    ]
-    invalidate_screens(session, *topics, but=me.chat)
+    invalidate_screens(session, *list_period_topics(period), but=me.chat)

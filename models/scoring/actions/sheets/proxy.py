@@ -15,6 +15,7 @@ from models.people.outbox import enqueue_letters, invalidate_screens, recheck_re
 from models.people.queries.members import joined_people, office_people
 from models.scoring import access
 from models.scoring.access import OpenSheet
+from models.scoring.actions.period_helpers import list_period_topics
 from models.scoring.actions.score_table.review import find_represented_unit, note_item
 from models.scoring.actions.score_table.versions import begin_version
 from models.scoring.actions.sheets.approval import require_approval
@@ -45,7 +46,7 @@ from models.scoring.tables import Appraisal, ProxySheet, SheetState
 from models.scoring.visibility import build_reader
 from models.shared import audit_verbs
 from models.shared.dates import local_date
-from models.shared.topic_names import board_topic, cluster_topic, group_topic, sheet_topic
+from models.shared.topic_names import sheet_topic
 
 
 @dataclass(frozen=True, slots=True)
@@ -331,10 +332,5 @@ def _update_period(session: Session, me: Actor, open_sheet: OpenSheet, now: date
 def _refresh(session: Session, me: Actor, open_sheet: OpenSheet) -> None:
     """Have the sheet read again in this transaction, and every card that shows it redrawn."""
     access.forget_sheets(session)
-    period = open_sheet.period
-    topics = [
-        board_topic(period.id),
-        cluster_topic(period.cluster_id),
-        group_topic(period.cluster_id),
-    ]
+    topics = list_period_topics(open_sheet.period)
     invalidate_screens(session, sheet_topic(open_sheet.sheet.id), *topics, but=me.chat)
