@@ -9,6 +9,7 @@ from sqlmodel import Session
 
 from handlers.formatting import office_name, period_name
 from handlers.i18n import Translator
+from handlers.people.consent_ranking import describe_ranking_request
 from handlers.screen import Rows, button, join_lines, shorten_names, to_plain_text
 from models.criteria.queries import find_current, find_previous_adopted_table
 from models.criteria.tables import CriteriaSet, SetState
@@ -39,6 +40,8 @@ def describe_vote_request(session: Session, request: ConsentRequest, t: Translat
             "Cancel the self-scoring for %(period)s. What the units have entered no longer counts.",
             period=period_name(period.code, period.year, t),
         )
+    if request.kind is ConsentKind.RANKING:
+        return describe_ranking_request(session, request, t)
     if request.kind is ConsentKind.TERM:
         return _describe_term(session, request, t)
     if request.kind is ConsentKind.LOWER_RULE:
@@ -69,6 +72,9 @@ def offer_next_step(session: Session, request: ConsentRequest, t: Translator) ->
     if request.kind is ConsentKind.PERIOD:
         label = t("🗓 Open a self-scoring period")
         return ((button(label, "period.new", request.cluster_id, style="primary"),),)
+    if request.kind is ConsentKind.RANKING:
+        period_id = request.details["period"]
+        return ((button(t("The whole table"), "ranking.show", period_id, style="primary"),),)
     return ()
 
 
@@ -110,6 +116,7 @@ def _describe_criteria(session: Session, details: Mapping[str, Any], t: Translat
     return join_lines(
         t("Adopt a changed criteria table for %(year)s.", year=year),
         details["is_voted"] and t("It is not the one that the units voted for."),
+        "is_rejected" in details and t("The units have voted on it, and have not passed it."),
         codes and t("Items that differ from the table in use: %(codes)s", codes=codes),
         *_list_differences(session, details, t),
         "rule" in details and _compare_rules(details, t),

@@ -8,10 +8,13 @@ from models.shared.dates import local_date
 from models.voting.actions.show_of_hands import enter_hand, enter_remaining_hands
 from tests.honours.honour_years import reach_honours
 from tests.scoring.way import PeriodDriver
+from tests.voting.conference.criteria_helpers import decide_criteria, edit_newest
 from tests.voting.corrections.repair_helpers import DISTINCT, NO, YES, begin_election, close, elect
 from tests.voting.corrections.table_votes_helpers import Review
 from tests.voting.sessions import SessionDriver
 from tests.voting.witnesses import witness_hands
+
+PAPER_SHEET = 8
 
 
 async def elect_another_unit_in_secret(stage):
@@ -71,6 +74,16 @@ async def adopt_criteria_and_submit_sheets(stage):
     votes.by(adopt_draft, draft.id)
 
 
+async def change_paper_sheet_and_reject_revised_criteria(stage):
+    review = Review(stage)
+    assert review.way.sheet_id == PAPER_SHEET
+    review.enter_sheet()
+    review.vote_on_paper_total("1000")
+    decide_criteria(review, YES)
+    edit_newest(review)
+    decide_criteria(review, NO, is_revote=True)
+
+
 class Sweep(NamedTuple):
     """A screen that shows a decision, its subject's packages, and writes that must get tried."""
 
@@ -107,10 +120,13 @@ DECIDED_STATES = {
         Sweep("honours.show:1:2026", ("honours",), {"honours.withdraw"}),
     ],
     adopt_criteria_and_submit_sheets: [
-        Sweep("criteria.show:1:2027", ("criteria",), {"criteria.adopt"}),
         Sweep("period.manage:1", ("scoring.period_changes",), {"period.cancelled"}),
     ],
     approve_table_that_is_still_open: [
         Sweep("ranking.show:1", ("scoring.score_table",), {"agreeing.agreed"}),
+    ],
+    change_paper_sheet_and_reject_revised_criteria: [
+        Sweep(f"proxy.show:{PAPER_SHEET}", ("scoring.sheets.on_behalf",), {"proxy.remove"}),
+        Sweep("criteria.show:1:2027", ("criteria",), {"criteria.adopt"}),
     ],
 }

@@ -33,6 +33,10 @@ FACTS = {
         ) ON period_id = id
         WHERE stage = 'published' AND opened_at <= :start
         AND EXISTS (SELECT * FROM motion WHERE kind = 'score_table' AND closed_at <= :start)""",
+    "points of a voted item": """
+        SELECT code || ' of sheet ' || sheet_id, points
+        FROM scorechange LEFT JOIN agreed USING (sheet_id, code)
+        WHERE motion_id IS NOT NULL AND scorechange.at <= :start""",
     "voted criteria": """
         SELECT year, content_hash FROM criteriaset WHERE state != 'draft' AND year IN (
             SELECT json_extract(subject, '$.criteria') FROM motion WHERE state = 'closed'

@@ -203,7 +203,7 @@ def name_approval(change: ChangeEffect, t: Translator) -> Entry | None:
         return None
     if not change.is_head:
         return Entry(
-            t("The units have voted on this item. Only the head can propose to change it."),
+            t("This item was put to the vote. Only the head can propose to change it."),
             warns=True,
         )
     if change.is_chairing and change.confirmers:

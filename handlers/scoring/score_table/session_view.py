@@ -180,6 +180,11 @@ def render_items(
     )
 
 
+def get_change_reason(change: ListedChange, t: Translator) -> str:
+    """Return a change's reason as plain text; one made by a paper sheet has none of its own."""
+    return change.why or t("The sheet entered on the unit's behalf was changed").striptags()
+
+
 def list_change_lines(changes: Sequence[ListedChange], t: Translator) -> Markup:
     """List changes with unit, points and reason; of a long list, the latest without reasons."""
     is_long = len(changes) > _CHANGES_SHOWN
@@ -188,7 +193,7 @@ def list_change_lines(changes: Sequence[ListedChange], t: Translator) -> Markup:
         join_with_dots(
             change.short_name,
             name_change(change.code, change.old_points, change.new_points, t),
-            not is_long and to_plain_text(change.why, _REASON_SHOWN),
+            not is_long and to_plain_text(get_change_reason(change, t), _REASON_SHOWN),
         )
         for change in shown
     )

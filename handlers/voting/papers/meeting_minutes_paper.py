@@ -96,7 +96,7 @@ def build_minutes_paper(
             paper.say(line)
     if state.preparation:
         add_decisions(paper, state.preparation, next(parts), t)
-    if state.score_changes:
+    if state.score_changes or state.table_events:
         add_score_changes(paper, state, next(parts), t)
     if table is not None:
         _add_agreed_points(paper, state, table, next(parts), t)

@@ -1,18 +1,26 @@
 """The part of a meeting's minutes that lists the changes of points."""
 
+from markupsafe import Markup
+
 from handlers.documents.paper_content import Column, Official, to_paper_text
 from handlers.i18n import Translator
 from handlers.scoring.papers.score_table_words import format_points
+from handlers.scoring.score_table.session_view import get_change_reason
 from handlers.screen import to_plain_text
 from handlers.voting.outcome.hands_words import describe_entered_vote_count
 from handlers.voting.outcome.results_words import get_base_size
 from models.scoring.queries.score_table.changes import ListedChange
+from models.shared import audit_verbs
+from models.voting.queries.conferences.table_events import TableEvent
 from models.voting.queries.minutes import Minutes
 from models.voting.rules.motion import YES
 
 
 def add_score_changes(paper: Official, state: Minutes, part: str, t: Translator) -> None:
-    """Add each change with its unit, item, points before and after, reason and approval."""
+    """Add each change with its unit, item, points before and after, reason and approval.
+
+    Grounds, paper sheets and departures follow as sentences.
+    """
     paper.heading(f"{part}. {to_paper_text(t('POINTS CHANGED AT THE MEETING'))}")
     columns = [
         Column(to_paper_text(t("Unit")), 2.8),
@@ -28,12 +36,46 @@ def add_score_changes(paper: Official, state: Minutes, part: str, t: Translator)
             to_plain_text(f"{change.code} {change.item_name}", 80),
             format_points(change.old_points, t),
             format_points(change.new_points, t),
-            change.why,
+            get_change_reason(change, t),
             _describe_approval(change, state, t) + _name_proposer(change, t),
         ]
         for change in state.score_changes
     ]
-    paper.table(columns, rows)
+    if rows:
+        paper.table(columns, rows)
+    for event in state.table_events:
+        sentences = (
+            _describe_event(event, t),
+            event.why and t("Reason: %(why)s", why=event.why.rstrip(".") + "."),
+            event.confirmer and _name_confirmer(event.confirmer, t),
+        )
+        paper.say(" ".join(to_paper_text(sentence) for sentence in sentences if sentence))
+
+
+def _describe_event(event: TableEvent, t: Translator) -> Markup:
+    unit, ground = event.unit_name, event.ground
+    name = f"{ground.code} ({t.pick(ground.vi, ground.en)})" if ground else ""
+    match event.verb:
+        case audit_verbs.GROUND_RECORDED:
+            return t("The ground %(ground)s was recorded against %(unit)s.", ground=name, unit=unit)
+        case audit_verbs.GROUND_LIFTED:
+            return t("The ground %(ground)s was lifted for %(unit)s.", ground=name, unit=unit)
+        case audit_verbs.PROXY_ENTERED:
+            return t(
+                "A sheet with %(points)s points was entered on behalf of %(unit)s.",
+                points=format_points(event.points, t),
+                unit=unit,
+            )
+        case audit_verbs.PROXY_RETIRED:
+            return t("The sheet entered on behalf of %(unit)s was removed.", unit=unit)
+        case audit_verbs.SHEET_UNRANKED:
+            return t("%(unit)s leaves the cluster, and is no longer ranked.", unit=unit)
+        case _:
+            return t("%(unit)s is ranked again.", unit=unit)
+
+
+def _name_confirmer(name: str, t: Translator) -> Markup:
+    return t("Confirmed by %(name)s, without a vote of its own.", name=name)
 
 
 def _describe_approval(change: ListedChange, state: Minutes, t: Translator) -> str:
@@ -45,9 +87,9 @@ def _describe_approval(change: ListedChange, state: Minutes, t: Translator) -> s
     if change.motion_id:
         return to_paper_text(t("The units have voted for this change."))
     if change.confirmer:
-        return to_paper_text(
-            t("Confirmed by %(name)s, without a vote of its own.", name=change.confirmer)
-        )
+        return to_paper_text(_name_confirmer(change.confirmer, t))
+    if not change.why:
+        return to_paper_text(t("See below."))
     return to_paper_text(t("Without a vote of its own."))
 
 

@@ -37,6 +37,8 @@ class ConsentKind(StrEnum):
     """Record days that take much of its term from an elected unit."""
     PERIOD = "period"
     """Cancel a scoring period in which other units have answered."""
+    RANKING = "ranking"
+    """Change an open score table, not by its editor, in the asker's favour or against a vote."""
 
     @property
     def is_about_vote(self) -> bool:
@@ -49,6 +51,7 @@ class ConsentKind(StrEnum):
             ConsentKind.NOT_AWARDED,
             ConsentKind.TERM,
             ConsentKind.PERIOD,
+            ConsentKind.RANKING,
         )
 
 

@@ -28,6 +28,7 @@ from models.shared.topic_names import (
     group_topic,
     turnout_topic,
 )
+from models.voting.actions.corrections.voted_scores import release_voted_item
 from models.voting.actions.vote_messages import (
     keep_hand_messages,
     make_checkpoint_params,
@@ -246,6 +247,7 @@ def record_void(
     """Make a locked motion void and write that into the record, telling nobody."""
     reason = RESTORED if motion.void_why == RESTORED and me is None else why
     motion.state, motion.void_why, motion.closed_at = MotionState.VOID, reason, now
+    release_voted_item(session, motion)
     agenda = session.get_one(ReviewSession, motion.session_id)
     append_entry(
         session,

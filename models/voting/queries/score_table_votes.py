@@ -131,7 +131,7 @@ def overrules_points(session: Session, motion: Motion) -> bool:
     period = session.get_one(Period, session.get_one(Sheet, change.sheet_id).period_id)
     return (
         period.stage.is_fixed
-        or is_item_voted(session, change.sheet_id, change.code)
+        or is_item_voted(session, change.sheet_id, change.code, but=motion.id)
         or find_approval(session, period) is TableApproval.APPROVED
     )
 
@@ -140,8 +140,9 @@ def is_unapplied_change(session: Session, motion: Motion) -> bool:
     """Tell whether a change of points has passed, but its count could not make it."""
     if CHANGE not in motion.subject or motion.state is not MotionState.CLOSED:
         return False
-    versions = session.exec(select(ScoreChange.version).filter_by(motion_id=motion.id)).all()
-    return read_count(motion.result).passed and not any(versions)
+    changes = session.exec(select(ScoreChange).filter_by(motion_id=motion.id))
+    is_applied = any(change.version or change.new_points is not None for change in changes)
+    return read_count(motion.result).passed and not is_applied
 
 
 def quotes_old_points(session: Session, draft: Motion) -> bool:

@@ -8,7 +8,7 @@ from sqlmodel import Session, col, select
 from models.criteria.queries import find_previous_adopted_table, read_table_document
 from models.criteria.rules.comparison import normalize_value
 from models.criteria.rules.editing.settings import move_to_year
-from models.criteria.tables import CriteriaSet
+from models.criteria.tables import CriteriaSet, SetState
 from models.meetings.tables import Meeting, MeetingKind
 from models.shared import audit_verbs
 from models.shared.audit import Audit
@@ -18,7 +18,8 @@ from models.voting.queries.decisions import Matter, list_deciding_votes
 from models.voting.queries.provisional_results import is_provisional
 from models.voting.rules.conference import StepKind
 from models.voting.rules.motion import MotionKind
-from models.voting.tables import Motion
+from models.voting.rules.tally import read_count
+from models.voting.tables import Motion, MotionState
 
 
 class CriteriaApproval(Enum):
@@ -34,25 +35,41 @@ class CriteriaApproval(Enum):
 def find_criteria_approval(session: Session, version: CriteriaSet) -> CriteriaApproval:
     """Tell whether a version may be called adopted by the units."""
     if any(
-        _is_about(session, vote, version) and not is_provisional(session, vote.id)
+        is_vote_about(session, vote, version) and not is_provisional(session, vote.id)
         for vote in _list_passed_votes(session, version)
     ):
         return CriteriaApproval.PASSED
-    held = session.exec(
-        select(Motion).filter_by(cluster_id=version.cluster_id, kind=MotionKind.DOCUMENT)
-    )
     follows_vote = any(
         vote.opened_at and (version.adopted_at is None or vote.opened_at <= version.adopted_at)
-        for vote in held
-        if vote.subject.get("criteria") == version.year
+        for vote in _list_motions(session, version)
     )
     return CriteriaApproval.NOT_PASSED if follows_vote else CriteriaApproval.NO_VOTE
 
 
 def differs_from_voted_criteria(session: Session, draft: CriteriaSet) -> bool:
-    """Tell whether the units have adopted the year's criteria, and this draft says otherwise."""
-    votes = _list_passed_votes(session, draft)
-    return bool(votes) and not _is_about(session, votes[-1], draft)
+    """Tell whether the units have adopted the year's criteria, and this draft says otherwise.
+
+    A vote that was set aside still counts here, because the table that it adopted stays in force.
+    """
+    votes = _list_passed_votes(session, draft) or [
+        x for x in _list_counted(session, draft) if read_count(x.result).passed
+    ]
+    return bool(votes) and not is_vote_about(session, votes[-1], draft)
+
+
+def is_rejected(session: Session, draft: CriteriaSet) -> bool:
+    """Tell whether the last vote on a table with this content has failed."""
+    votes = [x for x in _list_counted(session, draft) if is_vote_about(session, x, draft)]
+    return bool(votes) and not read_count(votes[-1].result).passed
+
+
+def find_rejected_copy(session: Session, cluster_id: int, year: int) -> CriteriaSet | None:
+    """Find the draft that keeps the earlier year's table, if the units have rejected it."""
+    drafts = select(CriteriaSet).filter_by(cluster_id=cluster_id, year=year, state=SetState.DRAFT)
+    for draft in session.exec(drafts.order_by(col(CriteriaSet.version).desc())).all():
+        if is_rejected(session, draft) and _keeps_previous_table(session, draft):
+            return draft
+    return None
 
 
 def find_base_version(session: Session, version: CriteriaSet) -> CriteriaSet:
@@ -90,7 +107,18 @@ def _list_passed_votes(session: Session, version: CriteriaSet) -> list[Motion]:
     return list_deciding_votes(session, version.cluster_id, {matter})
 
 
-def _is_about(session: Session, vote: Motion, draft: CriteriaSet) -> bool:
+def _list_motions(session: Session, version: CriteriaSet) -> list[Motion]:
+    """List all motions on the criteria of a version's year; of those counted, the latest last."""
+    query = select(Motion).filter_by(cluster_id=version.cluster_id, kind=MotionKind.DOCUMENT)
+    motions = session.exec(query.order_by(col(Motion.closed_at), col(Motion.id)))
+    return [motion for motion in motions if motion.subject.get("criteria") == version.year]
+
+
+def _list_counted(session: Session, version: CriteriaSet) -> list[Motion]:
+    return [vote for vote in _list_motions(session, version) if vote.state is MotionState.CLOSED]
+
+
+def is_vote_about(session: Session, vote: Motion, draft: CriteriaSet) -> bool:
     """Tell whether a vote was on a table with this content.
 
     Up to version 0.5.0 a vote named only the year. It was then on the year's table as it was last
@@ -109,8 +137,12 @@ def _is_about(session: Session, vote: Motion, draft: CriteriaSet) -> bool:
     ).first()
     if drafted is not None:
         return bool(drafted.new["hash"] == draft.content_hash)
-    previous = find_previous_adopted_table(session, cluster_id, year)
+    return _keeps_previous_table(session, draft)
+
+
+def _keeps_previous_table(session: Session, draft: CriteriaSet) -> bool:
+    previous = find_previous_adopted_table(session, draft.cluster_id, draft.year)
     if previous is None:
         return True
-    kept = move_to_year(read_table_document(previous), year)
+    kept = move_to_year(read_table_document(previous), draft.year)
     return bool(normalize_value(kept) == normalize_value(read_table_document(draft)))

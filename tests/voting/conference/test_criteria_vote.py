@@ -2,50 +2,35 @@
 
 import pytest
 
-from models.criteria.actions import add_version, adopt_version, save_edit
-from models.criteria.tables import CriteriaSet, SetState
+from models.criteria.actions import add_version, adopt_version
+from models.criteria.tables import SetState
 from models.meetings.tables import Meeting, MeetingKind
 from models.next_year.queries import TableSource, plan_carry_over
+from models.people.refusals import ConsentNeeded
 from models.voting.actions import witnessing
+from models.voting.actions.corrections.guarded_changes import adopt_criteria, begin_next_year
 from models.voting.actions.opening import repeat_motion
 from models.voting.actions.show_of_hands import enter_remaining_hands
 from models.voting.queries.criteria_changes import VOTED_SET
 from models.voting.queries.voted_criteria import CriteriaApproval, find_criteria_approval
 from models.voting.queries.witnessing import choose_to_witness, hash_hand_lists, list_hand_lists
-from models.voting.rules.motion import MotionKind, VotingForm
-from models.voting.tables import MotionState
-from tests.criteria.rules.criteria_tables import sample_document
+from models.voting.tables import MotionState, is_set_aside
 from tests.late_starter.late_starter_helpers import read_word
 from tests.meetings.meetings import living
 from tests.record.record_helpers import checked
 from tests.scoring.sheets.submission_helpers import presses
 from tests.voting.conference.chairing import Hall
+from tests.voting.conference.criteria_helpers import (
+    decide_criteria,
+    edit_newest,
+    list_states,
+    list_versions,
+    make_table,
+    open_vote,
+)
 from tests.voting.corrections.repair_helpers import NO, YES, confirm_from_home, join_deputy
 from tests.voting.room import Room
 from tests.voting.sessions import SessionDriver
-
-
-def make_table(title):
-    return sample_document() | {"year": 2027, "title_vi": title}
-
-
-def list_versions(stage):
-    return sorted(stage.rows(CriteriaSet, year=2027), key=lambda row: row.version)
-
-
-def list_states(stage):
-    return [row.state.value for row in list_versions(stage)]
-
-
-def open_vote(votes):
-    motion_id = votes.add(MotionKind.DOCUMENT, VotingForm.OPEN, subject={"criteria": 2027})
-    votes.open(motion_id)
-    return motion_id
-
-
-def edit_newest(votes):
-    row = list_versions(votes.stage)[-1]
-    return votes.by(lambda *args: save_edit(*args).id, row.id, row.stamp, make_table("Bảng sửa"))
 
 
 async def test_the_chair_edits_a_row_and_the_meeting_adopts_it(stage):
@@ -177,3 +162,47 @@ async def test_a_table_that_lowers_the_voting_rule_needs_a_second_office(stage):
 
     await deputy.tap_data(f"criteria.changes:{motion_id}")
     assert "1/10" in living(deputy)
+
+
+@pytest.mark.parametrize("is_revised", [True, False])
+def test_voted_criteria_stay_guarded_after_a_new_vote_fails(either_stage, is_revised):
+    votes = SessionDriver(either_stage)
+    first = decide_criteria(votes, YES)
+    revised = is_revised and edit_newest(votes)
+    decide_criteria(votes, NO, is_revote=True)
+
+    assert is_set_aside(votes.motion(first)) is not is_revised
+    with pytest.raises(ConsentNeeded) as needed:
+        votes.by(adopt_criteria, revised or edit_newest(votes))
+    details = needed.value.change.details
+    assert (details["is_voted"], "is_rejected" in details) == (True, is_revised)
+
+
+def test_a_revision_that_passes_replaces_the_first_vote(stage):
+    votes = SessionDriver(stage)
+    first = decide_criteria(votes, YES)
+    edit_newest(votes)
+    decide_criteria(votes, YES, is_revote=True)
+
+    assert (is_set_aside(votes.motion(first)), list_states(stage)) == (True, ["retired", "adopted"])
+
+
+async def test_a_rejected_table_is_adopted_only_with_a_second_office(stage):
+    head, deputy = await stage.head(), await join_deputy(stage)
+    votes = SessionDriver(stage)
+    rejected = votes.motion(decide_criteria(votes, NO)).subject[VOTED_SET]
+
+    with pytest.raises(ConsentNeeded):
+        votes.by(begin_next_year, votes.cluster_id, 2027, "")
+    await head.tap_data(f"criteria.adopt:{rejected}")
+    assert ("không thông qua" in living(head), list_states(stage)) == (True, ["draft"])
+    await confirm_from_home(deputy)
+    assert list_states(stage) == ["adopted"]
+
+
+def test_the_head_adopts_another_table_after_a_rejected_one(stage):
+    votes = SessionDriver(stage)
+    decide_criteria(votes, NO)
+    votes.by(adopt_criteria, edit_newest(votes))
+
+    assert list_states(stage)[-1] == "adopted"

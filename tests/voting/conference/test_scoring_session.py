@@ -2,6 +2,7 @@
 
 import re
 from dataclasses import replace
+from datetime import timedelta
 from decimal import Decimal
 from random import SystemRandom
 
@@ -13,26 +14,35 @@ from handlers.home.groups import vote_posts_view as posts
 from handlers.home.groups.telegram_group_view import render_voting_status
 from handlers.i18n import translator
 from handlers.voting.conference.hall_slides import render_hall_slide
-from models.criteria.rules.answers import Answer
 from models.criteria.rules.kinds.rule import Compared
 from models.meetings.actions.rollcall import end_meeting
 from models.meetings.tables import Meeting
 from models.scoring.actions.score_table import review
+from models.scoring.actions.score_table.correcting import ask_correction
 from models.scoring.actions.time_limits import end_timer
 from models.scoring.queries.progress_board import table_for
 from models.scoring.queries.score_table.changes import list_changes
-from models.scoring.queries.score_table.ranking import serialize_score_table
 from models.scoring.queries.time_limits import Timer
 from models.scoring.refusals import AnsweredAlready, ChangeNeedsApproval, ObjectionLate
 from models.scoring.rules.appraiser_replies import asks_for_vote
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import Agreed, Exchange, Period, ScoreChange, Sheet, SheetState
+from models.scoring.tables import (
+    Agreed,
+    Exchange,
+    Period,
+    Reopening,
+    ScoreChange,
+    Sheet,
+    SheetState,
+)
 from models.voting.actions.conferences.hall_codes import make_code
-from models.voting.actions.conferences.scoring_session import draft_score_motion, propose_change
+from models.voting.actions.conferences.scoring_session import propose_change
+from models.voting.actions.corrections.table_corrections import confirm_correction
 from models.voting.actions.motion import change_motion
+from models.voting.actions.open_votes import void_vote
 from models.voting.actions.score_table_votes import lock_table
-from models.voting.actions.show_of_hands import enter_remaining_hands
 from models.voting.queries.conferences.conference import load_conference
+from models.voting.queries.conferences.scoring_session import list_meeting_changes
 from models.voting.queries.open_votes import list_open_vote_progress
 from models.voting.queries.results import load_group_result
 from models.voting.refusals import (
@@ -45,68 +55,17 @@ from models.voting.refusals import (
 )
 from models.voting.rules.motion import MotionKind, VotingForm, read_terms
 from models.voting.rules.motion_edits import MotionPart
-from models.voting.rules.score_motion import ScoreMotion
 from models.voting.tables import Motion, MotionState
 from tests.documents.minutes.minutes_helpers import words
 from tests.record.record_helpers import checked
 from tests.scoring.score_table.correcting_helpers import DEPUTY, confirm
-from tests.scoring.way import PeriodDriver
 from tests.voting.conference.chairing import Hall
 from tests.voting.conference.provisional_helpers import count_by_hands, deny
+from tests.voting.conference.sitting_helpers import WHY, Sitting, score_units
 from tests.voting.room import Room
-from tests.voting.sessions import SessionDriver
 from tests.zalo.zalo_chat_helpers import join_without_page, notified
 
-WHY = "giải ngân chậm"
 YES = ["yes"] * 8
-
-
-def score_units(stage):
-    """Let Kho bạc lead with 100 points for I.1.1, the head follow with 98, and the rest have 90."""
-    way = PeriodDriver(stage)
-    points = {way.sheet_of("Kho bạc"): 100, way.sheet_of("Cục Thuế"): 98}
-    sheets = stage.do(lambda session: [sheet.id for sheet in way.sheets(session)])
-    way.submit_all(
-        {
-            place: {"I.1.1": Answer(Decimal(points.get(sheet, 90)))}
-            for place, sheet in enumerate(sheets)
-        }
-    )
-    way.close()
-    return way
-
-
-class Sitting(Room):
-    """A meeting at its open score table."""
-
-    def __init__(self, stage, *absent):
-        self.way = score_units(stage)
-        self.way.open()
-        super().__init__(stage, *absent)
-        SessionDriver.everybody_joins(self)
-        self.sheet_id = self.way.sheet_of("Kho bạc")
-
-    def draft(self, typed, exchange_id=None, code="I.1.1"):
-        change = ScoreMotion(self.sheet_id, code, typed, WHY, exchange_id, "", "Không thông qua")
-        return self.by(
-            lambda session, me, now: draft_score_motion(session, me, change, "Sửa điểm", now).id
-        )
-
-    def decide(self, motion, mark):
-        self.open(motion)
-        self.cast_all(motion, *[mark] * 8)
-        self.close_early(motion)
-
-    def raise_hands(self, motion):
-        self.open(motion)
-        self.by(enter_remaining_hands, motion, ["yes"])
-        self.count_or_ask(motion)
-
-    def read_units(self):
-        def read(session, _me, now):
-            return serialize_score_table(session, session.get_one(Period, self.way.period_id), now)
-
-        return self.by(read)["units"]
 
 
 async def begin_session(stage):
@@ -460,3 +419,38 @@ def test_only_the_change_that_answers_an_objection_names_its_unit(either_stage):
 
     changes = room.by(lambda session, _, now: list_changes(session, room.way.period_id, now.date()))
     assert [change.proposer for change in changes] == ["Cục Hải quan Thanh Hóa", ""]
+
+
+def test_an_item_is_not_changed_alone_while_its_vote_is_open(either_stage):
+    room = Sitting(either_stage)
+    motion = room.draft("99")
+    room.open(motion)
+
+    with pytest.raises(ChangeNeedsApproval):
+        room.by(review.record_agreed_points, room.sheet_id, "I.1.1", "99", WHY)
+    room.by(void_vote, motion, "mở nhầm")
+    room.by(review.record_agreed_points, room.sheet_id, "I.1.1", "99", WHY)
+    assert list_agreed(either_stage) == [99]
+
+
+def test_a_passed_change_that_the_item_has_already_counts_as_applied(stage):
+    room = Sitting(stage)
+    motion = room.draft("99")
+    room.open(motion)
+    room.by(ask_correction, room.sheet_id, "I.1.1", "99", WHY)
+    room.by(confirm_correction, room.way.period_id, stage.rows(Reopening)[0].id, who=DEPUTY)
+    room.cast_all(motion, *YES)
+    room.close_early(motion)
+
+    assert stage.do(lambda session: load_group_result(session, motion)).is_unapplied is False
+    assert list_agreed(stage) == [99]
+
+
+def test_a_meeting_that_nobody_closes_lists_no_change_of_a_later_day(stage):
+    room = Sitting(stage)
+    room.by(review.record_agreed_points, room.sheet_id, "I.1.1", "99,5", WHY)
+    stage.clock.advance(timedelta(days=1))
+    room.by(review.record_agreed_points, room.sheet_id, "I.1.1", "99", WHY)
+
+    changes = stage.do(lambda s: list_meeting_changes(s, s.get_one(Meeting, room.meeting.id)))
+    assert [change.new_points for change in changes] == [Decimal("99.5")]

@@ -10,9 +10,12 @@ from models.scoring.actions.sheets import proxy
 from models.scoring.actions.time_limits import end_timer
 from models.scoring.queries.progress_board import table_for
 from models.scoring.queries.time_limits import Timer
+from models.scoring.rules.totals_only import WHOLE
 from models.scoring.tables import Exchange, Period
 from models.voting.actions import counting
+from models.voting.actions.conferences.scoring_session import draft_score_motion
 from models.voting.rules.motion import MotionKind, VotingForm
+from models.voting.rules.score_motion import ScoreMotion
 from tests.honours.honours_helpers import Honours
 from tests.meetings.rollcall_helpers import EIGHT, CalledMeeting
 from tests.scoring.sheets.proxy_helpers import Absent
@@ -67,6 +70,13 @@ class Review(SessionDriver):
 
     def enter_sheet(self):
         self.by(proxy.enter_sheet, self.way.sheet_id, self.way.paper(), 0)
+
+    def vote_on_paper_total(self, points):
+        change = ScoreMotion(self.way.sheet_id, WHOLE, points, WHY)
+        motion = self.by(lambda s, me, now: draft_score_motion(s, me, change, "Sửa điểm", now).id)
+        self.open(motion)
+        self.cast_all(motion, *["yes"] * 8)
+        self.close_early(motion)
 
     def record_ground(self):
         ground = self.read(table_for).table.ineligibility[0].code

@@ -11,6 +11,7 @@ from handlers import on
 from handlers.criteria.sheetbook.file import OpenedWorkbook
 from handlers.criteria.sheetbook.layout import compute_sheet_stamp
 from handlers.field_kinds import OwnDraft
+from handlers.people.consent import request_consent
 from handlers.route import pack
 from handlers.scoring.sheet_workbook.book import build_sheet_workbook, name_sheet_workbook
 from handlers.scoring.sheet_workbook.reading import compare_workbook
@@ -30,6 +31,7 @@ from handlers.screen import File, Screen, join_lines
 from handlers.turn import Turn
 from models.criteria.rules.table import CriteriaTable
 from models.people.access import Right, seat_in, speaks_for
+from models.people.refusals import ConsentNeeded
 from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions.sheets import proxy as act
@@ -47,6 +49,7 @@ from models.scoring.rules.filled_table import FilledTable, fill_with_totals
 from models.scoring.tables import SheetState
 from models.shared.refusals import FileNotExpected, Refusal, StaleCard
 from models.shared.text import fold_text
+from models.voting.actions.corrections.guarded_changes import enter_paper_sheet, remove_paper_sheet
 
 _DAY = re.compile(r"(?:ngay )?([0-9]{1,2})[/.-]([0-9]{1,2})(?:[/.-](?:20)?([0-9]{2}))?")
 
@@ -287,7 +290,10 @@ def save_draft(turn: Turn, sheet_id: int, checksum: str) -> Screen:
     if draft.checksum != checksum:
         raise ProxyChanged if "proxy" in turn.kept else StaleCard
     received = _convert_draft(_load_table(turn, opened), draft)
-    act.enter_sheet(turn.session, turn.me, sheet_id, received, draft.seen, turn.now)
+    try:
+        enter_paper_sheet(turn.session, turn.me, sheet_id, received, draft.seen, turn.now)
+    except ConsentNeeded as needed:
+        return request_consent(turn, needed)
     points = turn.t.points(opened.sheet.points)
     notice = turn.t(
         "✅ Entered for %(unit)s: %(points)s points.", unit=opened.unit_name, points=points
@@ -305,7 +311,10 @@ def ask_removal(turn: Turn, sheet_id: int) -> Screen:
 @on.act("proxy.remove")
 def remove_entry(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Remove the entry that was on screen."""
-    act.remove_entry(turn.session, turn.me, sheet_id, number, turn.now)
+    try:
+        remove_paper_sheet(turn.session, turn.me, sheet_id, number, turn.now)
+    except ConsentNeeded as needed:
+        return request_consent(turn, needed)
     status = sheet_status(open_draft(turn, sheet_id)[0], turn.now)
     return _list_units(turn, status.period.period_id).with_notice(
         view.describe_removal(status, turn.t)

@@ -11,6 +11,7 @@ from models.scoring.actions.score_table.versions import begin_version
 from models.scoring.queries.score_table.departures import IS_UNFIXED
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet
+from models.shared import audit_verbs
 
 
 def set_unranked(
@@ -41,7 +42,8 @@ def set_unranked(
             continue
         for sheet in sheets:
             sheet.unranked = unranked
-            log_change(session, me, period, "unranked" if unranked else "ranked", now, sheet)
+            verb = audit_verbs.SHEET_UNRANKED if unranked else audit_verbs.SHEET_RANKED
+            log_change(session, me, period, verb, now, sheet)
         if period.stage is Stage.REVIEW:
             begin_version(session, period, now)
         refresh_period(session, me, period, now)

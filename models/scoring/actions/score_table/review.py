@@ -122,8 +122,8 @@ def needs_approval(
 ) -> bool:
     """Tell whether the change between two tables needs a vote or a second office.
 
-    It does after the lock, for an item that was voted on, in the actor's own sheet, and if it
-    favours the unit of the head who makes it.
+    It does after the lock, for an item that is or was voted on, in the actor's own sheet, and if
+    it favours the unit of the head who makes it.
     """
     period = opened.period
     own = list_own_unit_ids(me, period.cluster_id)
@@ -230,7 +230,7 @@ def read_change(session: Session, opened: OpenSheet, item: Item, typed: str) -> 
         raise SheetNotHandedIn
     if item.code in gather_scores(session, opened.period).left_out(opened.sheet):
         raise LeftOut(item.code)
-    before = _present(session, opened, item.code)
+    before = find_item_points(session, opened, item.code)
     if not isinstance(item.rule, Compared):
         return PointsChange(before, points=parse_given_points(item, typed))
     entry = session.get(Entry, (opened.sheet.id, item.code))
@@ -302,11 +302,11 @@ def _recognise(
         session.add(row)
     row.answer, row.reason, row.by, row.at = answer, reason, me.person_id, now
     row.version += 1
-    after = _present(session, open_sheet, item.code)
+    after = find_item_points(session, open_sheet, item.code)
     return _new_version(session, me, open_sheet, item.code, (before, after), replaced, reason, now)
 
 
-def _present(session: Session, open_sheet: OpenSheet, code: str) -> Decimal | None:
+def find_item_points(session: Session, open_sheet: OpenSheet, code: str) -> Decimal | None:
     """Return the item's points that count; while a layer is missing, the latest that it has."""
     scores, _, ranking = compute_unfiltered_score_table(session, open_sheet.period)
     for standing in ranking.standings:
@@ -624,7 +624,7 @@ def record_ineligibility(
             at=now,
         )
     )
-    _note_ground(session, me, period, unit_id, "blocked", ground, reason, now)
+    _note_ground(session, me, period, unit_id, audit_verbs.GROUND_RECORDED, ground, reason, now)
 
 
 def lift_ineligibility(
@@ -649,7 +649,9 @@ def lift_ineligibility(
     if row is None:
         raise NoSuchGround
     row.lifted_at, row.lifted_by = now, me.person_id
-    _note_ground(session, me, period, unit_id, "lifted", ground, checked_reason(why), now)
+    _note_ground(
+        session, me, period, unit_id, audit_verbs.GROUND_LIFTED, ground, checked_reason(why), now
+    )
 
 
 def find_active_ineligibility(

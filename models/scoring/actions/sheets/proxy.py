@@ -3,11 +3,12 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime
+from typing import Any, Self
 
 from sqlmodel import Session
 
 from models.criteria.queries import get_cached_table
-from models.criteria.rules.answers import Answer, to_json
+from models.criteria.rules.answers import Answer, from_json, to_json
 from models.criteria.rules.items import check_answer
 from models.criteria.rules.kinds.rule import Compared
 from models.people.access import Actor
@@ -27,7 +28,11 @@ from models.scoring.actions.sheets.sheet import (
 )
 from models.scoring.actions.sheets.sheet_files import Files, set_files
 from models.scoring.actions.sheets.submission import compute_leaders, keep_submission
-from models.scoring.actions.sheets.superseding import retire_entry
+from models.scoring.actions.sheets.superseding import (
+    note_overwritten_changes,
+    read_changed_items,
+    retire_entry,
+)
 from models.scoring.queries.period import is_of_periods
 from models.scoring.queries.sheets.proxy import list_files
 from models.scoring.queries.sheets.sheet import SheetView, my_sheet, preview_entry, sheet_status
@@ -57,6 +62,21 @@ class Received:
     on: date
     files: Files = field(default_factory=dict)
     notes: Mapping[str, str] = field(default_factory=dict)
+
+    def to_json(self) -> dict[str, Any]:
+        """Return it as plain values, for a request that waits for consent."""
+        return {
+            "answers": {code: to_json(answer) for code, answer in self.answers.items()},
+            "on": self.on.isoformat(),
+            "files": dict(self.files),
+            "notes": dict(self.notes),
+        }
+
+    @classmethod
+    def from_json(cls, data: Mapping[str, Any]) -> Self:
+        """Read what `to_json` has returned."""
+        answers = {code: from_json(answer) for code, answer in data["answers"].items()}
+        return cls(answers, date.fromisoformat(data["on"]), data["files"], data["notes"])
 
 
 def preview_sheet(
@@ -106,6 +126,7 @@ def enter_sheet(
         code: {"answer": answers.get(code), "note": state.note, "points": str(state.points)}
         for code, state in view.items.items()
     }
+    changed = read_changed_items(session, open_sheet)
     if open_sheet.entry:
         retire_entry(session, me, open_sheet, entries, view.items, now)
     desk = LockedSheet(session, me, open_sheet, view.loaded, open_sheet.targets, now)
@@ -126,7 +147,7 @@ def enter_sheet(
     if open_sheet.period.stage is Stage.REVIEW:
         _accept_as_entered(desk, view)
     new = {"receipt": receipt.receipt, "points": str(sheet.points), "on": received.on.isoformat()}
-    note_item(session, me, open_sheet, "proxy-entered", "", now, new=new)
+    note_item(session, me, open_sheet, audit_verbs.PROXY_ENTERED, "", now, new=new)
     people = _list_concerned(session, me, open_sheet, now)
     enqueue_letters(
         session,
@@ -138,6 +159,7 @@ def enter_sheet(
         number=receipt.number,
     )
     _update_period(session, me, open_sheet, now)
+    note_overwritten_changes(session, open_sheet, changed, now)
 
 
 def _accept_as_entered(desk: LockedSheet, view: SheetView) -> None:
@@ -214,6 +236,7 @@ def discard_entry(session: Session, me: Actor, open_sheet: OpenSheet, now: datet
 
     The caller has checked the right. Raises what `retire_entry` raises.
     """
+    changed = read_changed_items(session, open_sheet)
     retire_entry(session, me, open_sheet, {}, (), now)
     set_files(session, me, open_sheet, {}, now, by_proxy=True)
     sheet = open_sheet.sheet
@@ -230,6 +253,7 @@ def discard_entry(session: Session, me: Actor, open_sheet: OpenSheet, now: datet
         sheet=sheet.id,
     )
     _update_period(session, me, open_sheet, now)
+    note_overwritten_changes(session, open_sheet, changed, now)
 
 
 def confirm_entry(

@@ -3,18 +3,29 @@
 import json
 from collections.abc import Collection, Mapping
 from datetime import datetime
+from decimal import Decimal
 from typing import Any
 
-from sqlmodel import Session, select
+from sqlmodel import Session, col, select
 
 from models.people.access import Actor
 from models.scoring.access import OpenSheet, forget_sheets
-from models.scoring.actions.score_table.review import note_item
+from models.scoring.actions.score_table.review import find_item_points, note_item
 from models.scoring.refusals import ExplanationsWaiting, ObjectionsWaiting
-from models.scoring.tables import Agreed, Appraisal, Exchange, ExchangeKind, ProxySheet, Submission
+from models.scoring.tables import (
+    Agreed,
+    Appraisal,
+    Exchange,
+    ExchangeKind,
+    ProxySheet,
+    ScoreChange,
+    Submission,
+)
+from models.shared import audit_verbs
 
 Entries = Mapping[str, Mapping[str, Any]]
 """Item code -> answer and points, as a Submission keeps them."""
+ItemPoints = Mapping[str, Decimal | None]
 
 
 def retire_entry(
@@ -48,11 +59,41 @@ def retire_entry(
     if outdated:
         sheet.appraised_at = sheet.explain_until = None
     old = {"receipt": receipt.receipt, "judged": sorted({judgement.code for judgement in outdated})}
-    note_item(session, me, open_sheet, "proxy-retired", "", now, old=old)
+    note_item(session, me, open_sheet, audit_verbs.PROXY_RETIRED, "", now, old=old)
     receipt.withdrawn_at = now
     session.delete(row)
     session.flush()  # a correction adds a row with the same key
     forget_sheets(session)
+
+
+def read_changed_items(session: Session, open_sheet: OpenSheet) -> ItemPoints:
+    """Return the present points of the sheet's items that were changed in the open table."""
+    changed = select(ScoreChange.code).filter_by(sheet_id=open_sheet.sheet.id)
+    codes = session.exec(changed.where(col(ScoreChange.version).is_not(None))).all()
+    return {code: find_item_points(session, open_sheet, code) for code in sorted({*codes})}
+
+
+def note_overwritten_changes(
+    session: Session, open_sheet: OpenSheet, before: ItemPoints, now: datetime
+) -> None:
+    """List as changes what a new or removed entry has made of `read_changed_items`.
+
+    Otherwise the ballot and the minutes would end on points that the table no longer has.
+    """
+    for code, old in before.items():
+        if (new := find_item_points(session, open_sheet, code)) != old:
+            session.add(
+                ScoreChange(
+                    period_id=open_sheet.period.id,
+                    sheet_id=open_sheet.sheet.id,
+                    code=code,
+                    old_points=old,
+                    new_points=new,
+                    why="",
+                    at=now,
+                    version=open_sheet.period.version,
+                )
+            )
 
 
 def _differs(before: Entries, after: Entries, code: str) -> bool:

@@ -53,7 +53,7 @@ def list_changes(session: Session, period_id: int, today: date) -> tuple[ListedC
         .join(Sheet, col(Sheet.id) == ScoreChange.sheet_id)
         .outerjoin(Person, col(Person.id) == ScoreChange.confirmed_by)
         .where(col(ScoreChange.period_id) == period_id, col(ScoreChange.version).is_not(None))
-        .order_by(col(ScoreChange.version))
+        .order_by(col(ScoreChange.version), col(ScoreChange.id))
     ).all()
     if not rows:
         return ()
@@ -73,10 +73,10 @@ def list_changes(session: Session, period_id: int, today: date) -> tuple[ListedC
     )
 
 
-def is_item_voted(session: Session, sheet_id: int, code: str) -> bool:
-    """Tell whether a vote has passed or declined a change of this item."""
+def is_item_voted(session: Session, sheet_id: int, code: str, but: int = 0) -> bool:
+    """Tell whether a vote other than `but` is deciding a change of this item, or has done so."""
     changes = select(ScoreChange.motion_id).filter_by(sheet_id=sheet_id, code=code)
-    return any(session.exec(changes).all())
+    return any(motion_id not in (None, but) for motion_id in session.exec(changes))
 
 
 def favours_units(before: ScoreTable, after: ScoreTable, unit_ids: Collection[int]) -> bool:

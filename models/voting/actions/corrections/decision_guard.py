@@ -53,7 +53,7 @@ from models.voting.queries.opening import load_voting_rules
 from models.voting.queries.provisional_results import require_final_vote
 from models.voting.queries.rule_consents import SECONDED
 from models.voting.queries.score_table_votes import quotes_old_points
-from models.voting.queries.voted_criteria import differs_from_voted_criteria
+from models.voting.queries.voted_criteria import differs_from_voted_criteria, is_rejected
 from models.voting.refusals import (
     AlreadyBeingVoted,
     AlreadyDecided,
@@ -190,7 +190,7 @@ def _list_rule_consents(
 
 
 def guard_criteria(session: Session, me: Actor, criteria_set_id: int, now: datetime) -> None:
-    """Demand a second office for a draft that alters voted criteria or lowers the voting rule.
+    """Demand a second office for a draft that goes against a vote or lowers the voting rule.
 
     Who: the head, before `adopt_draft`. Refuses: NotForYou, NotYourCluster, ConsentNeeded.
     """
@@ -207,6 +207,8 @@ def guard_criteria(session: Session, me: Actor, criteria_set_id: int, now: datet
         if is_weaker(terms, rule, entitled):
             details = _describe_lowering(terms, rule, entitled)
     is_voted = differs_from_voted_criteria(session, draft)
+    if is_rejected(session, draft):
+        details["is_rejected"] = True
     if details or is_voted:
         details |= {"set": draft.id, "stamp": draft.stamp, "is_voted": is_voted}
         details["changed"] = _list_changed_items(current, draft) if current else []

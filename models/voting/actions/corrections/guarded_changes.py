@@ -4,8 +4,11 @@ All of them can raise ConsentNeeded. The plain actions that they wrap serve the 
 and a request that a second office has confirmed.
 """
 
+from collections.abc import Mapping, Sequence
 from datetime import date, datetime
+from functools import partial
 from random import Random
+from typing import Any
 
 from sqlmodel import Session
 
@@ -16,10 +19,19 @@ from models.honours.actions.honours import record_award_refusal
 from models.next_year.actions import carry_over
 from models.next_year.queries import TableSource, plan_carry_over
 from models.people.access import Actor
+from models.scoring import access
 from models.scoring.actions.cancelling import cancel_period
+from models.scoring.actions.score_table.review import lift_ineligibility, record_ineligibility
+from models.scoring.actions.sheets import proxy
+from models.scoring.tables import Period
+from models.shared.dates import local_date
+from models.shared.text import checked_reason
 from models.voting.actions.corrections import decision_guard as guards
+from models.voting.actions.corrections.ranking_guard import guard_ranking
 from models.voting.actions.opening import open_motions
 from models.voting.ballot_sealing import Keys
+from models.voting.queries.voted_criteria import find_rejected_copy
+from models.voting.rules.ranking_steps import RankingStep
 
 
 def open_under_rule(
@@ -46,7 +58,7 @@ def open_under_rule(
 def adopt_criteria(
     session: Session, me: Actor, criteria_set_id: int, now: datetime, stamp: str = ""
 ) -> CriteriaSet:
-    """Do `adopt_draft`; altering voted criteria or lowering the rule needs a second office."""
+    """Do `adopt_draft`; going against a vote or lowering the rule needs a second office."""
     guards.guard_criteria(session, me, criteria_set_id, now)
     return adopt_draft(session, me, criteria_set_id, now, stamp)
 
@@ -54,10 +66,13 @@ def adopt_criteria(
 def begin_next_year(
     session: Session, me: Actor, cluster_id: int, year: int, shown: str, now: datetime
 ) -> None:
-    """Do `carry_over`; a draft that it would adopt is guarded as in `adopt_criteria`."""
+    """Do `carry_over`; a table that it would adopt is guarded as in `adopt_criteria`."""
     plan = plan_carry_over(session, cluster_id, year, now)
-    if plan and plan.adopts_table and plan.source is TableSource.DRAFT:
-        guards.guard_criteria(session, me, plan.table.version.set_id, now)
+    if plan and plan.adopts_table:
+        if plan.source is TableSource.DRAFT:
+            guards.guard_criteria(session, me, plan.table.version.set_id, now)
+        elif rejected := find_rejected_copy(session, cluster_id, year):
+            guards.guard_criteria(session, me, rejected.id, now)
     carry_over(session, me, cluster_id, year, shown, now)
 
 
@@ -87,3 +102,88 @@ def cancel_scoring(session: Session, me: Actor, period_id: int, now: datetime) -
     """Do `cancel_period`; setting other units' answers aside needs a second office."""
     guards.guard_answers(session, me, period_id)
     cancel_period(session, me, period_id, now)
+
+
+def change_ground(
+    session: Session,
+    me: Actor,
+    period_id: int,
+    unit_id: int,
+    ground: str,
+    why: str,
+    now: datetime,
+    *,
+    is_lifted: bool,
+) -> None:
+    """Do `record_ineligibility` or `lift_ineligibility`, behind `guard_ranking`."""
+    period = access.lock_unagreed_period(session, me, period_id)
+    asked = {
+        "step": RankingStep.LIFT_GROUND if is_lifted else RankingStep.RECORD_GROUND,
+        "period": period_id,
+        "unit": unit_id,
+        "ground": ground,
+        "why": checked_reason(why),
+    }
+    _take_guarded_step(session, me, period, asked, now)
+
+
+def enter_paper_sheet(
+    session: Session, me: Actor, sheet_id: int, received: proxy.Received, seen: int, now: datetime
+) -> None:
+    """Do `enter_sheet`, behind `guard_ranking`."""
+    asked = {"step": RankingStep.ENTER_SHEET, "received": received.to_json()}
+    _change_sheets(session, me, [(sheet_id, seen)], asked, now)
+
+
+def remove_paper_sheet(
+    session: Session, me: Actor, sheet_id: int, seen: int, now: datetime
+) -> None:
+    """Do `remove_entry`, behind `guard_ranking`."""
+    _change_sheets(session, me, [(sheet_id, seen)], {"step": RankingStep.REMOVE_SHEET}, now)
+
+
+def move_paper_sheet(
+    session: Session, me: Actor, source: tuple[int, int], target: tuple[int, int], now: datetime
+) -> None:
+    """Do `move_entry`, behind `guard_ranking`."""
+    _change_sheets(session, me, [source, target], {"step": RankingStep.MOVE_SHEET}, now)
+
+
+def _change_sheets(
+    session: Session,
+    me: Actor,
+    entries: Sequence[tuple[int, int]],
+    asked: Mapping[str, Any],
+    now: datetime,
+) -> None:
+    """Take a step on sheets, each given with the number of the entry that was seen."""
+    sheet_ids, seen = [entry[0] for entry in entries], [entry[1] for entry in entries]
+    access.hold_period(session, sheet_ids[0], alone=True)
+    period = access.proxy_sheet(session, me, sheet_ids[0], local_date(now), lock=True).period
+    _take_guarded_step(session, me, period, {**asked, "sheets": sheet_ids, "seen": seen}, now)
+
+
+def _take_guarded_step(
+    session: Session, me: Actor, period: Period, asked: Mapping[str, Any], now: datetime
+) -> None:
+    take_step = partial(take_ranking_step, session, me, asked, now)
+    guard_ranking(session, me, period, take_step, asked, now)
+    take_step()
+
+
+def take_ranking_step(session: Session, me: Actor, asked: Mapping[str, Any], now: datetime) -> None:
+    """Change a ground or a paper sheet as `asked` says, without the guard."""
+    step = RankingStep(asked["step"])
+    if step in (RankingStep.RECORD_GROUND, RankingStep.LIFT_GROUND):
+        act = lift_ineligibility if step is RankingStep.LIFT_GROUND else record_ineligibility
+        act(session, me, asked["period"], asked["unit"], asked["ground"], asked["why"], now)
+        return
+    entries = list(zip(asked["sheets"], asked["seen"], strict=True))
+    sheet_id, seen = entries[0]
+    if step is RankingStep.ENTER_SHEET:
+        received = proxy.Received.from_json(asked["received"])
+        proxy.enter_sheet(session, me, sheet_id, received, seen, now)
+    elif step is RankingStep.REMOVE_SHEET:
+        proxy.remove_entry(session, me, sheet_id, seen, now)
+    else:
+        proxy.move_entry(session, me, entries[0], entries[1], now)

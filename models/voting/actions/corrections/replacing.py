@@ -5,6 +5,7 @@ from datetime import datetime
 
 from sqlmodel import Session, select
 
+from models.criteria.tables import CriteriaSet
 from models.elections.actions.election import record_elected_term
 from models.elections.actions.handover import drop_handover
 from models.elections.queries.election import OFFICE_OF, find_term_of_vote, list_conflicting_terms
@@ -26,12 +27,16 @@ from models.voting.queries.corrections import (
     list_proposals_by,
     list_winners,
 )
+from models.voting.queries.criteria_changes import VOTED_SET
 from models.voting.queries.decisions import find_vote_to_replace
 from models.voting.queries.motion import list_unit_ids_on_ballot
 from models.voting.queries.provisional_results import is_provisional
+from models.voting.queries.score_table_votes import find_voted_version
+from models.voting.queries.voted_criteria import is_vote_about
 from models.voting.refusals import ResultProvisional
 from models.voting.rules.corrections import CorrectionKind, VoteCorrection
 from models.voting.rules.motion import MotionKind
+from models.voting.rules.tally import read_count
 from models.voting.tables import HandCheck, Motion
 
 
@@ -42,7 +47,7 @@ def replace_earlier_vote(session: Session, motion: Motion, now: datetime, me: Ac
     `record_vote`. A replacement that does not pass leaves the earlier vote standing.
     """
     earlier = find_vote_to_replace(session, motion)
-    if earlier is None or not _overrules(motion, earlier):
+    if earlier is None or not _overrules(session, motion, earlier):
         return
     correction = VoteCorrection(
         CorrectionKind.REPLACED,
@@ -87,12 +92,18 @@ def _get_honour(motion: Motion) -> str:
     return str(motion.subject.get("honour", ""))
 
 
-def _overrules(motion: Motion, earlier: Motion) -> bool:
+def _overrules(session: Session, motion: Motion, earlier: Motion) -> bool:
     """Tell whether a vote has chosen somebody, or has answered the very same question."""
     if motion.kind in OFFICE_OF:
         return bool(list_winners(motion)) or list_unit_ids_on_ballot(motion) == {
             *list_winners(earlier)
         }
+    if not (
+        is_about_honour(earlier)
+        or read_count(motion.result).passed
+        or _is_about_same_table(session, motion, earlier)
+    ):
+        return False
     is_same = (list_unit_ids_on_ballot(motion), _get_honour(motion)) == (
         list_unit_ids_on_ballot(earlier),
         _get_honour(earlier),
@@ -100,6 +111,13 @@ def _overrules(motion: Motion, earlier: Motion) -> bool:
     if is_about_honour(earlier) and earlier.kind is MotionKind.CHOICE:
         return is_same  # a vote on one of its units leaves the others their result
     return is_same or motion.round > 1 or bool(list_winners(motion))
+
+
+def _is_about_same_table(session: Session, motion: Motion, earlier: Motion) -> bool:
+    """Tell whether two votes were on the same criteria, or the same version of the scores."""
+    if set_id := motion.subject.get(VOTED_SET):
+        return is_vote_about(session, earlier, session.get_one(CriteriaSet, set_id))
+    return find_voted_version(session, motion) == find_voted_version(session, earlier)
 
 
 def _replace_term(session: Session, earlier: Motion, motion: Motion, now: datetime) -> None:

@@ -3,6 +3,7 @@
 from contextlib import suppress
 from datetime import datetime
 
+from sqlalchemy import delete
 from sqlmodel import Session, select
 
 from models.people.access import Actor, load_actor
@@ -14,11 +15,11 @@ from models.scoring.actions.score_table.correcting import make_approved_change, 
 from models.scoring.queries.score_table.reopening import waiting_reopening
 from models.scoring.refusals import UnknownItem
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import Exchange, Reopening, ScoreChange
+from models.scoring.tables import Exchange, Reopening, ScoreChange, Sheet
 from models.shared.dates import local_date
 from models.shared.refusals import Refusal
 from models.shared.savepoint import open_savepoint
-from models.voting.rules.score_motion import ScoreMotion, read_score_motion
+from models.voting.rules.score_motion import CHANGE, ScoreMotion, read_score_motion
 from models.voting.rules.tally import read_count
 from models.voting.tables import Motion
 
@@ -34,12 +35,39 @@ def lock_voted_sheet(session: Session, motion: Motion, now: datetime) -> OpenShe
     return None
 
 
+def reserve_voted_item(session: Session, motion: Motion, now: datetime) -> None:
+    """Note that a vote is open on an item, so that nobody changes it alone. Who: `open_motions`."""
+    if proposed := read_score_motion(motion.subject):
+        session.add(_make_empty_change(session, motion, proposed, now))
+
+
+def release_voted_item(session: Session, motion: Motion) -> None:
+    """Forget a vote that has changed no item. Who: its count, and whatever makes it void."""
+    if CHANGE in motion.subject:
+        session.execute(delete(ScoreChange).filter_by(motion_id=motion.id, version=None))
+
+
+def _make_empty_change(
+    session: Session, motion: Motion, proposed: ScoreMotion, now: datetime
+) -> ScoreChange:
+    return ScoreChange(
+        period_id=session.get_one(Sheet, proposed.sheet_id).period_id,
+        sheet_id=proposed.sheet_id,
+        code=proposed.code,
+        why=proposed.why,
+        at=now,
+        motion_id=motion.id,
+    )
+
+
 def apply_score_motion(session: Session, motion: Motion, now: datetime) -> None:
     """Make the change of a counted motion if it has passed, and answer its objection either way."""
     proposed, opened = read_score_motion(motion.subject), lock_voted_sheet(session, motion, now)
     if proposed is None or opened is None or not opened.period.stage.is_open:
         return
-    chair, change = load_actor(session, motion.made_by, local_date(now)), None
+    release_voted_item(session, motion)
+    chair = load_actor(session, motion.made_by, local_date(now))
+    change = _make_empty_change(session, motion, proposed, now)
     waiting = waiting_reopening(session, opened.period.id)
     if waiting and (waiting.sheet_id, waiting.code) == (proposed.sheet_id, proposed.code):
         waiting.dropped_at = now  # the units have answered in place of the second office
@@ -49,18 +77,14 @@ def apply_score_motion(session: Session, motion: Motion, now: datetime) -> None:
         # Its result then says that it changed nothing.
         with suppress(Refusal), open_savepoint(session):
             request = _make_request(opened, proposed, chair, now)
-            change = make_approved_change(session, chair, opened, request, now)
+            if made := make_approved_change(session, chair, opened, request, now):
+                change, made.motion_id = made, motion.id
+            else:
+                points = review.find_item_points(session, opened, proposed.code)
+                change.old_points = change.new_points = points
     elif objection is not None and objection.answered_at is None:
         answer = proposed.answer_if_declined
         review.answer_objection(session, chair, objection, opened, answer, now, accepted=False)
-    change = change or ScoreChange(
-        period_id=opened.period.id,
-        sheet_id=proposed.sheet_id,
-        code=proposed.code,
-        why=proposed.why,
-        at=now,
-    )
-    change.motion_id = motion.id
     session.add(change)
 
 

@@ -17,15 +17,19 @@ from models.people.refusals import ConsentNeeded, NotForYou, NotYourCluster, Req
 from models.people.rules.consent import ConsentKind
 from models.people.rules.unit_change import UnitRequest
 from models.people.tables import ConsentRequest, Mandate
+from models.scoring.access import lock_period_with_right
 from models.scoring.actions.cancelling import cancel_period
+from models.scoring.rules.stages import Stage
 from models.shared.dates import local_date
 from models.voting.actions.agenda import appoint_proxy
 from models.voting.actions.corrections.cancelling import cancel_votes, withdraw_honour
 from models.voting.actions.corrections.decision_guard import log_second_office
-from models.voting.actions.units.membership import change_units
+from models.voting.actions.corrections.guarded_changes import take_ranking_step
+from models.voting.actions.units.membership import change_units, lock_unit_changes
 from models.voting.actions.units.trial_reset import restart_cluster
 from models.voting.actions.voters.late_voters import admit_late_voter
 from models.voting.actions.voters.past_votes import notify_of_past_votes
+from models.voting.rules.ranking_steps import RankingStep
 
 
 def give_consent(session: Session, me: Actor | None, request_id: int, now: datetime) -> None:
@@ -86,6 +90,8 @@ def _change_decision(
         case ConsentKind.PERIOD:
             cancel_period(session, asker, details["period"], now)
             log_second_office(session, request, f"period:{details['period']}", now)
+        case ConsentKind.RANKING:
+            _change_ranking(session, asker, request, now)
         case ConsentKind.NOT_AWARDED:
             record_award_refusal(session, asker, details["proposal"], details["why"], now)
         case ConsentKind.TERM:
@@ -95,3 +101,20 @@ def _change_decision(
             )
             if not is_new:
                 raise RequestOutdated
+
+
+def _change_ranking(session: Session, asker: Actor, request: ConsentRequest, now: datetime) -> None:
+    details, cluster_id = request.details, request.cluster_id
+    is_leaving = details["step"] == RankingStep.UNRANK
+    if is_leaving:
+        lock_unit_changes(session, cluster_id)  # this lock comes before a period's
+    period = lock_period_with_right(session, asker, details["period"], None)
+    # The effect that was shown holds only for the table on which it was worked out.
+    if (period.stage, period.version) != (Stage.REVIEW, details["version"]):
+        raise RequestOutdated
+    if is_leaving:
+        change = UnitRequest.from_json(details["request"])
+        change_units(session, asker, cluster_id, change, now, request)
+    else:
+        take_ranking_step(session, asker, details, now)
+    log_second_office(session, request, f"period:{period.id}", now)

@@ -31,6 +31,7 @@ from models.shared import audit_verbs
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.topic_names import cluster_topic, group_topic
+from models.voting.actions.corrections.ranking_guard import guard_unranking
 from models.voting.queries.units.membership import check_change, is_built_on
 from models.year.queries.calendar import find_working_year
 
@@ -61,6 +62,8 @@ def change_units(
         asked = ConsentKind.UNITS, cluster_id, me.person_id, list(request.unit_ids)
         seats = SeatChange(*asked, None, me.person_id if gains else None, details=request.to_json())
         require_consent(session, seats, now, consent)
+    if request.unranked and consent is None:
+        guard_unranking(session, me, cluster_id, request, now)
     last_seat = session.exec(select(func.max(Mandate.id))).one() or 0
     told = list_other_people(session, me, cluster_id, local_date(now))
     meetings = _list_general_meetings(session, cluster_id, now)

@@ -4,6 +4,7 @@ from datetime import datetime
 
 from sqlmodel import Session
 
+from models.meetings.rules import compute_roll_call_end
 from models.meetings.tables import Meeting
 from models.people.access import Actor, list_own_unit_ids
 from models.scoring.queries.score_table.changes import ListedChange, list_changes
@@ -47,12 +48,18 @@ def may_object(session: Session, me: Actor, period: Period, now: datetime) -> bo
 
 
 def list_meeting_changes(session: Session, meeting: Meeting) -> tuple[ListedChange, ...]:
-    """List the changes of scores between a meeting's roll call and its closing."""
+    """List the changes of scores between a meeting's roll call and its end."""
     period, since = find_reviewed_period(session, meeting), meeting.roll_opened_at
     if period is None or since is None or period.version <= 1:
         return ()
     return tuple(
         change
         for change in list_changes(session, period.id, local_date(since))
-        if since <= change.at <= (meeting.closed_at or change.at)
+        if since <= change.at <= compute_meeting_end(meeting)
     )
+
+
+def compute_meeting_end(meeting: Meeting) -> datetime:
+    """Return when a meeting was closed; at the latest, the end of its last day."""
+    last = compute_roll_call_end(meeting.starts_at, meeting.ends_at)
+    return min(meeting.closed_at or last, last)
