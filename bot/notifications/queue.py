@@ -237,7 +237,7 @@ def render_alert(turn: Turn, letters: Sequence[Letter]) -> notification_text.Ale
         raise
     except Exception as error:  # noqa: BLE001 - the person must still be notified
         log_error("ring", error)
-        return notification_text.make_alert(turn, [])
+        return notification_text.make_blank_alert(turn)
 
 
 def find_quiet_hours_end(session: Session, person_id: int, now: datetime) -> datetime:

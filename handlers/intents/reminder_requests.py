@@ -86,6 +86,8 @@ class Draft:
     """The units are reminded at the press; `at` is when it was asked for."""
     is_repeated: bool = False
     """She asked for a series, so `at` is only offered."""
+    text_if_now: str = ""
+    """If given, she may instead send these words at once."""
 
     @property
     def moment(self) -> datetime | None:
@@ -246,7 +248,11 @@ def _begin_draft(turn: Turn, place: TypingPlace, request: ReminderRequest) -> Dr
     cluster_id = turn.seat.cluster_id
     access.require(turn.me, cluster_id, act.get_needed_right(request.text))
     things = _list_things(turn, request.matter) if request.matter else []
-    text = request.text and turn.t("Reminder: %(what)s", what=request.text).unescape()
+    text, text_if_now = (
+        words and turn.t("Reminder: %(what)s", what=words).unescape()
+        for words in (request.text, request.text_if_now)
+    )
+    draft = replace(draft, text_if_now=text_if_now)
     return replace(draft, text=text, cluster=cluster_id, units=[*request.units], things=things)
 
 
@@ -412,6 +418,8 @@ def _render_question(turn: Turn, draft: Draft) -> Screen:
     t, at = turn.t, draft.moment
     whom = draft.cluster and requested.describe_addressees(turn, draft.addressees)
     body = join_lines(whom, draft.text and quote(draft.text))
+    if draft.cluster and draft.text and turn.notifier_contacts:
+        body = join_lines(body, t("Mail and notifications only link to these words."))
     when = format_reminder_time(turn, at) if at else ""
     rows: Rows = ()
     if draft.is_immediate:
@@ -442,6 +450,8 @@ def _render_question(turn: Turn, draft: Draft) -> Screen:
             t("What shall I remind you of at %(when)s?", when=when),
             question=t("Your unit has no open task for then. Type the words to send you."),
         )
+    if draft.cluster and draft.text_if_now and not (draft.is_immediate or draft.letter_id):
+        rows = (*rows, (button(t("Send it now instead"), "ask.now", role="link"),))
     leave = button(t("Never mind"), "ask.resume", role="back")
     kept = _get_input(turn) | {REMINDER: asdict(draft)}
     return compose(layout, (*rows, (leave,)), route=_QUESTION, kept=kept, is_dialog=True)
@@ -459,6 +469,16 @@ def _suggest_times(turn: Turn, named: datetime | None) -> list[datetime]:
 def show_reminder_question(turn: Turn) -> Screen:
     """Draw the open question about a reminder again."""
     return _render_question(turn, _load_draft(turn))
+
+
+@on.show("ask.now")
+def confirm_sending_now(turn: Turn) -> Screen:
+    """Read a reminder for units back to be sent at once, with its date among its words."""
+    draft = _load_draft(turn)
+    if not (draft.cluster and draft.text_if_now):
+        raise StaleCard
+    at_once = replace(draft, text=draft.text_if_now, text_if_now="", is_immediate=True)
+    return _render_question(turn, replace(at_once, at=turn.now.isoformat()))
 
 
 @on.show("ask.resume")

@@ -382,7 +382,10 @@ def write_invitation_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | N
         return None
     state, own = invitation
     is_author = turn.session.get_one(Meeting, state.meeting_id).made_by == turn.me.person_id
-    return replace(letters.render_invitation(state, own, turn.t), silent=is_author and own.stands)
+    letter = letters.render_invitation(state, own, turn.t)
+    if is_author and own.stands:  # her copy asks for no answer
+        return replace(letter, rows=letters.make_paper_rows(state, turn.t), silent=True)
+    return letter
 
 
 @on.letter("invitation-reminder", daytime=True)

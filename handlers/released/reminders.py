@@ -1,5 +1,7 @@
 """What `handlers.reminders` offered to scripts, and no longer uses itself."""
 
+from collections.abc import Collection
+from dataclasses import replace
 from datetime import datetime
 
 from markupsafe import Markup
@@ -7,8 +9,10 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.reminders.duty_view import Names, find_duty_route, lay_out_duty
 from handlers.reminders.letters import find_letter_subject
-from handlers.route import url_of
+from handlers.reminders.notification_text import Alert, Letters, make_blank_alert, sum_up_letters
+from handlers.route import pack, url_of
 from handlers.routing_tables import LETTERS
+from handlers.turn import Turn
 from models.shared.duties import Duty, DutyKind
 
 ABOUT = {kind: find_letter_subject(kind) for kind in LETTERS}
@@ -52,4 +56,20 @@ def format_duty(duty: Duty, names: Names, now: datetime, t: Translator) -> Marku
 
 def link_to_duty(duty: Duty, page: str) -> str:
     """Return the address that opens a duty on the page; empty where there is no page."""
-    return page and page.rstrip("/") + url_of(find_duty_route(duty))
+    return page and page.rstrip("/") + url_of(pack(*find_duty_route(duty)))
+
+
+def format_alert(turn: Turn, letters: Letters) -> tuple[str, str]:
+    """Return the subject and text that announce these letters."""
+    return make_alert(turn, letters).to_text(turn.t)
+
+
+def make_alert(turn: Turn, letters: Letters, told: Collection[str] = ()) -> Alert:
+    """Sum up letters; where they are outdated or lack parameters, only point to the page."""
+    try:
+        alert = sum_up_letters(turn, letters, told)
+    except KeyError:
+        alert = None
+    blank = make_blank_alert(turn)
+    what = turn.t(find_letter_subject(letters[0][0])).striptags() if letters else blank.what
+    return alert or replace(blank, what=what)

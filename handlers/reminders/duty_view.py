@@ -17,7 +17,6 @@ from handlers.reminders.forewarning_view import (
     lay_out_expected,
     say_expected_day,
 )
-from handlers.route import pack
 from handlers.screen import LABEL_LIMIT, Button, button, join_lines, to_plain_text
 from handlers.year.calendar_step_view import TASK_ROUTES
 from handlers.year.calendar_words import name_calendar_step
@@ -289,13 +288,8 @@ def make_duty_button(duty: Duty, names: Names, t: Translator, *, first: bool) ->
             cluster = names.short.get(duty.cluster_id, cluster)
         verb = to_plain_text(label, max(LABEL_LIMIT - len(cluster) - 3, LABEL_LIMIT // 2))
         label = Markup("{} · {}").format(verb, cluster)
-    name, *args = _find_route(duty)
+    name, *args = find_duty_route(duty)
     return button(label, name, *args, style=style)
-
-
-def find_duty_route(duty: Duty) -> str:
-    """Return the route of the screen on which a duty is done."""
-    return pack(*_find_route(duty))
 
 
 def _label_action(duty: Duty, names: Names, t: Translator) -> Markup:
@@ -318,7 +312,7 @@ def _label_scoring(duty: Duty, t: Translator) -> Markup:
     return t("Do the self-scoring, %(period)s", period=_name_period(duty, t))
 
 
-def _find_route(duty: Duty) -> tuple[str, ...]:
+def find_duty_route(duty: Duty) -> tuple[str, ...]:
     """Return the route at which the duty is done, with its arguments."""
     if "items" in duty.about:
         return ("sheet.item", duty.ref, str(duty.about["number"]))

@@ -86,19 +86,9 @@ class _Excerpt:
     """The lowest leads the notification."""
 
 
-def format_alert(turn: Turn, letters: Letters) -> tuple[str, str]:
-    """Return the subject and text that announce these letters."""
-    return make_alert(turn, letters).to_text(turn.t)
-
-
-def make_alert(turn: Turn, letters: Letters, told: Collection[str] = ()) -> Alert:
-    """Sum up letters; where they are outdated or lack parameters, only point to the page."""
-    try:
-        alert = sum_up_letters(turn, letters, told)
-    except KeyError:
-        alert = None
-    what = turn.t(find_letter_subject(letters[0][0])) if letters else turn.t("A new message")
-    return alert or Alert(_name_cluster(turn, ()), what.striptags(), "", turn.page)
+def make_blank_alert(turn: Turn) -> Alert:
+    """Make the alert that only points to the page."""
+    return Alert(_name_cluster(turn, ()), turn.t("A new message").striptags(), "", turn.page)
 
 
 def sum_up_letters(turn: Turn, letters: Letters, told: Collection[str] = ()) -> Alert | None:

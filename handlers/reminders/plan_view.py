@@ -28,6 +28,7 @@ from models.people.tables import Office
 from models.reminders.plan import DutyGroup, PlanState, ReminderScope, SlotState, WeekState
 from models.reminders.rules.plan import Planned, hash_duty_subject
 from models.shared.duties import Duty, DutyKind
+from models.year.queries.calendar import MEETING_OF
 
 # -- reminder plan --------------------------------------------------------------------------------
 
@@ -225,7 +226,12 @@ def render_week_letter(
         *(
             Entry(
                 name_calendar_step(step.step, t),
-                note=Markup(" · ").join((t.day(step.at, now), describe_step_task(step.step, t))),
+                note=Markup("{} · {}").format(
+                    t.day(step.at, now),
+                    t("The invitation is still to be sent.")
+                    if step.step in MEETING_OF
+                    else describe_step_task(step.step, t),
+                ),
             )
             for step in state.steps
         ),
@@ -263,6 +269,7 @@ def _make_due_entry(pending: DutyGroup, now: datetime, t: Translator) -> Entry:
             len(pending.units),
             when=note,
         )
+        note = Markup("{} · {}").format(note, _name_next_action(pending.duty, t))
     return Entry(name_shared_duty(pending.duty, t), note=note)
 
 
@@ -274,7 +281,12 @@ def _make_behind_entry(pending: DutyGroup, t: Translator) -> Entry:
         else f"{', '.join(names[:MAX_UNITS_NAMED])}, …"
     )
     since = t("Overdue since %(when)s", when=t.moment(pending.duty.due_at))
-    return Entry(name_shared_duty(pending.duty, t), note=Markup("{} · {}").format(units, since))
+    note = Markup(" · ").join((units, since, _name_next_action(pending.duty, t)))
+    return Entry(name_shared_duty(pending.duty, t), note=note)
+
+
+def _name_next_action(duty: Duty, t: Translator) -> Markup:
+    return t("please urge them") if duty.is_members else t("please see to it")
 
 
 def _list_planned(planned: Iterable[Planned], now: datetime, t: Translator) -> Iterable[Entry]:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from markupsafe import Markup
 
@@ -30,8 +30,8 @@ from handlers.screen import (
 from handlers.year.calendar_words import describe_step_task
 from models.reminders.rules.group_reminders import is_public
 from models.reminders.rules.plan import ReminderItem, find_most_urgent_tone, sort_by_urgency
-from models.reminders.rules.schedule import Tone
-from models.shared.dates import days_between
+from models.reminders.rules.schedule import SNOOZE_HOURS, Tone, find_next_morning
+from models.shared.dates import ZONE
 from models.shared.duties import Duty
 from models.year.rules.steps import YearStep
 
@@ -51,6 +51,8 @@ class Reminder:
     """When the reminder should have been sent, if it is late."""
     unreached: "Silent | None" = None
     """The units that the reader has to tell by hand."""
+    sender: str = ""
+    """The office that has ordered it, if it does not come by the schedule."""
 
     @property
     def own(self) -> list[Duty]:
@@ -59,13 +61,11 @@ class Reminder:
 
     @property
     def behind(self) -> Mapping[tuple[int, str], list[Duty]]:
-        """The duties of other units by cluster and subject; her own unit counts among them."""
+        """The duties of other units by cluster and subject."""
         groups: dict[tuple[int, str], list[Duty]] = {}
         for item in self.items:
             if not item.own:
                 groups.setdefault((item.duty.cluster_id, item.duty.thing), []).append(item.duty)
-        for duty in self.own:
-            groups.get((duty.cluster_id, duty.thing), []).append(duty)
         return groups
 
 
@@ -74,7 +74,7 @@ def render_reminder(state: Reminder, now: datetime, t: Translator) -> Screen:
     state = replace(state, items=sort_by_urgency(state.items, now))
     own, late = state.own, state.late
     entries = [_make_entry(duty, state.names, now, t) for duty in own[:MAX_BUTTONS]]
-    behind = [_lay_out_behind(duties, state.names, now, t) for duties in state.behind.values()]
+    behind = [_lay_out_behind(duties, state, now, t) for duties in state.behind.values()]
     if state.items[0].own:
         card = lay_out_duty(own[0], state.names, now, t)
         card, entries = replace(card, title=t("Reminder: %(what)s", what=card.title)), entries[1:]
@@ -88,6 +88,10 @@ def render_reminder(state: Reminder, now: datetime, t: Translator) -> Screen:
         card = replace(card, to_share=by_hand.to_share)
     layout = replace(
         card,
+        body=join_lines(
+            card.body,
+            state.sender and t("The %(office)s sends this reminder.", office=state.sender),
+        ),
         entries=tuple(entries),
         footnote=join_lines(
             len(own) > MAX_BUTTONS and _format_more(len(own) - MAX_BUTTONS, t),
@@ -99,8 +103,16 @@ def render_reminder(state: Reminder, now: datetime, t: Translator) -> Screen:
         layout,
         tuple(_make_rows(state, now, t)),
         silent=silent,
+        link=_link_to_all_duties(own, t),
         tells=tuple(_list_mentioned_duties(state, t)),
     )
+
+
+def _link_to_all_duties(own: Sequence[Duty], t: Translator) -> Button | None:
+    """Make a mail's one link lead to the list, if a right would lapse behind the first duty."""
+    if not any(duty.is_optional for duty in own[1:]):
+        return None
+    return button(t("What is to be done"), "reminders.mine", style="primary")
 
 
 def _explain_duty(duty: Duty, t: Translator) -> str:
@@ -226,15 +238,27 @@ def _format_more(count: int, t: Translator) -> Markup:
     return t.n("And %(count)s more thing.", "And %(count)s more things.", count)
 
 
-def _lay_out_behind(duties: Sequence[Duty], names: Names, now: datetime, t: Translator) -> Layout:
+def _lay_out_behind(
+    duties: Sequence[Duty], state: Reminder, now: datetime, t: Translator
+) -> Layout:
     """Lay out a duty that other units have not finished."""
-    duty, units = duties[0], sorted({names.units.get(duty.unit_id, "") for duty in duties})
-    unit_list = t.n(
-        "%(count)s unit has not finished: %(units)s",
-        "%(count)s units have not finished: %(units)s",
-        len(units),
-        units=_join_unit_names(units, t),
-    )
+    duty, names = duties[0], state.names
+    units = sorted({names.units.get(other.unit_id, "") for other in duties})
+    count, listed = len(units), _join_unit_names(units, t)
+    if any((own.cluster_id, own.thing) == (duty.cluster_id, duty.thing) for own in state.own):
+        unit_list = t.n(
+            "%(count)s other unit has not finished: %(units)s",
+            "%(count)s other units have not finished: %(units)s",
+            count,
+            units=listed,
+        )
+    else:
+        unit_list = t.n(
+            "%(count)s unit has not finished: %(units)s",
+            "%(count)s units have not finished: %(units)s",
+            count,
+            units=listed,
+        )
     return Layout(
         t("Units have not finished: %(what)s", what=name_shared_duty(duty, t)),
         context=names.clusters.get(duty.cluster_id, ""),
@@ -258,12 +282,18 @@ def _make_rows(state: Reminder, now: datetime, t: Translator) -> Iterable[tuple[
     if state.behind:
         link = _make_board_link(next(iter(state.behind.values()))[0], t)
         yield (replace(link, style="") if state.items[0].own else link,)
-    if ends := [duty.until for duty in state.own if not duty.is_expected]:
-        snoozes = (
-            button(t("⏰ In 3 hours"), "reminders.snooze", "hours", role="link"),
-            button(t("⏰ Tomorrow morning"), "reminders.snooze", "morning", role="link"),
-        )
-        yield snoozes if any(end is None or days_between(now, end) for end in ends) else snoozes[:1]
+    duties = [duty for duty in state.own if not duty.is_expected]
+    ends = (
+        (t("⏰ In 3 hours"), "hours", now + timedelta(hours=SNOOZE_HOURS)),
+        (t("⏰ Tomorrow morning"), "morning", find_next_morning(now, ZONE.key)),
+    )
+    if snoozes := tuple(
+        button(label, "reminders.snooze", span, role="link")
+        for label, span, end in ends
+        if any(end <= (duty.until or end) for duty in duties)
+        and not any(now < duty.due_at <= end for duty in duties)
+    ):
+        yield snoozes
 
 
 def _list_mentioned_duties(state: Reminder, t: Translator) -> Iterable[tuple[str, str]]:

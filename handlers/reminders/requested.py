@@ -46,9 +46,9 @@ def promise_reminder(turn: Turn, at: datetime) -> tuple[Markup, list[Button]]:
     t, when = turn.t, format_reminder_time(turn, at)
     if turn.by_zalo or is_reached(turn.session, turn.me.person_id):
         return format_snoozed(at, t, turn.now), []
-    warning = t(
-        "⚠️ Nothing can alert you yet. At <b>%(when)s</b> the reminder will only appear on this "
-        "page.",
+    warning = t(  # a leading ⚠️ would mark a refusal, whose text stays in the page's box
+        "🔕 Saved, but nothing can alert you yet. At <b>%(when)s</b> the reminder will only appear "
+        "on this page.",
         when=when,
     )
     set_up = button(t("Being told of news"), "bells.show", role="notice")
@@ -135,7 +135,7 @@ def show_pending_reminders(turn: Turn) -> Screen:
     """List the words of the latest reminders, and the pending ones, which a press cancels."""
     t, entries, rows = turn.t, list[Entry](), list[tuple[Button]]()
     delivered = (
-        join_lines(_name_reminder(turn, at), quote(text))
+        join_lines(t("✅ Reminded at %(when)s:", when=format_reminder_time(turn, at)), quote(text))
         for at, text in list_delivered_words(turn.session, turn.me.person_id, turn.now)
     )
     for reminder in list_pending_reminders(turn.session, turn.me.person_id, turn.now):
@@ -149,7 +149,7 @@ def show_pending_reminders(turn: Turn) -> Screen:
             rows.append((cancel,))
     layout = Layout(
         t("Scheduled reminders"),
-        body=join_lines(*delivered, not entries and t("You have not scheduled any reminder.")),
+        body=join_lines(not entries and t("You have not scheduled any reminder."), *delivered),
         entries=tuple(entries),
         footnote=t(
             "To add one, write for example “remind me Friday 15:00 to get the signature”. You can "

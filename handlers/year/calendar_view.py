@@ -367,6 +367,7 @@ def format_issue_text(calendar: YearCalendar, now: datetime, t: Translator) -> M
             step=name_calendar_step(state.step, t),
             when=format_step_date(state.at, t),
         ),
+        t("This is for your information. The unit will be reminded of each of its tasks."),
     )
 
 

@@ -76,6 +76,10 @@ FOR_UNITS = [
     ("8h 16/11 nhắc các phường mang dấu", (), None, "mang dấu"),
     ("8h 16/11 nhắc Kho bạc nộp bảng", (4,), Matter.SHEET, ""),
     ("8h 16/11 nhắc ai chưa nộp bảng thì gọi cho tôi", (), Matter.SHEET, "gọi cho tôi"),
+    ("8h 16/11 nhắc các đơn vị chưa nộp mang theo con dấu", (), Matter.ANY, "mang theo con dấu"),
+    ("8h 16/11 nhắc ai chưa bỏ phiếu mang báo cáo", (), Matter.BALLOT, "mang báo cáo"),
+    ("8h 16/11 nhắc ai chưa nộp báo cáo quý 3", (), Matter.REPORT, "chưa nộp báo cáo quý 3"),
+    ("nhắc các đơn vị 8h ngày 16/11 gửi bản ký", (), None, "gửi bản ký"),
 ]
 OTHERS = [
     "đừng nhắc tôi buổi tối",
@@ -83,6 +87,8 @@ OTHERS = [
     "khi nào hệ thống nhắc các đơn vị",
     "nhắc các đơn vị nộp bảng trước thứ sáu",
     "nhắc các đơn vị mai họp lúc 8h",
+    "nhắc các đơn vị ngày 22/11 họp",
+    "nhắc các đơn vị gửi bản ký trước ngày 22/11",
     "mai hết hạn rồi, nhắc các đơn vị đi",
     "nhắc giúp tôi các đơn vị chưa nộp",
     "nhắc tôi hạn nộp là ngày nào",
@@ -120,6 +126,13 @@ def test_request_for_units_names_whom_and_what(text, units, matter, words):
 
     assert (read_time(request), request.is_for_units) == ("16/11 08:00", True)
     assert (request.units, request.matter, request.text) == (units, matter, words)
+
+
+def test_a_date_behind_the_units_is_the_time_or_else_part_of_the_words():
+    request = read("Đề nghị nhắc toàn cụm ngày 16/11: gửi kèm minh chứng")
+
+    assert (read_time(request), request.text) == ("16/11 09:00", "gửi kèm minh chứng")
+    assert request.text_if_now == "ngày 16/11: gửi kèm minh chứng"
 
 
 @pytest.mark.parametrize("text", OTHERS)

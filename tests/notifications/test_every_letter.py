@@ -37,6 +37,22 @@ DATED = """
     own-reminder units-reminder
 """
 """The letters that tell of a deadline or a meeting."""
+UNDATED = """
+    admin-code-used agreement-signed announcement announcement-again appraised ballot-complete
+    ballot-results barred channel-silent code-exposed consent-answered consultation-ended
+    counts-agreed criteria-adopted criteria-offered cross-closed cross-ended dossier-answered
+    dossier-sent elected election-replaced explanation-answered goals hand-disputed hand-entered
+    handover-done handover-given hands-counted hands-entered head-named head-unnamed honour inquiry
+    inquiry-reply invitations-asked joined lot-confirm lot-drawn missing movement-ended
+    movement-proposed new-way objection-answered paper-opened past-votes period-cancelled
+    points-agreed practice proxy-entered proxy-removed proxy-replaced receipt reopening
+    reopening-declined replied restarted return-undone seat-changed seat-ended seat-given seat-taken
+    stage:agreed stage:closed stage:published standing-notice table-changed table-corrected
+    table-swapped tellers-called unit-changed unit-respelled units-changed unreachable
+    voter-admitted voter-named voter-registered voter-released witness-asked wrong-pins
+    year-to-begin
+"""
+"""The letters that need not name a date."""
 
 NOON = "2026-11-09T05:00:00+00:00"
 MEETING, VOTE = {"meeting": 1, "unit": 2}, {"agenda": 1, "opening": 1, "motion": 1, "unit": 2}
@@ -198,6 +214,10 @@ def test_every_kind_of_letter_is_worded(wordings):
     assert {name.partition(":")[0] for name in wordings} == routing_tables.LETTERS.keys()
 
 
+def test_every_kind_of_letter_is_declared_dated_or_undated(wordings):
+    assert sorted(wordings) == sorted((DATED + UNDATED).split())
+
+
 def test_a_deadline_or_meeting_has_its_date_on_every_channel(wordings):
     undated = [
         (name, channel)
@@ -233,4 +253,4 @@ def test_a_checkpoint_comes_with_results_only_and_is_explained(wordings):
 
     assert {"ballot-results", "stage:agreed", "stage:published"} <= mails.keys()
     assert not mails.keys() & {"stage:closed", *DATED.split()}
-    assert all("Giữ tin này để đối chiếu" in mail for mail in mails.values())
+    assert all("không cần làm gì, chỉ giữ tin này" in mail for mail in mails.values())

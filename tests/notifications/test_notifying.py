@@ -20,7 +20,7 @@ from bot.files.import_export import SAMPLES
 from bot.notifications.queue import GIVE_UP_AFTER, HOLD, TRIES
 from bot.notifications.sender import NotificationSender
 from handlers.i18n import LOCALES, translator
-from handlers.reminders.notification_text import MAX_ALERT_LENGTH, format_alert
+from handlers.reminders.notification_text import MAX_ALERT_LENGTH, sum_up_letters
 from handlers.turn import Turn
 from models.people import access
 from models.people.actions.channels.notification_addresses import queue_test_message
@@ -274,7 +274,7 @@ async def test_the_longest_names_fit_and_the_deadline_stays(stage, locale):
             me = access.find_actor(session, phone.user_id, stage.clock().date())
             turn = Turn(session, stage.clock(), translator(locale), stage.rng, "", 0)
             turn = Turn(session, stage.clock(), turn.t, stage.rng, "", 0, person=me, page=page)
-            return format_alert(turn, [("opened", {"period": 1})])
+            return sum_up_letters(turn, [("opened", {"period": 1})]).to_text(turn.t)
 
         subject, text = stage.do(said)
 

@@ -3,7 +3,7 @@
 from sqlmodel import select
 
 from models.people.tables import PAGE_NUMBERS, Account
-from models.shared.messaging_tables import Letter, LetterState
+from models.shared.messaging_tables import Letter
 
 
 def moves_to_the_page(stage, phone, number=0):
@@ -18,7 +18,4 @@ def moves_to_the_page(stage, phone, number=0):
 
 def passed_on(stage):
     """The letters that list whom to tell by hand, alone or within a reminder."""
-    carriers = [row for row in stage.rows(Letter) if "pass_on" in row.params]
-    merged = {(row.person_id, row.made_at, LetterState.DROPPED) for row in carriers}
-    alone = stage.rows(Letter, kind="pass-on")
-    return carriers + [x for x in alone if (x.person_id, x.made_at, x.state) not in merged]
+    return [row for row in stage.rows(Letter) if row.key.startswith("pass-on:")]

@@ -6,9 +6,11 @@ from datetime import timedelta
 
 import pytest
 
+from models.people.outbox import enqueue_letter_at
 from models.people.queries.members import member_units
 from models.people.tables import Role
 from models.reminders import queries
+from models.reminders.actions.due_reminders import STAMP
 from models.shared.dates import local_date
 from models.shared.duties import DutyKind
 from models.shared.messaging_tables import Letter
@@ -119,3 +121,30 @@ async def test_different_hours_give_the_head_one_message_at_the_earliest(
     assert counts == [1, 1]
     assert "còn 2 bảng" in head.texts[-1]
     assert ("được nhắc trực tiếp" if days else "Cần đôn đốc") in head.texts[-1]
+
+
+@pytest.mark.telegram
+@pytest.mark.parametrize("hour", [8, 9])
+async def test_the_list_comes_although_a_snooze_has_told_the_heads_duties(stage, hour):
+    head = await stage.head()
+    stage.open_period(DUE_IN)
+    await until(stage, 19, 12)
+    await head.send(f"{hour}h sáng mai nhắc tôi")
+    for moment in (8, 9, 12):
+        await until(stage, 20, moment)
+
+    assert sum("📣 7 đơn vị cần" in text for text in head.texts) == 1
+
+
+@pytest.mark.telegram
+async def test_the_list_comes_although_another_cluster_has_queued_that_reminder(stage):
+    head = await stage.head()
+    stage.open_period(DUE_IN)
+    await until(stage, 19, 12)
+    slot, reader = at(20, 9), actor(head).person_id
+    params = dict.fromkeys(("slot", "meant"), slot.isoformat())
+    letter = ("remind", slot.strftime(STAMP), reader, params)
+    stage.do(lambda session: enqueue_letter_at(session, stage.clock(), slot, *letter))
+    await until(stage, 20, 9)
+
+    assert sum("📣 7 đơn vị cần" in text for text in head.texts) == 1

@@ -225,7 +225,7 @@ async def test_on_monday_the_head_and_the_secretary_are_told_of_the_week(either_
     (text,) = weeks(head)
     assert "Từ nay đến thứ Hai 23/11" in text
     assert "Đến hạn trong tuần\nBảng tự chấm điểm" in text
-    assert "23:59 thứ Sáu 20/11 · 8 đơn vị chưa hoàn thành" in text
+    assert "23:59 thứ Sáu 20/11 · 8 đơn vị chưa hoàn thành · đề nghị đôn đốc" in text
     assert "Sẽ nhắc trong tuần\n09:00 thứ Ba 17/11 · " in text
     assert "người nhận · Bảng tự chấm điểm" in text
     assert "Nhắc muộn" not in text
@@ -291,7 +291,7 @@ async def test_the_calendars_steps_of_the_week_are_told_too(stage):
     stage.do(lambda session: _in_force(stage, session))
     await until(stage, 7, 8, month=12)
 
-    assert "Họp trù bị · thứ Năm 10/12 · " in weeks(head)[-1]
+    assert "Họp trù bị · thứ Năm 10/12 · Cần gửi giấy mời họp." in weeks(head)[-1]
 
 
 def _in_force(stage, session):

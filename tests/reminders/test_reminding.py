@@ -99,10 +99,12 @@ async def test_a_person_who_put_it_off_is_reminded_again_then_and_only_if_it_is_
     assert len(reminded(officer)) == 2
 
     await officer.tap("Nhắc sáng mai")
+    assert "09:00 thứ Hai 23/11.\nVì ngày mai là ngày nghỉ." in officer.card
     await submits(stage, "Kho bạc")
     await until(stage, 23, 9, 1)
     assert len(reminded(officer)) == 0  # both messages say by now that it is done
-    assert len(stage.rows(Letter, kind="remind", state=LetterState.DROPPED)) == 1
+    snoozes = [row for row in stage.rows(Letter, kind="remind") if "promised" in row.params]
+    assert sorted(row.state for row in snoozes) == [LetterState.DROPPED, LetterState.SENT]
 
 
 async def test_an_urgent_reminder_cannot_be_snoozed(stage):
@@ -110,9 +112,22 @@ async def test_an_urgent_reminder_cannot_be_snoozed(stage):
     officer = await stage.joins("Kho bạc", Role.OFFICER)
     stage.open_period(DUE_IN)
     await until(stage, 23, 16)
-    await officer.tap("Nhắc sáng mai")
+
+    assert [label for label in officer.buttons if "⏰" in label] == ["⏰ Nhắc sau 3 giờ"]
+
+    await officer.tap_data("reminders.snooze:morning")
 
     assert "không thể lùi thêm" in officer.card
+
+
+async def test_a_snooze_into_the_night_says_why_it_ends_in_the_morning(stage):
+    await stage.head()
+    officer = await stage.joins("Kho bạc", Role.OFFICER)
+    stage.open_period(DUE_IN)
+    await until(stage, 16, 20, 1)
+    await officer.tap("Nhắc sau 3 giờ")
+
+    assert "07:00 thứ Ba 17/11.\nVì trước đó là giờ yên lặng" in officer.card
 
 
 async def test_a_reminder_due_at_night_comes_in_the_morning(stage):

@@ -44,6 +44,10 @@ async def test_own_words_come_back_once_after_a_restart_even_at_night(either_sta
     (reminder,) = list_own_reminders(member)
     assert "xin <b>chữ</b> ký" in reminder
 
+    await member.send("lời nhắc của tôi")
+
+    assert "đang hẹn.\n✅ Đã nhắc lúc 22:00 thứ Sáu 13/11" in member.card
+
     await member.send("sáng mai nhắc lại")
 
     assert "09:00 thứ Bảy 14/11\nxin <b>chữ</b> ký" in member.card.replace(".", "")
@@ -116,6 +120,9 @@ async def test_a_successor_is_asked_for_a_channel_and_gets_no_promise_without_on
 
         assert "chỉ hiện trên trang này" in successor.tree.text_content()
         assert "Sẽ nhắc" not in successor.tree.text_content()
+        assert [
+            box.text for box in successor.tree.iter("textarea") if box.text_content().strip()
+        ] == []
 
 
 async def test_the_head_reminds_those_missing_at_that_time_and_announces_to_all(either_stage):
@@ -135,6 +142,7 @@ async def test_the_head_reminds_those_missing_at_that_time_and_announces_to_all(
     await until(stage, 11, 8)
 
     assert (len(reminded(late)), reminded(done), stage.rows(Announcement)) == (1, [], [])
+    assert "Cụm trưởng gửi lời nhắc này." in reminded(late)[0]
 
     await until(stage, 12, 8)
     await stage.restart()
@@ -273,3 +281,32 @@ async def test_words_about_the_sheet_come_with_their_day_its_deadline_and_its_bu
     assert "thứ Hai 09/11" in text
     assert "23/11" in text
     assert any(label.startswith("Tự chấm điểm") for label in head.buttons)
+
+
+async def test_words_for_the_missing_units_reach_each_of_them_once(stage):
+    head, late = await stage.head(), await stage.joins("Kho bạc")
+    stage.open_period()
+    await stage.settle()
+    await head.send("8h thứ tư nhắc các đơn vị chưa nộp mang theo con dấu")
+    await head.tap("Hẹn nhắc")
+    done = await submits(stage, "Cục Hải quan")
+    await until(stage, 11, 8)
+    await stage.later(minutes=2)
+
+    (text,) = reminded(late)
+    assert "Kính nhắc: mang theo con dấu" in text
+    assert reminded(done) == []
+
+
+@pytest.mark.by_page_too
+async def test_a_date_behind_the_units_is_proposed_and_can_be_sent_now_instead(stage):
+    head, member = await stage.head(), await stage.joins("Kho bạc")
+    await head.send("Nhắc các đơn vị ngày 22/11 gửi bản ký")
+    assert "nhắc lúc 09:00 chủ nhật 22/11?" in head.card.lower()
+    await head.tap("Gửi ngay bây giờ")
+    assert not stage.rows(Announcement)
+    await head.tap("Gửi lời nhắc")
+    await stage.settle()
+
+    assert sum("Kính nhắc: ngày 22/11 gửi bản ký" in text for text in member.texts) == 1
+    assert not stage.rows(Letter, kind="units-reminder")

@@ -119,3 +119,19 @@ def test_a_meetings_reminder_names_the_venue_except_in_mail(year, channel):
     texts = [one.text for one in year.read("diligent", channel) if "Kính nhắc: Dự họp" in one.text]
 
     assert {"Địa điểm: " in text for text in texts} == {channel != "mail"}
+
+
+def test_a_required_answer_leads_a_mail_whose_link_also_opens_the_optional_task(year):
+    [mail] = [one for one in year.read("late", "mail") if f"{one.at:%d/%m}" == "03/07"]
+
+    assert "Kính nhắc: Trả lời giấy mời “Hội nghị sơ kết”" in mail.text
+    assert "• Xem bảng điểm và nêu ý kiến" in mail.text
+    assert mail.text.endswith("/s/reminders.mine")
+
+
+def test_the_head_is_not_asked_to_urge_or_excuse_her_own_unit(year):
+    messages = year.read("head", "telegram")
+    [appraisal] = [one for one in messages if f"{one.at:%d/%m}" == "25/11"]
+
+    assert "2 đơn vị khác chưa hoàn thành: Cục Quản lý thị trường và STC" in appraisal.text
+    assert [one.text for one in messages if "Xin vắng" in one.buttons] == []

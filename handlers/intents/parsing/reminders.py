@@ -42,6 +42,8 @@ class ReminderRequest:
     """It begins by asking that its writer be reminded, so it answers no open question."""
     is_immediate: bool = False
     """The units are to get the words now."""
+    text_if_now: str = ""
+    """The words with their date, if that may be part of the message instead of its time."""
 
 
 _ME = (
@@ -86,6 +88,11 @@ _MATTERS = {
     r"|bảng(?: điểm)?(?: sơ kết| tổng kết)?|bài",
     Matter.REPORT: r"báo cáo",
 }
+_ERRAND = (
+    r"mang|đem|gửi|nộp|gọi|liên hệ|báo(?! cáo)|bổ sung|in|ký|hoàn thành|khẩn trương"
+    r"|nhớ|phải|cần|hãy"
+)
+"""These words begin what the missing units are to do."""
 _URGING = r"nộp|gửi|làm|xong|hoàn thành|thì|gấp|ngay|sớm|khẩn trương|(?:lúc|khi) (?:đó|ấy)|,"
 _CLOSING = (
     r"cho (?:anh|chị|em)(?=$| nhé)|[,;:?]|nhé|nhen|ạ|a|với|nhớ|đi"
@@ -120,6 +127,7 @@ _TIME_PHRASE = (
 )
 _TIME_BEFORE_VERB = rf"(?P<time>{_TIME_PHRASE})(?: (?:{_OPENING}))*$"
 _COURTESIES_AT_END = rf"(?:[,;]|thì|nhớ)(?: (?:{_OPENING}))*$"
+_CALENDAR_DATE = re.compile(r"[0-9]/[0-9]|ng[aà]y [0-9]", re.IGNORECASE)
 _MINUTES_SIGN = re.compile(r"(?<=[0-9][hg][0-9]{2})ph?\b")
 _MINUTES_MARK = re.compile(r"(?<=[0-9])['’](?= n[ữu]a)")
 _REFUSAL_BEFORE_REQUEST = r"^.*(?:đừng|khỏi|không cần) nhắc .*?[,;](?= .*nhắc)"
@@ -364,14 +372,27 @@ def _read_for_units(before: Sentence, after: Sentence) -> ReminderRequest | None
     if before.find(f"(?:hạn|dời|họp|thêm) .*(?:{_TIME})"):  # it is the time of another command
         return None
     when, _, words = _take_time(before, rest)
+    is_dated = False
     if not before.find(_TIME_BEFORE_VERB):
         is_marked = when.find("^(?:vào|lúc|at)") and words.find(f"{_MISSING}|^(?:nộp|gửi)")
         is_alone = when.tokens and not before.find(_TIME) and not _drop_matter(words).tokens
         if not (is_marked or (is_alone and not rest.find(f"(?:trong|đến) (?:{_TIME})"))):
-            return None
+            is_dated = not before.find(_TIME) and _begins_with_date(rest)
+            if not is_dated:
+                return None
     if when.list_values(times.DAY) == ["hôm nay"] and len(when.tokens) == 1:
         return None
-    return _address_units(after, when, words)
+    request = _address_units(after, when, words)
+    return (
+        replace(request, text_if_now=_quote_words(rest)) if is_dated and request.text else request
+    )
+
+
+def _begins_with_date(words: Sentence) -> bool:
+    """Say whether words begin with a calendar date that is not a meeting's or a deadline's."""
+    lead = words.find(f"^(?!đến){_TIME_PHRASE}")
+    is_date = lead and _CALENDAR_DATE.search(words.extract(lead).typed)
+    return bool(is_date) and not words.find("họp|hội nghị|hạn")
 
 
 def _read_immediate(addressed: Sentence) -> ReminderRequest | None:
@@ -384,12 +405,16 @@ def _read_immediate(addressed: Sentence) -> ReminderRequest | None:
 def _address_units(addressed: Sentence, when: Sentence, words: Sentence) -> ReminderRequest:
     count = len(addressed.tokens) - len(addressed.drop(_ADDRESSEES).tokens)
     units = addressed.cut(0, count).list_values(UNIT)
-    matter = next((key for key, pattern in _MATTERS.items() if words.find(pattern)), Matter.ANY)
     is_missing, is_bare = words.find(_MISSING), not _drop_matter(words).tokens
+    owed = words
+    clause = words.find(rf"{_MISSING}(?: \S+){{0,6}}? (?:thì|là|rằng|[,:])") or words.find(
+        rf"{_MISSING}(?: kịp)?(?: \S+){{1,6}}?(?= (?:{_ERRAND}) )"
+    )
+    if clause and not is_bare:
+        owed, words = words.extract(clause), words.cut(words.locate(clause)[1])
+    matter = next((key for key, pattern in _MATTERS.items() if owed.find(pattern)), Matter.ANY)
     if is_bare and (is_missing or matter is not Matter.REPORT):
         return ReminderRequest(when, "", True, tuple(units), matter)
-    if is_missing:
-        words = words.drop(rf"{_MISSING}(?: \S+){{0,6}}? (?:thì|là|rằng|[,:])")
     return ReminderRequest(
         when, _quote_words(words), True, tuple(units), matter if is_missing else None
     )

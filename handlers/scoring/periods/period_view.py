@@ -376,7 +376,9 @@ def render_opened_letter(period: PeriodState, sheet_id: int | None, t: Translato
         period.late_per_day, period.late_cap, period.closes_at, period.grace_days, t
     )
     rows = _offer_sheet_or_board(period, sheet_id, t("📋 Begin self-scoring"), t)
-    return compose(replace(layout, footnote=late), rows, duty=f"sheet:{period.period_id}")
+    unranked = t("A unit without a submitted sheet is not ranked.")
+    layout = replace(layout, footnote=join_lines(late, unranked))
+    return compose(layout, rows, duty=f"sheet:{period.period_id}")
 
 
 def _offer_sheet_or_board(

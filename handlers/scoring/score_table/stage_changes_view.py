@@ -237,7 +237,7 @@ def _lead_to_result(title: Markup, period: PeriodState, t: Translator, body: str
 def render_closed_letter(period: PeriodState, t: Translator) -> Screen:
     """Announce that self-scoring is closed."""
     body = join_lines(
-        t("From now on no further sheet is accepted."),
+        t("A unit that has submitted has nothing more to do. No further sheet is accepted."),
         t("The sheets are being appraised. Each unit will get its result and may explain."),
     )
     layout = lay_out_news(t("Self-scoring is closed"), period, t, body=body)
@@ -249,7 +249,8 @@ def render_table_opened_letter(period: PeriodState, t: Translator) -> Screen:
     until = period.review_due_at
     body = join_lines(
         until and t("Objections are received until %(when)s.", when=t.moment(until)),
-        not period.of_periods and t("Explanations are no longer received."),
+        not period.of_periods
+        and t("A unit that disagrees with its points now objects instead of explaining."),
     )
     return _lead_to_result(t("The score table is open"), period, t, body)
 

@@ -125,16 +125,20 @@ def _reminders(due: Mapping[Recipient, datetime], now: datetime) -> Iterable[dic
 def _merge_letters(
     reminders: Iterable[dict[str, Any]], others: Iterable[dict[str, Any]]
 ) -> list[dict[str, Any]]:
-    """Let a person's reminder replace her digest, and carry the list of whom to tell by hand."""
-    letters = list(reminders)
-    params = {letter["person_id"]: letter["params"] for letter in letters}
+    """Let a person's reminder replace her digest, and carry the list of whom to tell by hand.
+
+    The carrier is a copy under the list's key, so the list is queued once, whether or not the
+    reminder's own key is taken. That key sorts first: the original finds its duties told.
+    """
+    by_person = {letter["person_id"]: letter for letter in reminders}
+    letters = list(by_person.values())
     for letter in others:
-        reminder = params.get(letter["person_id"])
-        if reminder is None or (letter["kind"] == "pass-on" and "pass_on" in reminder):
+        reminder = by_person.get(letter["person_id"])
+        if reminder is None:
             letters.append(letter)
         elif letter["kind"] == "pass-on":
-            reminder["pass_on"] = letter["params"]["cluster"]
-            letters.append(letter | {"state": LetterState.DROPPED})  # takes the day's key
+            params = {**reminder["params"], "pass_on": letter["params"]["cluster"]}
+            letters.append(reminder | {"key": letter["key"], "params": params})
     return letters
 
 

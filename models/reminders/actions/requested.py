@@ -12,6 +12,7 @@ from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import enqueue_letter_at
 from models.people.queries.members import member_units
+from models.people.tables import Office
 from models.reminders.actions.schedules import enqueue_manual_reminder
 from models.reminders.queries import load_snapshots
 from models.reminders.refusals import ReminderNotPending, TooManyReminders
@@ -129,9 +130,12 @@ def remind_units(
     if addressees.things:
         book = load_snapshots(session, [cluster_id], now)[cluster_id]
         units &= {duty.unit_id for duty in book.duties if duty.thing in addressees.things}
+        by = Office.HEAD if access.may(me, cluster_id, Right.RUN) else Office.SECRETARY
         for person in book.people:
-            if person.unit_id in units:
-                enqueue_manual_reminder(session, person, cluster_id, addressees.things, stamp, now)
+            if person.unit_id in units and not text:  # her words replace the standard ones
+                enqueue_manual_reminder(
+                    session, person, cluster_id, addressees.things, stamp, now, by
+                )
     write_audit_entry(
         session,
         now,

@@ -1,9 +1,8 @@
 """Change reminder schedules; hold back, send now or snooze single reminders."""
 
 from collections.abc import Callable, Iterable
-from datetime import datetime, time, timedelta
+from datetime import datetime, timedelta
 from enum import StrEnum
-from zoneinfo import ZoneInfo
 
 from sqlmodel import Session, select
 
@@ -11,7 +10,7 @@ from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import enqueue_letter_at, invalidate_screens, recheck_reminders
 from models.people.rules.quiet_hours import skip_quiet_hours
-from models.people.tables import Person
+from models.people.tables import Office, Person
 from models.reminders.queries import load_snapshots, own_duties
 from models.reminders.refusals import ReminderAlreadySent, ReminderGone, SnoozeOver
 from models.reminders.requested import PUT_OFF, find_waiting_snooze, list_duties_to_snooze
@@ -23,10 +22,17 @@ from models.reminders.rules.plan import (
     hash_duty_subject,
     plan_reminders,
 )
-from models.reminders.rules.schedule import USUAL, ReminderSchedule, parse_reminder_schedule
+from models.reminders.rules.schedule import (
+    MORNING_HOUR,
+    SNOOZE_HOURS,
+    USUAL,
+    ReminderSchedule,
+    find_next_morning,
+    parse_reminder_schedule,
+)
 from models.reminders.tables import ReminderHold, ScheduleSetting
 from models.shared.audit import write_audit_entry
-from models.shared.dates import local_date, working_day_from
+from models.shared.dates import local_date
 from models.shared.duties import DutyKind
 from models.shared.messaging_tables import Letter
 from models.shared.refusals import RemindedToday
@@ -238,11 +244,12 @@ def enqueue_manual_reminder(
     things: Iterable[str],
     key: str,
     now: datetime,
+    by: Office = Office.HEAD,
 ) -> bool:
     """Remind a person of these `Duty.thing`s outside their schedule; False if `key` has done so."""
     meant = _may_come(person, now)
     asked = [[cluster_id, thing] for thing in things]
-    params = {"slot": now.isoformat(), "meant": meant.isoformat(), "asked": asked}
+    params = {"slot": now.isoformat(), "meant": meant.isoformat(), "asked": asked, "by": by.value}
     return enqueue_letter_at(session, now, meant, "remind", key, person.person_id, params)
 
 
@@ -253,8 +260,8 @@ def _may_come(person: Recipient, now: datetime) -> datetime:
 # -- snoozing -------------------------------------------------------------------------------------
 
 
-HOURS = 3
-MORNING = 9
+HOURS = SNOOZE_HOURS
+MORNING = MORNING_HOUR
 
 
 class Snooze(StrEnum):
@@ -300,15 +307,13 @@ def snooze_duties_until(session: Session, me: Actor, until: datetime, now: datet
 def find_snooze_end(session: Session, me: Actor, how_long: Snooze, now: datetime) -> datetime:
     """Return when a snooze would end, outside the actor's quiet hours."""
     person = session.get_one(Person, me.person_id)
-    until = _until(how_long, person, now)
+    until = _until(how_long, person.zone, now)
     return skip_quiet_hours(until, person.zone, person.quiet_from, person.quiet_to)
 
 
-def _until(how_long: Snooze, person: Person, now: datetime) -> datetime:
+def _until(how_long: Snooze, zone: str, now: datetime) -> datetime:
     """Return the snooze's end, rounded to a quarter hour so that a second press gives the same."""
     if how_long is Snooze.HOURS:
         later = now + timedelta(hours=HOURS)
         return later.replace(minute=later.minute // 15 * 15, second=0, microsecond=0)
-    zone = ZoneInfo(person.zone)
-    day = working_day_from(now.astimezone(zone).date() + timedelta(days=1))
-    return datetime.combine(day, time(MORNING), zone).astimezone(now.tzinfo)
+    return find_next_morning(now, zone)

@@ -29,6 +29,8 @@ LATE = timedelta(hours=1)
 """A reminder that is sent this long after its time says that it is late."""
 JUST_TOLD = timedelta(hours=12)
 """No reminder is sent this soon after a duty arose, because everybody was just told."""
+JUST_TOLD_IF_CALM = timedelta(days=2)
+"""The same for a calm step, whose deadline is far off."""
 DIGEST_HOUR = 8
 DIGEST_OVER = timedelta(days=2)
 """A weekly digest that is delayed for longer than this is dropped."""
@@ -111,8 +113,12 @@ class ReminderSnapshot:
             meeting = self.schedules.get(DutyKind.MEETING, USUAL[DutyKind.MEETING])
             eve = list_reminder_times(meeting, duty.until, zone)[-1:]
             duty_slots = _add_late_steps(duty, duty_slots, eve)
-        if duty.since is not None and duty_slots and duty_slots[0].at < duty.since + JUST_TOLD:
-            duty_slots = tuple(slot for slot in duty_slots if slot.at >= duty.since + JUST_TOLD)
+        if (since := duty.since) and duty_slots and duty_slots[0].at < since + JUST_TOLD_IF_CALM:
+            duty_slots = tuple(
+                slot
+                for slot in duty_slots
+                if slot.at >= since + (JUST_TOLD_IF_CALM if slot.tone is Tone.CALM else JUST_TOLD)
+            )
         if duty.about.get("code") in WEEKS:  # the next one comes in seven days: once is enough
             return tuple(slot for slot in duty_slots if slot.days >= 0)[-1:]
         return duty_slots
@@ -336,14 +342,18 @@ def list_digest_readers(book: ReminderSnapshot, digest: datetime) -> list[Recipi
 
 
 def sort_by_urgency(items: Iterable[ReminderItem], now: datetime) -> list[ReminderItem]:
-    """Sort a reminder's items: sheets due today, other things due today, then today's steps."""
+    """Sort a reminder's items: sheets due today, other things due today, then today's steps.
 
-    def rank(item: ReminderItem) -> tuple[bool, bool, bool, bool, datetime]:
+    Optional things come last, so that nothing required stands under their heading.
+    """
+
+    def rank(item: ReminderItem) -> tuple[tuple[bool, ...], datetime]:
         duty = item.duty
         is_today = days_between(now, duty.due_at) == 0 and not duty.is_suggested
         is_sheet_today = is_today and duty.kind is DutyKind.SHEET
         is_repeated = days_between(item.slot.at, now) > 0
-        return not is_sheet_today, not is_today, is_repeated, not item.own, duty.due_at
+        flags = duty.is_optional, not is_sheet_today, not is_today, is_repeated, not item.own
+        return flags, duty.due_at
 
     return sorted(items, key=rank)
 

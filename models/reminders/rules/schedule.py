@@ -151,6 +151,7 @@ UNITS_FOREWARNED = ReminderSchedule(_make_steps((7, Tone.PLAIN, UNIT)), 0)
 LAST_CALL = ReminderSchedule(_make_steps((1, Tone.PLAIN, UNIT), (0, Tone.PLAIN, UNIT)), 0)
 """Before a right lapses, the last of these steps that leaves `TIME_TO_ACT` is taken."""
 TIME_TO_ACT = timedelta(hours=6)
+SNOOZE_HOURS, MORNING_HOUR = 3, 9
 
 
 @lru_cache(maxsize=50_000)
@@ -186,6 +187,13 @@ def _steps(schedule: ReminderSchedule, due_at: datetime, zone: ZoneInfo) -> Iter
 def list_last_call(until: datetime, zone: str) -> tuple[ReminderTime, ...]:
     """Return the one reminder of a right that lapses at `until`."""
     return list_reminder_times(LAST_CALL, until - TIME_TO_ACT, zone)[-1:]
+
+
+def find_next_morning(now: datetime, zone: str) -> datetime:
+    """Return the morning of the next working day, on which a snooze ends."""
+    there = ZoneInfo(zone)
+    day = working_day_from(now.astimezone(there).date() + timedelta(days=1))
+    return local_moment(day, MORNING_HOUR, there)
 
 
 def list_overdue_days(after_days: int, *, daily: bool = False) -> tuple[int, ...]:

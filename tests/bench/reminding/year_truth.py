@@ -99,7 +99,14 @@ def steps_of(debt, span, person):
             debt_steps = sorted([*debt_steps, (call, False, "ol")])
     if debt.told_at is None:
         return debt_steps
-    return [step for step in debt_steps if step[0] >= debt.told_at + JUST_TOLD]
+    is_usual_sheet = debt.kind == "sheet" and not debt.unit.cluster.own_ladder
+    urging = steps("appraisal", False, due, person.zone)[0][0]  # three days before
+    return [
+        step
+        for step in debt_steps
+        if step[0]
+        >= debt.told_at + (timedelta(days=2) if is_usual_sheet and step[0] < urging else JUST_TOLD)
+    ]
 
 
 def is_quiet(person, moment):

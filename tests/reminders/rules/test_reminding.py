@@ -86,6 +86,13 @@ def test_a_person_who_has_just_been_told_is_not_reminded_at_once():
     assert who(find_latest_reminders(book(told), at(12, 8), at(12, 10))) == {20, 21}
 
 
+def test_a_calm_step_waits_for_two_days_after_the_opening():
+    just_told, told = (replace(sheet(UNIT), since=at(day, 9)) for day in (5, 4))
+
+    assert find_latest_reminders(book(just_told), at(6, 8), at(6, 10)) == {}
+    assert find_latest_reminders(book(told), at(6, 8), at(6, 10)) == {OFFICER: at(6, 9)}
+
+
 def test_a_reminder_that_the_head_holds_back_is_not_sent():
     held = frozenset({("sheet:1", at(10, 9))})
 

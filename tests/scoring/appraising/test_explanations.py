@@ -220,7 +220,7 @@ async def test_a_table_opened_early_ends_explanations_and_leads_to_objecting(sta
     way.open()
     await unit.tap_data(f"explaining.show:{way.sheet_of(UNIT)}")
 
-    # The newest message is the letter about the opened table, which says the same sentence.
+    # The newest message is the letter about the opened table.
     result = [text for text in unit.texts if text.startswith("Kết quả thẩm định")][-1]
     assert "Thời gian giải trình đã kết thúc." in result
     assert "kết thúc lúc" not in result
