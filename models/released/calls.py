@@ -8,6 +8,7 @@ from sqlalchemy import bindparam, update
 from sqlmodel import Session, col
 
 from models.criteria.queries import Loaded
+from models.criteria.rules.plausibility import find_doubt
 from models.criteria.rules.setting_origins import RULE_KEYS
 from models.criteria.rules.settings import Honour
 from models.honours.queries.honours import _ground, list_proposals
@@ -18,6 +19,7 @@ from models.people.access import Actor
 from models.people.actions.channels.zalo_group import _hash_codes
 from models.people.rules.unit_change import SHORT_NAME_LIMIT
 from models.people.tables import NotificationAddress
+from models.scoring.actions.sheets.sheet import Saved, _answer, lock_sheet_for_editing
 from models.scoring.queries.sheets.evidence import count_evidence, find_items_lacking_evidence
 from models.scoring.tables import Exchange, ExchangeKind
 from models.shared.tables import CLUSTERS, YEARS, fetch_prepared, select_columns
@@ -219,3 +221,20 @@ def extend_head_rights_to_year(me: Actor, year: int) -> Actor:
     """Return the actor as head wherever their unit has that year to finish after its term."""
     seats = tuple(replace(seat, offices=seat.list_offices(year)) for seat in me.seats)
     return replace(me, seats=seats)
+
+
+def answer_if_plausible(
+    session: Session,
+    me: Actor,
+    sheet_id: int,
+    key: str,
+    text: str,
+    expected_version: int | None,
+    now: datetime,
+) -> Saved | None:
+    """Record an answer as `record_answer` does; return None instead if it looks like a typo."""
+    desk = lock_sheet_for_editing(session, me, sheet_id, now)
+    item = desk.loaded.find(key)
+    if item and find_doubt(item, text, desk.targets.get(item.code)):
+        return None
+    return _answer(desk, key, text, expected_version)

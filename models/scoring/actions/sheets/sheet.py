@@ -221,23 +221,6 @@ def record_answer(
     return _answer(lock_sheet_for_editing(session, me, sheet_id, now), key, text, expected_version)
 
 
-def answer_if_plausible(
-    session: Session,
-    me: Actor,
-    sheet_id: int,
-    key: str,
-    text: str,
-    expected_version: int | None,
-    now: datetime,
-) -> Saved | None:
-    """Record an answer as `answer` does; save nothing and return None if it looks like a typo."""
-    desk = lock_sheet_for_editing(session, me, sheet_id, now)
-    item = desk.loaded.find(key)
-    if item and find_doubt(item, text, desk.targets.get(item.code)):
-        return None
-    return _answer(desk, key, text, expected_version)
-
-
 def answer_if_clear(
     session: Session,
     me: Actor,
