@@ -63,10 +63,15 @@ def describe_sums(table: Editable, t: Translator) -> Markup:
             *(describe_sum_mismatch(difference, t) for difference in differing[:SUMS_SHOWN]),
             rest and t("⚠️ Further sums that differ: %(count)s.", count=rest),
         )
-    lost = _describe_lost_points(table, t)
+    lost, unused = _describe_lost_points(table, t), (table.lines[n] for n in table.unused)
+    open_rows = [line.name for line in unused if line.unused is UnusedKind.OPEN]
     if lost or not sums:
         return join_lines(
             lost and Markup("⚠️ {}.").format(lost),
+            *(
+                Markup("• {}").format(to_plain_text(name, BRIEF))
+                for name in open_rows[:UNUSED_SHOWN]
+            ),
             not sums
             and t("⚠️ No total was found in the file to check against. Please check the points."),
         )

@@ -46,6 +46,7 @@ from models.criteria.rules.transcript.item_rules import (
     list_details,
     list_words,
     read_scoring,
+    write_worded_levels,
 )
 from models.criteria.rules.transcript.model import Direction, Grade, RowKind, Times, Transcript
 from models.criteria.rules.transcript.occasions import list_plain_losses
@@ -62,7 +63,7 @@ from models.criteria.rules.transcript.scoring import (
     write_every,
 )
 from models.criteria.rules.transcript.shared_limits import find_shared_limit
-from models.criteria.rules.transcript.shortfalls import find_shortfall
+from models.criteria.rules.transcript.shortfalls import find_shortfall, is_plain_share
 from models.criteria.rules.transcript.tree import ZERO, Node, describe_line, list_levels
 from models.criteria.rules.transcript.wording import is_bonus_or_deduction, is_each, limits_losses
 from models.criteria.rules.validation import MOST_PARTS
@@ -298,6 +299,9 @@ class _Writer:
         if is_unanswered and (shortfall := find_shortfall(node)) and shortfall.is_certain:
             line = replace(node.line, direction=Direction.FREE, rule=RowEdit.SHORTFALL)
             node = replace(node, line=line)
+        elif is_unanswered and is_plain_share(node):
+            line = replace(node.line, direction=Direction.FREE, rule=RowEdit.TARGET)
+            node = replace(node, line=line)
         direction = find_direction(node)
         if node.levels:
             scoring = Scoring(
@@ -326,6 +330,8 @@ class _Writer:
             return free
         shortfall = find_shortfall(node) if line.rule == RowEdit.SHORTFALL else None
         terms = line.terms.replace(";", "\n") or (f"{shortfall.price:.2f}" if shortfall else "")
+        if line.rule == RowEdit.LEVELS and not terms:
+            terms = write_worded_levels(node)
         item = {key: value for key, value in free.items() if key != _LINE}
         ruled = give_rule(item, RowEdit(line.rule), terms)
         self.ruled[node.at] = ruled is not None
@@ -333,6 +339,7 @@ class _Writer:
             return free
         if shortfall:
             ruled["target"] = to_document_number(shortfall.target)
+        if shortfall or (terms and not line.terms):
             self.unused[node.at] = [x for x in self.unused[node.at] if not x.points]
         return {**ruled, _LINE: node.at}
 

@@ -15,6 +15,7 @@ from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.table import Group, Item
 from models.criteria.rules.transcript.corrections import ACCEPT, WAIVE, ColumnRole, list_kind_keys
 from models.criteria.rules.transcript.draft import NumberDoubt, Open, Say
+from models.criteria.rules.transcript.item_rules import write_worded_levels
 from models.criteria.rules.transcript.leftovers import Leftover
 from models.criteria.rules.transcript.mentions import speaks_of_share
 from models.criteria.rules.transcript.model import (
@@ -30,7 +31,7 @@ from models.criteria.rules.transcript.occasions import list_unstated_losses
 from models.criteria.rules.transcript.own_bonuses import list_own_bonuses
 from models.criteria.rules.transcript.price_placement import states_ceiling
 from models.criteria.rules.transcript.review import Review, RowReview
-from models.criteria.rules.transcript.scoring import find_loss, split_rules
+from models.criteria.rules.transcript.scoring import find_loss, is_all_or_nothing, split_rules
 from models.criteria.rules.transcript.shortfalls import find_shortfall
 from models.criteria.rules.transcript.tree import ZERO, Node
 from models.criteria.rules.transcript.wording import (
@@ -208,6 +209,7 @@ class _Finder:
                 continue
             self.seen_items.update([row.row.at] if row else ())
             question = self._offer_percentage(issue, row) if row else issue
+            question = self._offer_choice(issue, row) if row and question is issue else question
             # These answers would leave the table as it is read.
             idle = [
                 x for x in issue.remedies if x.key.startswith("keep.") or x.value == Direction.READ
@@ -233,6 +235,22 @@ class _Finder:
             return issue
         remedies = (Remedy(self.keys[at].replace("kind", "price"), rule), *issue.remedies)
         return replace(issue, cause=IssueCause.PERCENT, remedies=remedies)
+
+    def _offer_choice(self, issue: Issue, row: RowReview) -> Issue:
+        """Offer levels, or all or nothing, to an item without a rule whose words suggest them."""
+        bonuses = {node.at: node for block in self.review.draft.bonus for node in block.walk()}
+        at = self.row_lines[row.row.at][-1] if self.row_lines[row.row.at] else NO_ROW
+        node = self.nodes.get(at) or bonuses.get(at)
+        if node is None or row.rules or node.children or issue.cause is not IssueCause.WORDS:
+            return issue
+        if write_worded_levels(node):
+            rule = RowEdit.LEVELS
+        elif at in self.nodes and is_all_or_nothing(issue.words, node.worth):
+            rule = RowEdit.BINARY
+        else:
+            return issue
+        remedy = Remedy(self.keys[at].replace("kind", "price"), rule)
+        return replace(issue, remedies=(remedy, *issue.remedies))
 
     def check_terms(self) -> Iterator[Issue]:
         """Yield the rows whose chosen rule still lacks its numbers."""

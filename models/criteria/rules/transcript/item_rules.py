@@ -86,6 +86,12 @@ def read_scoring(node: Node, direction: str) -> Scoring:
     return replace(scoring, kept=(*scoring.kept, *remarks, *long))
 
 
+def write_worded_levels(node: Node) -> str:
+    """Write the levels that an item's words would make, as they are typed in the editor."""
+    tiers = read_scoring(node, "").values.get("tiers", ())
+    return "\n".join(f"{tier['vi']} = {tier['points']}" for tier in tiers)
+
+
 def find_item_proviso(node: Node, scoring: Scoring) -> str:
     """Return the words of an item that this scoring would ignore, unless its owner accepts that."""
     if node.whole or node.line.is_waived:

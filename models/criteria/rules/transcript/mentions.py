@@ -144,4 +144,4 @@ def speaks_of_scoring(words: str, *, is_guidance: bool) -> bool:
 
 def speaks_of_share(words: str) -> bool:
     """Tell whether words may give points in proportion to a result."""
-    return re.search(_BY_SHARE, words, re.IGNORECASE) is not None
+    return re.search(f"{_BY_SHARE}|(?:tỷ|tỉ) lệ %", words, re.IGNORECASE) is not None

@@ -108,6 +108,11 @@ def find_points(rule: str) -> list[Decimal]:
     )
 
 
+def is_all_or_nothing(rule: str, most: Decimal | None) -> bool:
+    """Tell whether a sentence names an item's full points, and ends with giving none."""
+    return bool(_NOTHING.search(rule)) and most in list_point_mentions(rule)
+
+
 def find_loss(text: str) -> Decimal | None:
     """Return the first price that a text says is taken off."""
     return next((loss.points for rule in split_rules(text) if (loss := taken_off(rule))), None)

@@ -1,7 +1,8 @@
-"""Read a deduction for each per cent as a rule for which the unit enters its percentage."""
+"""Read the rules for which a unit enters its percentage: a share, or a price for each per cent."""
 
 import re
 from decimal import Decimal
+from itertools import dropwhile
 from typing import NamedTuple
 
 from models.criteria.rules.kinds.proportional import FULL
@@ -13,6 +14,11 @@ from models.criteria.rules.transcript.wording import is_each, parse_amount, spli
 from models.shared.points import HUNDREDTH
 
 _PERCENTAGE = re.compile(r"(?<![0-9.,])([0-9]{1,3}(?:[.,][0-9]{1,2})?) ?%")
+_SHARE_OF_PLAN = re.compile(
+    r"(?:\w+ ){0,2}theo (?:tỷ|tỉ) lệ (?:% )?hoàn thành(?: kế hoạch| chỉ tiêu)?(?: được giao)?"
+    r"(?:, tối đa [0-9,.]+ điểm)?",
+    re.IGNORECASE,
+)
 
 
 class Shortfall(NamedTuple):
@@ -41,10 +47,20 @@ def find_shortfall(item: Node) -> Shortfall | None:
     targets, price = _list_percentages(" ".join(clauses)) - {step}, loss.points / step
     if len(targets) > 1 or price % HUNDREDTH:
         return None
-    is_plain = all(map(_list_percentages, clauses[1:])) and not goes_beyond(loss.words)
+    name = sentences[0].split(", ")  # a comma in it begins no further condition
+    ruling = dropwhile(lambda clause: clause in name and "%" not in clause, clauses)
+    is_plain = all(map(_list_percentages, ruling)) and not goes_beyond(loss.words)
     return Shortfall(
         price, max(targets, default=FULL), is_plain and step == 1 and targets == {FULL}
     )
+
+
+def is_plain_share(item: Node) -> bool:
+    """Tell whether an item's one sentence is that its points follow the share of its plan."""
+    match list_words(item):
+        case (words,) if _SHARE_OF_PLAN.fullmatch(words):
+            return set(find_points(f"{item.line.name} {words}")) <= {item.worth}
+    return False
 
 
 def _list_percentages(text: str) -> set[Decimal]:

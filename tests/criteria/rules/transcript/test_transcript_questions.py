@@ -72,7 +72,7 @@ def test_a_bonus_of_all_or_nothing_asks_nothing():
 
 def test_two_presses_settle_a_share_a_count_and_an_explained_item():
     rows = """
-        1 | Doanh thu | 40 | Tính theo tỷ lệ hoàn thành kế hoạch
+        1 | Doanh thu | 40 | Điểm = tỷ lệ % so với kế hoạch x 40 điểm
         2 | Ủng hộ các quỹ | 20 | Cứ 50 triệu đồng được 5 điểm
         3 | Tuyên truyền | 10 |
         | Trên đài truyền thanh: 4 | |
@@ -94,6 +94,29 @@ def test_a_shortfall_is_a_percentage(result, points):
 
     assert (owner.is_ticked, list_rules(owner)[0]) == (True, "100% → 10; 97% → 8,5")
     assert compute_item_points(get_item(owner.data), Answer(Decimal(result))).points == points
+
+
+@pytest.mark.parametrize(
+    "words",
+    [
+        "Tính theo tỷ lệ % hoàn thành kế hoạch, tối đa 10 điểm",
+        "Đạt 100% kế hoạch được 10 điểm; cứ giảm 1% trừ 0,1 điểm",
+    ],
+)
+def test_a_row_that_says_how_its_percentage_counts_asks_nothing(words):
+    owner = Owner(COLUMNS, f"1 | Thu, chi | 10 | {words}\n2 | Khác | 90 |", TOTAL)
+
+    assert (owner.is_all_counted, list_rules(owner)[0]) == (True, "100% → 10; 97% → 9,7")
+
+
+def test_an_unread_choice_is_asked_about():
+    owner = read_rule("Có kế hoạch 20 điểm, không có không tính điểm")
+    assert owner.press(owner.fixes[0].label).list_kinds()[0] == "binary"
+
+    bonus = "III | Điểm thưởng | |\n1 | Hội thi | 2 | Giải nhất 2 điểm; giải nhì 1,5 điểm"
+    owner = Owner(COLUMNS, PARTS, TOTAL, bonus)
+    owner = owner.press(owner.fixes[0].label)
+    assert (owner.is_all_counted, list_rules(owner)[-1]) == (True, "Chọn một mức: 2 / 1,5 / 0")
 
 
 def test_any_other_step_or_target_is_proposed():
