@@ -40,6 +40,12 @@ class UnknownLevel(Refusal):
 
 
 @dataclass(eq=False)
+class LevelOrPoints(Refusal):
+    text: str
+    words = "“%(text)s” may be a level or points. Please choose from the list."
+
+
+@dataclass(eq=False)
 class YesOrNoNeeded(Refusal):
     text: str
     words = "Please answer met or not met, or press a button."

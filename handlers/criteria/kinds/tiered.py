@@ -13,10 +13,12 @@ from handlers.criteria.sheetbook.layout import (
     strip_markup,
 )
 from handlers.i18n import LOCALES, Translator, translator
+from models.criteria.refusals import LevelOrPoints
 from models.criteria.rules.answers import LINE_LIMIT, Answer
+from models.criteria.rules.items import parse_answer
 from models.criteria.rules.kinds.rule import Working
 from models.criteria.rules.kinds.tiered import read_level
-from models.criteria.rules.table import Item
+from models.criteria.rules.readings import list_readings
 from models.scoring.queries.sheets.sheet import ItemState
 from models.shared.text import fold_text, one_line
 
@@ -58,18 +60,25 @@ class TieredView(KindView):
         return allow_choices(f"={MARKS}!$C${first}:$C${last}", words)
 
     def read(self, rows: ItemRows) -> Answer:
-        tier = read_cell(rows.result, lambda cell: _read_level_cell(rows.item, cell))
-        return rows.checked(rows.result, Answer(tier=tier))
+        answer = read_cell(rows.result, lambda cell: _read_level_cell(rows, cell))
+        return rows.checked(rows.result, answer)
 
 
-def _read_level_cell(item: Item, cell: WorkbookCell) -> int:
+def _read_level_cell(rows: ItemRows, cell: WorkbookCell) -> Answer:
     """Read a level by its label in the list, or else as it would be typed."""
-    typed = one_line(read_as_typed(cell), LINE_LIMIT)
+    item, typed = rows.item, one_line(read_as_typed(cell), LINE_LIMIT)
     for locale in LOCALES:
         labels = list_level_labels(item, translator(locale))
         matches = [
             n for n, label in enumerate(labels, start=1) if fold_text(label) == fold_text(typed)
         ]
         if len(matches) == 1:
-            return matches[0]
-    return read_level(item.tiers, typed)
+            return Answer(tier=matches[0])
+    reading, *others = [typed] if rows.numbers_levels else list_readings(item, typed)
+    if others:
+        raise LevelOrPoints(typed)
+    return (
+        Answer(tier=read_level(item.tiers, typed))
+        if reading == typed
+        else parse_answer(item, reading)
+    )

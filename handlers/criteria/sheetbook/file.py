@@ -78,6 +78,8 @@ class OpenedWorkbook:
     """The hash of the criteria table that it was made from."""
     before: Mapping[str, Before] = field(default_factory=dict)
     """What the sheet said when the workbook was made; workbooks of 0.1.0 do not tell."""
+    numbers_levels: bool = True
+    """It is of a release in which a small number stood for the position of a level."""
 
 
 def open_workbook(content: bytes) -> OpenedWorkbook:
@@ -121,7 +123,8 @@ def _read_workbook(content: bytes) -> OpenedWorkbook:
     if marks.get("format") != FORMAT or not rows:
         raise NotOurWorkbook
     ids = _parse_id(marks["sheet"]), _parse_id(marks["unit"])
-    return OpenedWorkbook(*ids, marks["stamp"], rows, marks.get("criteria", ""), before)
+    criteria = marks.get("criteria", "")
+    return OpenedWorkbook(*ids, marks["stamp"], rows, criteria, before, "numbers" not in marks)
 
 
 def _parse_id(text: str) -> int:
@@ -315,7 +318,7 @@ class ItemRows:
         self.block, self.item, self.state = block, block.item, block.state
         own = book.rows[self.item.code]
         self.result, self.target, self.mark = own[RESULT], own[TARGET], own[MARK]
-        self.noted = own[NOTE]
+        self.noted, self.numbers_levels = own[NOTE], book.numbers_levels
         self.times = {
             violation.code: book.rows[f"{self.item.code}/{violation.code}"][RESULT]
             for violation, _ in block.counted

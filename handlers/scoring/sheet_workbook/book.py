@@ -382,6 +382,7 @@ class _SheetWriter:
             "period": status.period.period_id,
             "criteria": self.view.loaded.content_hash,
             "stamp": compute_sheet_stamp(self.view),
+            "numbers": "as typed",
         }
         for row, (name, value) in enumerate(metadata.items(), start=1):
             self.marks.write_string(f"A{row}", name)

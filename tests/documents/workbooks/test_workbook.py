@@ -22,6 +22,7 @@ from handlers.i18n import translator
 from handlers.scoring.sheet_workbook.book import build_sheet_workbook, name_sheet_workbook
 from handlers.scoring.sheet_workbook.reading import Filled, read_workbook
 from models.criteria.refusals import (
+    LevelOrPoints,
     NotAssignable,
     TargetNotPositive,
     UnknownLevel,
@@ -215,7 +216,7 @@ def test_a_result_that_the_program_took_for_a_day_is_refused_as_it_was_typed():
     assert isinstance(one_fault(at.save(), view).refusal, NotANumber)
 
 
-@pytest.mark.parametrize("words", ["1", "60", "xuất sắc", "Hoàn thành xuất sắc nhiệm vụ", 60, 1])
+@pytest.mark.parametrize("words", ["60", "xuất sắc", "Hoàn thành xuất sắc nhiệm vụ", 60])
 def test_a_level_may_be_typed_as_it_would_be_in_the_chat(words):
     view = view_of()
     at = desk(view)
@@ -238,6 +239,19 @@ def test_a_result_may_be_typed_with_its_target_as_in_the_chat(code, typed, meant
     at.write(code, typed)
 
     assert new_answers(read_workbook(at.save(), view)) == {code: meant}
+
+
+def test_a_number_is_the_position_of_a_level_only_in_a_released_workbook():
+    view = view_of()
+    at = desk(view)
+    at.write("I.2.1", 1)
+
+    assert isinstance(one_fault(at.save(), view).refusal, LevelOrPoints)
+
+    (mark,) = (cell for cell in at.book[MARKS]["A"] if cell.value == "numbers")
+    mark.value = None
+
+    assert new_answers(read_workbook(at.save(), view)) == {"I.2.1": Answer(tier=1)}
 
 
 def test_the_levels_of_both_languages_are_understood_in_either():
@@ -299,7 +313,7 @@ WRONG = [
     ("I.1.1", {"column": MARK}, "x", NotAssignable),
     ("I.1.3", {"violation": "overdue"}, 1, CellEmpty),
     ("I.2.1", {}, "tuyệt vời", UnknownLevel),
-    ("I.2.1", {}, 9, UnknownLevel),
+    ("I.2.1", {}, 999, UnknownLevel),
     ("I.2.2", {"column": MARK}, "không biết", MarkNeeded),
     ("I.2.2", {"column": TARGET}, 12, CellEmpty),
     ("I.3.4", {}, "gần đạt", YesOrNoNeeded),

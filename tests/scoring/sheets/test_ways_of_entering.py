@@ -17,6 +17,7 @@ from tests.databases import CLUSTER
 from tests.documents.office_files import make_xlsx
 from tests.page.scoring.worksheet import Worksheet
 from tests.page.visitor import Visitor, served
+from tests.scoring.sheets.test_workbook_talk import at_desk
 from tests.scoring.way import PeriodDriver
 
 ROWS = make_rows_of_every_kind()[:-1]  # a compared item has no points of its own
@@ -107,6 +108,17 @@ async def upload(way, texts):
     await phone.tap(phone.buttons[0])
 
 
+async def fill_workbook(way, texts):
+    """Type the level's cell of the program's workbook; its other cells ask only for results."""
+    level, *others = texts
+    await type_lines(way, {code: texts[code] for code in others})
+    phone = await open_sheet(way)
+    at = await at_desk(way.stage, phone)
+    at.write(level, texts[level])
+    await phone.send_file("bang.xlsx", at.save())
+    await phone.tap("Ghi nhận")
+
+
 async def enter_for_unit(way, texts):
     head = await way.stage.head()
     await head.tap_data(f"proxy.show:{way.sheet_of(UNIT)}")
@@ -115,7 +127,9 @@ async def enter_for_unit(way, texts):
 
 
 @pytest.mark.parametrize("seed", range(3))
-@pytest.mark.parametrize("enter", [type_at_items, type_lines, paste, upload, enter_for_unit])
+@pytest.mark.parametrize(
+    "enter", [type_at_items, type_lines, paste, upload, fill_workbook, enter_for_unit]
+)
 async def test_every_way_gives_the_points_that_were_meant(way, enter, seed):
     rng = Random(seed)  # noqa: S311 - test data
     results, points = make_up_answers(rng)

@@ -90,7 +90,7 @@ class Tiered(Rule):
 def read_level(tiers: tuple[Tier, ...], line: str) -> int:
     """Find a level by its number, else its points, else its words or a unique part of them.
 
-    A number from 1 to the count of levels is the number of a level, as in buttons and workbooks.
+    A number from 1 to the count of levels is the number of a level, as in buttons.
     """
     by_number = {str(number): number for number in range(1, len(tiers) + 1)}
     try:
