@@ -140,6 +140,7 @@ def reply_aside(turn: Turn, place: TypingPlace, requests: list[Request]) -> Scre
         screen = add_reply(screen, *compose_reply(turn, request))
     # “có” or “không” may now be meant for the reply, and not for the open question.
     is_asked = place.asks and any(request.is_question for request in requests)
+    answered = requests[0].offers[0].to if requests[0].is_sure else ""
     return keep_text(
-        turn, replace(screen, kept={**screen.kept, ASIDE: True}) if is_asked else screen
+        turn, replace(screen, kept={**screen.kept, ASIDE: answered}) if is_asked else screen
     )

@@ -33,6 +33,7 @@ _NO_NUMBER = re.compile(
 )
 _LOOKALIKES = re.compile(
     r"hai long|ba con|bay gio|sau (thu|hang|khi|do|top)|tam (khoang|tinh|thoi|[0-9].*)|trong tam"
+    r"|(cac|nhung|moi|tai|o|co) tram|tram (y|bom|bien|xa|dat|chua|khong|nao)"
 )
 """Without diacritics, these pairs of words seem to hold a digit."""
 _PERCENT = re.compile(r"ph[ầa]n tr[ăa]m|per ?cent|％")
@@ -70,6 +71,8 @@ def split_sentence(text: str, *, is_unmarked: bool | None = None) -> list[str]:
 
 def _is_lookalike(words: list[str], place: int) -> bool:
     pairs = (words[max(place - 1, 0) : place + 1], words[place : place + 2])
+    if re.fullmatch("[0-9]+ tram", " ".join(pairs[0])):  # “2 trạm”, unless the number goes on
+        return "".join(pairs[1][1:]) not in _MARKED
     return any(_LOOKALIKES.fullmatch(" ".join(pair)) for pair in pairs)
 
 

@@ -1,13 +1,16 @@
 """Propose what a message says of the own sheet: “giải ngân 5, I.3 93%, còn lại đạt hết”."""
 
 import re
+from collections.abc import Sequence
 from dataclasses import replace
+from functools import partial
 
-from handlers.intents.conversation_keys import COMMAND, DONE
+from handlers.intents.conversation_keys import ASIDE, COMMAND, DONE
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.definitions import UNIT
 from handlers.intents.facts import Facts
 from handlers.intents.fields.item_answers import PROPOSING, is_correction, is_supposed, read_figures
+from handlers.intents.follow_ups import recall_exchange
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
@@ -23,11 +26,23 @@ from handlers.scoring.sheets.proposed_answers import ProposedAnswers, propose_an
 from handlers.screen import NO_WORDS, Button, button, to_plain_text
 from handlers.turn import Turn
 from models.criteria.rules.answers import IN_POINTS
-from models.criteria.rules.item_names import has_negation, list_rival_items
+from models.criteria.rules.item_names import (
+    find_item_names,
+    find_short_name,
+    has_negation,
+    list_rival_items,
+)
 from models.criteria.rules.partial_answers import is_answer
+from models.criteria.rules.readings import compute_reading
+from models.criteria.rules.sentence_answers.answers import (
+    USUAL_WORDS,
+    is_bare_answer,
+    list_figures,
+    says_unknown,
+)
 from models.criteria.rules.sentence_answers.answers import is_asked as is_question
-from models.criteria.rules.sentence_answers.answers import is_bare_answer, says_unknown
-from models.criteria.rules.sentence_answers.sentences import write_figure
+from models.criteria.rules.sentence_answers.idioms import standardize_name
+from models.criteria.rules.sentence_answers.sentences import list_names, write_figure
 from models.criteria.rules.spoken_answers import strip_wording
 from models.criteria.rules.table import Item
 from models.scoring.queries.sheets.claims import find_claim
@@ -43,6 +58,11 @@ from models.scoring.rules.sheet_shortcuts import SheetOrder, drop_rest_clause, r
 from models.shared.text import fold_text, is_syllable
 
 _PROPOSALS = (PROPOSING, "sheet.again")
+_JOINT = re.compile(r"[,;] | v[àa] |\n|(?<=%) (?=[^\W\d]+ [0-9])")
+_POINTS = re.compile(r"[0-9] ?(?:%|[đd]i[ểe]m)")
+_MET = re.compile(r"(?:thi |da )?(?:co|dat|day du)")
+_ENDS_LIKE_QUESTION = re.compile(r"(?:\b(?:em|anh|chi|chau) a|[0-9] sao)$")
+"""“em ạ” without its diacritic, and the stars of “3 sao”."""
 _TAKES_BACK = "^không|^sai|nhầm"
 _OF_ANSWERS = frozenset({"item", "correct", "what_if", "score", "rule_item"})
 """The intents for which the classifier takes an item's answer."""
@@ -64,12 +84,13 @@ def propose_named_items(turn: Turn, place: TypingPlace) -> Reply | None:
         return _propose(turn, place, sheet, pending, [], has_rest=True) if adds_rest else None
     is_list = bool(pending.figures) and not place.asks
     number = [*pending.figures][-1] if is_list else place.is_at_item and place.exchange.item
-    first, *others = clauses = _cut_message(place, sheet, text, number)
+    first, *others = clauses = _cut_message(place, sheet, text, number, is_list=is_list)
     is_shown = sheet.loaded.item_by_number(number) in first.items
     is_named = first.code or (first.name and (is_list or not is_shown))
     amends = is_correction(sentence) if is_list else amendment and not _is_of_last_item(amendment)
     if not (has_rest or others or (first.items and (is_named or amends))):
-        return _ask_which_item(turn, place, sheet, first) if place.is_at_item else None
+        follow = _ask_which_item if place.is_at_item else _follow_question
+        return follow(turn, place, sheet, first)
     is_asked = _is_asked(sentence) and not _is_plain_denial(clauses[-1])
     if is_asked or (not (has_rest or amendment) and _is_request(turn, place, sheet, clauses)):
         return None
@@ -90,6 +111,8 @@ def _is_of_last_item(text: str) -> bool:
 def _is_asked(sentence: Sentence) -> bool:
     """Say whether a sentence asks, and does not merely end like “không có vụ nào”."""
     statement = sentence.drop("(?:nào|ai|gì)") if grammar.denies_any(sentence) else sentence
+    if _ENDS_LIKE_QUESTION.search(sentence.typed):
+        statement = statement.drop("(?:à|sao)$")
     return grammar.is_question(statement) or grammar.asks_how(sentence)
 
 
@@ -106,35 +129,80 @@ def _is_plain_denial(clause: Clause) -> bool:
     return bool(re.fullmatch(rf"(?i)(?:m[ụu]c )?{name}:?(?: th[ìi]| l[àa])? \w+", clause.text))
 
 
-def _cut_message(place: TypingPlace, sheet: SheetView, text: str, shown: int) -> list[Clause]:
-    """Return the clauses of a text that is typed with the item of number `shown` on screen."""
+def _cut_message(
+    place: TypingPlace, sheet: SheetView, text: str, shown: int, *, is_list: bool
+) -> list[Clause]:
+    """Return the clauses of a text that is typed with the item of number `shown` on screen.
+
+    If that only ends a list, it is meant only by a text that begins with no other.
+    """
     page = _find_shown_page(place, sheet, shown)
     may_be_remark = place.is_at_item or BECAUSE.search(text)
 
     def has_value(clause: Clause) -> bool:
         # A denial that cannot be read must not pass to the item before it.
-        return _has_figures(sheet, clause) or (not may_be_remark and has_negation(clause.words))
+        own = _split_off_strays(sheet, clause)[0]
+        return _has_figures(sheet, own) or (not may_be_remark and has_negation(clause.words))
 
-    clauses = read_clauses(
+    read = partial(
+        read_clauses,
         re.sub(r"(?<![\w.])([0-9]+) ?=", r"mục \1 ", text),
         sheet.loaded,
-        shown=sheet.loaded.item_by_number(shown),
         nearby=[x.item.code for x in list_part_items(sheet, page.part_index)] if page else (),
         has_value=has_value,
     )
-    return [piece for clause in clauses for piece in _split_off_stray(sheet, clause)]
+    clauses = read() if is_list else []
+    if not (clauses and clauses[0].items):
+        clauses = read(shown=sheet.loaded.item_by_number(shown))
+    pieces = [piece for clause in clauses for piece in _split_off_strays(sheet, clause)]
+    opening = text[: max(text.find(clauses[0].text), 0)]
+    skipped = [x for x in _JOINT.split(opening)[:-1] if _hints_at_other(sheet, clauses[0].items, x)]
+    return [*pieces, *(Clause((), words, words) for words in skipped)]
 
 
-def _split_off_stray(sheet: SheetView, clause: Clause) -> list[Clause]:
-    """Set apart a second figure that has another item's word: “giường bệnh 92%, tiêm 98%”."""
-    words, _, stray = clause.words.rpartition(", ")
-    has_two = all(any(map(str.isdigit, part)) for part in (words, stray))
-    if clause.item is None or clause.reason or not (has_two and (clause.name or clause.code)):
+def _split_off_strays(sheet: SheetView, clause: Clause) -> list[Clause]:
+    """Set apart the end of a clause that is not about its item: “giường 92%, căng tin 3 điểm”."""
+    item, words = clause.item, clause.words
+    if item is None or clause.reason or not (clause.name or clause.code):
         return [clause]
-    if not list_rival_items(stray, clause.item, sheet.loaded.table.items):
-        return [clause]
-    own = replace(clause, words=words, text=clause.text.removesuffix(f", {stray}"))
-    return [own, Clause((), stray, stray)]
+    for joint in _JOINT.finditer(words):
+        stray = words[joint.end() :]
+        text = clause.text.removesuffix(joint[0] + stray)
+        own = replace(clause, words=words[: joint.start()], text=text)
+        figures = _read_clause(sheet, own, item)
+        if not (figures and _is_stray(sheet, item, _JOINT.split(stray)[0], figures)):
+            continue
+        whole, target = _read_clause(sheet, clause, item), sheet.items[item.code].target
+        is_same = compute_reading(item, whole, target) == compute_reading(item, figures, target)
+        if not whole or is_same or _names_other(sheet, item, stray):
+            return [own, Clause((), stray, stray)]
+    return [clause]
+
+
+def _is_stray(sheet: SheetView, item: Item, words: str, figures: str) -> bool:
+    """Say whether words have other `figures` or another item's name, and no word of this item."""
+    subject = {*filter(str.isalpha, standardize_name(words).split())} - USUAL_WORDS
+    if not subject:  # usual words go on about a result, but points are only one number
+        return item.is_given and bool({*list_figures(item, words)} - {figures})
+    is_telling = list_figures(item, words) or _POINTS.search(words)
+    is_foreign = subject.isdisjoint(standardize_name(" ".join(list_names(item))).split())
+    is_other = _names_other(sheet, item, words) or _hints_at_other(sheet, [item], words)
+    return is_foreign and bool(is_telling or is_other)
+
+
+def _hints_at_other(sheet: SheetView, own: Sequence[Item], words: str) -> bool:
+    """Say whether words begin with two of another item's name: “giáo dục tốt”."""
+    items = sheet.loaded.table.items
+    if any(not x.start and x.items[0] not in own for x in find_item_names(words, items)):
+        return True
+    name = find_short_name(words, 0, items, own)
+    return name is not None and " " in words[name.start : name.stop]
+
+
+def _names_other(sheet: SheetView, item: Item, words: str) -> bool:
+    items = sheet.loaded.table.items
+    names = (x for x in find_item_names(words, items) if x.is_clear and item not in x.items)
+    return any(names) or bool(list_rival_items(words, item, items))
 
 
 def _ask_which_item(
@@ -149,6 +217,23 @@ def _ask_which_item(
         return None
     links = [_link_clause(turn, sheet, clause, item) for item in (*fitting, clause.item)]
     return add_reply(place.redraw(), turn.t("Which item is that for?"), links)
+
+
+def _follow_question(
+    turn: Turn, place: TypingPlace, sheet: SheetView, clause: Clause
+) -> Reply | None:
+    """Propose an answer for the item that was just asked about: “thế thì có 3 cái”, “ghi đi”."""
+    item = sheet.loaded.item_by_number(recall_exchange(turn.kept_text(ASIDE)).item)
+    if item is None or " " not in clause.text or is_question(clause.text):
+        return None
+    if not any(map(str.isdigit, clause.text)):
+        offer = next((link for link in place.buttons if link.to.startswith(PROPOSING)), None)
+        is_wanted = Sentence.read(clause.text).find("ghi|lưu") and not has_negation(clause.text)
+        return ScreenOpening(offer, is_explicit=True) if offer and is_wanted else None
+    about = replace(clause, items=(item,))
+    if not _has_figures(sheet, about) or _is_request(turn, place, sheet, [about]):
+        return None
+    return ScreenOpening(_link_clause(turn, sheet, about, item), is_explicit=True)
 
 
 def _find_open_sheet(turn: Turn, place: TypingPlace) -> SheetView | None:
@@ -187,8 +272,14 @@ def _find_shown_page(place: TypingPlace, sheet: SheetView, number: int) -> PartP
 def _read_clause(sheet: SheetView, clause: Clause, item: Item) -> str:
     """Return a clause's figures. Its name may tell which fault is counted, so it is read too."""
     state = sheet.items[item.code]
-    if not clause.words or says_unknown(clause.words):
-        return ""
+    if says_unknown(clause.words) or not (clause.words or (clause.name and item.tiers[2:])):
+        return ""  # a level may stand before or within the name: “đạt giải nhì hội thi”
+    if (
+        item.is_given
+        and (clause.name or clause.code)
+        and _MET.fullmatch(strip_wording(clause.value))
+    ):
+        return write_figure(item.max)
     difference = split_off_difference(clause.value)[0]
     if difference and item.is_given and state.answer and state.points is not None:
         return write_figure(state.points + difference.points)
@@ -201,7 +292,7 @@ def _read_clause(sheet: SheetView, clause: Clause, item: Item) -> str:
         and not item.is_given
     ):
         texts.insert(0, clause.text)  # “3 đề tài” are no points
-    elif clause.name and not is_bare_answer(item, clause.value):
+    elif clause.name and (item.counted[1:] or not is_bare_answer(item, clause.value)):
         texts.insert(0 if item.counted else 2, clause.text)
     readings = (read_figures(item, text, state.target) for text in texts if text)
     return next(filter(None, readings), "")

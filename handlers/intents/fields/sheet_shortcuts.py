@@ -13,7 +13,7 @@ from handlers.turn import Turn
 from models.scoring.queries.sheets.claims import list_claims
 from models.scoring.queries.sheets.sheet import SheetView, my_sheet
 from models.scoring.refusals import ItemByItemRequired
-from models.scoring.rules.sheet_shortcuts import SheetOrder, read_sheet_order
+from models.scoring.rules.sheet_shortcuts import SheetOrder, find_part_in_full, read_sheet_order
 
 BUTTONS = {
     SheetOrder.ALL_MET: "sheet.rest",
@@ -27,7 +27,7 @@ def serve_sheet_order(turn: Turn, place: TypingPlace) -> Reply | TypedPress | No
     """Press what an order stands for, or say why not; None for any other text or screen."""
     is_on_sheet = place.is_at_sheet or get_route_name(place.route) == "sheet.check"
     if not is_on_sheet or (order := read_sheet_order(turn.text)) is None:
-        return None
+        return _confirm_part(turn, place) if place.is_at_sheet else None
     for action in place.actions:
         if get_route_name(action.to) == BUTTONS.get(order):
             return TypedPress(action.to)
@@ -47,6 +47,19 @@ def serve_sheet_order(turn: Turn, place: TypingPlace) -> Reply | TypedPress | No
     return place.redraw().with_notice(sentence)
 
 
+def _confirm_part(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
+    """Serve “phần IV đạt hết”: confirm that part's list if it is on screen, or else open it."""
+    if not (name := find_part_in_full(turn.text)):
+        return None
+    sheet = my_sheet(turn.session, turn.me, int(unpack(place.asks)[1][0]), turn.now)
+    for index, part in enumerate(sheet.loaded.table.sections):
+        if name in (part.code, str(index + 1)):
+            confirming = pack("sheet.rest", sheet.status.sheet_id, index) + ":"
+            shown = next((x.to for x in place.actions if x.to.startswith(confirming)), "")
+            return TypedPress(shown) if shown else _show_claims(turn, place, sheet, part.code)
+    return None
+
+
 def _undo(turn: Turn, place: TypingPlace, sheet: SheetView) -> Reply | TypedPress:
     """Undo the last change. An earlier confirmation is taken back only by its own button."""
     sheet_id, last = sheet.status.sheet_id, sheet.undo
@@ -60,12 +73,13 @@ def _undo(turn: Turn, place: TypingPlace, sheet: SheetView) -> Reply | TypedPres
     return place.redraw().with_notice(turn.t("There is nothing to undo."))
 
 
-def _show_claims(turn: Turn, place: TypingPlace, sheet: SheetView) -> Reply:
-    """Open the list of what “the rest” would be, beginning at the item on screen."""
-    t, here = turn.t, sheet.loaded.item_by_number(place.exchange.item)
+def _show_claims(turn: Turn, place: TypingPlace, sheet: SheetView, part: str = "") -> Reply:
+    """Open the list of what “the rest” would be, in a `part` or from the item on screen."""
+    t, here = turn.t, None if part else sheet.loaded.item_by_number(place.exchange.item)
+    states = (state for state in sheet.items.values() if part in ("", state.part))
     if sheet.status.editable and not sheet.allows_parts:
         raise ItemByItemRequired
-    pages = [find_page(sheet, claim.code) for claim in list_claims(sheet, sheet.items.values())]
+    pages = [find_page(sheet, claim.code) for claim in list_claims(sheet, states)]
     own = find_page(sheet, here.code) if here else None
     if not pages or (own and own not in pages):
         sentence = (

@@ -122,7 +122,7 @@ def propose_answer(
     rows: Rows = ((save, button(t("No"), "sheet.item", *item_args)),)
     question = t(
         "Save <b>%(answer)s</b> as the result of %(year)s?",
-        answer=new,
+        answer=new if new[:1].isdigit() else Markup("“{}”").format(new),
         year=str(view.status.period.year),
     )
     if state.answer and state.complete:

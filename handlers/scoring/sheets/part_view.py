@@ -271,14 +271,17 @@ def _list_rows(
     names = [t.pick(state.item.name_vi, state.item.name_en) for state in states]
     cut = shorten_names([*names, *headings.values()], NAMES_IN_ZALO if by_zalo else NAMES_SHOWN)
     headings = dict(zip(headings, cut[len(names) :], strict=True))
-    rows = []
+    rows, is_begun = [], any(state.complete for state in states)
     for state, name in zip(states, cut, strict=False):
         code, tick = state.item.code, "✓ " if state.complete else ""
         value, note = _describe_row(view, state, by_code.get(code), t)
+        brief = to_plain_text(note, NOTE_IN_ZALO if by_zalo else NOTE_LENGTH)
+        # Among saved rows, one that only shows what it would claim must not pass for saved.
+        waiting = to_plain_text(t("Not saved yet")).lower() if is_begun and code in by_code else ""
         row = Entry(
             f"{state.number}. {tick}{name}" if by_zalo else f"{tick}{code} {name}",
             value,
-            note=to_plain_text(note, NOTE_IN_ZALO if by_zalo else NOTE_LENGTH),
+            note=" · ".join(filter(None, (brief, waiting))),
             to="" if by_zalo else pack("sheet.item", view.status.sheet_id, state.number),
             heading=headings.get(code, ""),
             short=f"{tick}{code}",
@@ -296,7 +299,10 @@ def _find_headings(
     parents = {item.code: group for part in table.parts for group, item in _pair_with_parents(part)}
     headings = {}
     # The screen's title names a section, but not where bonuses end and penalties begin.
-    previous = states[0].part if states and states[0].item.code in table.standard_codes else ""
+    is_named = states and (
+        states[0].item.code in table.standard_codes or not table.parts[len(table.sections) + 1 :]
+    )
+    previous = states[0].part if is_named else ""
     for state in states:
         parent = parents[state.item.code]
         if parent.code != previous:

@@ -6,12 +6,13 @@ Most Vietnamese terms are pairs of words, and a pair weighs the more, the fewer 
 import math
 import re
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from functools import lru_cache
-from itertools import pairwise
+from itertools import pairwise, takewhile
 from typing import NamedTuple
 
 from models.criteria.rules.sentence_answers.answers import USUAL_WORDS
+from models.criteria.rules.sentence_answers.counts import FAULT
 from models.criteria.rules.sentence_answers.idioms import standardize_words
 from models.criteria.rules.sentence_answers.sentences import NEGATION, list_names
 from models.criteria.rules.table import Item
@@ -28,15 +29,16 @@ _USUAL_RUN = 3
 _HEAD_WORDS = 5
 """Two words alone are a clear name only if they stand this early: “Tỷ lệ giải ngân …”."""
 _WORD_WEIGHT, _DETAIL_WEIGHT, _HALF_GENERIC = 0.25, 0.7, 0.35
-_GENERIC = frozenset(
-    fold_text(
-        "điểm mục tiêu chí được bao nhiêu thì tối đa tính chấm của có không là gì bị trừ và "
-        "các cho đơn vị cụm thế nào phải nộp mấy tôi em mình này đó về sao nếu bên với ở "
-        "một xin hỏi muốn lại sửa gửi minh chứng nhập giúp ạ đã trong khi mà như những"
-    ).split()
+_GENERIC_AS_SPELT = (
+    "điểm mục tiêu chí được bao nhiêu thì tối đa tính chấm của có không là gì bị trừ và "
+    "các cho đơn vị cụm thế nào phải nộp mấy tôi em mình này đó về sao nếu bên với ở "
+    "một xin hỏi muốn lại sửa gửi minh chứng nhập giúp ạ đã trong khi mà như những"
 )
+_GENERIC = frozenset(fold_text(_GENERIC_AS_SPELT).split())
 _GAP = re.compile(r",?(?: [^\W\d]+){0,2} ")
 """What may stand between two pieces of one name."""
+_WORD = re.compile(r"[^\W\d]+")
+_PHRASE = re.compile(r"(?: *[^\W\d]+)+")
 
 Names = tuple[tuple[str, str], ...]
 """Names, each with details that weigh less."""
@@ -117,7 +119,10 @@ def choose_among(ranked: Sequence[tuple[float, int]], least: float) -> list[int]
 def _list_names(items: Sequence[Item]) -> Names:
     """Return the names, without a rule in brackets, and with the faults that they count."""
     return tuple(
-        (item.name_vi.partition(" (")[0], " ".join([item.name_en, *(x.vi for x in item.counted)]))
+        (
+            item.name_vi.partition(" (")[0],
+            " ".join([item.name_en.partition(" (")[0], *(x.vi for x in item.counted)]),
+        )
         for item in items
     )
 
@@ -126,6 +131,43 @@ def guess_item(text: str, items: Sequence[Item]) -> Item | None:
     """Return the one item whose words are scattered over a text: “họp khối vắng 1 buổi”."""
     fitting = choose_among(rank_names(text, _list_names(items)), 2 * _WORD_WEIGHT)
     return items[fitting[0]] if len(fitting) == 1 else None
+
+
+def find_short_name(
+    text: str, start: int, items: Sequence[Item], earlier: Sequence[Item]
+) -> ItemName | None:
+    """Return the first word from `start` that is no usual one, if only one item has it: “dược”.
+
+    That is weak evidence, so a word of the `earlier` items, which a text goes on about, is none.
+    """
+    spell: Callable[[str], str] = fold_text if text.isascii() else str.lower
+    phrase = _PHRASE.match(text, start)
+    tokens = _WORD.finditer(text, start, phrase.end() if phrase else start)
+    first = next((token for token in tokens if not _is_filler(token[0].lower())), None)
+    if first is None or any(_has_word(" ".join(list_names(x)), first[0], spell) for x in earlier):
+        return None
+    names = map(" ".join, _list_names(items))
+    fitting = [x for x in zip(items, names, strict=True) if _has_word(x[1], first[0], spell)]
+    if len(fitting) != 1:
+        return None
+    (item, name), stop = fitting[0], first.end()
+    for token in takewhile(lambda x: _has_word(name, x[0], spell) and not _is_usual(x[0]), tokens):
+        stop = token.end()
+    return ItemName(first.start(), stop, (item,), is_clear=False)
+
+
+def _is_filler(word: str) -> bool:
+    """Say whether any answer may have a word. Diacritics tell “dược” from “được”."""
+    if fold_text(word) in _GENERIC:
+        return word.isascii() or word in _GENERIC_AS_SPELT.split()
+    return _is_usual(word) and not FAULT.fullmatch(fold_text(word))
+
+
+def _has_word(name: str, word: str, spell: Callable[[str], str]) -> bool:
+    """Say whether a name has a word, or both halves of its initials: “tngt”."""
+    if word.isascii() and not is_syllable(short := word.lower()) and short[SHORTEST_INITIALS:]:
+        return all(half in _write_initials(name) for half in (short[:2], short[2:]))
+    return word.lower() in _WORD.findall(spell(name))
 
 
 def has_negation(text: str) -> bool:

@@ -13,7 +13,13 @@ from typing import NamedTuple, Protocol
 from unicodedata import normalize
 
 from models.criteria.rules.item_codes import list_item_codes
-from models.criteria.rules.item_names import ItemName, find_item_names, guess_item, has_negation
+from models.criteria.rules.item_names import (
+    ItemName,
+    find_item_names,
+    find_short_name,
+    guess_item,
+    has_negation,
+)
 from models.criteria.rules.sentence_answers.answers import USUAL_WORDS
 from models.criteria.rules.table import Item
 from models.scoring.rules.appraiser_replies import (
@@ -45,6 +51,16 @@ _ROW = re.compile(
     r"|[0-9]{1,2}(?=(?::| (?:được|duoc|[đd]c|l[àa]|cho)) [0-9]))"
 )
 """The number of a row on screen: “3 được 4,5”, “số 9 trừ 1”."""
+_FIRST_ROW = re.compile(
+    r"(?:muc |so )?[0-9]{1,2}(?:(?:,| va| voi) [0-9]{1,2})*:? "
+    r"(?:deu|thi|du|dat|toi da|tru|duoc|cho|co|khong|chua|(?:cham|vang|thieu|bi) [0-9])\b"
+)
+"""The beginning of a message that goes through the rows on screen: “16, 17 đủ điểm”."""
+_LISTED_ROW = re.compile(
+    r"(?:^|(?<=[,;] )|(?<=\n)|(?<= v[àa] )|(?<= v[ớo]i ))[0-9]{1,2}"
+    r"(?=[,:]? (?!%|[đd]i[ểe]m|l[ầa]n|v[ụu]\b))"
+)
+_AFTER_FIGURE = re.compile(r"[0-9](?:%| ?[đd](?:i[ểe]m)?)? (?=[^\W\d]+ (?:được |duoc )?[0-9])")
 _PART = r"ph[ầa]n ([ivx]{1,4}|[1-9])\b"
 _IN_PART = re.compile(
     rf"(?:{_PART},? )?m[ụu]c ([0-9]+(?:\.[0-9]+)*)(?:,? (?:c[ủu]a )?{_PART})?", re.IGNORECASE
@@ -110,6 +126,8 @@ class _Mention(NamedTuple):
     cut: int
     name: ItemName
     code: str
+    is_short: bool = False
+    """It is a single word of a name, which counts only with a value."""
 
 
 def decides_points(clause: Clause) -> bool:
@@ -143,16 +161,17 @@ def read_clauses(
     """
     text = _IN_PART.sub(partial(_write_code, table), normalize("NFC", message).strip())
     mentions = _list_mentions(text, table, shown, nearby) if len(text) <= WORDS_AT_MOST else []
+    first = next((mention for mention in mentions if not mention.is_short), None)
     clauses, stop = list[Clause](), len(text)
     for mention in reversed(mentions):
         clause, before = _cut_clause(text, mention, stop), text[: mention.cut]
-        is_first = mention is mentions[0] and not any(map(str.isdigit, before))
+        is_first = mention is first and not any(map(str.isdigit, before))
         is_in_reason = BECAUSE.search(text, 0, mention.name.start)
         is_listed = mention.code or (clauses and not clause.words)
         if ((is_first or is_listed) and not is_in_reason) or has_value(clause):
             # In “A và B đều 5”, A shares the words of B.
-            words = clause.words or (clauses[0].words if clauses else "")
-            clauses.insert(0, replace(clause, words=words))
+            is_shared = clauses and not (clause.words or has_value(clause))
+            clauses.insert(0, replace(clause, words=clauses[0].words) if is_shared else clause)
             stop = mention.cut
     opening = text[:stop].strip(_EDGE) if clauses else text
     unnamed = Clause((shown,) if shown else (), opening, opening)
@@ -221,19 +240,60 @@ def _list_mentions(
             continue
         joints = [joint.start() for joint in _JOINT.finditer(text, begin, name.start)]
         cut = joints[-1] if joints else name.start if last else 0
+        if last and not (code or last.code or joints) and _narrows(text, last.name, name):
+            mentions[-1] = last._replace(name=last.name._replace(items=name.items))
+            continue
         runs_on = last and not joints and not _ENDS_IN_FIGURE.search(_LABEL.sub("", between))
         current = None if last and shown not in last.name.items else shown
         if code or (not runs_on and _is_topic(text, cut, name, current)):
             close = tuple(item for item in name.items if item.code in nearby)
             items = (shown,) if shown and shown in name.items else close or name.items
             mentions.append(_Mention(cut, name._replace(items=items), code))
+    return _add_short_names(text, mentions, table, shown, nearby)
+
+
+def _narrows(text: str, earlier: ItemName, name: ItemName) -> bool:
+    """Say whether a name only tells which item was meant: “triển khai 3 kỹ thuật mới”."""
+    has_figure = any(map(str.isdigit, _JOINT.split(text[name.stop :])[0]))
+    is_among = all(item in earlier.items for item in name.items)
+    return is_among and len(name.items) < len(earlier.items) and not has_figure
+
+
+def _add_short_names(
+    text: str,
+    mentions: list[_Mention],
+    table: ItemIndex,
+    shown: Item | None,
+    nearby: Collection[str],
+) -> list[_Mention]:
+    """Add the clauses that begin with one word of a name: “tài chính 5,5 dược 4”.
+
+    A message begins so only below a list of items, or with “mục”.
+    """
+    items = [item for item in table.items.values() if item.code in nearby or not nearby]
+    end = because.start() if (because := BECAUSE.search(text)) else len(text)
+    starts = [(joint.start(), joint.end()) for joint in _JOINT.finditer(text, 0, end)]
+    starts += [(figure.end(), figure.end()) for figure in _AFTER_FIGURE.finditer(text, 0, end)]
+    for cut, start in sorted([(0, 0), *starts]):
+        earlier = [mention for mention in mentions if mention.cut <= cut]
+        if earlier and not text[earlier[-1].name.stop : start].strip():
+            continue
+        name = find_short_name(text, start, items, earlier[-1].name.items if earlier else ())
+        if name is None or names_points(f"{text[name.start : name.stop]} 1 điểm"):
+            continue  # “giảm 2” and “còn 8” give points, whichever name has these words
+        later = mentions[len(earlier) :]
+        is_taken = later and later[0].cut < name.stop
+        if not is_taken and (
+            earlier or ((nearby or _LABEL.search(text[: name.start])) and not shown)
+        ):
+            mentions = [*earlier, _Mention(cut, name, "", is_short=True), *later]
     return mentions
 
 
 def _list_codes(
     text: str, table: ItemIndex, shown: Item | None, nearby: Collection[str]
 ) -> Iterator[tuple[ItemName, str]]:
-    rows = _ROW.finditer(text) if nearby and not shown else ()
+    rows = _list_rows(text, table, nearby) if nearby and not shown else ()
     for match in (*list_item_codes(text), *rows):
         code = match[match.lastindex or 0]
         items = _find_by_code(table, code, nearby)
@@ -245,6 +305,19 @@ def _list_codes(
         is_figure = lead.strip() or (shown and not any(map(str.isdigit, value)))
         if (match[1] or not is_figure) and (items := _find_by_code(table, code, nearby)):
             yield ItemName(*match.span(), items, is_clear=True), code
+
+
+def _list_rows(text: str, table: ItemIndex, nearby: Collection[str]) -> list[re.Match[str]]:
+    """Find the numbers of rows on screen. They rise, unlike the counts among them."""
+    rows, last = {row.end(): row for row in _ROW.finditer(text)}, 0
+    for row in _LISTED_ROW.finditer(text) if _FIRST_ROW.match(fold_text(text)) else ():
+        item = table.find(row[0])
+        if item and item.code in nearby and int(row[0]) > last:
+            rows.setdefault(row.end(), row)
+            last = int(row[0])
+        elif not row.start():
+            break
+    return [*rows.values()]
 
 
 def _find_by_code(table: ItemIndex, code: str, nearby: Collection[str]) -> tuple[Item, ...]:

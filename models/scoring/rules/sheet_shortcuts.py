@@ -21,6 +21,7 @@ class SheetOrder(Enum):
 
 # Without their accents “dạ”, “ạ” and “à” would be “đã” and each other, so they go first.
 _COURTESY = re.compile(r"\b(?:dạ|vâng|ạ|nhé|nha|nhá|ok|oke|em|cháu|giúp|đi|luôn|thì|thế|vậy)\b")
+_PART = re.compile(r"\bph[ầa]n ([ivx]{1,4}|[1-9]|[a-e])\b", re.IGNORECASE)
 _ASKING = re.compile(r"\?|\b(?:à|hả|nhỉ|chứ|sao)\b")
 _ALL = (
     r"(?:tat ca|toan bo|ca (?:phan(?: nay)?|[0-9]+ muc)|phan nay"
@@ -74,6 +75,13 @@ def read_sheet_order(text: str) -> SheetOrder | None:
         return None
     words = " ".join(re.findall(r"\w+|[%=/]", fold_text(_COURTESY.sub(" ", typed))))
     return next((order for order, pattern in _ORDERS.items() if pattern.fullmatch(words)), None)
+
+
+def find_part_in_full(text: str) -> str:
+    """Return the code or the position of the part in “phần IV đạt hết”; else nothing."""
+    match = _PART.search(typed := normalize("NFC", text))
+    order = match and read_sheet_order(typed.replace(match[0], "phần này"))
+    return match[1].upper() if match and order is SheetOrder.ALL_MET else ""
 
 
 def drop_rest_clause(text: str) -> str:

@@ -14,7 +14,11 @@ from models.criteria.rules.partial_answers import is_answer, write_answer
 from models.criteria.rules.plausibility import find_doubt
 from models.criteria.rules.points import sum_sheet
 from models.criteria.rules.readings import Meaning, compute_reading, list_readings
-from models.criteria.rules.sentence_answers.answers import is_bare_answer, read_worded_answer
+from models.criteria.rules.sentence_answers.answers import (
+    is_bare_answer,
+    read_worded_answer,
+    write_example,
+)
 from models.criteria.rules.table import read_table
 from models.shared.refusals import OutOfRange
 from tests.criteria.rules.criteria_tables import (
@@ -32,7 +36,7 @@ ITEMS = (*OWN, *sample_table().items, *read_table(PROVINCES).items)
 NO_ANSWERS = (
     "vâng|ok|được|được rồi|đúng rồi|tốt quá|tốt rồi|tốt lắm|xong rồi|cảm ơn|không có gì|không sao|"
     "nhất trí|cô|cô Ba|anh Hai|có tôi|nhất|thứ nhất|thứ hai|thứ 3|lần 2|lần thứ ba|đầu tiên|"
-    "cuối cùng|cái thứ 2|một chút|không dám"
+    "cuối cùng|cái thứ 2|một chút|không dám|tram|2 tram|ba tram|sau|sau nhe|nam|tam"
 )
 
 
@@ -126,6 +130,15 @@ def test_no_courtesy_or_ordinal_is_saved_at_once_on_any_kind_of_item():
     assert {
         text for item, text in cases if is_bare_answer(item, text) and is_answer(item, text)
     } == set()
+
+
+def test_the_example_for_an_item_is_an_answer_to_it():
+    assert write_example(FAULT, None) == "1 lần"
+    assert [
+        x.code
+        for x in (FREE, COUNT, SHARE, FAULT, FAULTS)
+        if not is_answer(x, write_example(x, None))
+    ] == []
 
 
 def test_every_label_is_saved_at_once():

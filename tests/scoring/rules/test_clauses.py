@@ -74,12 +74,29 @@ def test_any_list_of_clauses_is_read_back_as_it_was_meant(table, seed):
         ("I.3 cho 5, giải ngân chậm 2 lần", [("I.3", "cho 5, giải ngân chậm 2 lần", "")]),
         ("hồ sơ 5", [("I.4 II.3", "5", "")]),
         ("mục 3 phần 2 cho 5", [("II.3", "cho 5", "")]),
+        ("giải ngân 5,5 tiêm 4", [("I.1", "5,5", ""), ("I.2", "4", "")]),
+        ("giải ngân 5 điểm, lưu 3 điểm", [("I.1", "5 điểm", ""), ("II.3", "3 điểm", "")]),
+        ("giải ngân 5, tiêm chậm", [("I.1", "5, tiêm chậm", "")]),
+        ("I.1 tiêm 4", [("I.1", "tiêm 4", "")]),
+        ("tiêm 4", [("", "tiêm 4", "")]),
         ("IX.9 cho 5", [("", "cho 5", "")]),
         ("", [("", "", "")]),
     ],
 )
 def test_a_message_is_cut_at_its_items(table, text, expected):
     assert read(text, table) == expected
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("5, 6 đủ điểm; 7 chậm 1", [("II.1", "đủ điểm"), ("II.2", "đủ điểm"), ("II.3", "chậm 1")]),
+        ("7 chậm 1, 5 không gửi", [("II.3", "chậm 1, 5 không gửi")]),
+        ("6 lần chậm", [("", "6 lần chậm")]),
+    ],
+)
+def test_the_numbers_of_rows_are_told_from_counts(table, text, expected):
+    assert [row[:2] for row in read(text, table, nearby={"II.1", "II.2", "II.3"})] == expected
 
 
 def test_the_screen_decides_what_is_left_open(table):

@@ -71,7 +71,7 @@ USUAL_WORDS = frozenset(
     )
 )
 _ASKS = re.compile(
-    r"\?|\b(à|hả|ư|nhỉ|sao|phải không|đúng không|được không)\W*$|\w (chưa|không)\W*$"
+    r"\?|\b(à|hả|ư|nhỉ|(?<![0-9] )sao|phải không|đúng không|được không)\W*$|\w (chưa|không)\W*$"
 )
 _HEDGE = re.compile(
     r"\b(khoang|gan|hon|duoi|tam|chac|uoc|hinh nhu|du kien|hay|hoac|moi (nam|nguoi|don vi|dot))\b"
@@ -85,7 +85,8 @@ _YES = re.compile(
     r"|(da|van) \w+)\b|^duoc\b"
 )
 _NO_FAULT = re.compile(
-    r"\b(khong|chua) (co |ai |bi |de )*(vi pham|khieu nai|van de|sai|xay|loi|thieu|sot|\w+ \w+ nao)"
+    r"\b(khong|chua) (co |ai |bi |de )*"
+    r"(vi pham|khieu nai|van de|sai|xay|loi|thieu|sot|(?P<thing>\w+ \w+) nao)"
 )
 _LOSS = re.compile(r"\b(bi|tru|mat)\b")
 _SLIP = re.compile(r"[0-9](?![hg])[a-zA-Z][0-9]")
@@ -135,7 +136,7 @@ def read_worded_answer(item: Item, text: str, *, is_supposed: bool = False) -> R
     if not list_amounts(line) and (_UNKNOWN.search(line) or (is_question and not item.tiers)):
         return None
     reading = _read_stated_points(item, line) or _read_by_kind(item, line)
-    reading = reading or _read_comparison(item, text)
+    reading = reading or _read_comparison(item, text) or _read_points_in_words(item, line)
     if reading is None or _denies_something_else(item, line, reading):
         return None
     is_doubtful = is_asked(text) or THOUSANDS.search(text) or _RETORT.search(fold_text(text))
@@ -153,6 +154,15 @@ def _read_comparison(item: Item, text: str) -> Reading | None:
         if not NEGATION.search(standardize_name(words.partition(name)[0]))
     ]
     return Reading(str(levels[0]), False) if len(levels) == 1 and not is_asked(text) else None
+
+
+def _read_points_in_words(item: Item, line: str) -> Reading | None:
+    """Read “đủ điểm” and “trừ nửa điểm” for an item whose points are usually computed."""
+    if item.is_given or item.kind in (RuleKind.DEDUCTION, RuleKind.TARGET_LEADER):
+        return None
+    is_plain = _is_plain(item, re.sub(r"\btru nua\b", "", line)) and not NEGATION.search(line)
+    reading = read_points(item, line) if is_plain and not list_amounts(line) else None
+    return reading and Reading(reading.figures + IN_POINTS, False)
 
 
 def _denies_something_else(item: Item, line: str, reading: Reading) -> bool:
@@ -229,15 +239,15 @@ def is_bare_answer(item: Item, text: str) -> bool:
     That is a label as it stands, or a figure that no word but a lead-in precedes: “thứ hai” and
     “lần 2” count nothing. Words of the item's name do not count: “kế hoạch 10 bài” is no result.
     """
-    if is_asked(text) or len(text) > _LONGEST:
-        return False
-    if _YEAR.search(fold_text(text)):
+    if is_asked(text) or len(text) > _LONGEST or _YEAR.search(fold_text(text)):
         return False
     if says_not_assigned(strip_wording(text)) or _is_label(item, text):
         return True
     try:
         words = split_sentence(normalize("NFKC", text))
         for number in reversed(find_numbers(words)):
+            if text.isascii() and _may_be_other_words(words[number.start : number.stop]):
+                return False
             words[number.start : number.stop] = ["0"]
     except Refusal:
         return False
@@ -247,6 +257,11 @@ def is_bare_answer(item: Item, text: str) -> bool:
     names = fold_text(item.unit if item.tiers else " ".join(list_names(item)[1:]))
     units = {*re.findall(r"\w+", names), "diem", "d", "lan", IN_POINTS}
     return bool(re.match(r"\W*\d", value)) and units.issuperset(re.findall(r"[^\W\d]+", value))
+
+
+def _may_be_other_words(number: list[str]) -> bool:
+    """Say whether a number is one only by the diacritics that it was given: “sau”, “ba tram”."""
+    return not number[-1].isascii() and (len(number) == 1 or number[-1] == "trăm")
 
 
 def _is_figure_of_speech(item: Item, text: str) -> bool:
@@ -304,7 +319,7 @@ def _read_by_kind(item: Item, line: str) -> Reading | None:
             else read_level(item, line) or _read_as_met(item, line)
         )
     if item.kind is RuleKind.BINARY:
-        reading = _read_yes_or_no(line)
+        reading = _read_yes_or_no(item, line)
         # “Không mở được file” denies something, but not this item.
         is_unrelated = reading == Reading("0", True) and not _is_about_item(item, line)
         return None if is_unrelated else reading
@@ -345,27 +360,34 @@ def _fits_money(item: Item, line: str) -> bool:
 def _read_as_met(item: Item, line: str) -> Reading | None:
     """Read a yes or a no for two levels of which the second denies the first."""
     lower = [fold_text(tier.vi) for tier in item.tiers[1:]]
-    reading = _read_yes_or_no(line) if len(lower) == 1 and NEGATION.match(lower[0]) else None
+    reading = _read_yes_or_no(item, line) if len(lower) == 1 and NEGATION.match(lower[0]) else None
     return reading and Reading("1" if reading.figures == "1" else "2", False)
 
 
-def _read_yes_or_no(line: str) -> Reading | None:
-    if list_amounts(line):
-        is_full = not list_amounts(_FULL.sub("", line))
+def _read_yes_or_no(item: Item, line: str) -> Reading | None:
+    if amounts := list_amounts(line):
+        # Any number of them meets “Có sản phẩm mới”, which asks for no number itself.
+        is_had = re.fullmatch(r"co \D*", fold_text(item.name_vi.partition(" (")[0]))
+        is_counted = is_had and amounts[0].value and names_item(item, amounts[0].after)
+        is_full = is_counted or not list_amounts(_FULL.sub("", line))
         is_met = is_full and not NEGATION.search(line) and not _LACKING.search(line)
         return Reading("1", False) if is_met else None
     if NEGATION.search(line):
-        return _read_denial(line)
+        return _read_denial(item, line)
     if _LACKING.search(line) or HALF.search(line) or re.search(r"\bdau$", line):
         return Reading("0", False)
     return Reading("1", True) if _YES.search(line) else None
 
 
-def _read_denial(line: str) -> Reading | None:
+def _read_denial(item: Item, line: str) -> Reading | None:
     """Read a yes-or-no answer that holds a “không” or a “chưa”."""
     if re.search(r"\bkhong phai\b", line):
         return None
-    if _NO_FAULT.search(line):  # “không vi phạm” may well mean that the item is met
+    if denial := _NO_FAULT.search(line):  # “không vi phạm” may well mean that the item is met
+        name = standardize_name(item.name_vi.partition(" (")[0])
+        if denial["thing"] and not (NEGATION.search(name) or FAULT.search(denial[0])):
+            # “chưa có sản phẩm nào” denies what the item asks for; another thing may be a fault.
+            return Reading("0", False) if denial["thing"] in name else None
         rest = _NO_FAULT.sub("", line)
         return None if NEGATION.search(rest) or _LACKING.search(rest) else Reading("1", False)
     if " ma " in line:

@@ -5,8 +5,9 @@ import re
 from models.criteria.rules.sentence_answers.idioms import apply_rewrites, compile_rewrites
 
 _YEAR = re.compile(r"\bn[ăa]m (20[0-9]{2})\b(?![.,][0-9]| ?(?:t[ỷỉyi]|tri[ệe]u)\b(?! l[ệe]))")
+_ORDER = "quy[ếe]t [đd][ịi]nh|q[đd]|c[ôo]ng v[ăa]n|cv"
 _DOCUMENT = (
-    r"quy[ếe]t [đd][ịi]nh|q[đd]|c[ôo]ng v[ăa]n|cv|b[áa]o c[áa]o|bc|k[ếe] ho[ạa]ch|v[ăa]n b[ảa]n"
+    rf"{_ORDER}|b[áa]o c[áa]o|bc|k[ếe] ho[ạa]ch|v[ăa]n b[ảa]n"
     r"|th[ôo]ng b[áa]o|k[ếe]t lu[ậa]n|t[ờo] tr[ìi]nh"
 )
 _MONTH = "[0-9]{1,2}|giêng|hai|ba|tư|năm|sáu|bảy|tám|chín|mười(?: một| hai)?|chạp"
@@ -21,7 +22,11 @@ _REFERENCES = compile_rewrites(
         (r"\w+ n[ăa]m (?:li[ềe]n|li[êe]n ti[ếe]p|g[ầa]n [đd][âa]y)", " "),
         (r"(b[áa]o c[áa]o|t[ổo]ng k[ếe]t) n[ăa]m(?! (?:20|nay|ngo|tr|l[ầa]n|m[ưu]|c[áa]i))", r"\1"),
         (r"t[ừu]ng \w+ [0-9]+ (?:ng[àa]y|tu[ầa]n|th[áa]ng)", " "),
-        (r"(?:theo|t[ạa]i) (?:quy[ếe]t [đd][ịi]nh|q[đd]|c[ôo]ng v[ăa]n|cv) [0-9]+", " "),
+        (rf"(?:theo|t[ạa]i) (?:{_ORDER}) [0-9]+", " "),
+        (
+            rf"({_ORDER}) (?:[0-9]{{3,}}(?![.,][0-9]| ?[%/])|[0-9]+(?= ng[àa]y [0-9]| c[ủu]a ))",
+            r"\1",
+        ),
         (
             (
                 r"(ngh[ịi] quy[ếe]t|nq|ngh[ịi] [đd][ịi]nh|ch[ỉi] th[ịi]|[đd][ềe] [áa]n|iso)"
