@@ -283,11 +283,13 @@ def _cycle_grace_days(days: int) -> int:
 def describe_late_terms(
     per_day: Decimal, cap: Decimal, closes_at: datetime, grace_days: int, t: Translator
 ) -> Markup:
-    """Say what a late sheet costs, and from when none is accepted."""
+    """Say what a late sheet costs, from when none is accepted, and what a missing one means."""
+    unranked = t("A unit without a submitted sheet is not ranked.")
     if not grace_days:
-        return t("After the deadline no sheet is accepted.")
+        return join_lines(t("After the deadline no sheet is accepted."), unranked)
     cost = describe_late_cost(per_day, cap, t)
-    return join_lines(cost, t("No sheet is accepted after %(when)s.", when=t.moment(closes_at)))
+    cutoff = t("No sheet is accepted after %(when)s.", when=t.moment(closes_at))
+    return join_lines(cost, cutoff, unranked)
 
 
 def format_period_announcement(
@@ -376,9 +378,7 @@ def render_opened_letter(period: PeriodState, sheet_id: int | None, t: Translato
         period.late_per_day, period.late_cap, period.closes_at, period.grace_days, t
     )
     rows = _offer_sheet_or_board(period, sheet_id, t("📋 Begin self-scoring"), t)
-    unranked = t("A unit without a submitted sheet is not ranked.")
-    layout = replace(layout, footnote=join_lines(late, unranked))
-    return compose(layout, rows, duty=f"sheet:{period.period_id}")
+    return compose(replace(layout, footnote=late), rows, duty=f"sheet:{period.period_id}")
 
 
 def _offer_sheet_or_board(
