@@ -2,7 +2,6 @@
 
 import re
 
-from handlers.intents.answering.stage_answers import describe_stage
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.definitions import ITEM, UNIT
 from handlers.intents.facts import Facts
@@ -50,15 +49,11 @@ def _find_item(facts: Facts, sentence: Sentence) -> int:
     return facts.find_item(codes[0]) if codes else find_item_subject(facts, sentence)
 
 
-def serve_appraised_unit(facts: Facts, place: TypingPlace, sentence: Sentence) -> Reply | None:
-    """Open the own unit's waiting question, draft its answer, or say whether the result is in."""
+def serve_appraised_unit(facts: Facts, sentence: Sentence) -> Reply | None:
+    """Open the own unit's waiting question, or draft its answer."""
     turn, is_asked = facts.turn, grammar.is_question(sentence)
     if not (facts.sheet and facts.sent) or facts.appraises or sentence.find(UNIT):
         return None
-    if is_asked and sentence.find("kết quả thẩm định") and sentence.find("chưa"):
-        link = button("", "explaining.show", facts.sheet)
-        stage = describe_stage(facts)
-        return ScreenOpening(link) if facts.told else place.redraw().with_notice(stage)
     appraisal = load_own_appraisal(turn.session, turn.me, facts.sheet, turn.now)
     waiting = {x.code: x.exchange_id for x in appraisal.waiting(ExchangeKind.QUESTION)}
     if waiting and sentence.find("hỏi (?:\\S+ )?gì"):

@@ -21,6 +21,7 @@ from handlers.intents.current_screen import (
 )
 from handlers.intents.definitions import UNIT
 from handlers.intents.facts import Facts
+from handlers.intents.fields.draft_edits import edit_draft
 from handlers.intents.fields.named_cuts import propose_named_cuts
 from handlers.intents.fields.named_items import propose_named_items
 from handlers.intents.fields.open_field import handle_request_in_open_field
@@ -85,6 +86,7 @@ def interpret_text(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
         or propose_named_items(turn, place)
         or serve_sheet_order(turn, place)
         or serve_yes_or_no(turn, place)
+        or edit_draft(turn, place)
     )
     if confirmed := confirmed or choose_duration(turn, place) or propose_named_cuts(turn, place):
         return confirmed

@@ -8,17 +8,25 @@ from handlers.intents.definitions import UNIT, load_matcher
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import speaks_of_self
 from handlers.intents.parsing import grammar
+from handlers.intents.parsing.periods import PERIOD
 from handlers.intents.parsing.sentence import Sentence
+from handlers.intents.rulebook.subjects import find_item_subject
 from models.people.queries.questions_to_head import list_inquiries
+from models.scoring.rules.appraiser_replies import restores_points
 
 _OF_SCORES = frozenset({"points", "sheet", "table", "rank", "self_score", "period", "appraise"})
 _TAKING_BACK = frozenset({"undo", "remove"})
+_OF_ENTRY = r"sao .+ (?:được|có|ra|còn) [0-9]\S*|(?:ghi|lưu)(?: lại| vào)? chưa"
+"""A question about what an item holds: “sao … chỉ được 4 điểm”, “… đã ghi chưa”."""
+_OF_DECLARATION = "(?:khai|báo|tự chấm)(?: là| được)? (?:bao nhiêu|mấy|gì|thế nào)"
 
 
 def choose_neighbour(facts: Facts, sentence: Sentence, intent: str) -> str:
     """Return the intent that this person more likely means; mostly the one that was guessed."""
     if not facts.cluster:
         return intent
+    choose = _choose_among_questions if grammar.is_question(sentence) else _choose_among_orders
+    intent = choose(facts, sentence, intent)
     match intent:
         case "inquiries" | "objections" | "object" | "rule_change_vote" | "withdraw":
             return _choose_among_disputes(facts, sentence, intent)
@@ -37,6 +45,30 @@ def choose_neighbour(facts: Facts, sentence: Sentence, intent: str) -> str:
         case "next_stage":
             return _choose_vote_or_scores(facts, sentence)
     return intent
+
+
+def _choose_among_questions(facts: Facts, sentence: Sentence, intent: str) -> str:
+    """Choose what a question is about, by how far the own sheet and the appraisal have come."""
+    if intent in ("late", "status", "board") and sentence.find("chưa thẩm định|thẩm định xong"):
+        return "missing" if facts.appraises else intent
+    if intent in ("status", "unit", "explain", "ask_head") and sentence.find("giải trình"):
+        if sentence.find(r"trả lời (?:\S+ ){0,6}chưa") and not facts.answers_explanations:
+            return "inquiries"
+        return "explain" if facts.waiting.explanations and sentence.find(UNIT) else intent
+    is_of_entry = intent == "why_changed" or sentence.find(_OF_ENTRY)
+    is_unappraised = is_of_entry and facts.look_up("scoring") and not sentence.find(PERIOD)
+    is_of_item = is_unappraised or (sentence.find(_OF_DECLARATION) and facts.appraises)
+    return "rule_item" if is_of_item and find_item_subject(facts, sentence) else intent
+
+
+def _choose_among_orders(facts: Facts, sentence: Sentence, intent: str) -> str:
+    """Tell handing in again from withdrawing, and giving points back from returning a sheet."""
+    if intent == "return_sheet" and restores_points(sentence.typed) and facts.appraises:
+        return "appraise"
+    if intent == "withdraw" and sentence.find("nộp lại") and not sentence.find("rút|sửa|không"):
+        return "hand_in" if facts.unsent else intent
+    is_withdrawn = intent in ("item", "correct") and sentence.find("rút (?:lại|về|bảng)")
+    return "withdraw" if is_withdrawn and facts.sent else intent
 
 
 def takes_objection_back(sentence: Sentence) -> bool:

@@ -115,7 +115,8 @@ def recall_exchange(route: str) -> LastQuestion:
     if name == "ask.rule" and args:
         subject = "".join(args[1:2])
         is_of_item = subject.isdecimal() and args[0] not in ("regulation", "agreement")
-        return LastQuestion(f"rule-{args[0]}", item=int(subject) if is_of_item else 0)
+        units = tuple(int(word) for word in args[4:5] if word.isdecimal())
+        return LastQuestion(f"rule-{args[0]}", units, item=int(subject) if is_of_item else 0)
     numbers = [int(word) if word.isdecimal() else 0 for word in (*args, "", "", "")]
     return LastQuestion(
         _QUESTION_OF_SCREEN.get(name, ""),

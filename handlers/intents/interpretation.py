@@ -30,11 +30,13 @@ from handlers.screen import Button, button
 
 _OF_UNITS = frozenset({"points", "status", "missing", "unit"})
 """Questions that a short follow-up asks about the same units."""
-_OF_JUDGED_UNIT = frozenset({"missing", "item", "correct", "appraise"})
+_OF_APPRAISED_ITEMS = frozenset({"item", "correct", "why_changed", "rule_item", "what_if"})
+_OF_JUDGED_UNIT = _OF_APPRAISED_ITEMS | {"missing", "appraise", "points"}
 """Requests that are about the unit whose points are being decided on the screen."""
 _OF_ITEM = frozenset({"item", "correct", "evidence", "evidence_sent"})
 _OPENS_ITEM = rf"^{ITEM}$|(?:sửa|chữa|mở|chấm|nhập|điền|open|change)(?: lại)?(?: điểm)? {ITEM}"
 _EDITS_ITEM = rf"(?:sửa|chữa|change)(?: lại)?(?: điểm)? {ITEM}"
+_ANY_UNIT = "ai|(?:đơn vị|bên|bảng|xã|trường|viện) nào"
 _STAND_IN = "(?:đi|họp|dự|bỏ phiếu|biểu quyết) thay|ủy quyền"
 _SOFTENING = (" mô", " hỉ", " hè", " hen", " hén")
 """Regional endings of an order, which elsewhere end a question."""
@@ -188,7 +190,8 @@ def _offer_command(facts: Facts, command: Command, intent: str) -> tuple[Button,
 def _note_slots(facts: Facts, sentence: Sentence, last: LastQuestion, intent: str) -> None:
     """Note what the sentence names; a follow-up keeps the rest from the last exchange."""
     units, is_own = sentence.list_values(UNIT), speaks_of_self(sentence)
-    if last.appraised_sheet and intent in ("item", "correct"):
+    is_judging = last.appraised_sheet or (intent == "why_changed" and last.dispute)
+    if is_judging and intent in _OF_APPRAISED_ITEMS:
         is_own = bool(sentence.find(OWN_UNIT))  # a mere “tôi” is the appraiser
     leans = keeps_previous_period(sentence)
     if intent == "late" and sentence.find(f"(?:ngoài|trừ)(?: bên)? {UNIT}"):
@@ -197,7 +200,7 @@ def _note_slots(facts: Facts, sentence: Sentence, last: LastQuestion, intent: st
         units.insert(0, facts.unit)
     elif not units and sentence.find(THEM):
         units = last.list_units(facts)
-    elif not units and not is_own and intent in _OF_JUDGED_UNIT:
+    elif not (units or is_own or sentence.find(_ANY_UNIT)) and intent in _OF_JUDGED_UNIT:
         units = last.list_judged_units(facts)
     if not units and leans and not is_own and intent in _OF_UNITS:
         units = list(last.units)
@@ -205,7 +208,8 @@ def _note_slots(facts: Facts, sentence: Sentence, last: LastQuestion, intent: st
     facts.asks_if_done = grammar.is_question(sentence) and bool(sentence.find("chưa"))
     facts.withdraws_objection = intent == "objections" and takes_objection_back(sentence)
     key = read_period_key(sentence) if sentence.find(PERIOD) else last.period if leans else ""
-    facts.focus(tuple(dict.fromkeys(units)), key)
+    # In a supposed result, “hồi tháng 6” tells when it happened, and names no period.
+    facts.focus(tuple(dict.fromkeys(units)), "" if intent == "what_if" else key)
     if codes := sentence.list_values(ITEM):
         facts.named_item = facts.find_item(codes[0])
     elif intent in _OF_ITEM and not facts.named_item:

@@ -12,50 +12,73 @@ from handlers.intents.follow_ups import FILLERS, OWN_UNIT
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
-from handlers.intents.replies import ScreenOpening, pass_on_dictated
+from handlers.intents.replies import ScreenOpening
+from handlers.intents.replies_to_cuts import accept_cuts, serve_reply_to_cuts
 from handlers.intents.request import LONGEST
 from handlers.intents.rulebook.subjects import find_item_subject, rank_texts
-from handlers.intents.typed_confirmations import point_to_button
 from handlers.route import unpack
 from handlers.scoring.sheets.loading import load_sheet
 from handlers.scoring.sheets.next_step import find_part_index
 from handlers.screen import button
 from handlers.turn import Turn
 from models.criteria.rules.item_names import MENTIONED, choose_among
-from models.scoring.queries.appraisal import load_appraisal, load_own_appraisal
+from models.scoring.queries.appraisal import load_appraisal
 from models.scoring.queries.appraised_total import sum_appraised
 from models.scoring.queries.sheets.sheet import SheetView
 from models.scoring.rules.appraiser_replies import restores_points
-from models.scoring.rules.clauses import read_clauses
 
 _HOW_MANY = "(?:bao nhiêu|mấy)(?! mục| tiêu chí| ngày| giờ)"
 _GOES_TO = "sang|qua|mở|xem|vào|đến|tới|chuyển|tiếp|quay|lại|về|chấm|làm|đi"
 _SCORES_OWN = r"(?:để \S+|muốn) (?:tự )?chấm (?:điểm )?cho (?:\S+ ){1,2}(?:tôi|mình)"
 _ORDINALS = ("một", "hai", "ba", "bốn")
-_FEW_WORDS = 2
-"""So many words beside a name say nothing of their own: “xã”, “giúp tôi”."""
+_REVIEWS_ALL = (
+    "xem(?: lại)? (?:cả|toàn bộ|toàn)(?: bảng| bài)?(?: tự chấm| trước .*)?(?: nhé| đi| đã| ;)*$"
+)
+_WHEN = "(?:bao giờ|(?:khi|lúc|hôm|ngày|chừng) nào|bao lâu)"
+_GAP = r"(?: (?!và )\w+){0,6}"
+_ASKS_FOR_APPRAISAL = rf"{_WHEN}{_GAP} thẩm định|thẩm định{_GAP} {_WHEN}|kết quả thẩm định chưa"
+_ACCEPTANCE_WORDS = 8
+"""In the field of an explanation, a longer text may accept a part and contest the rest."""
 
 
 def serve_screen_request(turn: Turn, place: TypingPlace) -> Reply | None:
-    """Serve a text about a part of the own sheet or about an appraisal; None for any other."""
+    """Serve a text about the own sheet's parts or about an appraisal; None for any other."""
     is_elsewhere = place.asks and not (place.is_at_sheet or place.exchange.appraised_sheet)
-    is_answer = place.is_at_sheet and not Sentence.read(turn.text[:LONGEST]).find("phần")
+    is_answer = place.is_at_sheet and not Sentence.read(turn.text[:LONGEST]).find("phần|xem")
     is_busy = place.holds_input or place.is_ballot or {COMMAND, PROPOSAL} & turn.kept.keys()
     facts, has_words = Facts(turn), any(map(str.isalpha, turn.text))
+    if place.asks.startswith("explaining.typed") and not is_busy:
+        is_short = not turn.text.split()[_ACCEPTANCE_WORDS:]
+        return accept_cuts(facts, place, Sentence.read(turn.text)) if is_short else None
     if is_elsewhere or is_answer or is_busy or not (has_words and facts.running):
         return None
     sentence = mark_slots(facts, turn.text[:LONGEST])
     if is_supposed(sentence):
         return None
-    if place.route.startswith("explaining.show"):
-        explanation = _explain_named_item(turn, place, sentence, int(unpack(place.route)[1][0]))
-        return explanation or serve_appraised_unit(facts, place, sentence)
+    return _serve_own_sheet(facts, place, sentence) or _serve_by_stage(facts, place, sentence)
+
+
+def _serve_by_stage(facts: Facts, place: TypingPlace, sentence: Sentence) -> Reply | None:
+    turn = facts.turn
     if place.is_at_sheet:
         return _serve_part(turn, place, sentence, int(unpack(place.asks)[1][0]))
     if facts.look_up("appraisal"):
         return _serve_during_appraisal(facts, place, sentence)
     part = _serve_part(turn, place, sentence, facts.sheet) if facts.sheet else None
     return part or _tell_of_named_sheet(facts, sentence)
+
+
+def _serve_own_sheet(facts: Facts, place: TypingPlace, sentence: Sentence) -> Reply | None:
+    """Show the whole own sheet, or say when it is appraised."""
+    if not facts.sheet or place.exchange.appraised_sheet or sentence.find(UNIT):
+        return None
+    if sentence.find(_REVIEWS_ALL) and facts.unsent:
+        return ScreenOpening(button("", "sheet.parts", facts.sheet), is_explicit=True)
+    if not sentence.find(_ASKS_FOR_APPRAISAL) or sentence.find("giải trình") or facts.appraises:
+        return None
+    if facts.told:
+        return ScreenOpening(button("", "explaining.show", facts.sheet))
+    return None if place.asks else ScreenOpening(button("", "ask.answer", "unclosed"))
 
 
 def _tell_of_named_sheet(facts: Facts, sentence: Sentence) -> Reply | None:
@@ -68,18 +91,11 @@ def _tell_of_named_sheet(facts: Facts, sentence: Sentence) -> Reply | None:
 
 
 def _serve_during_appraisal(facts: Facts, place: TypingPlace, sentence: Sentence) -> Reply | None:
-    last, explanation = place.exchange, None
-    contests = last.question == "rule-changed" or sentence.find(
-        "(?:không|chưa) (?:đồng ý|nhất trí)|đề nghị giữ"
-    )
-    is_of_others = last.appraised_sheet or last.dispute or sentence.find(UNIT)
-    if contests and not is_of_others and facts.sheet and facts.told:
-        explanation = _explain_named_item(facts.turn, place, sentence, facts.sheet)
     return (
-        explanation
-        or serve_question_to_unit(facts, place, sentence)
+        serve_question_to_unit(facts, place, sentence)
         or _serve_appraiser(facts, place, sentence)
-        or serve_appraised_unit(facts, place, sentence)
+        or serve_appraised_unit(facts, sentence)
+        or serve_reply_to_cuts(facts, place, sentence)
     )
 
 
@@ -154,23 +170,3 @@ def _tell_total(turn: Turn, place: TypingPlace, sheet_id: int) -> Reply | None:
         declared=t.points(appraisal.sheet.points),
     )
     return place.redraw().with_notice(answer)
-
-
-def _explain_named_item(
-    turn: Turn, place: TypingPlace, sentence: Sentence, sheet_id: int
-) -> Reply | None:
-    """Make a statement about a changed item the draft of its explanation."""
-    if grammar.is_question(sentence):
-        return None
-    if sentence.find("không(?: có)? ý kiến|(?<!không )(?<!chưa )(?:đồng ý|nhất trí)"):
-        accepting = [x for x in place.actions if x.to.startswith("explaining.accept")]
-        return point_to_button(turn, place, accepting[0]) if accepting else None
-    appraisal = load_own_appraisal(turn.session, turn.me, sheet_id, turn.now)
-    changed = {item.code: item.state.number for item in appraisal.differing}
-    clause = read_clauses(turn.text, appraisal.sheet.loaded, nearby=changed)[0]
-    if clause.item is None or clause.item.code not in changed:
-        return None
-    link = button("", "explaining.item", sheet_id, changed[clause.item.code])
-    text = clause.words if clause.code and clause.text == turn.text else turn.text
-    draft = clause.words.split()[_FEW_WORDS:] and pass_on_dictated(turn, link, text)
-    return draft or ScreenOpening(link, is_explicit=True)

@@ -20,7 +20,12 @@ from handlers.route import get_route_name, unpack
 from handlers.screen import Button, Screen, to_plain_text
 from handlers.turn import Turn
 from models.scoring.queries.appraisal import load_appraisal
-from models.scoring.rules.appraiser_replies import ends_by_keeping
+from models.scoring.rules.appraiser_replies import (
+    ends_by_keeping,
+    is_confirmation,
+    only_agrees,
+    only_keeps,
+)
 
 POLITE = r",|;|ạ|nhé|em|cháu|anh|chị|bot|thế|vậy|đấy|đó|cứ|đi|luôn|giúp|cho|tôi|mình"
 _MILD = r"vâng|dạ|ừ|ừm|uh|ờ|ok|oke|okay|được|rồi|yes"
@@ -61,14 +66,26 @@ def serve_yes_or_no(turn: Turn, place: TypingPlace) -> TypedPress | Screen | Non
     if main is None or has_other_words or not (rest.tokens or sentence.find(_MILD)):
         return None
     # After a reminder the “ok” may be meant for that.
-    serve = point_to_button if place.is_interrupted else _press_or_point
-    return serve(turn, place, main)
+    is_doubtful = place.is_interrupted and not sentence.find("đúng|chuẩn|chính xác|lưu|ghi")
+    return (point_to_button if is_doubtful else _press_or_point)(turn, place, main)
+
+
+def _find_agreement(turn: Turn, place: TypingPlace) -> Button | None:
+    """Return the button for “mục này nhất trí”. A bare yes may be an echo of the last one."""
+    agreeing = (x for x in place.actions if x.to.startswith("appraisal.agree") and x.style)
+    if (action := next(agreeing, None)) is None or is_confirmation(turn.text):
+        return None
+    is_bare = match_control_phrase(extract_meaningful_words(turn.text)) is not None
+    is_kept = only_keeps(turn.text) and Sentence.read(turn.text).find("^(?:mục này )?giữ nguyên")
+    return action if (only_agrees(turn.text) or is_kept) and not is_bare else None
 
 
 def serve_action_label(turn: Turn, place: TypingPlace) -> TypedPress | Screen | None:
     """Serve the typed label of a button that changes something; None for any other text."""
     if len(turn.text) > _LONGEST or "?" in turn.text or place.is_ballot:
         return None
+    if agreement := _find_agreement(turn, place):
+        return _press_or_point(turn, place, agreement)
     words = extract_meaningful_words(turn.text)
     named = [
         action
@@ -116,7 +133,7 @@ def _is_own(turn: Turn, action: Button) -> bool:
     if name == CONFIRM and PROPOSAL in turn.kept:
         proposal = TextProposal(*turn.kept[PROPOSAL])
         return proposal.meets_draft or not isinstance(get_kind(proposal.asks), ForOthers)
-    if name in ("appraisal.save", "appraisal.rest"):  # a draft, until the unit is sent it
+    if name in ("appraisal.save", "appraisal.agree", "appraisal.rest"):  # a draft until it is sent
         sheet_id = int(unpack(action.to)[1][0])
         return load_appraisal(turn.session, turn.me, sheet_id, turn.now).told_at is None
     return name in (APPEND, DROP, "ask.keep", "sheet.undo", *_OWN_ANSWERS)

@@ -21,8 +21,8 @@ from models.scoring.rules.clauses import split_off_rejection
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points
 from models.shared.refusals import StaleCard
 
-_REASONS_LENGTH = 1200
-"""Characters that the reasons share on screen."""
+_REASONS_LENGTH, _NAMES_LENGTH, _NAME_LENGTH = 1200, 1500, 60
+"""Characters that the reasons and the items' names share on screen, and those of one name."""
 
 
 class ProposedRuling(NamedTuple):
@@ -130,7 +130,8 @@ def propose_rulings(sheet: ScoredSheet, rulings: RulingList, t: Translator) -> S
     for number, (ruling, _) in sorted(rows.items()):
         judged = sheet.judge(number)
         item, before = judged.item, None if judged.is_computed else judged.points
-        name = to_plain_text(f"{item.code} {t.pick(item.name_vi, item.name_en)}")
+        length = min(_NAME_LENGTH, _NAMES_LENGTH // len(rows))
+        name = to_plain_text(f"{item.code} {t.pick(item.name_vi, item.name_en)}", length)
         change = ruling.value if before is None else f"{t.points(before)} → {ruling.value}"
         reason = to_plain_text(ruling.reason, _REASONS_LENGTH // len(rows))
         entries.append(Entry(name, change, note=reason))

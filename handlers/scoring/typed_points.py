@@ -1,13 +1,12 @@
 """Typed points for another unit, as appraisers and peers alike enter them."""
 
+import re
 from collections.abc import Callable
 from dataclasses import replace
 from typing import NamedTuple
 
-from markupsafe import Markup
-
 from handlers.field_kinds import ForOthers
-from handlers.turn import LINES_AT_MOST, Turn
+from handlers.turn import Turn
 from models.criteria.queries import Loaded
 from models.criteria.rules.item_names import list_rival_items
 from models.criteria.rules.sentence_answers.answers import read_worded_answer
@@ -15,6 +14,7 @@ from models.scoring.refusals import ItemUnclear, UnknownItem
 from models.scoring.rules.appraiser_replies import (
     ends_by_keeping,
     is_confirmation,
+    may_give_points,
     names_points,
     only_keeps,
     parse_appraisal_command,
@@ -27,12 +27,16 @@ from models.scoring.rules.clauses import (
     read_clauses,
     split_off_rejection,
 )
-from models.scoring.rules.stages import TypedVerdict, read_verdict
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_answer, infer_ruling
 from models.shared.refusals import StaleCard
 from models.shared.text import checked_reason
 
 TYPED_AT_MOST = 3000
+_NUMBERED = re.compile(r"(?:^|(?<=[\n;])|(?<=[0-9,;] )) *([0-9]+(?:\.[0-9]+)*) ?=")
+"""An item's number in `3=90 vì …`."""
+_PAUSE = re.compile(r"[,;] |\n")
+_NAMED_POINTS = 4
+"""The most words in “vật tư 3 điểm”."""
 
 
 class Subject(NamedTuple):
@@ -87,19 +91,39 @@ def list_subjects(
 ) -> list[Subject]:
     """Find the items that the text names or corrects, else the `shown` one.
 
-    Raises UnknownItem, ItemUnclear.
+    Raises UnknownItem, ItemUnclear, TextTooLong.
     """
+    lines = turn.text.splitlines() if turn.parse_pairs(TYPED_AT_MOST) else [turn.text]
+    texts = (_NUMBERED.sub(r"mục \1 ", line) for line in lines if line.strip() or not lines[1:])
+    return [
+        subject
+        for text in texts
+        for subject in _read_subjects(replace(turn, text=text), loaded, shown, just_saved, judge)
+    ]
+
+
+def _read_subjects(
+    turn: Turn,
+    loaded: Loaded,
+    shown: int | None,
+    just_saved: int | None,
+    judge: Callable[[int], JudgedItem],
+) -> list[Subject]:
     address, is_proposing = split_off_address(turn.text), bool(load_ruling(turn).value)
 
     def has_points(clause: Clause) -> bool:
-        # A result may be another item's reason, unless its own item is named by the code.
-        item = clause.item if clause.code or clause.text == turn.text else None
+        # A result may be another item's reason, unless it has a code or a sentence of its own.
+        is_sentence = re.search(rf"(?:^|[;.\n])\s*{re.escape(clause.text)}", turn.text)
+        item = clause.item if clause.code or is_sentence else None
         return decides_points(clause) or bool(
             item and infer_ruling(clause, judge(loaded.number_of[item.code]))
         )
 
     on_screen = loaded.item_by_number(shown or 0)
     clauses = read_clauses(turn.text, loaded, shown=on_screen, has_value=has_points)
+    clauses = [piece for clause in clauses for piece in _split_off_other_points(loaded, clause)]
+    if clauses[1:] and not (clauses[0].items or clauses[0].code or decides_points(clauses[0])):
+        del clauses[0]  # a remark on the whole sheet
     first = clauses[0]
     is_rejected = is_proposing and split_off_rejection(turn.text)
     if is_rejected and first.item and not any(map(has_points, clauses)):
@@ -130,19 +154,37 @@ def list_subjects(
     return [Subject(shown, turn.text if is_other else address.rest, address.corrects_last)]
 
 
+def _split_off_other_points(loaded: Loaded, clause: Clause) -> list[Clause]:
+    """Set apart further points that begin with another item's word: “cho 5, dược 3 điểm”."""
+    for pause in _PAUSE.finditer(clause.words):
+        own, rest = clause.words[: pause.start()], clause.words[pause.end() :]
+        piece = _PAUSE.split(rest)[0]
+        if not (clause.item and names_points(own) and may_give_points(piece)):
+            continue
+        rivals = list_rival_items(piece, clause.item, loaded.table.items)
+        # So few words are an item's name that was not recognised, rather than a reason.
+        if rivals or not (piece.split()[_NAMED_POINTS:] or names_points(piece)):
+            name = re.split(r"(?= [0-9])", piece)[0]
+            words = rest if names_points(piece) else rest.removeprefix(name).strip()
+            other = Clause((*rivals,), words, piece, name=name)
+            first = replace(clause, words=own, text=clause.text.removesuffix(pause[0] + rest))
+            return [first, *_split_off_other_points(loaded, other)]
+    return [clause]
+
+
 def _reassign_result(
     loaded: Loaded, clause: Clause, has_points: Callable[[Clause], bool]
 ) -> Clause:
     """Take a result from the item on screen if it is told in the words of another."""
     rivals = list_rival_items(clause.value, clause.items[0], loaded.table.items)
     fitting = [item for item in rivals if has_points(replace(clause, items=(item,)))]
+    named = read_clauses(clause.text, loaded, has_value=has_points)[0]
     if not fitting:
-        return clause
+        return named if named.item and has_points(named) and not has_points(clause) else clause
     if clause.items[0].tiers and not (
         fitting[1:] or read_worded_answer(clause.items[0], clause.value)
     ):
         return replace(clause, items=(*fitting,))
-    named = read_clauses(clause.text, loaded, has_value=has_points)[0]
     unclear = replace(clause, items=(*fitting, *clause.items), name=clause.value)
     return named if named.item in fitting else unclear
 
@@ -179,19 +221,3 @@ def read_own_part(turn: Turn, judged: JudgedItem) -> str:
 def check_reason(ruling: Ruling) -> Ruling:
     """Return the ruling with its reason cleaned. Raises ReasonNeeded, TextTooLong."""
     return replace(ruling, reason=ruling.reason and checked_reason(ruling.reason))
-
-
-def save_typed_lines(
-    turn: Turn, save: Callable[[str, TypedVerdict, None], object]
-) -> Markup | None:
-    """Save lines such as `3=90 vì …` and return the notice; None if the text is something else.
-
-    `save` gets each item's number or code, its verdict, and no version to compare. If it refuses
-    one line, none is saved.
-    """
-    pairs = turn.parse_pairs(TYPED_AT_MOST)
-    if not pairs or len(pairs) > LINES_AT_MOST:
-        return None
-    for key, text in pairs:
-        save(key, read_verdict(text), None)
-    return turn.t.n("✅ Saved: %(count)s item.", "✅ Saved: %(count)s items.", len(pairs))

@@ -116,7 +116,7 @@ async def appraise(stage, head, deputy, last):
     await take_task(stage, head, "Chốt tự chấm", "Chốt tự chấm")
     await take_task(stage, head, "Thẩm định điểm", UNITS[-1])
     await head.send("II.2=45 vì thiếu minh chứng")
-    await head.choose("Xác nhận")
+    await head.choose("Lưu mục II.2")
     await take_task(stage, head, "Thẩm định điểm", "Duyệt cùng lúc", "Công nhận")
     await take_task(stage, deputy, "Thẩm định điểm", "Duyệt lần lượt", "Công nhận")
     await last.choose("Xem kết quả thẩm định")

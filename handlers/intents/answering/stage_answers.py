@@ -27,10 +27,15 @@ def describe_stage(facts: Facts) -> Markup:
 
 
 def tell_when_appraisal_begins(facts: Facts) -> Answer:
-    """Tell the head that self-scoring must be closed first, and who has yet to hand in."""
+    """Say what the appraisal waits for; the head is also told who has yet to hand in."""
     t = facts.turn.t
     if not (facts.board and facts.look_up("run") and facts.look_up("scoring")):
-        return describe_stage(facts), button(t("🏠 Home"), "home.show")
+        sentence = join_lines(
+            describe_stage(facts),
+            facts.look_up("scoring") and t("The appraisal begins once self-scoring is closed."),
+            facts.running and not facts.told and t("You will get a message with its result."),
+        )
+        return sentence, button(t("Calendar"), "calendar.show", facts.cluster)
     late = [row.short_name for row in facts.board.owing]
     sentence = join_lines(
         t("The appraisal begins once you have closed self-scoring."),

@@ -4,55 +4,137 @@ import re
 from dataclasses import replace
 
 from handlers.intents.conversation_keys import COMMAND
-from handlers.intents.current_screen import TypingPlace
+from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.definitions import UNIT
 from handlers.intents.facts import Facts
 from handlers.intents.fields.item_answers import is_supposed
 from handlers.intents.fields.unconfirmed_text import submit_text
+from handlers.intents.follow_ups import FILLERS, OWN_UNIT
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
-from handlers.intents.request import LONGEST
+from handlers.intents.replies import ScreenOpening, pass_on_dictated
+from handlers.intents.request import LONGEST, extract_meaningful_words
+from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.route import pack
-from handlers.screen import Screen
+from handlers.scoring.proposed_rulings import load_rulings
+from handlers.screen import Screen, button
 from handlers.turn import Turn
-from models.scoring.rules.appraiser_replies import BECAUSE, names_points, parse_appraisal_command
-from models.scoring.rules.clauses import read_clauses
+from models.scoring.queries.appraisal_overview import UnitAppraisal
+from models.scoring.rules.appraiser_replies import (
+    BECAUSE,
+    Stance,
+    names_points,
+    parse_appraisal_command,
+    parse_points_and_reason,
+    restores_points,
+)
+from models.scoring.rules.clauses import Clause, read_clauses
+
+_FIELDS = ("appraisal.typed", "appraisal.because")
+_GROUNDS = re.compile(rf"{BECAUSE.pattern}| theo (?!nh[ưu] )", re.IGNORECASE)
+"""A unit that is named after these words is a witness: “98% theo Kho bạc”."""
+_WRONG_UNIT = "không|phải|nhầm|sai|là|mà|chứ|mới đúng|đây|này|ý|tôi"
 
 
-def propose_named_cuts(turn: Turn, place: TypingPlace) -> Screen | None:
+def propose_named_cuts(turn: Turn, place: TypingPlace) -> Reply | None:
     """Propose points for items of the named unit, or of the sheet on screen; else return None."""
-    facts, shown = Facts(turn), place.exchange.appraised_sheet
-    is_in_field = place.asks.startswith(("appraisal.typed", "appraisal.because"))
+    facts, is_in_field = Facts(turn), place.asks.startswith(_FIELDS)
     is_busy = place.asks or place.holds_input or place.is_ballot or COMMAND in turn.kept
-    if (
-        (is_busy and not is_in_field)
-        or "=" in turn.text
-        or not (facts.look_up("appraisal") and facts.criteria)
-    ):
+    if (is_busy and not is_in_field) or not (facts.look_up("appraisal") and facts.criteria):
         return None
-    statement = mark_slots(facts, BECAUSE.split(turn.text)[0][:LONGEST])
-    is_asked = grammar.is_question(Sentence.read(turn.text[:LONGEST]))
+    statement = mark_slots(facts, _GROUNDS.split(turn.text)[0][:LONGEST])
+    is_asked = grammar.expects_answer(Sentence.read(turn.text[:LONGEST]))
     if is_asked or is_supposed(statement) or statement.find("giải trình"):
         return None
-    text, sheet_id, units = turn.text, shown, statement.list_values(UNIT)
-    if len(units) == 1 and (named := facts.waiting.find_sheet(units[0])):
-        name = re.escape(statement.list_typed(UNIT)[0])
-        text, sheet_id = (
-            re.sub(rf"(?:c[ủu]a )?(?:[Bb][êe]n )?{name}:?", "", text, count=1),
-            named.sheet_id,
-        )
-    elif units:
-        sheet_id = 0
-    clauses = read_clauses(text, facts.criteria) if sheet_id else []
-    # What begins with a unit's name must never reach the field of another unit.
-    is_addressed = is_in_field and statement.find(f"^(?:\\S+ )?{UNIT}")
-    is_order = is_in_field and units and sheet_id and parse_appraisal_command(text)
-    if not (is_order or any(x.items and (is_addressed or names_points(x.words)) for x in clauses)):
+    units = [*dict.fromkeys(statement.list_values(UNIT))]
+    meant, text = (
+        units or place.exchange.list_judged_units(facts),
+        _drop_names(turn.text, statement),
+    )
+    clauses = read_clauses(text, facts.criteria)
+    has_points = any(x.items and names_points(x.words) for x in clauses)
+    if not meant:
+        return _ask_which_unit(facts, place, statement) if has_points else None
+    sheet, is_order = facts.waiting.find_sheet(meant[0]), units and parse_appraisal_command(text)
+    if sheet is None or (meant[1:] and not is_order):
         return None
-    if is_in_field and sheet_id == shown:
-        return submit_text(replace(turn, text=text), place.route, place.asks)
-    if turn.kept_text("typed"):
+    is_shown = is_in_field and sheet.sheet_id == place.exchange.appraised_sheet
+    if units and not is_shown and (reply := _serve_other_unit(facts, place, sheet, text)):
+        return reply
+    # What names a unit and an item must never reach the field of another unit.
+    is_stated = "=" in text or any(
+        x.items and (is_in_field or restores_points(x.words) or _states_result(x)) for x in clauses
+    )
+    is_ruling = has_points or (units and is_stated) or (is_order and is_in_field)
+    unused = statement.list_typed(UNIT)[1:] if meant[1:] else []
+    return _submit(turn, place, sheet, text, unused) if is_ruling else None
+
+
+def _submit(
+    turn: Turn, place: TypingPlace, sheet: UnitAppraisal, text: str, unused: list[str]
+) -> Screen:
+    """Give a text to a unit's sheet, unless that would lose another unit's proposed points."""
+    if place.asks and sheet.sheet_id == place.exchange.appraised_sheet:
+        screen = submit_text(replace(turn, text=text), place.route, place.asks)
+    elif turn.kept_text("typed"):
         return place.redraw().with_notice(turn.t("Save these points first, or go back."))
-    route, asks = pack("appraisal.sheet", sheet_id), pack("appraisal.typed", sheet_id)
+    else:
+        screen = _submit_to_sheet(turn, sheet, text)
+    notice = turn.t("I could not use “%(words)s” here.", words="”, “".join(unused))
+    return screen.with_notice(notice) if unused else screen
+
+
+def _drop_names(text: str, statement: Sentence) -> str:
+    """Return a text without the units that it is about, whose names may hold a figure."""
+    for name in statement.list_typed(UNIT):
+        text = re.sub(
+            rf"(?i)(?:v[àa] |c[ủu]a )?(?:b[êe]n )?{re.escape(name)}:? ?", "", text, count=1
+        )
+    return text.strip()
+
+
+def _states_result(clause: Clause) -> bool:
+    """Say whether a clause tells a figure, and does not ask for something by a day."""
+    words = extract_meaningful_words(clause.text)
+    is_request = grammar.is_imperative(words) or grammar.is_question_or_command(clause.text, words)
+    return bool(re.search(r"[0-9] ?%", clause.value)) and not is_request
+
+
+def _ask_which_unit(facts: Facts, place: TypingPlace, statement: Sentence) -> Reply | None:
+    """Lead an appraiser to the units, unless she may speak of her own points."""
+    if not facts.appraises or statement.find(OWN_UNIT) or place.route.startswith("explaining."):
+        return None
+    question = facts.turn.t(
+        "Which unit do you mean? Choose it, or type the sentence with its full name."
+    )
+    return ScreenOpening(button("", "appraisal.show", facts.period), question, is_explicit=True)
+
+
+def _serve_other_unit(
+    facts: Facts, place: TypingPlace, sheet: UnitAppraisal, text: str
+) -> Screen | None:
+    """Move proposed points to the unit that was meant, or answer its only explanation."""
+    turn, sentence = facts.turn, Sentence.read(text[:LONGEST])
+    rulings = load_rulings(turn, place.exchange.item, 0).rows
+    if rulings and place.asks.startswith(_FIELDS):
+        is_moved = (
+            sentence.find(_WRONG_UNIT) and not sentence.drop(f"{_WRONG_UNIT}|{FILLERS}").tokens
+        )
+        lines = (
+            f"{n}={x.value} vì {x.reason}".removesuffix(" vì ") for n, (x, _) in rulings.items()
+        )
+        return _submit_to_sheet(turn, sheet, "\n".join(lines)) if is_moved else None
+    if parse_points_and_reason(text).stance not in (Stance.ACCEPTS, Stance.DECLINES):
+        return None
+    named = facts.renew()
+    named.focus((sheet.unit_id,), "")
+    named.named_item = find_item_subject(named, next(sentence.split(",|;"), sentence))
+    if not named.named_explanation or parse_appraisal_command(text):
+        return None
+    return pass_on_dictated(turn, button("", "appraisal.exchange", named.named_explanation), text)
+
+
+def _submit_to_sheet(turn: Turn, sheet: UnitAppraisal, text: str) -> Screen:
+    route, asks = (pack(name, sheet.sheet_id) for name in ("appraisal.sheet", "appraisal.typed"))
     return submit_text(replace(turn, text=text, kept={}), route, asks)

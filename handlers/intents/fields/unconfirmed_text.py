@@ -114,9 +114,16 @@ def submit_chosen_text(turn: Turn, proposal: TextProposal) -> Screen:
     return _run_or_propose(typed, proposal, may_write=may_write)
 
 
-def _run_or_propose(turn: Turn, proposal: TextProposal, *, may_write: bool) -> Screen:
+def submit_edited_draft(turn: Turn, route: str, asks: str) -> Screen:
+    """Give a field the turn's text in place of its draft, since its writer has said so."""
+    return _run_or_propose(turn, TextProposal(route, asks, turn.text), may_write=False, edits=True)
+
+
+def _run_or_propose(
+    turn: Turn, proposal: TextProposal, *, may_write: bool, edits: bool = False
+) -> Screen:
     asks = proposal.asks
-    draft = _list_words(read_draft(turn, asks))
+    draft = [] if edits else _list_words(read_draft(turn, asks))
     if may_write and not draft:
         return _run_handler(turn, asks)
     with open_savepoint(turn.session) as savepoint:

@@ -115,6 +115,11 @@ def denies_any(sentence: Sentence) -> bool:
     return bool(sentence.find(denial)) and not is_yes_no_question(sentence)
 
 
+def expects_answer(sentence: Sentence) -> bool:
+    """Say whether a sentence asks, and does not merely end like “không trừ gì”."""
+    return is_question(sentence.drop("(?:nào|ai|gì)") if denies_any(sentence) else sentence)
+
+
 def asks_how(sentence: Sentence) -> bool:
     """Say whether a sentence asks how or where something is done."""
     return bool(

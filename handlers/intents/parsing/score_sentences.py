@@ -12,7 +12,7 @@ from models.criteria.rules.items import compute_item_points
 from models.criteria.rules.readings import parse_points_or_result
 from models.criteria.rules.sentence_answers.answers import USUAL_WORDS
 from models.people.queries.members import MemberUnit
-from models.scoring.rules.appraiser_replies import BECAUSE, names_points
+from models.scoring.rules.appraiser_replies import BECAUSE, names_points, split_off_second_thought
 from models.scoring.rules.clauses import Clause, ItemIndex, read_clauses
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points, infer_ruling
 from models.shared.refusals import Refusal
@@ -121,7 +121,8 @@ def read_ruling(
         return Ruling(reason=clause.reason)
     # The minutes print the reason, so words that only lead up to the points are none.
     is_lead_in = not clause.reason and not clause.words.endswith(ruling.reason)
-    ruling = Ruling(ruling.value, "" if is_lead_in else clause.reason or ruling.reason)
+    reason = split_off_second_thought(clause.reason)[0] or ruling.reason
+    ruling = Ruling(ruling.value, "" if is_lead_in else reason)
     is_figure = judged.is_computed or ruling.points is not None
     if is_figure and names_points(clause.words):
         return ruling

@@ -15,6 +15,7 @@ from handlers.intents.rulebook.questions import NO_ARTICLE, RuleTopic, load_arti
 from handlers.intents.rulebook.subjects import list_headings
 from handlers.route import pack
 from handlers.scoring.appraising import appraisal_view
+from handlers.scoring.appraising.explanations_view import format_exchange
 from handlers.scoring.score_table.ranking import read_table
 from handlers.scoring.sheets.item_view import format_answer, format_calculation
 from handlers.screen import Button, Screen, button, join_lines, to_plain_text
@@ -26,9 +27,10 @@ from models.criteria.rules.table import CriteriaTable, Group, Item
 from models.criteria.rules.terms import UNCAPPED
 from models.people.tables import Cluster, PointsVisible
 from models.scoring.access import period_for
-from models.scoring.queries.appraisal import load_own_appraisal
+from models.scoring.queries.appraisal import AppraisalView, load_appraisal, load_own_appraisal
 from models.scoring.queries.sheets.sheet import ItemState, my_sheet
 from models.scoring.rules.evidence import asked_types
+from models.scoring.tables import ExchangeKind
 from models.shared.points import parse_decimal
 from models.shared.refusals import Refusal, UnknownButton
 
@@ -41,9 +43,16 @@ def _link_table(facts: Facts) -> Button:
 
 
 def _link_item(facts: Facts, number: int) -> Button:
-    if not facts.sheet:
-        return _link_table(facts)
-    return button(facts.turn.t("Open this item"), "sheet.item", facts.sheet, number)
+    label = facts.turn.t("Open this item")
+    if facts.appraised_sheet:
+        return button(label, "appraisal.item", facts.appraised_sheet, number)
+    return button(label, "sheet.item", facts.sheet, number) if facts.sheet else _link_table(facts)
+
+
+def _load_named_appraisal(facts: Facts) -> AppraisalView | None:
+    """Return the named unit's appraisal, if the asker appraises it."""
+    turn, sheet_id = facts.turn, facts.appraised_sheet
+    return load_appraisal(turn.session, turn.me, sheet_id, turn.now) if sheet_id else None
 
 
 def _name(facts: Facts, node: Item | Group) -> Markup:
@@ -55,9 +64,12 @@ def _name(facts: Facts, node: Item | Group) -> Markup:
 
 
 def _load_state(facts: Facts, item: Item, number: int) -> ItemState:
-    """Return the item with the own unit's target; without a sheet, as nobody has answered it."""
+    """Return the item on the appraised sheet or else the own; without one, as unanswered."""
     turn = facts.turn
-    states = my_sheet(turn.session, turn.me, facts.sheet, turn.now).items if facts.sheet else {}
+    if (appraisal := _load_named_appraisal(facts)) and item.code in appraisal.items:
+        return appraisal.items[item.code].state
+    has_own = facts.sheet and appraisal is None
+    states = my_sheet(turn.session, turn.me, facts.sheet or 0, turn.now).items if has_own else {}
     blank = ItemState(item, number, "", None, False, None, "", 0, "", None, None, False)
     return states.get(item.code, blank)
 
@@ -76,7 +88,24 @@ def _explain_item(facts: Facts, table: CriteriaTable, item: Item, number: int) -
         explain_scoring(state, t),
         *levels,
         _list_evidence(facts, table, item),
-        state.answer and t("Saved: <b>%(answer)s</b>", answer=format_answer(item, state.answer, t)),
+        _describe_answer(facts, state),
+    )
+
+
+def _describe_answer(facts: Facts, state: ItemState) -> Markup | None:
+    """Say what the unit has entered for an item, and how its points follow from that."""
+    t, item = facts.turn.t, state.item
+    if state.answer is None:
+        return t("Not scored yet") if facts.unsent and not facts.appraised_sheet else None
+    answer = format_answer(item, state.answer, t)
+    working = compute_item_points(item, state.answer, assigned_target=state.target)
+    is_counted = state.complete and not state.unproven
+    return join_lines(
+        facts.appraised_sheet and bold(name_units(facts, (facts.named_unit,))),
+        t("Declared: <b>%(answer)s</b>", answer=answer)
+        if facts.appraised_sheet
+        else t("Saved: <b>%(answer)s</b>", answer=answer),
+        is_counted and format_calculation(item, working, t, state.answer),
     )
 
 
@@ -204,12 +233,19 @@ def _explain_honours(facts: Facts, table: CriteriaTable) -> Markup:
 
 
 def _explain_changes(facts: Facts, item: Item | None) -> Answer:
-    """Quote why the own unit's points differ from its self-score, as far as it may see them."""
+    """Quote why the appraised or the own unit's points differ from its self-score."""
     turn, t = facts.turn, facts.turn.t
+    if appraisal := _load_named_appraisal(facts):
+        name = appraisal.sheet.status.unit_name
+        link = button(name, "appraisal.sheet", facts.appraised_sheet)
+        return join_lines(small(name), *_list_cuts(facts, appraisal, item)), link
     if facts.sent and facts.table != facts.period and not facts.look_up("scoring"):
         link = button(t("Appraisal and explanations"), "explaining.show", facts.sheet)
         general = t("The appraisal gives its reason for each item that it changes.")
-        return join_lines(*_list_cuts(facts, item)) or general, link
+        if not (facts.sheet and facts.told):
+            return general, link
+        own = load_own_appraisal(turn.session, turn.me, facts.sheet, turn.now)
+        return join_lines(*_list_cuts(facts, own, item)), link
     table = (
         read_table(turn, period_for(turn.session, turn.me, facts.table)) if facts.table else None
     )
@@ -226,16 +262,11 @@ def _explain_changes(facts: Facts, item: Item | None) -> Answer:
         for code, scored in row.items.items()
         if scored.differs and (item is None or item.code == code)
     ]
-    unchanged = (
-        t("%(code)s is as the unit scored it.", code=item.code)
-        if item
-        else t("All items are as the unit scored them.")
-    )
     sentence = join_lines(
         small(
             Markup("{} · {}").format(name_units(facts, (row.unit_id,)), period_of(table.period, t))
         ),
-        *(lines[:LINES_AT_MOST] or [unchanged]),
+        *(lines[:LINES_AT_MOST] or [_say_unchanged(facts, item)]),
         lines[LINES_AT_MOST:] and t("… and %(more)s more", more=len(lines) - LINES_AT_MOST),
         bool(row.late_points)
         and t("Deducted for lateness: %(points)s points.", points=t.points(abs(row.late_points))),
@@ -243,22 +274,30 @@ def _explain_changes(facts: Facts, item: Item | None) -> Answer:
     return sentence, button(t("See the unit's points"), "ranking.unit", row.sheet_id, 0)
 
 
-def _list_cuts(facts: Facts, item: Item | None) -> list[Markup]:
-    """Quote the changes of the appraisal that the unit has been sent, or that of one item."""
-    turn = facts.turn
-    if not (facts.sheet and facts.told):
-        return []
+def _say_unchanged(facts: Facts, item: Item | None) -> Markup:
+    t = facts.turn.t
+    if item:
+        return t("%(code)s is as the unit scored it.", code=item.code)
+    return t("All items are as the unit scored them.")
+
+
+def _list_cuts(facts: Facts, appraisal: AppraisalView, item: Item | None) -> list[Markup]:
+    """Quote an appraisal's changes, or that of one item with the answer to its explanation."""
+    t = facts.turn.t
     lines = [
         Markup("<b>{}</b>: {}. {}").format(
             to_plain_text(f"{cut.code} {cut.state.item.name_vi}"),
-            appraisal_view.format_points(cut, turn.t),
+            appraisal_view.format_points(cut, t),
             to_plain_text(cut.judgement.reason, 2 * NAME_LIMIT),
         )
-        for cut in load_own_appraisal(turn.session, turn.me, facts.sheet, turn.now).differing
+        for cut in appraisal.differing
         if cut.judgement and item in (None, cut.state.item)
-    ]
+    ] or [_say_unchanged(facts, item)]
+    if item and (appraised := appraisal.items.get(item.code)):
+        explained = appraised.of_kind(ExchangeKind.EXPLANATION)[-1:]
+        lines += [format_exchange(x, t, 2 * NAME_LIMIT, appraised) for x in explained]
     more = len(lines) - LINES_AT_MOST
-    return [*lines[:LINES_AT_MOST], turn.t("… and %(more)s more", more=more)] if more > 0 else lines
+    return [*lines[:LINES_AT_MOST], t("… and %(more)s more", more=more)] if more > 0 else lines
 
 
 def _format_points(facts: Facts, points: Decimal | None) -> str:
@@ -354,7 +393,7 @@ def _quote_table(facts: Facts, topic: RuleTopic, subject: int, figures: str) -> 
         "Criteria table, %(period)s", period=period_name(facts.latest.code, facts.latest.year, t)
     )
     link = _link_item(facts, subject) if item else _link_table(facts)
-    if item and topic is RuleTopic.SUPPOSED and figures and facts.unsent:
+    if item and topic is RuleTopic.SUPPOSED and figures and facts.unsent and not facts.named_unit:
         label = t("Enter it for %(code)s", code=item.code)
         link = button(label, "sheet.propose", facts.sheet, subject, figures.replace("~", "/"))
     return join_lines(small(source), sentence), link
@@ -362,13 +401,18 @@ def _quote_table(facts: Facts, topic: RuleTopic, subject: int, figures: str) -> 
 
 @on.show("ask.rule")
 def answer_rule_question(
-    turn: Turn, topic: RuleTopic, subject: int = 0, figures: str = "", period_key: str = ""
+    turn: Turn,
+    topic: RuleTopic,
+    subject: int = 0,
+    figures: str = "",
+    period_key: str = "",
+    unit_id: int = 0,
 ) -> Screen:
     """Answer a question about the rules; `figures` is a supposed result or total, with ~ for /."""
     facts = Facts(turn)
     if not facts.cluster:
         raise UnknownButton
-    facts.focus((), period_key)
+    facts.focus((unit_id,) if unit_id else (), period_key)
     if topic in (RuleTopic.SECRECY, RuleTopic.VOTERS, RuleTopic.REVOTE):
         sentence, link = _explain_voting(facts, topic)
     elif topic in (RuleTopic.SAVING, RuleTopic.VISIBILITY):
@@ -379,5 +423,5 @@ def answer_rule_question(
         sentence, link = _explain_changes(facts, facts.get_item(subject))
     else:
         sentence, link = _quote_table(facts, topic, subject, figures)
-    route = pack("ask.rule", topic, subject, figures, period_key).rstrip(":")
+    route = pack("ask.rule", topic, subject, figures, period_key, unit_id or "").rstrip(":")
     return render_reply(sentence, [link], turn.t, route=route)

@@ -2,7 +2,7 @@
 
 from enum import StrEnum
 
-from handlers.intents.definitions import ITEM
+from handlers.intents.definitions import ITEM, UNIT
 from handlers.intents.facts import Facts
 from handlers.intents.fields.item_answers import remove_item_codes
 from handlers.intents.follow_ups import LastQuestion, continues_last
@@ -18,7 +18,7 @@ from handlers.route import pack
 from handlers.screen import Button, to_plain_text
 from models.consultation.queries import load_published_articles
 from models.consultation.rules.consultation import ConsultedKind
-from models.criteria.rules.item_names import HINTED, MENTIONED, choose_among
+from models.criteria.rules.item_names import HINTED, MENTIONED, choose_among, find_item_names
 from models.criteria.rules.sentence_answers.answers import read_worded_answer
 from models.pledges.queries.agreement import load_current_contents
 from models.scoring.rules.clauses import read_clauses
@@ -78,7 +78,7 @@ def link_rules(
         # The general answer lists every changed item, so a mere likeness of words narrows nothing.
         is_named = sentence.find(rf"{ITEM}|(?:mục|tiêu chí|phần|cái|chỗ|câu)(?! nào| gì)")
         subject = subjects[0] if len(subjects) == 1 and is_named else 0
-        route = pack("ask.rule", topic, max(subject, 0), "", facts.named_period)
+        route = _pack_rule(facts, topic, max(subject or _find_by_name(facts, sentence), 0))
         return (Button(facts.turn.t("Why points were changed").unescape(), route),)
     if not subjects and topic is not RuleTopic.EVIDENCE:
         return (
@@ -88,6 +88,23 @@ def link_rules(
             ),
         )
     return tuple(_link_subject(facts, sentence, topic, subject) for subject in subjects)
+
+
+def _pack_rule(facts: Facts, topic: RuleTopic, subject: int, figures: str = "") -> str:
+    """Return the route of an answer, which is about another unit if the asker appraises that."""
+    period = facts.named_period if topic is RuleTopic.CHANGED else ""
+    unit = facts.named_unit if facts.appraised_sheet else ""
+    return pack("ask.rule", topic, subject, figures, period, unit).rstrip(":")
+
+
+def _find_by_name(facts: Facts, sentence: Sentence) -> int:
+    """Return the one item whose name a question holds, beside its words for a cut; else 0."""
+    words = sentence.drop(f"{UNIT}|điểm|bị|trừ|thẩm định|kết quả|đơn vị|tự chấm|lý do|mục").line
+    names = (
+        find_item_names(words.lower(), [*facts.criteria.items.values()]) if facts.criteria else []
+    )
+    items = {item.code for name in names for item in name.items}
+    return facts.find_item(items.pop()) if len(items) == 1 else 0
 
 
 def _list_subjects(
@@ -136,11 +153,11 @@ def _link_subject(facts: Facts, sentence: Sentence, topic: RuleTopic, subject: i
     node = item or list_headings(facts)[-subject - 1]
     label = to_plain_text(f"{node.code} {t.pick(node.name_vi, node.name_en)}", _LABEL_LIMIT)
     if topic is not RuleTopic.SUPPOSED:
-        return Button(label, pack("ask.rule", topic, subject))
+        return Button(label, _pack_rule(facts, topic, subject))
     reading = item and read_worded_answer(item, remove_item_codes(sentence), is_supposed=True)
     if not reading or len(reading.figures) > _FIGURES_AT_MOST:
-        return Button(label, pack("ask.rule", RuleTopic.SCORING, subject))
-    return Button(label, pack("ask.rule", topic, subject, reading.figures.replace("/", "~")))
+        return Button(label, _pack_rule(facts, RuleTopic.SCORING, subject))
+    return Button(label, _pack_rule(facts, topic, subject, reading.figures.replace("/", "~")))
 
 
 def _find_total(text: str) -> str:

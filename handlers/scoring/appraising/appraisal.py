@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from functools import partial
 from typing import Any
 
 from handlers import on
@@ -28,7 +27,6 @@ from handlers.scoring.typed_points import (
     check_reason,
     list_subjects,
     load_ruling,
-    save_typed_lines,
 )
 from handlers.scoring.typed_points_view import (
     point_to_main_button,
@@ -134,16 +132,11 @@ def agree_with_item(turn: Turn, sheet_id: int, key: str, version: int) -> Screen
 def read_typed_points(
     turn: Turn, sheet_id: int, number: int | None = None, version: int | None = None
 ) -> Screen:
-    """Propose the points of a sentence, or save lines such as `3=90 vì …` for any items.
+    """Propose the points of a sentence, or of lines such as `3=90 vì …` for any items.
 
     The sentence is about the item that it names or corrects, or else about the one on screen.
     """
-    notice = save_typed_lines(turn, partial(_change_item, turn, sheet_id))
     appraisal = _load_appraisal(turn, sheet_id)
-    if notice and appraisal.from_outside:
-        return show_whole_sheet(turn, sheet_id).with_notice(notice)
-    if notice:
-        return _render_sheet(turn, appraisal).with_notice(notice)
     if not load_ruling(turn).value and (order := parse_appraisal_command(turn.text)):
         return _lead_to_confirmation(turn, appraisal, order)
     pending, text = load_rulings(turn, number, version), drop_agreement_with_rest(turn.text)
@@ -292,12 +285,12 @@ def _change_item(
 
 
 def _show_next_item(turn: Turn, sheet_id: int, *saved_codes: str) -> Screen:
-    """Say what was saved, and show the next waiting item; the overview after the last."""
+    """Say what was saved, and show the next waiting item; the overview after the last or a list."""
     appraisal = _load_appraisal(turn, sheet_id)
     notice = say_saved(
         {x: view.format_points(appraisal.items[x], turn.t) for x in saved_codes}, turn.t
     )
-    item = appraisal.after(saved_codes[-1])
+    item = None if saved_codes[1:] else appraisal.after(saved_codes[0])
     screen = _render_sheet(turn, appraisal) if item is None else _render_item(turn, appraisal, item)
     return replace(screen.with_notice(notice), unasked=True)
 

@@ -184,7 +184,10 @@ def _lay_out_result(view: AppraisalView, now: datetime, t: Translator) -> Layout
     if not view.differing:
         return replace(layout, body=t("✅ Every item is recognised as the unit declared it."))
     count, until = len(view.differing), t.moment(view.explain_until)
-    if is_explanation_period_open(view, now):
+    is_open = is_explanation_period_open(view, now)
+    if is_open and (view.accepted or _has_explained(view)):
+        body = t("Explanations are taken until <b>%(when)s</b>.", when=until)
+    elif is_open:
         body = t("Does the unit explain? Until %(when)s, each item once.", when=until)
     elif now > view.explain_until:
         body = t("Explanations were received until %(when)s.", when=until)
@@ -199,6 +202,10 @@ def _lay_out_result(view: AppraisalView, now: datetime, t: Translator) -> Layout
         ),
         body=body,
     )
+
+
+def _has_explained(view: AppraisalView) -> bool:
+    return any(item.of_kind(ExchangeKind.EXPLANATION) for item in view.items.values())
 
 
 def _make_item_status(item: AppraisedItem, t: Translator) -> Status | None:
@@ -237,7 +244,7 @@ def _offer_questions(view: AppraisalView, t: Translator) -> Rows:
 
 def _offer_agreement(view: AppraisalView, t: Translator) -> Rows:
     in_stage = view.sheet.status.period.stage is Stage.APPRAISAL
-    explained = any(item.of_kind(ExchangeKind.EXPLANATION) for item in view.items.values())
+    explained = _has_explained(view)
     if not in_stage or view.told_at is None or view.accepted or explained or not view.differing:
         return ()
     label = t("✅ No explanation, the unit agrees")

@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping
 from dataclasses import replace
-from functools import partial
 from typing import Any
 
 from handlers import on
@@ -23,7 +22,6 @@ from handlers.scoring.typed_points import (
     check_reason,
     list_subjects,
     load_ruling,
-    save_typed_lines,
 )
 from handlers.scoring.typed_points_view import (
     point_to_main_button,
@@ -97,12 +95,10 @@ def agree_with_item(turn: Turn, task_id: int, key: str, version: int) -> Screen:
 def read_typed_points(
     turn: Turn, task_id: int, number: int | None = None, version: int | None = None
 ) -> Screen:
-    """Propose the points of a sentence, or save lines such as `3=80 vì …` for any items.
+    """Propose the points of a sentence, or of lines such as `3=80 vì …` for any items.
 
     The sentence is about the item that it names or corrects, or else about the one on screen.
     """
-    if notice := save_typed_lines(turn, partial(_score_item, turn, task_id)):
-        return show_cross_scoring_task(turn, task_id).with_notice(notice)
     task = _load_task(turn, task_id)
     if not task.editable:
         return view.render_cross_scoring_task(task, turn.t)
@@ -116,13 +112,13 @@ def read_typed_points(
         return screen
     subject = subjects[-1]
     if subject.number != number or version is None:
-        turn, version = replace(turn, kept={}), task.by_number(subject.number).version
+        turn, version = replace(turn, kept={}), task.by_key(str(subject.number)).version
     return _propose_points(turn, task, subject, version)
 
 
 def _describe_sheet(task: TaskView) -> ScoredSheet:
     def judge(number: int) -> JudgedItem:
-        item = task.by_number(number)
+        item = task.by_key(str(number))
         points = item.given.points if item.given and item.done else item.declared
         return JudgedItem(task.loaded.table, item.state.item, points, item.declared)
 
@@ -225,10 +221,10 @@ def _score_item(
 
 
 def _show_next_item(turn: Turn, task_id: int, *saved_codes: str) -> Screen:
-    """Say what was saved, and show the next unscored item; the overview after the last."""
+    """Say what was saved; show the next unscored item, or after a list the overview."""
     t, task = turn.t, _load_task(turn, task_id)
     notice = say_saved({x: view.format_points(task.items[x], t) for x in saved_codes}, t)
-    item = task.after(saved_codes[-1])
+    item = None if saved_codes[1:] else task.after(saved_codes[0])
     screen = (
         view.render_cross_scoring_task(task, t) if item is None else view.render_item(task, item, t)
     )

@@ -109,7 +109,8 @@ _AMOUNT = _compile(
 )
 _SIGN = r"[,;.!:](?![0-9])|\n|\s[-–]\s"
 _CLAUSE_BREAK = _compile(rf"{_SIGN}|{_any_of('nên|nhưng|but|so')}|(?P<because>{_BECAUSE})")
-_CLAUSE_END = _compile(rf"(?:\s*{_COURTESY})*\s*(?:$|{_SIGN}|{_BECAUSE})")
+_TAIL = rf"(?:\s*(?:{_COURTESY}|{_any_of('như cũ|như ban đầu|như tự chấm')}))*"
+_CLAUSE_END = _compile(rf"{_TAIL}\s*(?:$|{_SIGN}|{_BECAUSE})")
 _ENDS_IN_CUE = _compile(rf"(?:{_CUE}|{_ACCEPT})(?:\s+(?:{_FILLER}|{_any_of('đủ|mức')}))*\s*$")
 _PADDING = _compile(
     rf"{_any_of('từ|from')} [0-9][0-9.,]*|{_ACCEPT}|{_CHANGE}|{_CUE}|{_COURTESY}|{_FILLER}|\W"
@@ -145,11 +146,20 @@ _GIVES_TO = _compile(rf"{_any_of('cho')}(?:\s+[^\W\d]+){{1,3}}\s+$")
 _SHORT = 5
 """So few words around a figure are no reason."""
 _AS_DECLARED = _compile(rf"{_any_of('như')}(?: \w+){{1,2}} {_any_of('tự chấm')}")
-_GIVING_BACK = _compile(rf"{_any_of('trả lại|cho lại|cho đủ')}\s+{_AMOUNT.pattern}")
+_GIVING_BACK = _compile(rf"{_any_of('trả lại|cho lại|cộng lại|cho đủ')}\s+{_AMOUNT.pattern}")
 _SECOND_THOUGHT = _compile(
     rf"^(?:\W|{_any_of('à|ơ|ấy|thôi|chết|tôi|mình|gõ|ghi|bị')})*"
     rf"(?:{_any_of('nhầm|lộn|khoan')}(?: {_any_of('rồi')})?(?=\s*(?:$|[,.;!:0-9]|{_CUE}|{_CHANGE}))"
     rf"|{_any_of('không phải|không')}(?=\s*[,;]\s*\S)|{_any_of('à')}(?=,? [0-9]))"
+)
+_RETHINKING = _compile(
+    rf"(?:{_SIGN})(?:\W*{_any_of('mà thôi|à không|à mà|à|thôi|nhầm|hay là|sửa lại')})+\W*"
+)
+_HESITATION = _compile(_any_of("thôi|nhầm|hay là|nặng quá|nhẹ quá|hơi nặng|hơi nhẹ"))
+_SAME_REASON = _compile(
+    rf"\W*(?:{_any_of('vẫn|cứ|giữ nguyên|giữ|với|cùng')} )*{_any_of('lý do|lí do')}"
+    rf"(?: {_any_of('vẫn|giữ nguyên|như cũ|như trên|như vậy|cũ|đó')})+{_TAIL}\W*$"
+    rf"|\W*{_any_of('giữ nguyên lý do|giữ lý do')}{_TAIL}\W*$"
 )
 _LAST_ITEM = _compile(rf"{_any_of('mục|cái|câu')} {_any_of('vừa rồi|vừa nãy|vừa lưu|trước')}")
 _BEFORE_CODE = _compile(_any_of("mở|xem|sang|qua|đến|ở|tại|với|thẩm định"))
@@ -171,8 +181,13 @@ _RESTORING = _compile(
     rf"|{_any_of('trả lại|cho lại')} {_any_of('điểm|đủ|như')}"
 )
 _NO_POINTS = _compile(
-    rf"{_NOT} {_any_of('cho|tính|được|công nhận')}(?: {_UNIT})?{_CLAUSE_END.pattern}"
+    rf"{_NOT} {_any_of('cho|tính|được|cộng|công nhận')}(?: {_UNIT})?{_CLAUSE_END.pattern}"
 )
+_SO_NO_POINTS = _compile(
+    rf"\W*{_any_of('nên')} {_NOT} (?:{_any_of('cộng|công nhận')}(?: {_UNIT})?"
+    rf"|{_any_of('cho|tính|được')} {_UNIT}){_TAIL}\W*$"
+)
+_NO_CUTS = _compile(rf"{_NOT} {_any_of('trừ|sửa')}(?: {_UNIT}| m[ụu]c)? {_any_of('gì|nào')}")
 _OWN_REQUEST = _compile(
     rf"^(?:\W|{_any_of('dạ|kính|xin|chúng|tôi|em|mình|bên|đơn vị|trường')})*"
     rf"{_any_of('đề nghị|đề xuất|kiến nghị')}[\s:]*"
@@ -197,13 +212,36 @@ def restores_points(text: str) -> bool:
     """Say whether a text without figures gives a unit its own points: “giữ như xã chấm”."""
     statement = BECAUSE.split(normalize("NFC", text)[:WORDS_AT_MOST])[0]
     match = None if any(map(str.isdigit, statement)) else _RESTORING.search(statement)
-    return match is not None and not _is_denied(statement[: match.start()])
+    if match is None:
+        return False
+    *_, (lead, _) = _split_clauses(statement[: match.start()])
+    return not _is_denied(lead)
 
 
 def split_off_denial(text: str) -> str | None:
-    """Return the reason after “không cho điểm” or “không tính”; None for any other text."""
-    match = _NO_POINTS.match(text)
-    return strip_because(text[match.end() :].strip(_EDGE)) if match else None
+    """Return the reason beside “không tính” or “nên không cộng”; None for any other text."""
+    if match := _NO_POINTS.match(text):
+        return strip_because(text[match.end() :].strip(_EDGE))
+    match = _SO_NO_POINTS.search(text[:WORDS_AT_MOST])
+    return strip_because(text[: match.start()]) if match else None
+
+
+def split_off_second_thought(text: str) -> tuple[str, str]:
+    """Cut “cho 5 vì báo chậm, mà thôi 6,5” before the points that replace the first, if any."""
+    for match in reversed([*_RETHINKING.finditer(text[:WORDS_AT_MOST])]):
+        if names_points(later := text[match.end() :]):
+            return text[: match.start()], later
+    return text, ""
+
+
+def only_hesitates(text: str) -> bool:
+    """Say whether the words beside corrected points weigh them, and so are no new reason."""
+    return bool(_HESITATION.search(text)) and not BECAUSE.search(text)
+
+
+def drop_same_reason(text: str) -> str:
+    """Return a text without its closing “lý do như cũ”."""
+    return text if text[WORDS_AT_MOST:] else _SAME_REASON.sub("", text)
 
 
 def parse_points_and_reason(text: str, *, computed: bool = False) -> TypedReply:
@@ -257,7 +295,7 @@ def _read_given(reply: str, stance: Stance) -> TypedReply | None:
     before = reply[: match.start() - len(lead)].strip(_EDGE)
     if len(lead.split()) > _SHORT:
         return TypedReply(value, _cut_points(reply, match), stance)
-    after = _compile(rf"^(?:\s*{_COURTESY})*").sub("", reply[match.end() :]).strip(_EDGE)
+    after = _compile(f"^{_TAIL}").sub("", reply[match.end() :]).strip(_EDGE)
     is_hesitation = not _has_substance(_compile(_any_of("mà")).sub("", before))
     parts = (strip_because(part) for part in ("" if is_hesitation else before, after))
     return TypedReply(value, ", ".join(filter(_has_substance, parts)), stance)
@@ -375,7 +413,8 @@ def ends_by_keeping(text: str) -> bool:
 
 def parse_appraisal_command(text: str) -> Order | None:
     """Read “các mục còn lại đồng ý hết” or “gửi kết quả cho đơn vị đi”; None for other text."""
-    reply = _AROUND_ORDER.sub("", _AS_DECLARED.sub("", normalize("NFC", text)[:WORDS_AT_MOST]))
+    reply = _NO_CUTS.sub("", normalize("NFC", text)[:WORDS_AT_MOST])
+    reply = _AROUND_ORDER.sub("", _AS_DECLARED.sub("", reply))
     if _ALL_THE_REST.search(reply) and _compile(rf"{_ACCEPT}|{_KEEP}|\bok\b").search(reply):
         rest = _AS_BEFORE.sub("", _ALL_THE_REST.sub("", reply))
         return None if _has_substance(rest) else Order.AGREE_WITH_REST
@@ -462,7 +501,7 @@ def _cut_points(reply: str, match: re.Match[str]) -> str:
     """Return the reason: the sentence without its points, which may yet be corrected."""
     cues = rf"{_any_of('từ')} [0-9][0-9.,]*|{_CHANGE}|{_CUE}|{_FILLER}"
     before = _compile(rf"(?:(?:{cues})\s*)+$").sub("", reply[: match.start()])
-    after = _compile(rf"^(?:\s*{_COURTESY})*").sub("", reply[match.end() :]).strip(_EDGE)
+    after = _compile(f"^{_TAIL}").sub("", reply[match.end() :]).strip(_EDGE)
     # What is left of the points' own clause, such as “vậy” or “cho họ”, is no part of the reason.
     head, comma, lead = before.rpartition(", ")
     before = head if comma and not _has_substance(lead) else before

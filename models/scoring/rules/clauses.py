@@ -244,6 +244,7 @@ def _list_mentions(
             mentions[-1] = last._replace(name=last.name._replace(items=name.items))
             continue
         runs_on = last and not joints and not _ENDS_IN_FIGURE.search(_LABEL.sub("", between))
+        runs_on = runs_on or (last and not joints and BECAUSE.search(between))
         current = None if last and shown not in last.name.items else shown
         if code or (not runs_on and _is_topic(text, cut, name, current)):
             close = tuple(item for item in name.items if item.code in nearby)

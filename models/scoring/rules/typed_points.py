@@ -4,6 +4,7 @@ The appraisal, cross-scores and the answers to explanations and objections all s
 it counts. `replies.py` reads the words, and this module says what they do to the ruling.
 """
 
+import re
 import zlib
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
@@ -20,10 +21,12 @@ from models.scoring.rules.appraiser_replies import (
     BECAUSE,
     Stance,
     TypedReply,
+    drop_same_reason,
     ends_by_keeping,
     is_confirmation,
     may_give_points,
     names_points,
+    only_hesitates,
     only_keeps,
     parse_points_and_reason,
     parse_points_or_difference,
@@ -31,15 +34,19 @@ from models.scoring.rules.appraiser_replies import (
     restores_points,
     split_off_denial,
     split_off_difference,
+    split_off_second_thought,
     strip_because,
 )
 from models.scoring.rules.clauses import Clause
 from models.scoring.rules.stages import read_verdict
 from models.shared.points import parse_points
 from models.shared.refusals import Refusal
+from models.shared.text import REASON_AT_LEAST
 
 JUST_SAVED = timedelta(minutes=15)
 """For so long “à nhầm” is about the item that was saved last."""
+_SOURCE = re.compile(r"(?<=[0-9])(\D*?),? theo .*", re.IGNORECASE)
+"""Where a result comes from, which may have figures of its own: “5 hồ sơ theo báo cáo một cửa”."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,13 +102,17 @@ def amend_points(ruling: Ruling, text: str, judged: JudgedItem) -> Ruling | None
     A first text without points becomes the value, so that the parser of points quotes it. Raises
     PointsNeeded for a text that speaks of other points without naming them.
     """
-    if ruling.value and is_confirmation(text):
+    text = drop_same_reason(text) if ruling.reason else text
+    if ruling.value and (not text or is_confirmation(text)):
         return ruling
     reply = _read(ruling, text, judged)
     if (only_keeps(text) or ends_by_keeping(text)) and not reply.value:
         return None
     if reply.value:
-        return Ruling(reply.value, reply.reason or ruling.reason)
+        # Too short a reason is asked for again, and must not cost the points.
+        is_reason = len(reply.reason) >= REASON_AT_LEAST
+        is_reason = is_reason and not (ruling.value and ruling.reason and only_hesitates(text))
+        return Ruling(reply.value, reply.reason if is_reason else ruling.reason)
     if reply.stance is Stance.UNCLEAR:
         raise PointsNeeded
     if ruling.value:
@@ -112,7 +123,8 @@ def amend_points(ruling: Ruling, text: str, judged: JudgedItem) -> Ruling | None
 
 def infer_ruling(clause: Clause, judged: JudgedItem) -> Ruling | None:
     """Return the points that follow from a clause without any: “chỉ loại khá”, “không tính”."""
-    item, points, reason = judged.item, None, clause.reason or clause.text
+    item, points = judged.item, None
+    reason = clause.reason or (clause.words if clause.code else clause.text)
     if judged.is_computed or (names_points(clause.words) and "%" not in clause.value):
         return None
     if restores_points(clause.text):
@@ -121,6 +133,7 @@ def infer_ruling(clause: Clause, judged: JudgedItem) -> Ruling | None:
         points, reason = Decimal(0), why
     elif "%" in clause.value or not item.is_given:
         text = BECAUSE.split(clause.text)[0] if clause.name and item.counted else clause.value
+        text = _SOURCE.sub(r"\1", text)
         is_stated = any(map(str.isdigit, text)) or item.tiers
         is_clear = is_stated and not list_choices(item, text)
         reading = read_worded_answer(item, text) if is_clear else None
@@ -166,6 +179,15 @@ def _choose_reason(ruling: Ruling, reply: TypedReply) -> str:
 
 
 def _read(ruling: Ruling, text: str, judged: JudgedItem) -> TypedReply:
+    """Parse points and reason; of a text that corrects itself, the last points count."""
+    earlier, later = split_off_second_thought(text)
+    if not later:
+        return _read_statement(ruling, text, judged)
+    last = _read_statement(ruling, later, judged)
+    return replace(last, reason=last.reason or _read(ruling, earlier, judged).reason)
+
+
+def _read_statement(ruling: Ruling, text: str, judged: JudgedItem) -> TypedReply:
     """Parse points and reason, with a difference turned into the points that it leaves."""
     difference, rest = split_off_difference(text)
     reply = parse_points_and_reason(rest, computed=judged.is_computed)
@@ -194,7 +216,7 @@ def _read_total(text: str, judged: JudgedItem) -> TypedReply | None:
     points = _parse_or_none(reply.value) if reply else None
     if points is None or judged.points is None or not judged.takes_difference:
         return None
-    if judged.points == 0:  # then both readings come to the same
+    if judged.points == 0 or points == judged.declared:  # no other reading comes to more
         return reply
     return reply if judged.points < points <= judged.item.max < judged.points + points else None
 

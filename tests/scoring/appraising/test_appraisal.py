@@ -143,12 +143,12 @@ async def test_several_items_are_typed_at_once_all_or_none(stage):
 
     await head.send("1=90 vì chưa đủ minh chứng\n3=60")
 
-    assert "nội dung I.1.3 khác điểm tự chấm" in head.card
+    assert "Lý do của mục I.1.3 là gì?" in head.card
     assert not rows(stage, way)
 
     await head.enter("1=90 vì chưa đủ minh chứng\nI.1.3 = 60 vì hai việc quá hạn")
 
-    assert "Đã lưu 2 mục" in head.card
+    assert "Đã lưu I.1.1: 95 → 90\n✅ Đã lưu I.1.3: 70 → 60" in head.card
     assert {code: row.points for code, row in rows(stage, way).items()} == {
         "I.1.1": Decimal(90),
         "I.1.3": Decimal(60),

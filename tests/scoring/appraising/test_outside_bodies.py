@@ -70,6 +70,11 @@ async def test_the_head_names_a_body_whose_person_scores_its_part_of_all_sheets(
 
     for _ in range(PLACE):
         await guest.tap("✅ Công nhận")
+    await guest.send(f"I.1.1=20 vì {WHY}")
+
+    assert "⚠️" in guest.card
+    assert "I.1.1" in guest.card.splitlines()[0]
+
     await guest.enter(f"II.1.1=20 vì {WHY}")
 
     assert WHY in guest.card

@@ -129,7 +129,7 @@ async def test_a_tenth_of_the_maximum_is_an_honest_difference(stage):
 
     await phone.send(f"{NUMBER}=35,99")
 
-    assert "phải có nhận xét" in phone.card
+    assert "Đồng chí nhập nhận xét" in phone.card
     assert scores(stage, crossing)[ITEM].points == Decimal("36.00")
 
 

@@ -1,0 +1,76 @@
+"""Serve what a unit says to its appraisal: it accepts the cuts, or contests one."""
+
+from handlers.intents.current_screen import Reply, TypingPlace
+from handlers.intents.definitions import ITEM, UNIT
+from handlers.intents.facts import Facts
+from handlers.intents.follow_ups import OWN_UNIT
+from handlers.intents.parsing import grammar
+from handlers.intents.parsing.sentence import Sentence
+from handlers.intents.replies import ScreenOpening, pass_on_dictated
+from handlers.intents.request import extract_meaningful_words
+from handlers.intents.rulebook.subjects import find_item_subject, list_subjects
+from handlers.intents.typed_confirmations import point_to_button
+from handlers.screen import button
+from models.criteria.rules.item_names import MENTIONED
+from models.scoring.queries.appraisal import load_own_appraisal
+from models.scoring.rules.clauses import read_clauses
+
+_AGREES = "(?:đồng ý|nhất trí|chấp nhận)"
+_ACCEPTS = (
+    rf"(?:^|(?:tôi|mình|em|chị|anh|thì|vị|vậy|thôi|,) )(?:(?:xin|cũng|đều|hoàn toàn) )*{_AGREES}"
+    r"|không(?: có)? (?:ý kiến|giải trình)"
+)
+_CONTESTS = rf"(?:không|chưa) {_AGREES}|đề nghị|xem xét|mong|nhưng|riêng"
+_FEW_WORDS = 2
+"""So many words beside a name say nothing of their own: “xã”, “giúp tôi”."""
+
+
+def serve_reply_to_cuts(facts: Facts, place: TypingPlace, sentence: Sentence) -> Reply | None:
+    """Take note of an acceptance, or make a statement about a changed item its explanation."""
+    turn, last = facts.turn, place.exchange
+    is_at_result = place.route.startswith("explaining.") or last.question == "rule-changed"
+    is_of_others = last.appraised_sheet or last.dispute or last.units
+    is_of_others = is_of_others or any(map(facts.waiting.find_sheet, sentence.list_values(UNIT)))
+    if is_of_others or grammar.expects_answer(sentence) or not (facts.sheet and facts.told):
+        return None
+    is_of_points = is_at_result or sentence.find(f"{ITEM}|mục|kết quả|điểm|giải trình")
+    is_of_points = is_of_points or list_subjects(facts, sentence, MENTIONED, items_only=True)
+    if is_of_points and (accepted := accept_cuts(facts, place, sentence)):
+        return accepted
+    appraisal = load_own_appraisal(turn.session, turn.me, facts.sheet, turn.now)
+    changed = {item.code: item.state.number for item in appraisal.differing}
+    clauses = read_clauses(turn.text, appraisal.sheet.loaded, nearby=changed)
+    clause = next((x for x in clauses if x.item and x.item.code in changed), None)
+    if clause is None or clause.item is None:
+        return None
+    has_words = clause.words.split()[_FEW_WORDS:]
+    if not (
+        is_at_result or sentence.find(_CONTESTS) or _states_fact(facts, sentence, clause.words)
+    ):
+        return None
+    link = button("", "explaining.item", facts.sheet, changed[clause.item.code])
+    text = clause.words if clause.code and clause.text == turn.text else turn.text
+    draft = has_words and pass_on_dictated(turn, link, text)
+    return draft or ScreenOpening(link, is_explicit=True)
+
+
+def _states_fact(facts: Facts, sentence: Sentence, words: str) -> bool:
+    """Say whether a sentence tells a figure of the own unit, and asks for nothing."""
+    meaningful = extract_meaningful_words(sentence.typed)
+    is_request = grammar.is_imperative(meaningful) or grammar.is_question_or_command("", meaningful)
+    is_own = sentence.find(OWN_UNIT) or not facts.appraises
+    return bool(is_own and any(map(str.isdigit, words))) and not is_request
+
+
+def accept_cuts(facts: Facts, place: TypingPlace, sentence: Sentence) -> Reply | None:
+    """Reply to a unit that accepts cuts, which needs no explanation; None for any other text."""
+    is_accepted = sentence.find(_ACCEPTS) and not sentence.find(_CONTESTS)
+    # While a vote is open, “tôi đồng ý” may be somebody's choice.
+    is_choice = facts.votes and not place.route.startswith("explaining.")
+    if not (is_accepted and facts.told) or is_choice or grammar.expects_answer(sentence):
+        return None
+    agreeing = [action for action in place.actions if action.to.startswith("explaining.accept")]
+    if agreeing and not (sentence.find(ITEM) or find_item_subject(facts, sentence)):
+        return point_to_button(facts.turn, place, agreeing[0])
+    notice = facts.turn.t("All right. An item that the unit accepts needs no explanation.")
+    return ScreenOpening(button("", "explaining.show", facts.sheet), notice, is_explicit=True)
