@@ -18,7 +18,9 @@ _OF_SCORES = frozenset({"points", "sheet", "table", "rank", "self_score", "perio
 _TAKING_BACK = frozenset({"undo", "remove"})
 _OF_ENTRY = r"sao .+ (?:được|có|ra|còn) [0-9]\S*|(?:ghi|lưu)(?: lại| vào)? chưa"
 """A question about what an item holds: “sao … chỉ được 4 điểm”, “… đã ghi chưa”."""
-_OF_DECLARATION = "(?:khai|báo|tự chấm)(?: là| được)? (?:bao nhiêu|mấy|gì|thế nào)"
+_OF_DECLARATION = r"(?:khai|tự chấm)(?: \w+){0,5} (?:bao nhiêu|mấy|gì|thế nào)"
+_OF_OUTCOME = r"(?:trả lời|được chấp nhận)(?: \w+){0,6} (?:chưa|không)"
+_WHY = r"^(?:\S+ ){0,2}(?<!làm )(?<!thì )sao \w+ \w+"
 
 
 def choose_neighbour(facts: Facts, sentence: Sentence, intent: str) -> str:
@@ -51,10 +53,13 @@ def _choose_among_questions(facts: Facts, sentence: Sentence, intent: str) -> st
     """Choose what a question is about, by how far the own sheet and the appraisal have come."""
     if intent in ("late", "status", "board") and sentence.find("chưa thẩm định|thẩm định xong"):
         return "missing" if facts.appraises else intent
-    if intent in ("status", "unit", "explain", "ask_head") and sentence.find("giải trình"):
-        if sentence.find(r"trả lời (?:\S+ ){0,6}chưa") and not facts.answers_explanations:
-            return "inquiries"
-        return "explain" if facts.waiting.explanations and sentence.find(UNIT) else intent
+    if sentence.find("giải trình") and not sentence.find("hạn"):
+        if facts.answers_explanations:
+            return "explain" if intent in ("status", "unit", "missing", "objections") else intent
+        return "inquiries" if facts.told and sentence.find(_OF_OUTCOME) else intent
+    is_own_cut = sentence.find(_WHY) and facts.told and not facts.appraises
+    if is_own_cut and find_item_subject(facts, sentence):
+        return "why_changed"
     is_of_entry = intent == "why_changed" or sentence.find(_OF_ENTRY)
     is_unappraised = is_of_entry and facts.look_up("scoring") and not sentence.find(PERIOD)
     is_of_item = is_unappraised or (sentence.find(_OF_DECLARATION) and facts.appraises)

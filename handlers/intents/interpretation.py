@@ -205,7 +205,7 @@ def _note_slots(facts: Facts, sentence: Sentence, last: LastQuestion, intent: st
     if not units and leans and not is_own and intent in _OF_UNITS:
         units = list(last.units)
     facts.is_about_own_unit = is_own or bool(sentence.find("(?:muốn|xin|cần) giải trình"))
-    facts.asks_if_done = grammar.is_question(sentence) and bool(sentence.find("chưa"))
+    facts.asks_if_done = grammar.is_question(sentence) and bool(sentence.find("chưa|giải trình"))
     facts.withdraws_objection = intent == "objections" and takes_objection_back(sentence)
     key = read_period_key(sentence) if sentence.find(PERIOD) else last.period if leans else ""
     # In a supposed result, “hồi tháng 6” tells when it happened, and names no period.

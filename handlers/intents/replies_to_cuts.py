@@ -1,5 +1,7 @@
 """Serve what a unit says to its appraisal: it accepts the cuts, or contests one."""
 
+from collections.abc import Mapping
+
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.definitions import ITEM, UNIT
 from handlers.intents.facts import Facts
@@ -11,16 +13,20 @@ from handlers.intents.request import extract_meaningful_words
 from handlers.intents.rulebook.subjects import find_item_subject, list_subjects
 from handlers.intents.typed_confirmations import point_to_button
 from handlers.screen import button
-from models.criteria.rules.item_names import MENTIONED
+from models.criteria.queries import Loaded
+from models.criteria.rules.item_names import MENTIONED, find_item_names
 from models.scoring.queries.appraisal import load_own_appraisal
-from models.scoring.rules.clauses import read_clauses
+from models.scoring.queries.sheets.sheet import ItemState
+from models.scoring.rules.clauses import Clause, read_clauses
 
 _AGREES = "(?:đồng ý|nhất trí|chấp nhận)"
 _ACCEPTS = (
     rf"(?:^|(?:tôi|mình|em|chị|anh|thì|vị|vậy|thôi|,) )(?:(?:xin|cũng|đều|hoàn toàn) )*{_AGREES}"
     r"|không(?: có)? (?:ý kiến|giải trình)"
 )
-_CONTESTS = rf"(?:không|chưa) {_AGREES}|đề nghị|xem xét|mong|nhưng|riêng"
+_CONTESTS = rf"(?:không|chưa) {_AGREES}|(?<!không )giải trình|đề nghị|xem xét|mong|nhưng|riêng"
+_FIGURE = r"[0-9]\S*(?! mục| điểm)"
+"""A figure beside an acceptance is evidence for another item."""
 _FEW_WORDS = 2
 """So many words beside a name say nothing of their own: “xã”, “giúp tôi”."""
 
@@ -35,36 +41,48 @@ def serve_reply_to_cuts(facts: Facts, place: TypingPlace, sentence: Sentence) ->
         return None
     is_of_points = is_at_result or sentence.find(f"{ITEM}|mục|kết quả|điểm|giải trình")
     is_of_points = is_of_points or list_subjects(facts, sentence, MENTIONED, items_only=True)
-    if is_of_points and (accepted := accept_cuts(facts, place, sentence)):
+    is_own = is_at_result or sentence.find(OWN_UNIT) or not facts.appraises
+    if is_of_points and is_own and (accepted := accept_cuts(facts, place, sentence)):
         return accepted
     appraisal = load_own_appraisal(turn.session, turn.me, facts.sheet, turn.now)
-    changed = {item.code: item.state.number for item in appraisal.differing}
-    clauses = read_clauses(turn.text, appraisal.sheet.loaded, nearby=changed)
-    clause = next((x for x in clauses if x.item and x.item.code in changed), None)
+    changed = {item.code: item.state for item in appraisal.differing}
+    clause = _find_contested(turn.text, appraisal.sheet.loaded, changed)
     if clause is None or clause.item is None:
         return None
-    has_words = clause.words.split()[_FEW_WORDS:]
-    if not (
-        is_at_result or sentence.find(_CONTESTS) or _states_fact(facts, sentence, clause.words)
-    ):
+    if not (is_at_result or sentence.find(_CONTESTS) or (is_own and _states_fact(sentence))):
         return None
-    link = button("", "explaining.item", facts.sheet, changed[clause.item.code])
+    link = button("", "explaining.item", facts.sheet, changed[clause.item.code].number)
     text = clause.words if clause.code and clause.text == turn.text else turn.text
-    draft = has_words and pass_on_dictated(turn, link, text)
+    draft = clause.words.split()[_FEW_WORDS:] and pass_on_dictated(turn, link, text)
     return draft or ScreenOpening(link, is_explicit=True)
 
 
-def _states_fact(facts: Facts, sentence: Sentence, words: str) -> bool:
-    """Say whether a sentence tells a figure of the own unit, and asks for nothing."""
-    meaningful = extract_meaningful_words(sentence.typed)
-    is_request = grammar.is_imperative(meaningful) or grammar.is_question_or_command("", meaningful)
-    is_own = sentence.find(OWN_UNIT) or not facts.appraises
-    return bool(is_own and any(map(str.isdigit, words))) and not is_request
+def _find_contested(text: str, loaded: Loaded, changed: Mapping[str, ItemState]) -> Clause | None:
+    """Return the first clause about a changed item that does not accept the change."""
+    clauses = read_clauses(text, loaded, nearby=changed)
+    if not any(clause.items for clause in clauses):
+        # Few items were changed, so a name counts wherever it stands.
+        names = find_item_names(text, [*loaded.items.values()])
+        named = {x.code: x for name in names for x in name.items if x.code in changed}
+        return Clause((*named.values(),), text, text)
+    for clause in clauses:
+        words = Sentence.read(clause.words)
+        is_accepted = clauses[1:] and words.find(_ACCEPTS) and not words.find(_FIGURE)
+        if clause.item and clause.item.code in changed and not is_accepted:
+            return clause
+    return None
+
+
+def _states_fact(sentence: Sentence) -> bool:
+    """Say whether a sentence tells a figure or speaks of the own unit, and asks for nothing."""
+    words = extract_meaningful_words(sentence.typed)
+    is_request = grammar.is_imperative(words) or grammar.is_question_or_command("", words)
+    return bool(sentence.find(rf"[0-9]\S*|{OWN_UNIT}")) and not is_request
 
 
 def accept_cuts(facts: Facts, place: TypingPlace, sentence: Sentence) -> Reply | None:
     """Reply to a unit that accepts cuts, which needs no explanation; None for any other text."""
-    is_accepted = sentence.find(_ACCEPTS) and not sentence.find(_CONTESTS)
+    is_accepted = sentence.find(_ACCEPTS) and not sentence.find(f"{_CONTESTS}|{_FIGURE}")
     # While a vote is open, “tôi đồng ý” may be somebody's choice.
     is_choice = facts.votes and not place.route.startswith("explaining.")
     if not (is_accepted and facts.told) or is_choice or grammar.expects_answer(sentence):

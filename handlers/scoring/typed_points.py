@@ -18,6 +18,7 @@ from models.scoring.rules.appraiser_replies import (
     names_points,
     only_keeps,
     parse_appraisal_command,
+    restores_points,
     split_off_address,
 )
 from models.scoring.rules.clauses import (
@@ -50,7 +51,8 @@ class Subject(NamedTuple):
 
 
 def _decides_points(text: str) -> bool:
-    return only_keeps(text) or ends_by_keeping(text) or names_points(split_off_address(text).rest)
+    is_kept = only_keeps(text) or ends_by_keeping(text) or restores_points(text)
+    return is_kept or names_points(split_off_address(text).rest)
 
 
 def _steers_scoring(text: str) -> bool:

@@ -93,6 +93,38 @@ async def test_a_second_cut_is_not_the_reason_of_the_first(clinic, texts):
     }
 
 
+async def test_a_cut_is_taken_back_before_it_is_saved(clinic):
+    head, way = await closed(clinic, {})
+    await to_sheet(head)
+    await head.send("dân số cho 3 vì thiếu hồ sơ, tài chính cho 4 vì bị xuất toán")
+    await head.send("gửi kết quả đi")
+
+    assert "Thêm vào" not in head.buttons
+
+    for text in ("tài chính thì thôi không trừ", "lưu đi"):
+        await head.send(text)
+
+    assert list_saved(clinic, way) == {"II.4": (3, "thiếu hồ sơ")}
+
+
+@pytest.mark.parametrize(
+    ("text", "route"),
+    [
+        ("đề nghị cụm chấp nhận số liệu giường bệnh 95%", "explaining.sure"),
+        ("giường bệnh có báo cáo số 12 rồi, còn tài chính thì tôi đồng ý", "explaining.sure"),
+        ("tôi muốn giải trình mục giường bệnh", "explaining.item"),
+        ("giường bệnh thì tôi đồng ý 8 điểm", "explaining.show"),
+        ("sao giường bệnh lại xuống thế", "ask.rule"),
+        ("giải trình của tôi được chấp nhận không", "ask.answer"),
+    ],
+)
+async def test_only_a_contested_cut_is_explained(clinic, text, route):
+    _, unit, _ = await told(clinic)
+    await unit.send(text)
+
+    assert route_of(clinic, unit).partition(":")[0] == route
+
+
 async def test_points_of_an_unknown_item_are_no_reason(clinic):
     head, _ = await closed(clinic, {})
     await to_sheet(head)

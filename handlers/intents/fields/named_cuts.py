@@ -23,6 +23,7 @@ from handlers.turn import Turn
 from models.scoring.queries.appraisal_overview import UnitAppraisal
 from models.scoring.rules.appraiser_replies import (
     BECAUSE,
+    Order,
     Stance,
     names_points,
     parse_appraisal_command,
@@ -67,6 +68,7 @@ def propose_named_cuts(turn: Turn, place: TypingPlace) -> Reply | None:
         x.items and (is_in_field or restores_points(x.words) or _states_result(x)) for x in clauses
     )
     is_ruling = has_points or (units and is_stated) or (is_order and is_in_field)
+    is_ruling = is_ruling or _sends_too_early(turn, text)
     unused = statement.list_typed(UNIT)[1:] if meant[1:] else []
     return _submit(turn, place, sheet, text, unused) if is_ruling else None
 
@@ -75,7 +77,8 @@ def _submit(
     turn: Turn, place: TypingPlace, sheet: UnitAppraisal, text: str, unused: list[str]
 ) -> Screen:
     """Give a text to a unit's sheet, unless that would lose another unit's proposed points."""
-    if place.asks and sheet.sheet_id == place.exchange.appraised_sheet:
+    is_shown = place.asks and sheet.sheet_id == place.exchange.appraised_sheet
+    if is_shown and not _sends_too_early(turn, text):
         screen = submit_text(replace(turn, text=text), place.route, place.asks)
     elif turn.kept_text("typed"):
         return place.redraw().with_notice(turn.t("Save these points first, or go back."))
@@ -83,6 +86,11 @@ def _submit(
         screen = _submit_to_sheet(turn, sheet, text)
     notice = turn.t("I could not use “%(words)s” here.", words="”, “".join(unused))
     return screen.with_notice(notice) if unused else screen
+
+
+def _sends_too_early(turn: Turn, text: str) -> bool:
+    """Say whether a text asks to send the result while points are only proposed."""
+    return bool(turn.kept_text("typed")) and parse_appraisal_command(text) is Order.SEND
 
 
 def _drop_names(text: str, statement: Sentence) -> str:
@@ -98,7 +106,8 @@ def _states_result(clause: Clause) -> bool:
     """Say whether a clause tells a figure, and does not ask for something by a day."""
     words = extract_meaningful_words(clause.text)
     is_request = grammar.is_imperative(words) or grammar.is_question_or_command(clause.text, words)
-    return bool(re.search(r"[0-9] ?%", clause.value)) and not is_request
+    is_counted = clause.items[0].counted and not Sentence.read(clause.text).find("ngày|hạn|nhắc")
+    return bool(re.search("[0-9]" if is_counted else "[0-9] ?%", clause.value)) and not is_request
 
 
 def _ask_which_unit(facts: Facts, place: TypingPlace, statement: Sentence) -> Reply | None:

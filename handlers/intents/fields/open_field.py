@@ -126,7 +126,8 @@ def _weigh_against_field(
         may_be_for_bot and _is_for_bot(turn, place, first, is_asked=is_asked, writes=attempt.writes)
     ):
         return None
-    if place.is_at_sheet:
+    is_side_question = is_asked and place.exchange.appraised_sheet and not place.holds_input
+    if place.is_at_sheet or (is_side_question and first.is_answered):
         return _reply_instead(turn, place, requests)
     return _set_text_aside(turn, place, first)
 

@@ -179,6 +179,7 @@ _RESTORING = _compile(
     rf"{_any_of('giữ|như|theo')}(?: \w+){{0,3}} {_any_of('tự chấm')}"
     rf"|{_any_of('như')} \w+ {_any_of('chấm|khai')}"
     rf"|{_any_of('trả lại|cho lại')} {_any_of('điểm|đủ|như')}"
+    rf"|{_any_of('bỏ trừ')}|{_NOT} {_any_of('trừ')}(?: {_UNIT})?(?: {_any_of('nữa')})?{_TAIL}\W*$"
 )
 _NO_POINTS = _compile(
     rf"{_NOT} {_any_of('cho|tính|được|cộng|công nhận')}(?: {_UNIT})?{_CLAUSE_END.pattern}"

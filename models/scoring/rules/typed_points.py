@@ -106,7 +106,8 @@ def amend_points(ruling: Ruling, text: str, judged: JudgedItem) -> Ruling | None
     if ruling.value and (not text or is_confirmation(text)):
         return ruling
     reply = _read(ruling, text, judged)
-    if (only_keeps(text) or ends_by_keeping(text)) and not reply.value:
+    is_undone = ruling.value and restores_points(text) and judged.declared == judged.points
+    if (is_undone or only_keeps(text) or ends_by_keeping(text)) and not reply.value:
         return None
     if reply.value:
         # Too short a reason is asked for again, and must not cost the points.
