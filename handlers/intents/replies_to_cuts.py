@@ -39,8 +39,8 @@ def serve_reply_to_cuts(facts: Facts, place: TypingPlace, sentence: Sentence) ->
     is_of_others = is_of_others or any(map(facts.waiting.find_sheet, sentence.list_values(UNIT)))
     if is_of_others or grammar.expects_answer(sentence) or not (facts.sheet and facts.told):
         return None
-    is_of_points = is_at_result or sentence.find(f"{ITEM}|mục|kết quả|điểm|giải trình")
-    is_of_points = is_of_points or list_subjects(facts, sentence, MENTIONED, items_only=True)
+    is_of_result = is_at_result or sentence.find(f"{ITEM}|mục|kết quả|điểm|giải trình")
+    is_of_points = is_of_result or list_subjects(facts, sentence, MENTIONED, items_only=True)
     is_own = is_at_result or sentence.find(OWN_UNIT) or not facts.appraises
     if is_of_points and is_own and (accepted := accept_cuts(facts, place, sentence)):
         return accepted

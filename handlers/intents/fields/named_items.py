@@ -110,10 +110,9 @@ def _is_of_last_item(text: str) -> bool:
 
 def _is_asked(sentence: Sentence) -> bool:
     """Say whether a sentence asks, and does not merely end like “không có vụ nào”."""
-    statement = sentence.drop("(?:nào|ai|gì)") if grammar.denies_any(sentence) else sentence
-    if _ENDS_LIKE_QUESTION.search(sentence.typed):
-        statement = statement.drop("(?:à|sao)$")
-    return grammar.is_question(statement) or grammar.asks_how(sentence)
+    is_alike = _ENDS_LIKE_QUESTION.search(sentence.typed)
+    statement = sentence.drop("(?:à|sao)$") if is_alike else sentence
+    return grammar.expects_answer(statement) or grammar.asks_how(sentence)
 
 
 def _may_state_results(place: TypingPlace, sentence: Sentence) -> bool:

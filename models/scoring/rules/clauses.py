@@ -243,8 +243,8 @@ def _list_mentions(
         if last and not (code or last.code or joints) and _narrows(text, last.name, name):
             mentions[-1] = last._replace(name=last.name._replace(items=name.items))
             continue
-        runs_on = last and not joints and not _ENDS_IN_FIGURE.search(_LABEL.sub("", between))
-        runs_on = runs_on or (last and not joints and BECAUSE.search(between))
+        is_closed = _ENDS_IN_FIGURE.search(_LABEL.sub("", between)) and not BECAUSE.search(between)
+        runs_on = last and not joints and not is_closed
         current = None if last and shown not in last.name.items else shown
         if code or (not runs_on and _is_topic(text, cut, name, current)):
             close = tuple(item for item in name.items if item.code in nearby)
