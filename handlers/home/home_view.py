@@ -20,7 +20,7 @@ from handlers.home.tasks.head_tasks import (
     list_head_tasks,
     warn_of_contradicted_rules,
 )
-from handlers.home.tasks.meeting_tasks import list_hall_tasks
+from handlers.home.tasks.meeting_tasks import list_hall_tasks, list_predecessors_meetings
 from handlers.home.tasks.setup_tasks import list_start_tasks
 from handlers.home.tasks.task import Task, make_duty_task
 from handlers.home.tasks.unit_tasks import (
@@ -180,6 +180,7 @@ def _list_tasks(situation: Situation, news: Task | None) -> Iterator[Task]:
     scheduled = situation.is_head and find_upcoming_review(situation)
     if situation.is_head and not scheduled:
         yield from list_start_tasks(situation)
+    yield from list_predecessors_meetings(situation)
     if news:
         yield news
     for duty in situation.duties:

@@ -155,8 +155,9 @@ async def test_either_head_runs_the_conference_and_its_minutes_name_her(stage, c
     await hall.phone.send("điều hành hội nghị")
     assert hall.card.route.startswith("chair.show")
     await hall.phone.send("/start")
-    assert "năm 2026 vẫn chủ trì" in hall.text
-    await hall.follow("Điều hành", "Có mặt đủ 8")
+    assert ("Điều hành" in hall.action) == (chair == "Cục Thuế")
+    await hall.tap("Điều hành")
+    await hall.follow("Có mặt đủ 8")
     await hall.phone.tap_data(f"agenda.kinds:{hall.votes.id}", hall.card.message_id)
     assert ("Bầu Cụm trưởng" in hall.text) == (chair == "Thống kê")
     await hall.phone.tap_data(f"chair.show:{hall.meeting.id}:election", hall.card.message_id)

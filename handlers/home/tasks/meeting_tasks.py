@@ -76,7 +76,23 @@ def _list_office_tasks(situation: Situation) -> Iterator[Task]:
     votes = _list_votes_to_follow(situation) if situation.chairs else ()
     if meeting is not None and meeting.closed_at:
         return chain(votes, _list_meetings(situation, meeting))
+    if meeting is not None and _is_left_to_predecessor(situation, meeting.year):
+        return iter(votes)
     return chain(_list_meetings(situation, meeting), votes)
+
+
+def list_predecessors_meetings(situation: Situation) -> Iterator[Task]:
+    """Lead the new head to the day's meeting that the outgoing head chairs; she may stand in."""
+    meeting = _find_todays_meeting(situation)
+    if meeting and not meeting.closed_at and _is_left_to_predecessor(situation, meeting.year):
+        yield from _list_meetings(situation, meeting)
+
+
+def _is_left_to_predecessor(situation: Situation, year: int) -> bool:
+    if not situation.is_head:
+        return False
+    outgoing = situation.survey.outgoing_heads.get((situation.cluster_id, year))
+    return outgoing not in (None, situation.seat.unit_id)
 
 
 def _list_corrections_to_confirm(situation: Situation) -> Iterator[Task]:
@@ -144,7 +160,7 @@ def _list_roll_calls(situation: Situation) -> Iterator[Task]:
         is_open = row.roll_until and turn.now < row.roll_until and not row.closed_at
         if not (is_open and row.cluster_id == situation.cluster_id and situation.seat.unit_id):
             continue
-        if situation.leads(row.year):
+        if situation.leads(row.year) and not _is_left_to_predecessor(situation, row.year):
             continue
         state = load_roll_call(turn.session, turn.me, row.id, turn.today)
         for unit in state.units:
