@@ -40,6 +40,7 @@ def make_honour(name: str, count: int = 0, *, code: str = "", english: str = "")
 USUAL: tuple[Honour, ...] = (
     make_honour("Cờ thi đua của Chính phủ", english="the Government's Emulation Flag"),
     make_honour("Cờ thi đua của UBND tỉnh", 1, english="the provincial Emulation Flag"),
+    make_honour("Bằng khen của Thủ tướng Chính phủ", english="the Prime Minister's Certificate"),
     make_honour("Bằng khen của Chủ tịch UBND tỉnh", 2, english="the Chairman's Certificate"),
 )
 UNNAMED = make_honour("Khen thưởng", english="a commendation")
