@@ -94,6 +94,8 @@ class WideRow(NamedTuple):
     to: str = ""
     mine: bool = False
     """The row is about the reader's own unit."""
+    struck: tuple[str, ...] = ()
+    """For each cell, the value that it has replaced, if any."""
 
 
 @dataclass(frozen=True, slots=True)

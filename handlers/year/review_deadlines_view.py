@@ -17,6 +17,7 @@ from models.shared.dates import local_date
 from models.shared.topic_names import cluster_topic
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.review_deadlines import Milestone, Schedule, ScheduleProposal
+from models.year.rules.steps import YearStep
 
 
 def render_no_schedule(cluster_id: int, t: Translator, *, runs: bool) -> Screen:
@@ -46,15 +47,16 @@ def render_conference_deadlines(
 ) -> Screen:
     """Show the deadlines as they stand; the head can have them counted again."""
     edit = make_edit_button(cluster_id, year, code, t) if runs else None
-    layout, home = _lay_out_deadlines(year, code, schedule, t, edit), (home_button(t),)
+    layout = _lay_out_deadlines(year, code, schedule, t, edit)
+    back = (button(t("◀️ Calendar of the year"), "calendar.show", cluster_id, year, role="back"),)
     route, topic = pack("schedule.show", cluster_id), cluster_topic(cluster_id)
     if not runs or schedule.conference_at is None:
-        return compose(layout, (home,), route=route, topic=topic)
+        return compose(layout, (back,), route=route, topic=topic)
     overruns = list_warnings([warn_of_overrun(schedule, schedule.conference_at, t)])
     layout = replace(layout, entries=(*layout.entries, *overruns))
     replan = make_replan_button(cluster_id, code, schedule.conference_at, t)
     replan = replan if schedule.adopted_at and not overruns else replace(replan, style="primary")
-    return _ask_for_day(layout, ((replan,), home), cluster_id, route=route, topic=topic)
+    return _ask_for_day(layout, ((replan,), back), cluster_id, route=route, topic=topic)
 
 
 def make_replan_button(cluster_id: int, code: PeriodCode, at: datetime, t: Translator) -> Button:
@@ -148,6 +150,10 @@ def _lay_out_deadlines(
             entries.append(Entry(t("No late sheets")))
         elif at:
             entries.append(Entry(name, f"{t.time(at)} {t.day(at)}"))
+    if schedule.preparatory_at:
+        entries.append(
+            Entry(YearStep.PREPARATORY.said(t), format_step_date(schedule.preparatory_at, t))
+        )
     if schedule.conference_at:
         entries.append(make_conference_entry(code, schedule.conference_at, t, edit))
     title = t("Deadlines: %(period)s", period=period_name(code, year, t))

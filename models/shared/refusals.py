@@ -105,13 +105,13 @@ class HiddenCharacters(Refusal):
 
 
 class ReasonNeeded(Refusal):
-    words = "Please write the reason in a few words, so that the unit knows what to mend."
+    words = "The reason is missing or too short. Please say more, so that the unit understands."
 
 
 class WhyNeeded(ReasonNeeded):
     """A reason is missing where nothing is to be corrected, as for an excuse or a cancellation."""
 
-    words = "Please type the reason in a few words."
+    words = "The reason is missing or too short. Please type it in a few words."
 
 
 # -- numbers ---------------------------------------------------------------------------------------

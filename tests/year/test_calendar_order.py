@@ -116,7 +116,7 @@ async def test_typed_dates_are_not_asked_for_again(either_stage):
     await head.send("/start")
     assert "Chọn ngày hội nghị" not in head.card + "".join(head.buttons)
     await head.tap_data(f"schedule.show:{year.cluster_id}")
-    assert "21/01/2027" in head.card
+    assert ("17/01/2027" in head.card, "21/01/2027" in head.card) == (True, True)
     await head.tap_data(f"meeting.list:{year.cluster_id}")
     assert head.data("Mời dự").endswith("preparatory:20270117T0700Z")
 

@@ -100,6 +100,7 @@ async def test_a_conference_elects_on_paper_and_does_not_offer_phones(stage):
     await hall.tap("bầu tự do")
 
     assert hall.manners == ["Giơ tay", "✅ Phiếu giấy"]
+    assert "có đơn vị chỉ dùng Zalo" in hall.text
 
     await hall.follow("Mở bầu")
 

@@ -11,9 +11,9 @@ from models.year.rules.review_deadlines import Milestone, Schedule, propose_dead
 def warn_of_conference_conflict(
     schedule: Schedule, milestone: Milestone, at: datetime, now: datetime, t: Translator
 ) -> Markup:
-    """Say why a stage that ends `at` does not fit the coming conference; empty if it fits."""
-    conference_at = schedule.conference_at
-    if conference_at is None or conference_at <= now or at <= now:
+    """Say why a stage that ends `at` does not fit the coming meeting; empty if it fits."""
+    conference_at = schedule.find_next_meeting(now)
+    if conference_at is None or at <= now:
         return Markup()
     params = {"stage": milestone.said(t), "at": t.moment(at), "conference": t.moment(conference_at)}
     if at > conference_at:

@@ -5,6 +5,7 @@ from contextlib import suppress
 from typing import Any
 
 from handlers import on
+from handlers.documents.stored_editions import in_cluster_language
 from handlers.scoring.score_table import correcting_view as view
 from handlers.scoring.score_table.ranking import leads_period, show_table
 from handlers.scoring.score_table.stage_changes import load_period_state, load_unit_scores
@@ -43,6 +44,7 @@ from models.voting.queries.conferences.scoring_session import (
     find_scoring_meeting,
 )
 from models.voting.queries.score_table_votes import find_approval
+from models.voting.queries.standing_changes import find_retractable_change
 from models.year.queries.half_years import find_dossier_sent_day
 
 
@@ -74,6 +76,7 @@ def weigh_change(
     reader = build_reader(session, turn.me, period, turn.today)
     tables = review.preview_change(session, reader, opened, code, ruling.value, turn.now)
     is_year_end, is_head = period.code is PeriodCode.YEAR_END, leads_period(turn, period)
+    last = find_retractable_change(session, period, opened.sheet.id, code, turn.today)
     return view.ChangeEffect(
         *tables,
         opened.sheet.id,
@@ -89,6 +92,7 @@ def weigh_change(
         needs_approval=review.needs_approval(session, asker, opened, code, tables),
         is_head=is_head,
         is_chairing=is_head and find_scoring_meeting(session, period, turn.now) is not None,
+        earlier_points=last.old_points if last else None,
     )
 
 
@@ -127,7 +131,26 @@ def ask_right_points(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Ask for an item's points and the reason; in a locked table, show a request that waits."""
     opened, row, judged = load_editable_item(turn, sheet_id, number)
     waiting = _show_waiting_request(turn, opened.period) if opened.period.stage.is_fixed else None
-    return waiting or view.ask_right_points(row, judged.item, number, Ruling(), turn.t)
+    last = find_retractable_change(
+        turn.session, opened.period, sheet_id, judged.item.code, turn.today
+    )
+    retract = (view.offer_retraction(last, number, turn.t),) if last else ()
+    return waiting or view.ask_right_points(row, judged.item, number, Ruling(), turn.t, retract)
+
+
+@on.show("agreeing.retract")
+def preview_retraction(turn: Turn, sheet_id: int, number: int) -> Screen:
+    """Show the change that gives an item the points that it had before its last change."""
+    opened, _, judged = load_editable_item(turn, sheet_id, number)
+    last = find_retractable_change(
+        turn.session, opened.period, sheet_id, judged.item.code, turn.today
+    )
+    if last is None:
+        notice = turn.t("This item has no change that can be taken back.")
+        return ask_right_points(turn, sheet_id, number).with_notice(notice)
+    reason = in_cluster_language(turn, opened.period.cluster_id).t("A slip is taken back")
+    ruling = Ruling(view.format_points(last.old_points, turn.t), reason.unescape())
+    return preview_ruling(turn, sheet_id, number, ruling)
 
 
 @on.text("agreeing.corrected", "objections.changed", kind=ANSWER_FIELD)

@@ -24,6 +24,7 @@ from handlers.screen import Button, Screen, button, compose, join_lines
 from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.table import Item
 from models.scoring.queries.period import PeriodState
+from models.scoring.queries.score_table.changes import ListedChange
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
 from models.scoring.rules.typed_points import Ruling
 from models.scoring.tables import Reopening
@@ -53,6 +54,8 @@ class ChangeEffect:
     """It takes a vote or a second office."""
     is_head: bool = True
     is_chairing: bool = False
+    earlier_points: Decimal | None = None
+    """The item's points before its last change, if that can be taken back."""
 
     @property
     def item_args(self) -> tuple[int, int]:
@@ -90,8 +93,19 @@ def name_change(code: str, old: Decimal | None, new: Decimal | None, t: Translat
     return t("%(code)s: %(old)s → %(new)s points", code=code, **points)
 
 
+def offer_retraction(change: ListedChange, number: int, t: Translator) -> Button:
+    """Return the button that leads to taking back the last change of the item with this number."""
+    label = t("Take back %(code)s of %(unit)s", code=change.code, unit=change.short_name)
+    return button(label, "agreeing.retract", change.sheet_id, number, role="link")
+
+
 def ask_right_points(
-    row: TableRow, item: Item, number: int, ruling: Ruling, t: Translator
+    row: TableRow,
+    item: Item,
+    number: int,
+    ruling: Ruling,
+    t: Translator,
+    links: Sequence[Button] = (),
 ) -> Screen:
     """Ask for the right points and the reason; once there are points, for the reason alone."""
     if typed := ruling.value:
@@ -115,7 +129,7 @@ def ask_right_points(
     details = make_secondary_button(t("Evidence, history"), "ranking.item", row.sheet_id, number)
     return compose(
         layout,
-        ((details,), go_back(t, "ranking.unit", row.sheet_id, 0)),
+        ((*links, details), go_back(t, "ranking.unit", row.sheet_id, 0)),
         route=pack("agreeing.correcting", row.sheet_id, number),
         asks=pack("agreeing.corrected", row.sheet_id, number),
         kept=store_ruling(ruling) if typed or ruling.reason else {},
@@ -222,6 +236,8 @@ def list_change_buttons(
         label = t("Accept it")
     elif is_requested and not change.is_alone:
         label = t("Correct it and ask for confirmation")
+    elif change.is_chairing and change.points[1] == change.earlier_points and not exchange_id:
+        label = t("Take the change back")
     else:
         label = t("Change now, for the minutes") if change.is_chairing else t("Make the correction")
     make = button(label, "agreeing.request" if is_requested else "objections.record", *args)

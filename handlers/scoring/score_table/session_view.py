@@ -6,7 +6,7 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
-from handlers.formatting import PART_SHOWN, describe_departure, period_of
+from handlers.formatting import PART_SHOWN, describe_departure, format_standard_points, period_of
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
 from handlers.paging import select_page
@@ -58,12 +58,21 @@ def describe_unit_state(row: TableRow, changes: Sequence[ListedChange], t: Trans
 
 
 def tabulate_parts(
-    table: ScoreTable, changes: Sequence[ListedChange], t: Translator, own: Collection[int] = ()
+    table: ScoreTable,
+    changes: Sequence[ListedChange],
+    t: Translator,
+    own: Collection[int] = (),
+    before: ScoreTable | None = None,
 ) -> WideTable:
-    """Return the units by rank with their self-score, the points of each part and their total."""
+    """Return the units by rank with their self-score, the points of each part and their total.
+
+    What differs from the table `before` the changes is struck out, and a new rank gets an arrow.
+    """
     criteria = table.table
     parts = [part.code for part in criteria.sections]
-    titles = [t("Part %(code)s", code=code) for code in parts]
+    titles: list[str] = [
+        f"{part.code} /{format_standard_points(part, t)}" for part in criteria.sections
+    ]
     for part, title in ((criteria.bonus, t("Bonus")), (criteria.deductions, t("Deductions"))):
         if part and any(row.by_part.get(part.code) for row in table.rows):
             parts.append(part.code)
@@ -75,24 +84,47 @@ def tabulate_parts(
         t("Total"),
         t("Note"),
     )
-    rows = (
-        WideRow(
-            (
-                name_ranked_unit(table, row),
-                _format_cell(row.layers.get(Layer.SELF), t),
-                *(
-                    _format_cell(row.by_part.get(code) if row.submitted else None, t)
-                    for code in parts
-                ),
-                format_points(row.final, t),
-                describe_unit_state(row, changes, t),
-            ),
-            pack("ranking.unit", row.sheet_id, 0) if has_details(row, table) else "",
-            mine=row.unit_id in own,
-        )
-        for row in table.rows
-    )
+    earlier, rows = {row.sheet_id: row for row in (before or table).rows}, []
+    for row in table.rows:
+        old = earlier.get(row.sheet_id, row)
+        points, old_points = _list_points(row, parts, t), _list_points(old, parts, t)
+        name, state = name_ranked_unit(table, row), describe_unit_state(row, changes, t)
+        if table.ranked and row.rank and old.rank and row.rank != old.rank:
+            name += " ↑" if row.rank < old.rank else " ↓"
+        if any(change.sheet_id == row.sheet_id for change in changes):
+            state = f"📝 {state}"
+        struck = ("" if was == now else was for was, now in zip(old_points, points, strict=True))
+        route = pack("ranking.unit", row.sheet_id, 0) if has_details(row, table) else ""
+        rows.append(WideRow((name, *points, state), route, row.unit_id in own, ("", *struck, "")))
     return WideTable(tuple(map(to_plain_text, columns)), tuple(rows))
+
+
+def _list_points(row: TableRow, parts: Sequence[str], t: Translator) -> tuple[str, ...]:
+    by_part = (_format_cell(row.by_part.get(code) if row.submitted else None, t) for code in parts)
+    return _format_cell(row.layers.get(Layer.SELF), t), *by_part, format_points(row.final, t)
+
+
+def tabulate_proposal(old: TableRow, new: TableRow, item: Item, t: Translator) -> WideTable:
+    """Return an item's points by layer beside the proposed ones, above the total and the rank."""
+    layers = (label_score_layer(layer, t).capitalize() for layer in _LAYERS)
+    columns = (t("Item"), *layers, t("At present"), t("Proposed points"), "")
+    scores, proposed = old.items[item.code], new.items[item.code].final
+    total = t("Total")
+    if old.rank and new.rank == old.rank:
+        total = t("Total, still rank %(rank)s", rank=old.rank)
+    elif old.rank and new.rank:
+        total = t("Total, rank %(old)s → %(new)s", old=old.rank, new=new.rank)
+
+    def format_row(name: str, *points: Decimal | None) -> tuple[str, ...]:
+        return name, *(_format_cell(value, t) for value in points), ""
+
+    by_item = format_row(
+        name_item(item, t, 60), *map(scores.layers.get, _LAYERS), scores.final, proposed
+    )
+    by_total = format_row(to_plain_text(total), *map(old.layers.get, _LAYERS), old.final, new.final)
+    return WideTable(
+        tuple(map(to_plain_text, columns)), (WideRow(by_item, mine=True), WideRow(by_total))
+    )
 
 
 def tabulate_items(table: ScoreTable, row: TableRow, t: Translator) -> WideTable:

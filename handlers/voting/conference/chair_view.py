@@ -34,6 +34,7 @@ from handlers.voting.conference.vote_panels import (
     list_just_ended,
     render_open_vote_panel,
 )
+from handlers.voting.conference.voting_method import explain_missing_phones
 from handlers.voting.open_votes.absent_voters_view import (
     list_absent_voter_rows,
     make_absent_units_row,
@@ -165,6 +166,7 @@ def render_conference_step(context: StepContext) -> Screen:
     if step is not conference.current:
         return _render_aside(context, panel)
     panel = _warn_of_waiting_people(context, _warn_of_absent_voters(context, panel))
+    panel = explain_missing_phones(context, panel)
     position = conference.steps.index(step)
     before, after = conference.steps[:position], conference.steps[position + 1 :]
     if conference.meeting.closed_at is not None:
@@ -185,7 +187,8 @@ def render_conference_step(context: StepContext) -> Screen:
         menu = tuple((replace(link, role="link"),) for link in (refresh, *links))
     rows = (*panel.list_rows(), *menu, (replace(home_button(t), role="back"),))
     if ended and context.turn.by_page:
-        rows = _move_revote_to_notice(rows)
+        voted = next(held for held in conference.steps if ended[-1] in held.motions)
+        rows = move_to_notice(rows, pack("revote.list", conference.meeting_id, voted.kind))
     route = "chair.nominees" if context.lists_all_units else "chair.show"
     screen = _compose(context, panel.layout, rows, pack(route, conference.meeting_id))
     screen = replace(screen, table=panel.table, asks=panel.asks)
@@ -258,11 +261,11 @@ def _warn_of_waiting_people(context: StepContext, panel: Panel) -> Panel:
     return replace(panel, layout=replace(panel.layout, entries=entries))
 
 
-def _move_revote_to_notice(rows: Rows) -> Rows:
-    """Put “vote again” below the announced result; the next step's choices would hide it."""
-    revotes = [x for row in rows for x in row if get_route_name(x.to) == "revote.list"]
-    others = (tuple(x for x in row if x not in revotes) for row in rows)
-    return (*((replace(x, role="notice"),) for x in revotes[:1]), *filter(None, others))
+def move_to_notice(rows: Rows, route: str) -> Rows:
+    """Put the button that repairs what a notice reports below it; the step would hide it."""
+    repairs = [x for row in rows for x in row if x.to.startswith(route)]
+    others = (tuple(x for x in row if x not in repairs) for row in rows)
+    return (*((replace(x, role="notice"),) for x in repairs[:1]), *filter(None, others))
 
 
 def _render_aside(context: StepContext, panel: Panel) -> Screen:

@@ -1,5 +1,6 @@
 """What the hall screen shows of a meeting: the open vote, its result, the ranking or the step."""
 
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Literal
@@ -7,14 +8,16 @@ from typing import Literal
 from markupsafe import Markup
 from sqlmodel import Session
 
-from handlers.formatting import describe_departure
+from handlers.formatting import bold, describe_departure
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, ProgressBar, Status
 from handlers.scoring.layouts import join_with_dots, name_item
 from handlers.scoring.papers.score_table_words import format_points
+from handlers.scoring.score_table.correcting import read_proposal
 from handlers.scoring.score_table.ranking_view import make_rank_status
 from handlers.scoring.score_table.session_view import (
     tabulate_parts,
+    tabulate_proposal,
 )
 from handlers.screen import WideTable, join_lines, to_plain_text
 from handlers.voting.casting.score_words import describe_score_motion
@@ -25,10 +28,14 @@ from handlers.voting.outcome import results_words
 from handlers.voting.outcome.hands_words import describe_entered_vote_count
 from handlers.voting.outcome.results_view import list_votes, name_verdict
 from handlers.voting.words import format_deadline, format_title
+from models.criteria.rules.items import parse_given_points
+from models.criteria.rules.kinds.rule import Compared
 from models.elections.queries.election import OFFICE_OF
+from models.scoring.queries.score_table.changes import map_earlier_points
 from models.scoring.queries.score_table.ranking import Objection, objections_in
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.shared.dates import local_date
+from models.shared.refusals import Refusal
 from models.voting.queries.conferences.conference import Conference, Step
 from models.voting.queries.conferences.hall_screen import (
     choose_open_vote,
@@ -45,7 +52,7 @@ from models.voting.queries.open_votes import OnRoll
 from models.voting.queries.results import Result, load_motion_results
 from models.voting.rules.conference import StepKind, StepProgress
 from models.voting.rules.motion import YES, Base, Method, VotingForm, read_options
-from models.voting.rules.score_motion import CHANGE, read_score_motion
+from models.voting.rules.score_motion import CHANGE, ScoreMotion, read_score_motion
 from models.voting.tables import Motion, MotionState
 
 RESULT_STAYS = timedelta(minutes=2)
@@ -54,6 +61,7 @@ _OPTIONS_SHOWN = 6
 _PLACES_ANNOUNCED = 3
 _UNITS_BY_PARTS = 14
 """More units are listed with their totals alone, in columns."""
+_TILES_BELOW_TABLE = 20
 _MAX_NAME_LENGTH = 100
 _RANKING_STEPS = frozenset({StepKind.TABLE, StepKind.HONOURS})
 
@@ -67,7 +75,7 @@ class Slide:
     step: StepKind | None = None
     """The step of a result, which the meeting may have left already."""
     table: WideTable | None = None
-    """Drawn in place of the entries; a row that is `mine` is marked."""
+    """Drawn above the figure and the entries; a row that is `mine` is marked."""
 
     @property
     def filled_columns(self) -> list[int]:
@@ -133,6 +141,8 @@ def _render_step(
         return _render_ranking(session, conference, title, now, t)
     if kind is StepKind.DECISIONS:
         return _render_decisions(session, conference, title, now, t)
+    if kind is StepKind.CRITERIA:  # guests see no draft
+        return Slide(Layout(title))
     if kind is StepKind.ROLL:
         layout = Layout(
             title,
@@ -184,41 +194,50 @@ def _render_ranking(
     layout = Layout(title, status=status, entries=entries)
     if conference.current.kind is not StepKind.TABLE:
         return Slide(layout)
-    layout = replace(layout, body=_describe_session(session, conference, table, now, t))
-    by_parts = tabulate_parts(table, list_meeting_changes(session, conference.meeting), t)
-    return Slide(layout, table=by_parts if len(entries) <= _UNITS_BY_PARTS else None)
+    objections = objections_in(session, table.period.period_id, local_date(now))
+    objection = next((objection for objection in objections if objection.waits), None)
+    body = join_lines(
+        *_list_fresh_results(session, conference, now, t),
+        objection and _describe_objection(objection, table, t),
+    )
+    if len(entries) > _UNITS_BY_PARTS:
+        return Slide(replace(layout, body=body))
+    changes = list_meeting_changes(session, conference.meeting)
+    points = map_earlier_points(changes)
+    before = read_open_table(session, conference, now, points) if points else None
+    marked = [row.unit_id for row in table.rows if objection and row.sheet_id == objection.sheet_id]
+    by_parts = tabulate_parts(table, changes, t, marked, before)
+    return Slide(replace(layout, body=body, entries=()), table=by_parts)
 
 
-def _describe_session(
-    session: Session, conference: Conference, table: ScoreTable, now: datetime, t: Translator
-) -> Markup:
-    """Name the result of a vote that has just ended, and the objection that is next."""
+def _list_fresh_results(
+    session: Session, conference: Conference, now: datetime, t: Translator
+) -> list[Markup]:
     fresh = [
         vote
         for vote in list_last_ended(conference)
         if vote.closed_at and now < vote.closed_at + RESULT_STAYS
     ]
     results = load_motion_results(session, fresh) if fresh else ()
-    objections = (
-        _describe_objection(objection, table, t)
-        for objection in objections_in(session, table.period.period_id, local_date(now))[:1]
-        if objection.waits
-    )
-    return join_lines(*(_summarize_result(result, t).to_text() for result in results), *objections)
+    return [_summarize_result(result, t).to_text() for result in results]
 
 
 def _describe_objection(objection: Objection, table: ScoreTable, t: Translator) -> Markup:
     item, points = objection.code, ""
+    said = read_proposal(objection).reason if objection.typed else objection.said
     row = next((row for row in table.rows if row.sheet_id == objection.sheet_id), None)
     if row and objection.code in row.items:
         item = name_item(table.table_for(row).item(objection.code), t, 50)
-        points = t("%(points)s points", points=format_points(row.items[objection.code].final, t))
+        final = row.items[objection.code].final
+        points = "" if final is None else t.points(final)
     return join_with_dots(
         t("Objection of %(unit)s", unit=objection.by_unit),
         not objection.is_about_own_points and t("On the points of %(unit)s", unit=objection.unit),
         item,
-        f"{points} → {objection.typed}" if objection.typed else points,
-        f"“{to_plain_text(objection.said, 80)}”",
+        bold(f"{points} → {objection.typed}")
+        if objection.typed
+        else points and t("%(points)s points", points=points),
+        f"“{to_plain_text(said, 80)}”",
     )
 
 
@@ -255,20 +274,46 @@ def _render_open_votes(
     context = [results_words.name_voting_form(vote.form, t)]
     if len(on_phones) > 1:
         context.append(t("Item %(number)s of %(all)s", number=number, all=len(on_phones)))
-    criteria = find_voted_changes(session, motion.subject)
+    criteria, change = (
+        find_voted_changes(session, motion.subject),
+        read_score_motion(motion.subject),
+    )
     layout = Layout(
         format_title(vote.title, vote.round, t),
         context=Markup(" · ").join(context),
         due=format_deadline(vote.closes_at, now, t),
         figure=Figure(str(vote.voted), t("/%(all)s have voted", all=len(entitled))),
         progress=ProgressBar(vote.voted, len(entitled)),
-        body=describe_score_motion(read_score_motion(motion.subject), t)
+        body=describe_score_motion(change, t)
         or (criteria and summarize_criteria_changes(criteria, t, most=2))
         or _list_options(conference, motion, t),
         entries=tuple(_render_tile(unit, t) for unit in entitled),
         ends_at=vote.closes_at,
     )
+    has_room = len(entitled) <= _TILES_BELOW_TABLE
+    if change and has_room and (effect := _tabulate_effect(session, conference, change, now, t)):
+        reason = t("Reason: %(why)s", why=change.why)
+        return Slide(replace(layout, body=reason), "tiles", table=effect)
     return Slide(layout, "tiles")
+
+
+def _tabulate_effect(
+    session: Session, conference: Conference, change: ScoreMotion, now: datetime, t: Translator
+) -> WideTable | None:
+    """Return what a motion would do to a unit's points; None if it names a result instead."""
+    table = read_open_table(session, conference, now)
+    old = next((x for x in table.rows if x.sheet_id == change.sheet_id), None) if table else None
+    if table is None or old is None or change.code not in old.items:
+        return None
+    item = table.table_for(old).item(change.code)
+    if isinstance(item.rule, Compared):
+        return None
+    with suppress(Refusal):  # its sheet may have been replaced since
+        points = {(old.sheet_id, item.code): parse_given_points(item, change.typed)}
+        after = read_open_table(session, conference, now, points) or table
+        new = next(row for row in after.rows if row.sheet_id == old.sheet_id)
+        return tabulate_proposal(old, new, item, t)
+    return None
 
 
 def _list_options(conference: Conference, motion: Motion, t: Translator) -> str:

@@ -65,6 +65,7 @@ def render_honours_panel(context: StepContext) -> Panel:
         ),
         entries=(*warn_of_quotas(plan, t, may_edit=may_edit), *ranking.entries),
         footnote=t("Only the units present vote.") if is_short else "",
+        confirms_list=votes.can_open and context.turn.by_page,
     )
     links = list_plan_links(plan, meeting_id, t) if may_edit else []
     period = context.conference.period

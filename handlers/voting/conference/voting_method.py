@@ -1,7 +1,9 @@
 """The question "hands, phones or paper?" of every step that decides something."""
 
-from handlers.screen import Button
-from handlers.voting.conference.panel import StepContext
+from dataclasses import replace
+
+from handlers.screen import Button, join_lines
+from handlers.voting.conference.panel import Panel, StepContext
 from handlers.voting.words import make_choice_button
 from models.people.access import Right
 from models.voting.queries.conferences.conference import Conference
@@ -43,6 +45,18 @@ def offer_voting_methods(context: StepContext) -> tuple[Button, ...]:
         for manner in allowed
     )
     return choices if len(choices) > 1 else ()
+
+
+def explain_missing_phones(context: StepContext, panel: Panel) -> Panel:
+    """Say below a panel's manners of voting why phones are not among them."""
+    planned = context.next_votes.planned if panel.choices else ()
+    if all(_is_possible(Manner.PHONES, motion.kind, context.conference) for motion in planned):
+        return panel
+    why = context.turn.t(
+        "Phones are not offered: some units have only Zalo, where no vote is secret."
+    )
+    footnote = join_lines(why, panel.layout.footnote)
+    return replace(panel, layout=replace(panel.layout, footnote=footnote))
 
 
 def _is_possible(manner: Manner, kind: MotionKind, conference: Conference) -> bool:

@@ -19,6 +19,7 @@ from models.shared.tables import TODAY, fetch_prepared, select_columns
 from models.voting.ballot_sealing import fingerprint_envelope
 from models.voting.queries.criteria_changes import CriteriaChanges, find_voted_changes
 from models.voting.queries.motion import list_units_present_now, session_for
+from models.voting.queries.standing_changes import drop_slips
 from models.voting.refusals import NotAnElector, NotOpenYet
 from models.voting.rules.motion import (
     Absent,
@@ -318,7 +319,7 @@ def _list_score_changes(
     if version <= 1:
         return ()
     changes = list_changes(session, motion.subject["period"], local_date(now))
-    return tuple(change for change in changes if change.version <= version)
+    return drop_slips(session, motion.cluster_id, (x for x in changes if x.version <= version))
 
 
 def _read_line(row: Row[Any], *, mine: bool) -> RollLine:

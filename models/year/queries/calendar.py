@@ -16,7 +16,7 @@ from models.people.tables import ClusterKind, EmulationYear, Office
 from models.scoring.rules.periods import end_of_week, usual_due
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import local_date
 from models.shared.tables import CLUSTERS, YEARS, fetch_prepared, select_columns
 from models.year.queries.calendar_rows import Rows, YearRecords, load_records
 from models.year.queries.progress import find_coming_term, list_done_steps
@@ -31,7 +31,7 @@ from models.year.rules.steps import (
     Who,
     YearStep,
     appraisal_due,
-    at_hour,
+    compute_meeting_start,
     find_unordered,
     first_and_last_day,
     fit_unused_steps,
@@ -104,8 +104,7 @@ class StepState:
     @property
     def starts_at(self) -> datetime:
         """When a meeting on this date begins: at the usual hour, unless one was given."""
-        day = local_date(self.at)
-        return at_hour(day) if self.at == end_of_day(day) else self.at
+        return compute_meeting_start(self.at)
 
     @property
     def usual(self) -> UsualDate:

@@ -15,7 +15,7 @@ from models.scoring.tables import Period, PeriodCode
 from models.shared.tables import CLUSTERS, YEARS, fetch_prepared, select_columns
 from models.year.queries.calendar_rows import Rows
 from models.year.rules.review_deadlines import Milestone, Schedule
-from models.year.rules.steps import YearStep, is_usual
+from models.year.rules.steps import YearStep, compute_meeting_start, is_usual
 from models.year.tables import CalendarStep
 
 
@@ -57,6 +57,7 @@ _DATES = select_columns(
     CalendarStep.code,
     CalendarStep.at,
     CalendarStep.set_at,
+    CalendarStep.is_chosen,
 ).where(col(CalendarStep.cluster_id).in_(CLUSTERS), col(CalendarStep.year).in_(YEARS))
 _CALLED = (
     select_columns(Meeting.cluster_id, Meeting.year, Meeting.kind, Meeting.starts_at)
@@ -87,6 +88,10 @@ def build_schedules(steps: Rows, meetings: Rows) -> Schedules:
     called = {(row.cluster_id, row.year, row.kind): row.starts_at for row in meetings}
     schedules: dict[tuple[int, int, PeriodCode], Schedule] = defaultdict(Schedule)
     for cluster_id, year in {key[:2] for key in (*dates, *called)}:
+        preparatory_at = called.get((cluster_id, year, MeetingKind.PREPARATORY))
+        dated = dates.get((cluster_id, year, YearStep.PREPARATORY.value))
+        if preparatory_at is None and dated and dated.is_chosen:
+            preparatory_at = compute_meeting_start(dated.at)
         for code, review in REVIEW_OF.items():
             planned = dates.get((cluster_id, year, review.conference.value))
             rows = {
@@ -98,6 +103,7 @@ def build_schedules(steps: Rows, meetings: Rows) -> Schedules:
                 called.get((cluster_id, year, review.kind), planned.at if planned else None),
                 {milestone: row.at for milestone, row in rows.items() if row and adopted},
                 adopted.set_at if adopted else None,
+                preparatory_at if code is PeriodCode.YEAR_END else None,
             )
     return schedules
 

@@ -116,6 +116,13 @@ class Schedule:
     conference_at: datetime | None = None
     deadlines: Deadlines = field(default_factory=dict)
     adopted_at: datetime | None = None
+    preparatory_at: datetime | None = None
+    """The start of a preparatory meeting that the head has dated or called."""
+
+    def find_next_meeting(self, since: datetime) -> datetime | None:
+        """Return the start of the first coming meeting, at which the scores are to be agreed."""
+        starts = (at for at in (self.preparatory_at, self.conference_at) if at and at > since)
+        return min(starts, default=None)
 
     def get_planned(self, milestone: Milestone, now: datetime) -> datetime | None:
         """Return the adopted deadline, if it lies between `now` and the conference."""
@@ -123,25 +130,28 @@ class Schedule:
         return at if at and self.conference_at and now < at < self.conference_at else None
 
     def fit_deadline(self, milestone: Milestone, usual: datetime, since: datetime) -> datetime:
-        """Choose the deadline of a stage that begins at `since`, never after a coming conference.
+        """Choose the deadline of a stage that begins at `since`, never after a coming meeting.
 
         It is the adopted deadline if that can still be met. A review that has fallen behind, or
         whose `usual` deadline is too late, shares out the time that is left.
         """
-        if self.conference_at is None or self.conference_at <= since:
+        meeting_at = self.find_next_meeting(since)
+        if meeting_at is None:
             return usual
-        if planned := self.get_planned(milestone, since + SHORTEST_STAGE):
+        planned = self.get_planned(milestone, since + SHORTEST_STAGE)
+        if planned and planned < meeting_at:
             return planned
-        if not self.deadlines and usual < self.conference_at:
+        if not self.deadlines and usual < meeting_at:
             return usual
-        shared = propose_deadlines(self.conference_at, since, milestone)
-        return min(usual, shared.get(milestone, self.conference_at))
+        shared = propose_deadlines(meeting_at, since, milestone)
+        return min(usual, shared.get(milestone, meeting_at))
 
     def fit_grace_days(self, due_at: datetime, usual: int) -> int:
         """Count the late days that fit after a self-scoring deadline."""
-        if self.conference_at is None or self.conference_at <= due_at:
+        meeting_at = self.find_next_meeting(due_at)
+        if meeting_at is None:
             return 0 if self.deadlines else usual
-        dates = self.deadlines or propose_deadlines(self.conference_at, due_at, Milestone.LATE)
+        dates = self.deadlines or propose_deadlines(meeting_at, due_at, Milestone.LATE)
         days = max(0, days_between(due_at, dates.get(Milestone.LATE, due_at)))
         if Milestone.SCORING in dates and Milestone.LATE in dates:
             usual = max(0, days_between(dates[Milestone.SCORING], dates[Milestone.LATE]))

@@ -116,6 +116,12 @@ def usual_working_moment(step: YearStep, year: int) -> datetime:
     return end_of_day(working_day_by(USUAL[step].on(year)))
 
 
+def compute_meeting_start(at: datetime) -> datetime:
+    """Return when a meeting on a step's date begins: at the usual hour, unless one was given."""
+    day = local_date(at)
+    return at_hour(day) if at == end_of_day(day) else at
+
+
 def is_usual(step: YearStep, year: int, at: datetime) -> bool:
     """Return whether `at` is the step's default deadline, or that moved to a working day."""
     return at in (usual_moment(step, year), usual_working_moment(step, year))

@@ -1,4 +1,4 @@
-"""The honours step in a browser: a list on a phone, a table on a PC, its main button in sight."""
+"""The honours step in a browser: a list on a phone, a table on a PC, read before it is opened."""
 
 from playwright.async_api import expect
 
@@ -9,7 +9,7 @@ from tests.page.tour import PC, PHONE
 from tests.page.visitor import served
 
 
-async def test_the_head_changes_a_row_with_the_main_button_in_sight(stage, tmp_path):
+async def test_the_head_sees_every_row_above_the_main_button_and_changes_one(stage, tmp_path):
     hall = await reach_honours(stage)
     await stage.later(minutes=5)
     async with served(stage) as url, open_browser() as browser:
@@ -21,8 +21,9 @@ async def test_the_head_changes_a_row_with_the_main_button_in_sight(stage, tmp_p
             await page.goto(f"/s/chair.show:{hall.meeting.id}")
             await expect(page.locator(f"#card {rows}:visible")).to_have_count(5)
             await page.screenshot(path=tmp_path / f"step-{viewport['width']}.png")
-            for control in (".primary", "button[value^='chair.manner']"):
-                await expect(page.locator(f"#card {control}").first).to_be_in_viewport(ratio=0.99)
+            last = await page.locator(f"#card {rows}:visible").last.bounding_box()
+            actions = await page.locator("#card .main-action").bounding_box()
+            assert last["y"] + last["height"] <= actions["y"] + 1
 
         await press(page, "honours.row")
         await page.screenshot(path=tmp_path / "row.png")

@@ -87,7 +87,7 @@ async def test_points_without_a_reason_are_asked_for_it_also_after_a_restart(sta
 
     await head.send("sai")
 
-    assert "Đồng chí ghi ngắn gọn lý do" in head.card
+    assert "Lý do còn thiếu hoặc quá ngắn" in head.card
     assert not rows(stage, way)
 
     await stage.restart()

@@ -60,7 +60,7 @@ async def test_a_return_needs_a_reason_and_is_refused_twice_and_by_others(stage)
     await head.tap("Trả lại để bổ sung")
     await head.send("sai")
 
-    assert "Đồng chí ghi ngắn gọn lý do" in head.card
+    assert "Lý do còn thiếu hoặc quá ngắn" in head.card
     assert "Đơn vị cần sửa, bổ sung gì?" in head.card
 
     await head.send("x" * 1001)

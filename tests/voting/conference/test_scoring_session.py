@@ -207,7 +207,7 @@ async def test_the_hall_follows_the_chair(stage):
         return render_hall_slide(session, conference, stage.clock(), translator("vi")).table
 
     overview = stage.do(look)
-    assert (overview.columns[2], len(overview.rows)) == ("Phần I", 8)
+    assert (overview.columns[2], len(overview.rows)) == ("I /600", 8)
     await hall.tap("Kho bạc", "I.1.1")
     items = stage.do(look)
     assert [row.cells[0].split()[0] for row in items.rows if row.mine] == ["I.1.1"]
@@ -393,10 +393,12 @@ async def test_the_hall_reads_a_proposal_and_the_chair_sees_its_tie(stage):
     def look(session):
         meeting, now = session.get_one(Meeting, hall.meeting.id), stage.clock()
         conference = load_conference(session, meeting, now)
-        return render_hall_slide(session, conference, now, translator("vi")).layout.body
+        return render_hall_slide(session, conference, now, translator("vi"))
 
     assert "2 → 1 (đồng hạng)" in hall.text
-    assert f"100,00 điểm → 98 · “{WHY}”" in stage.do(look)
+    slide = stage.do(look)
+    assert f"<b>100 → 98</b> · “{WHY}”" in slide.layout.body
+    assert [row.cells[0] for row in slide.table.rows if row.mine] == ["1. Kho bạc Nhà nước"]
 
 
 def test_only_the_hall_screen_is_linked_without_an_address(stage):
@@ -454,3 +456,47 @@ def test_a_meeting_that_nobody_closes_lists_no_change_of_a_later_day(stage):
 
     changes = stage.do(lambda s: list_meeting_changes(s, s.get_one(Meeting, room.meeting.id)))
     assert [change.new_points for change in changes] == [Decimal("99.5")]
+
+
+@pytest.mark.by_page_too
+async def test_a_slip_is_taken_back_and_stays_out_of_the_minutes(stage):
+    member = await stage.joins("Thống kê")
+    hall = await begin_session(stage)
+    await hall.phone.send(f"Thống kê mục I.1.1 còn 85,5 vì {WHY}")
+    await hall.follow("Sửa ngay")
+    press = hall.phone.data("Rút lại I.1.1")
+
+    await hall.tap("Rút lại I.1.1")
+    assert "85,5 → 90" in hall.text
+    await hall.follow("Rút lại thay đổi")
+    await stage.later(minutes=1)
+
+    assert (list_agreed(stage), len(stage.rows(ScoreChange))) == ([90], 2)
+    assert "rút lại" in member.card.lower()
+    assert stage.do(lambda s: list_meeting_changes(s, s.get_one(Meeting, hall.meeting.id))) == ()
+    await hall.phone.tap_data(press)
+    assert "không có thay đổi nào" in hall.text
+
+
+async def test_taking_back_a_rivals_gain_needs_approval(stage):
+    await stage.joins(DEPUTY)
+    hall = await begin_session(stage)
+    await hall.phone.send(f"Thống kê mục I.1.1 thành 99 vì {WHY}")
+    await hall.follow("Sửa ngay")
+
+    await hall.tap("Thống kê", "I.1.1", "Rút lại I.1.1")
+
+    assert hall.action == "Đưa ra biểu quyết"
+    assert "Rút lại thay đổi" not in hall.phone.buttons
+
+
+@pytest.mark.parametrize(("has_vote", "listed"), [(False, []), (True, [99, 100])])
+def test_a_change_and_its_reversal_are_listed_if_a_vote_lay_between(either_stage, has_vote, listed):
+    stage, room = either_stage, Sitting(either_stage)
+    room.by(review.record_agreed_points, room.sheet_id, "I.1.1", "99", WHY)
+    if has_vote:
+        room.decide(room.add(), "yes")
+    room.by(review.record_agreed_points, room.sheet_id, "I.1.1", "100", WHY)
+
+    changes = stage.do(lambda s: list_meeting_changes(s, s.get_one(Meeting, room.meeting.id)))
+    assert [change.new_points for change in changes] == listed

@@ -70,3 +70,14 @@ def test_late_days_end_where_the_schedule_needs_them_to():
     assert days == [2, 2, 1, 0]
     assert Schedule(CONFERENCE).fit_grace_days(at("31/12 17:00"), 10) == 0
     assert Schedule().fit_grace_days(at("31/12 17:00"), 10) == 10
+
+
+@pytest.mark.parametrize("adopted", [{}, {Milestone.OBJECTIONS: at("05/01 17:00")}])
+def test_a_deadline_ends_before_a_coming_preparatory_meeting(adopted):
+    schedule = Schedule(CONFERENCE, adopted, preparatory_at=at("04/01 08:00"))
+    usual = at("05/01 17:00")
+
+    assert schedule.fit_deadline(Milestone.OBJECTIONS, usual, at("30/12 09:00")) == at(
+        "31/12 17:00"
+    )
+    assert schedule.fit_deadline(Milestone.OBJECTIONS, usual, at("04/01 14:00")) == usual

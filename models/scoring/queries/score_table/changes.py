@@ -1,12 +1,13 @@
 """The changes that were made in an open score table, and whom a further one would favour."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
 from decimal import Decimal
 
 from sqlmodel import Session, col, select
 
+from models.criteria.rules.kinds.rule import Compared
 from models.people.queries.members import unit_names
 from models.people.tables import Person
 from models.scoring.queries.progress_board import table_for
@@ -34,6 +35,24 @@ class ListedChange:
     item_name: str = ""
     proposer: str = ""
     """The unit whose objection led to it."""
+    is_computed: bool = False
+    """It changed a recognised result, from which the points of all units follow."""
+
+    @property
+    def item_key(self) -> tuple[int, str]:
+        """The sheet's id and the item's code."""
+        return self.sheet_id, self.code
+
+    @property
+    def is_reversible(self) -> bool:
+        """Whether its old points alone restore the table; they do not after a new paper sheet."""
+        return bool(self.why) and self.old_points is not None and not self.is_computed
+
+    @property
+    def is_retractable(self) -> bool:
+        """Whether one person made it, without a vote, a second office or a unit's objection."""
+        is_shared = self.motion_id or self.confirmer or self.proposer
+        return self.is_reversible and self.old_points != self.new_points and not is_shared
 
 
 def list_changes(session: Session, period_id: int, today: date) -> tuple[ListedChange, ...]:
@@ -68,9 +87,17 @@ def list_changes(session: Session, period_id: int, today: date) -> tuple[ListedC
             confirmer=confirmer or "",
             item_name=items[change.code].name_vi if change.code in items else "",
             proposer=names[objector_id][0] if objector_id else "",
+            is_computed=change.code in items and isinstance(items[change.code].rule, Compared),
         )
         for change, unit_id, objector_id, confirmer in rows
     )
+
+
+def map_earlier_points(changes: Sequence[ListedChange]) -> dict[tuple[int, str], Decimal]:
+    """Return each item's points before these changes; nothing if any of them is not reversible."""
+    if not all(change.is_reversible for change in changes):
+        return {}
+    return {change.item_key: change.old_points or ZERO for change in reversed(changes)}
 
 
 def is_item_voted(session: Session, sheet_id: int, code: str, but: int = 0) -> bool:

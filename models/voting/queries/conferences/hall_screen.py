@@ -9,7 +9,7 @@ from models.meetings.tables import HallCode, Meeting
 from models.people.access import Seat
 from models.people.actions.signing_in.invitation_codes import hash_code
 from models.people.tables import Role
-from models.scoring.queries.score_table.ranking import score_table
+from models.scoring.queries.score_table.ranking import NOTHING_CHANGED, Changed, score_table
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.visibility import build_reader
 from models.shared.dates import local_date
@@ -83,11 +83,16 @@ def list_last_ended(conference: Conference) -> list[Motion]:
     return [x for x in ended if (x.session_id, x.opening) == (last.session_id, last.opening)]
 
 
-def read_open_table(session: Session, conference: Conference, now: datetime) -> ScoreTable | None:
-    """Return the score table, once it is open to all units."""
+def read_open_table(
+    session: Session,
+    conference: Conference,
+    now: datetime,
+    points: Changed = NOTHING_CHANGED,
+) -> ScoreTable | None:
+    """Return the score table once it is open to all units; as it would be with other `points`."""
     period, today = conference.period, local_date(now)
     if period is None or not period.stage.is_open:
         return None
     member = Seat(0, period.cluster_id, conference.cluster.name, None, Role.OFFICER)
     reader = replace(build_reader(session, None, period, today), seats=(member,))
-    return score_table(session, period, reader, now, today)
+    return score_table(session, period, reader, now, today, points)

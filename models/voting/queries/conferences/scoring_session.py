@@ -14,6 +14,7 @@ from models.shared.dates import local_date
 from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.conferences.conference import load_conference
 from models.voting.queries.conferences.programme import REVIEWED, find_reviewed_period
+from models.voting.queries.standing_changes import drop_slips
 from models.voting.rules.conference import StepKind
 
 
@@ -48,15 +49,16 @@ def may_object(session: Session, me: Actor, period: Period, now: datetime) -> bo
 
 
 def list_meeting_changes(session: Session, meeting: Meeting) -> tuple[ListedChange, ...]:
-    """List the changes of scores between a meeting's roll call and its end."""
+    """List the changes of scores between a meeting's roll call and its end, without slips."""
     period, since = find_reviewed_period(session, meeting), meeting.roll_opened_at
     if period is None or since is None or period.version <= 1:
         return ()
-    return tuple(
+    changes = (
         change
         for change in list_changes(session, period.id, local_date(since))
         if since <= change.at <= compute_meeting_end(meeting)
     )
+    return drop_slips(session, meeting.cluster_id, changes)
 
 
 def compute_meeting_end(meeting: Meeting) -> datetime:
