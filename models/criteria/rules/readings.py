@@ -10,7 +10,13 @@ from contextlib import suppress
 from decimal import Decimal
 from enum import StrEnum
 
-from models.criteria.rules.answers import IN_POINTS, LINE_LIMIT, Answer, is_measured_in_points
+from models.criteria.rules.answers import (
+    IN_POINTS,
+    LINE_LIMIT,
+    PERCENT,
+    Answer,
+    is_measured_in_points,
+)
 from models.criteria.rules.items import compute_item_points, parse_answer, read_points
 from models.criteria.rules.kinds import COUNTING, MEASURED, RuleKind
 from models.criteria.rules.kinds.rule import Working
@@ -54,7 +60,10 @@ def list_readings(
         points = read_points(item, number).points or Decimal(0)
     except Refusal:
         is_position = number.isdecimal() and 0 < int(number) <= len(item.tiers)
-        return [number + IN_POINTS if is_position else text]
+        # Too high for points, it can still lie in a band: “96” for “Từ 95% trở lên”.
+        is_share = number[0].isdigit() and any(PERCENT in tier.vi for tier in item.tiers)
+        band = read_level(item, number.replace(",", ".") + PERCENT) if is_share else None
+        return [number + IN_POINTS if is_position else band.figures if band else text]
     stated = write_amount(points) + IN_POINTS
     result = _find_level(item, points) if item.tiers else text
     working = compute_reading(item, result, target)

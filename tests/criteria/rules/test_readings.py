@@ -80,6 +80,14 @@ def test_any_points_can_be_meant_and_survive_a_button():
         assert compute_reading(item, button).points == points, item.code
 
 
+def test_a_number_that_is_too_high_for_points_finds_its_band():
+    names = ("Từ 95% trở lên", "Từ 90% đến dưới 95%", "Dưới 90%")
+    tiers = tuple(replace(tier, vi=name) for tier, name in zip(LEVELS.tiers, names, strict=True))
+    readings = [list_readings(replace(LEVELS, tiers=tiers), x) for x in ("96", "92,5", "-96")]
+
+    assert readings == [["1"], ["2"], ["-96"]]
+
+
 def test_a_button_still_names_a_level_by_its_position():
     assert parse_answer(LEVELS, "3") == Answer(tier=3)
 

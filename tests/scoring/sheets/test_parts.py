@@ -46,6 +46,7 @@ async def test_an_item_that_falls_short_leads_back_to_its_list(either_stage):
     await phone.tap("Hoàn thành tốt")
 
     assert "✓ I.2.1 Cơ quan cấp trên trong ngành xếp loại: 50/60" in phone.card
+    assert phone.card.count("chưa lưu") == len(PLAIN_IN_FIRST_PART) - 1
 
     await phone.send("Dạ, các mục còn lại đều đạt tối đa ạ")
 
