@@ -1,6 +1,6 @@
 """The head gives, once, what the papers of a review lack: place, numbers and her own paragraphs."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from handlers import on
 from handlers.dossier import dossier_details_view as view
@@ -78,14 +78,26 @@ def open_form(
     return _ask_for(turn, details, details.unasked[0])
 
 
+def _list_postponed(details: PaperDetails, filled: Mapping[str, str]) -> Sequence[PaperDetail]:
+    """List the parts of an unfinished report that stayed empty while other details were given.
+
+    Whoever came for a number has not decided to write the report by hand, so they are asked alone.
+    """
+    empty = [x for x in REPORT_TEXTS if x in details.lacking and not filled.get(x, "").strip()]
+    has_others = any(x in filled and x not in REPORT_TEXTS for x in details.values)
+    is_unfinished = any(detail is not PaperDetail.ACHIEVEMENTS for detail in empty)
+    return empty if has_others and is_unfinished else ()
+
+
 @on.form("dossier.filled")
 def save_form(turn: Turn, cluster_id: int, year: int, code: str, everything: bool) -> Screen:
     """Save every valid field; show the form again if one is refused."""
     details, errors = _load_details(turn, cluster_id, year, code), dict[str, Refusal]()
+    postponed = _list_postponed(details, turn.filled)
     for detail, value in details.values.items():
         text = turn.filled.get(detail)
         # An empty field of the short form never erases what a colleague has entered meanwhile.
-        if text is None or (value and not text.strip() and not everything):
+        if text is None or detail in postponed or (value and not text.strip() and not everything):
             continue
         try:
             set_detail(turn.session, turn.me, details, detail, text, turn.now)

@@ -138,6 +138,21 @@ async def test_four_presses_lead_from_the_dossier_to_the_handover(stage):
     assert [is_dotted(stage.store.get(row.sha256)) for row in sent] == [False] * 7
 
 
+async def test_a_report_that_stayed_empty_among_the_numbers_is_asked_for_once_more(stage):
+    year = await close_conference(stage)
+    async with served(stage) as url:
+        head = await Visitor(stage, url).joins("Cục Thuế")
+        await head.look("/s/home.show")
+        await head.tap("Hồ sơ đề nghị khen thưởng năm 2026")
+        await head.tap("Điền 10 thông tin")
+        await head.fill_in(shortcomings="Báo cáo còn chậm")
+        await head.tap("Điền 3 thông tin")
+        await head.fill_in(causes="Kiêm nhiệm")
+
+        [main] = head.tree.xpath("//*[@id='card']//button[contains(@class, 'primary')]/@value")
+    assert main == f"dossier.download:{year.key}"
+
+
 async def test_a_skipped_detail_is_not_asked_again_but_named_before_sending(stage):
     year = await close_conference(stage)
     head = year.phone
