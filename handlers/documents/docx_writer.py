@@ -182,6 +182,7 @@ class Paper:
         rows: Sequence[Sequence[str]],
         *,
         sticky: bool = False,
+        may_break: bool = False,
     ) -> None:
         """Write a table with borders; its heading repeats on each page, and no row is split."""
         table = self.document.add_table(rows=0, cols=len(columns), style="Table Grid")
@@ -190,7 +191,8 @@ class Paper:
         titles = [column["title"] for column in columns]
         for number, row in enumerate([titles, *rows]):
             self._row(table, columns, row, top=number == 0)
-            stays = number < len(rows) <= WHOLE or (sticky and number == len(rows))
+            is_kept = number == 0 if may_break else number < len(rows) <= WHOLE
+            stays = is_kept or (sticky and number == len(rows))
             for cell in table.rows[-1].cells:
                 cell.paragraphs[0].paragraph_format.keep_with_next = stays
         gap = self.document.add_paragraph().paragraph_format

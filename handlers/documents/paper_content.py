@@ -75,9 +75,12 @@ class Official:
         """Add dotted lines to be filled in by hand."""
         self._add("blank", lines=lines)
 
-    def table(self, columns: Sequence[Column], rows: Sequence[Sequence[str]]) -> None:
-        """Add a table with borders."""
-        self._add("table", columns=list(columns), rows=[list(row) for row in rows])
+    def table(
+        self, columns: Sequence[Column], rows: Sequence[Sequence[str]], *, may_break: bool = False
+    ) -> None:
+        """Add a table with borders; a few rows stay on one page unless it `may_break`."""
+        cells = [list(row) for row in rows]
+        self._add("table", columns=list(columns), rows=cells, may_break=may_break)
 
     def picture(self, sha256: str) -> None:
         """Add a picture of the file store."""

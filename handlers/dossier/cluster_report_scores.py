@@ -225,11 +225,20 @@ def write_ranking(
     if table.period.code is PeriodCode.YEAR_END:
         last_year = t("the year %(year)s", year=year - 1)
     for earlier, when in ((mid_year, t("the mid-year review")), (before, last_year)):
-        if earlier is None:
-            continue
-        for change in (_describe_change, _compare_means):
-            if sentence := change(table, earlier, when, t):
-                paper.say(sentence)
+        if earlier is not None:
+            _write_comparison(paper, table, earlier, when, t)
+
+
+def _write_comparison(
+    paper: Official, table: ScoreTable, earlier: ScoreTable, when: str, t: Translator
+) -> None:
+    changes = (change(table, earlier, when, t) for change in (_describe_change, _compare_means))
+    sentences = list(filter(None, changes))
+    if sentences and earlier.period.is_unreviewed:
+        caveat = t("The figures of %(when)s are self-scores, without appraisal.", when=when)
+        sentences.append(to_paper_text(caveat))
+    for sentence in sentences:
+        paper.say(sentence)
 
 
 def _describe_points(table: ScoreTable, scored: Results, t: Translator) -> str:
@@ -309,19 +318,29 @@ def _describe_change(table: ScoreTable, earlier: ScoreTable, when: str, t: Trans
 
 
 def _compare_means(table: ScoreTable, before: ScoreTable, when: str, t: Translator) -> str:
-    """Compare the averages, if both were scored on the same scale."""
-    old, new = ([row.final for row in x.rows if row.final is not None] for x in (before, table))
-    if not old or _sum_maxima(table) != _sum_maxima(before):
+    """Compare the averages of the units that were scored both times, if on the same scale."""
+    old, new = (
+        {x.unit_id: x.final for x in y.rows if x.final is not None} for y in (before, table)
+    )
+    both = old.keys() & new.keys()
+    if not both or _sum_maxima(table) != _sum_maxima(before):
         return ""
-    change = _average(new) - _average(old)
-    params = {"points": t.points(abs(change)), "when": when}
+    change = _average(new[unit] for unit in both) - _average(old[unit] for unit in both)
+    average = t("The average")
+    if old.keys() != new.keys():
+        average = t.n(
+            "The result of the %(count)s unit that was scored both times",
+            "The average of the %(count)s units that were scored both times",
+            len(both),
+        )
+    params = {"average": average, "points": t.points(abs(change)), "when": when}
     if not change:
-        return to_paper_text(t("The average is the same as in %(when)s.", when=when))
+        return to_paper_text(t("%(average)s is the same as in %(when)s.", **params))
     if change > 0:
         return to_paper_text(
-            t("The average is %(points)s points higher than in %(when)s.", **params)
+            t("%(average)s is %(points)s points higher than in %(when)s.", **params)
         )
-    return to_paper_text(t("The average is %(points)s points lower than in %(when)s.", **params))
+    return to_paper_text(t("%(average)s is %(points)s points lower than in %(when)s.", **params))
 
 
 def _sum_maxima(table: ScoreTable) -> Decimal:

@@ -57,6 +57,7 @@ def secretive(shown):
     """A table whose rows hold more than its reader may see: nobody but `layers` is to be asked."""
     table = score_table(3, stage=Stage.APPRAISAL)
     final = SECRETS[Layer.STANDING] if Layer.STANDING in shown else None
+    reasons = dict.fromkeys((Layer.STANDING, Layer.AGREED), "lý do kín")
     rows = tuple(
         replace(
             row,
@@ -64,7 +65,7 @@ def secretive(shown):
             final=final,
             by_part={},
             items={
-                code: replace(item, layers=SECRETS, final=final, why="lý do kín")
+                code: replace(item, layers=SECRETS, final=final, why="lý do kín", reasons=reasons)
                 for code, item in row.items.items()
             },
         )

@@ -23,6 +23,7 @@ from models.criteria.rules.points import HeldBack
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.terms import UNCAPPED
 from models.criteria.rules.transcript.scoring import shorten_text
+from models.scoring.queries.score_table.scores import TableItem
 from models.scoring.rules.stages import Stage
 from models.shared.points import ZERO
 from tests.documents.papers import (
@@ -106,7 +107,32 @@ def test_a_deduction_is_shown_once_however_many_layers_repeat_it():
     )[0]
 
     assert summary.count("−1,50") == 1
-    assert "chênh lệch so với điểm đơn vị tự chấm" in summary
+    assert "Dưới điểm số là chênh lệch: thẩm định so với tự chấm." in summary
+
+
+@pytest.mark.parametrize(
+    ("points", "differences", "note"),
+    [
+        ((20, 18, 19), ["−2,00", "+1,00"], "thẩm định 18 (PAR giảm); thống nhất 19 (đính chính)"),
+        ((20, 18, 20), ["−2,00", "+2,00"], "thẩm định 18 (PAR giảm); thống nhất 20 (đính chính)"),
+        ((20, 18, 18), ["−2,00", ""], "thẩm định 18 (PAR giảm)"),
+        ((20, 20, 19), ["", "−1,00"], "thống nhất 19 (đính chính)"),
+        ((20, 20, 20), ["", ""], ""),
+    ],
+)
+def test_each_step_of_scoring_has_its_own_difference_and_reason(points, differences, note):
+    table = score_table(1)
+    steps = (Layer.SELF, Layer.STANDING, Layer.AGREED)
+    layers = dict(zip(steps, map(Decimal, points), strict=True))
+    reasons = {Layer.STANDING: "PAR giảm.", Layer.AGREED: "đính chính"}
+    item = TableItem(layers, layers[Layer.AGREED], reasons=reasons)
+    row = replace(table.rows[0], layers=layers, items={"I.1.1": item})
+    data = build_score_paper_data(replace(table, rows=(row,), layers=steps), VI, NOW)
+
+    assert [cell["difference"] for cell in data["summary"]["rows"][0]["cells"]][1:] == differences
+    assert [line for line in data["annexes"][0]["notes"] if line.startswith("I.1.1")] == (
+        [f"I.1.1 ({row.listed_name}): tự chấm 20; {note}."] if note else []
+    )
 
 
 def test_a_final_table_cuts_no_name_and_gives_its_state_only_in_the_annex():

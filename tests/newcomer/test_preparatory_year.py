@@ -115,9 +115,10 @@ async def test_a_year_with_three_meetings_leaves_papers_that_tell_it(empty_url, 
 def check_january_minutes(dossier):
     names = [name for name in dossier.namelist() if name.startswith("04_")]
     preparatory, conference = (Paper(name, dossier.read(name)) for name in names)
-    in_both = ("Chủ trì: đồng chí Nguyễn Văn An", "bầu Hải Dương làm Cụm trưởng năm 2027")
+    elected, criteria = "Các đơn vị bầu Hải Dương làm Cụm trưởng năm 2027", "từ 85 thành 80"
+    in_both = ("Chủ trì: đồng chí Nguyễn Văn An", elected, criteria, "từ 15 thành 20")
     changes = ("96,00 95,00 giải ngân chậm", "94,00 93,00 cộng nhầm", "13,00 14,00 đã có minh")
-    assert_says(preparatory, *in_both, *changes, "từ 85 thành 80", "từ 15 thành 20")
+    assert_says(preparatory, *in_both, *changes, "trước khi thống nhất: Đơn vị Tự chấm")
     number = re.search(r"Số: (\S+)", preparatory.text)[1]
     cited = f"họp trù bị ngày 17/01/2027 (Biên bản số {number})"
     assert_says(conference, *in_both, cited, "2. Trình bày báo cáo.", "5/5 đơn vị đã ký giao ước")

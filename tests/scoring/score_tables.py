@@ -119,6 +119,7 @@ def _row(table, number, layers, rng, names):
             why="Đối chiếu theo tài liệu kiểm chứng"
             if item.code in points and _differs(points[item.code])
             else "",
+            reasons={Layer.STANDING: "Đối chiếu theo tài liệu kiểm chứng"},
         )
         for item in table.items
     }

@@ -25,9 +25,12 @@
   block(above: 9pt, below: 3pt, width: 100%, box(width: 1fr, repeat(gap: 1.5pt)[.]))
 }
 
-// A short table is not torn between two pages.
-#let grid-of(each, sticky) = block(sticky: sticky and each.rows.len() <= 10,
-  above: 10pt, below: 12pt, width: 100%, breakable: each.rows.len() > 10, {
+// A short table is not torn between two pages; one with tall rows may be, between its rows.
+#let may-break(each) = each.at("may_break", default: false)
+#let is-whole(each) = each.rows.len() <= 10 and not may-break(each)
+#let grid-of(each, sticky) = block(sticky: sticky and is-whole(each),
+  above: 10pt, below: 12pt, width: 100%, breakable: not is-whole(each), {
+  set table.cell(breakable: false) if may-break(each)
   set text(size: 12pt)
   set par(leading: 0.45em, justify: false)
   let widths = each.columns.map(column => column.width * 1fr)

@@ -54,6 +54,8 @@
       )
     },
   )
+  // Wordings stored by earlier versions have the key among their notes.
+  if summary.at("key", default: "") != "" { block(above: 2mm, emph(summary.key)) }
 })
 
 #if data.parts.rows.len() > 0 {

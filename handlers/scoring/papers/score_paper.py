@@ -208,11 +208,28 @@ def _list_reasons(table: ScoreTable, part: Group, t: Translator) -> Iterator[str
     for code in (WHOLE, part.code, *(item.code for item in part.items)):
         units: dict[str, list[str]] = {}
         for row in table.rows:
-            scored = row.items.get(code)
-            if scored and scored.why and score_table_words.compute_final_difference(scored, table):
-                units.setdefault(scored.why, []).append(row.listed_name)
-        for reason, names in units.items():
-            yield f"{code} ({t.joined(names)}): {reason}"
+            if code in row.items and (steps := _describe_steps(table, row.items[code], t)):
+                units.setdefault(steps, []).append(row.listed_name)
+        for steps, names in units.items():
+            yield f"{code} ({t.joined(names)}): {steps}."
+
+
+def _describe_steps(table: ScoreTable, item: TableItem, t: Translator) -> str:
+    """Give an item's first points and each change with its own reason; nothing without a reason."""
+    steps = score_table_words.list_scoring_steps(item, table)
+    changes = [x for x in steps if score_table_words.compute_layer_difference(item, x, table)]
+    if not any(item.reasons.get(layer) for layer in changes):
+        return ""
+    phrases = []
+    for layer in (steps[0], *changes):
+        phrase = f"{_name_layer(layer, t)} {t.points(item.layers[layer])}"
+        reason = item.reasons.get(layer, "").rstrip(". ")
+        phrases.append(f"{phrase} ({reason})" if reason else phrase)
+    return "; ".join(phrases)
+
+
+def _name_layer(layer: Layer, t: Translator) -> str:
+    return score_table_words.label_score_layer(layer, t).lower()
 
 
 # -- score paper ----------------------------------------------------------------------------------
@@ -296,6 +313,7 @@ def _build_summary(table: ScoreTable, t: Translator) -> Data:
         "grade": t("Grade"),
         "layers": [score_table_words.label_score_layer(layer, t) for layer in layers],
         "rows": [_build_summary_row(table, row, layers, t) for row in table.rows],
+        "key": _explain_differences(table, t),
     }
 
 
@@ -383,21 +401,22 @@ def _list_notes(table: ScoreTable, t: Translator) -> list[str]:
         *score_table_words.explain_run_offs(table, t),
         *map(unescape_text, notes),
         *score_table_words.list_warnings(table, t),
-        *_explain_differences(table, t),
         *_explain_adjusted_totals(table, t),
         *_explain_grades(table, t),
     ]
 
 
-def _explain_differences(table: ScoreTable, t: Translator) -> list[str]:
+def _explain_differences(table: ScoreTable, t: Translator) -> str:
     """Say what the small figures in the summary are, if it has any."""
-    cells = (
-        score_table_words.make_layer_cell(row, layer, table, t)
+    comparisons = dict.fromkeys(
+        t("%(layer)s against %(base)s", layer=_name_layer(layer, t), base=_name_layer(base, t))
+        for layer in score_table_words.list_visible_layers(table)
         for row in table.rows
-        for layer in table.layers
+        if (base := score_table_words.find_revised_layer(row, layer, table))
+        and row.layers[layer] != row.layers[base]
     )
-    note = t("Below the points: the difference from the unit's self-score.")
-    return [unescape_text(note)] if any(cell["difference"] for cell in cells) else []
+    key = t("Below the points is the difference: %(steps)s.", steps="; ".join(comparisons))
+    return unescape_text(key) if comparisons else ""
 
 
 def _explain_adjusted_totals(table: ScoreTable, t: Translator) -> list[str]:

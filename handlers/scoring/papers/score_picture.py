@@ -101,6 +101,6 @@ def _build_legend(layers: tuple[Layer, ...], t: Translator) -> list[Data]:
     if Layer.SELF not in layers or len(layers) == 1:
         return []
     return [
-        {"mark": "+", "sign": 1, "words": t("above the self-score")},
-        {"mark": score_table_words.MINUS, "sign": -1, "words": t("below the self-score")},
+        {"mark": "+", "sign": 1, "words": t("above the step before")},
+        {"mark": score_table_words.MINUS, "sign": -1, "words": t("below the step before")},
     ]

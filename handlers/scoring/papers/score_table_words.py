@@ -5,6 +5,7 @@ Only what `ScoreTable.layers` names is ever read, whatever else a row may hold.
 
 from datetime import datetime
 from decimal import Decimal
+from itertools import pairwise
 
 from handlers.documents.paper.typesetting import Data, unescape_text
 from handlers.formatting import format_standard_points, period_of
@@ -57,14 +58,30 @@ def format_difference(difference: Decimal, t: Translator) -> str:
     return ("+" if difference > 0 else MINUS) + t.points2(abs(difference))
 
 
+def list_scoring_steps(scored: TableItem | TableRow, table: ScoreTable) -> list[Layer]:
+    """List the visible layers with points, each of which revises the one before it.
+
+    The peers' points are only advice once a later layer has any.
+    """
+    layers = [layer for layer in list_visible_layers(table) if scored.layers.get(layer) is not None]
+    return [layer for layer in layers if layer is not Layer.CROSS or layer is layers[-1]]
+
+
+def find_revised_layer(
+    scored: TableItem | TableRow, layer: Layer, table: ScoreTable
+) -> Layer | None:
+    """Return the step of scoring before this layer, if it has one."""
+    return {later: earlier for earlier, later in pairwise(list_scoring_steps(scored, table))}.get(
+        layer
+    )
+
+
 def compute_layer_difference(
     scored: TableItem | TableRow, layer: Layer, table: ScoreTable
 ) -> Decimal:
-    """Return a layer's points less the self-score; 0 if either is missing or hidden."""
-    if Layer.SELF not in table.layers or layer not in table.layers:
-        return Decimal(0)
-    declared, other = scored.layers.get(Layer.SELF), scored.layers.get(layer)
-    return Decimal(0) if declared is None or other is None else other - declared
+    """Return a layer's points less those of the step before; 0 if either is missing or hidden."""
+    earlier = find_revised_layer(scored, layer, table)
+    return Decimal(0) if earlier is None else scored.layers[layer] - scored.layers[earlier]
 
 
 def compute_final_difference(item: TableItem, table: ScoreTable) -> Decimal:
@@ -84,17 +101,8 @@ def format_rank(row: TableRow) -> str:
 
 
 def make_layer_cell(row: TableRow, layer: Layer, table: ScoreTable, t: Translator) -> Data:
-    """Return a unit's total in one layer; the last scored layer also gets its difference.
-
-    The difference is from the self-score. Repeated under several layers, one deduction would read
-    as several.
-    """
-    scored_layers = [
-        other for other in list_visible_layers(table) if row.layers.get(other) is not None
-    ]
-    difference = (
-        compute_layer_difference(row, layer, table) if scored_layers[-1:] == [layer] else Decimal(0)
-    )
+    """Return a unit's total in one layer, with what that step of scoring has changed."""
+    difference = compute_layer_difference(row, layer, table)
     return {
         "points": format_points(row.layers.get(layer), t),
         "difference": format_difference(difference, t),

@@ -255,7 +255,7 @@ def _describe_success(result: Result, t: Translator) -> Markup:
 
 def _describe_order(result: Result, t: Translator) -> Markup:
     order = format_ranking(result, t)
-    if result.is_remote:
+    if result.is_remote or result.is_preparatory:
         return t("The units' order: %(order)s.", order=order)
     return t("The meeting's order: %(order)s.", order=order)
 
@@ -266,7 +266,7 @@ def _describe_election(result: Result, t: Translator) -> Markup:
         "office": office_name(_OFFICES[result.kind], result.cluster_kind, t),
         "year": result.office_year,
     }
-    if result.is_remote:
+    if result.is_remote or result.is_preparatory:
         return t("The units elect %(units)s as %(office)s for %(year)s.", **params)
     return t("The meeting elects %(units)s as %(office)s for %(year)s.", **params)
 

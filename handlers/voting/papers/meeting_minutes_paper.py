@@ -46,13 +46,14 @@ from handlers.voting.papers.resolution import (
 )
 from handlers.voting.papers.score_changes import add_score_changes
 from handlers.voting.papers.signers import describe_member, get_real_name, list_recipients
+from models.criteria.rules.settings import Layer
 from models.meetings.queries.rollcall import Roll, RollUnit
 from models.meetings.rules import Span, count_peak_attendance, find_quorate_spans, split_guest_names
 from models.meetings.tables import Reply
 from models.people.tables import Office
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.rules.stages import TableApproval
-from models.voting.queries.conferences.proceedings import HeldStep
+from models.voting.queries.conferences.proceedings import HeldStep, Proceedings
 from models.voting.queries.minutes import REVIEWS, Minutes
 from models.voting.rules.conference import StepKind
 
@@ -109,8 +110,7 @@ def build_minutes_paper(
     if held:
         paper.heading(f"{next(parts)}. {to_paper_text(t('RESULTS OF VOTES AND BALLOTS'))}")
         add_resolutions(paper, held, t, state.named)
-        for note in () if with_annex else list_vote_notes(held, t):
-            paper.say(note)
+        _add_vote_notes(paper, () if with_annex else list_vote_notes(held, t), t)
     _add_conclusions(paper, state, next(parts), t)
     add_reopenings(paper, state, t)
     _add_ending(paper, state, list_later_events(state, results, table, t), t)
@@ -125,6 +125,13 @@ def build_minutes_paper(
         ]
         add_audit_annex(paper, annex, t)
     return paper
+
+
+def _add_vote_notes(paper: Official, notes: Sequence[str], t: Translator) -> None:
+    if notes:
+        paper.point(f"{to_paper_text(t('How the votes were entered'))}:")
+    for note in notes:
+        paper.say(f"- {note}")
 
 
 def _list_contents(state: Minutes, t: Translator) -> list[str]:
@@ -203,10 +210,7 @@ def _list_conclusions(state: Minutes, t: Translator) -> list[str]:
     held, conclusions = state.proceedings, []
     kinds = {step.kind for step in held.steps}
     if StepKind.AGREEMENT in kinds:
-        figures = {"signed": held.signed, "all": held.signers, "year": held.agreement_year}
-        conclusions.append(
-            t("%(signed)s/%(all)s units signed the emulation agreement for %(year)s.", **figures)
-        )
+        conclusions.append(_describe_signing(held, t))
         if held.sign_by:
             conclusions.append(
                 t("The other units can sign until %(day)s.", day=t.date(held.sign_by))
@@ -220,6 +224,18 @@ def _list_conclusions(state: Minutes, t: Translator) -> list[str]:
         *map(to_paper_text, conclusions),
         *filter(None, map(str.strip, f"{state.tasks}\n{state.conclusion}".splitlines())),
     ]
+
+
+def _describe_signing(held: Proceedings, t: Translator) -> str:
+    """Count the units that signed the agreement, and name them unless all did."""
+    figures = {"signed": held.signed, "all": held.signers, "year": held.agreement_year}
+    if held.signed in (0, held.signers):
+        return t("%(signed)s/%(all)s units signed the emulation agreement for %(year)s.", **figures)
+    return t(
+        "%(signed)s/%(all)s units signed the emulation agreement for %(year)s: %(units)s.",
+        units="; ".join(held.signed_names),
+        **figures,
+    )
 
 
 def _add_agreed_points(
@@ -265,6 +281,29 @@ def _add_agreed_points(
         *score_table_words.list_warnings(table, t),
     ):
         paper.say(warning)
+    if any(step.kind is StepKind.TABLE for step in state.proceedings.steps):
+        _add_reviewed_totals(paper, table, t)
+
+
+def _add_reviewed_totals(paper: Official, table: ScoreTable, t: Translator) -> None:
+    """Add the totals from which the meeting started, unless they all are the agreed ones."""
+    layers = [
+        layer
+        for layer in score_table_words.list_visible_layers(table)
+        if layer is not Layer.AGREED and any(layer in row.layers for row in table.rows)
+    ]
+    if all(row.layers.get(x, row.final) == row.final for row in table.rows for x in layers):
+        return
+    paper.point(to_paper_text(t("The totals before the points were agreed:")), bold=False)
+    columns = [
+        Column(to_paper_text(t("Unit")), 16 - 2.6 * len(layers)),
+        *(Column(score_table_words.label_score_layer(x, t), 2.6, centred=True) for x in layers),
+    ]
+    rows = [
+        [row.name, *(score_table_words.format_points(row.layers.get(x), t) for x in layers)]
+        for row in table.rows
+    ]
+    paper.table(columns, rows)
 
 
 def _note_later_honours(
@@ -338,7 +377,8 @@ def _add_attendees(paper: Official, state: Minutes, t: Translator) -> None:
     if not all(people):
         for unit, names, remark in zip(units, people, remarks, strict=True):
             named = "; ".join(to_paper_text(t("Mr/Ms %(name)s", name=name)) for name in names)
-            line = f"{unit.name}: {named}" if named else unit.name
+            unnamed = to_paper_text(t("A representative of %(unit)s", unit=unit.name))
+            line = f"{unit.name}: {named}" if named else unnamed
             paper.say(f"- {line} ({'; '.join(remark.splitlines())})." if remark else f"- {line}.")
         return
     has_titles = all(", " in name for names in people for name in names)

@@ -3,7 +3,11 @@
 from handlers.documents.paper_content import Official, to_paper_text
 from handlers.i18n import Translator
 from handlers.voting.papers.corrections import add_corrections
-from handlers.voting.papers.resolution import describe_votes, drop_table_versions
+from handlers.voting.papers.resolution import (
+    add_criteria_changes,
+    describe_votes,
+    drop_table_versions,
+)
 from models.voting.queries.minutes import Preparation
 
 
@@ -29,4 +33,5 @@ def add_decisions(paper: Official, preparation: Preparation, part: str, t: Trans
         paper.point(to_paper_text(t("Decided before this conference:")), bold=False)
     for result, line in zip(preparation.results, list_decisions(preparation, t), strict=True):
         paper.say(line)
+        add_criteria_changes(paper, result, t, "+")
         add_corrections(paper, t, result)

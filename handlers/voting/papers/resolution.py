@@ -115,19 +115,20 @@ def add_resolutions(
             paper.point(heading)
             for index, text in enumerate(texts):
                 paper.say(f"- {name_round(votes, index, t)}: {text}")
-                _add_criteria_changes(paper, votes[index], t)
+                add_criteria_changes(paper, votes[index], t, "+")
                 add_corrections(paper, t, votes[index])
         else:
             paper.point(f"{number}." if _names_its_subject(votes[0]) else heading, texts[0])
-            _add_criteria_changes(paper, votes[0], t)
+            add_criteria_changes(paper, votes[0], t, "-")
             add_corrections(paper, t, votes[0])
 
 
-def _add_criteria_changes(paper: Official, result: Result, t: Translator) -> None:
+def add_criteria_changes(paper: Official, result: Result, t: Translator, bullet: str) -> None:
+    """Add what a counted vote on criteria changes; nothing for any other vote."""
     if result.criteria and result.count:
         paper.say(to_paper_text(introduce_changes_in_minutes(result.criteria, t)))
         for change in list_criteria_changes(result.criteria, t)[1:]:
-            paper.say(f"- {to_paper_text(change)}")
+            paper.say(f"{bullet} {to_paper_text(change)}")
 
 
 def _names_its_subject(result: Result) -> bool:
@@ -240,25 +241,31 @@ def list_vote_notes(results: Sequence[Result], t: Translator) -> list[str]:
             voters = describe_voter_exceptions(result.voter_notes, t, names_people=True)
             for note in (*_describe_hands(result, t), *map(to_paper_text, voters)):
                 numbers[note].append(f"{number}{which}")
+    notes = defaultdict[str, list[str]](list)
+    for note, items in numbers.items():
+        notes[t.joined(items)].append(note)
     return [
-        to_paper_text(t("Item %(numbers)s: %(note)s", numbers=", ".join(items), note=note))
-        for note, items in numbers.items()
+        to_paper_text(t("On item %(numbers)s: %(note)s", numbers=items, note=" ".join(sentences)))
+        for items, sentences in notes.items()
     ]
 
 
 def _describe_hands(result: Result, t: Translator) -> Iterator[str]:
-    """Say who entered hands; unless all agreed, name the units so that each can check its own."""
+    """Say who entered hands; unless all raised one alike, name the units, who can check it."""
+    are_all_alike = is_unanimous(result) and len(result.hands) == results_words.get_base_size(
+        result
+    )
     units = defaultdict[tuple[tuple[str, ...], str], list[str]](list)
     for unit, hand in result.hands:
         units[hand.marks, hand.entered_by].append(unit)
     for (marks, entered_by), names in units.items():
         answers = [results_words.name_choice(result, key, t) for key in marks]
-        counted = t.n("%(count)s unit", "%(count)s units", len(names))
+        counted = t.n("the %(count)s unit", "all %(count)s units", len(names))
         sentence = t(
-            "By show of hands for “%(answer)s”, entered by %(name)s: %(units)s.",
+            "Mr/Ms %(name)s noted a raised hand for “%(answer)s” from %(units)s.",
             answer="; ".join(answers) or t("No opinion"),
             name=entered_by,
-            units=counted if is_unanimous(result) else "; ".join(names),
+            units=counted if are_all_alike else "; ".join(names),
         )
         yield to_paper_text(sentence)
     if result.written:

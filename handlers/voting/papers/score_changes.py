@@ -23,26 +23,24 @@ def add_score_changes(paper: Official, state: Minutes, part: str, t: Translator)
     """
     paper.heading(f"{part}. {to_paper_text(t('POINTS CHANGED AT THE MEETING'))}")
     columns = [
-        Column(to_paper_text(t("Unit")), 2.8),
-        Column(to_paper_text(t("Item")), 3.4),
-        Column(to_paper_text(t("Points before")), 1.8, centred=True),
-        Column(to_paper_text(t("Points after")), 1.8, centred=True),
-        Column(to_paper_text(t("Reason")), 3.1),
-        Column(to_paper_text(t("How it was decided")), 3.1),
+        Column(to_paper_text(t("Unit and item")), 4.2),
+        Column(to_paper_text(t("Points before")), 1.6, centred=True),
+        Column(to_paper_text(t("Points after")), 1.6, centred=True),
+        Column(to_paper_text(t("Reason")), 4.2),
+        Column(to_paper_text(t("How it was decided")), 4.4),
     ]
     rows = [
         [
-            change.unit_name,
-            to_plain_text(f"{change.code} {change.item_name}", 80),
+            f"{change.unit_name}\n{to_plain_text(f'{change.code} {change.item_name}', 80)}",
             format_points(change.old_points, t),
             format_points(change.new_points, t),
-            get_change_reason(change, t),
-            _describe_approval(change, state, t) + _name_proposer(change, t),
+            get_change_reason(change, t) + _name_proposer(change, t),
+            _describe_approval(change, state, t),
         ]
         for change in state.score_changes
     ]
     if rows:
-        paper.table(columns, rows)
+        paper.table(columns, rows, may_break=True)
     for event in state.table_events:
         sentences = (
             _describe_event(event, t),
@@ -96,4 +94,4 @@ def _describe_approval(change: ListedChange, state: Minutes, t: Translator) -> s
 def _name_proposer(change: ListedChange, t: Translator) -> str:
     if not change.proposer:
         return ""
-    return " " + to_paper_text(t("Raised by %(unit)s.", unit=change.proposer))
+    return "\n" + to_paper_text(t("Raised by %(unit)s.", unit=change.proposer))

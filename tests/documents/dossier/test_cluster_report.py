@@ -136,9 +136,14 @@ async def test_the_ranking_is_told_with_its_ties_and_changes(stage):
             f"Tăng nhiều nhất là {first} (tăng 2 bậc)."
         ),
         "Điểm bình quân không đổi so với kỳ sơ kết 6 tháng đầu năm.",
-        "Điểm bình quân tăng 58,67 điểm so với năm 2025.",
+        "Điểm bình quân của 2 đơn vị có điểm ở cả hai kỳ tăng 60,25 điểm so với năm 2025.",
     ):
         assert sentence in lines
+    assert "tự chấm" not in "".join(lines)
+
+    mid_year = replace(now, period=replace(now.period, is_unreviewed=True))
+    lines, _ = read(write_report(stage, head, PeriodCode.YEAR_END, now, None, mid_year))
+    assert "6 tháng đầu năm là kết quả các đơn vị tự chấm, chưa qua thẩm định." in "".join(lines)
 
 
 async def test_a_part_is_told_from_the_units_that_have_points_for_it(stage):

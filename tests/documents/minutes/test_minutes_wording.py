@@ -7,10 +7,12 @@ from types import SimpleNamespace
 import pytest
 from sqlalchemy import delete, update
 
+from handlers.documents.paper_content import render_docx
 from handlers.scoring.papers.score_table_words import list_provenance
 from handlers.voting.papers.count_minutes import explain_counting, render_count_minutes_docx
-from handlers.voting.papers.meeting_minutes_paper import render_minutes_docx
+from handlers.voting.papers.meeting_minutes_paper import build_minutes_paper, render_minutes_docx
 from handlers.voting.papers.resolution import describe_votes
+from models.criteria.rules.settings import Layer
 from models.meetings.actions import rollcall
 from models.meetings.actions.invitation_reply import InvitationAnswer
 from models.meetings.queries.rollcall import load_roll_call
@@ -21,14 +23,14 @@ from models.scoring.tables import Period
 from models.shared.dates import local_date
 from models.voting.actions.show_of_hands import enter_remaining_hands
 from models.voting.actions.witnessing import count_or_ask
-from models.voting.queries.conferences.proceedings import HeldStep
+from models.voting.queries.conferences.proceedings import HeldStep, Proceedings
 from models.voting.queries.minutes import load_minutes
 from models.voting.queries.score_table_votes import find_supporters
 from models.voting.rules.conference import StepKind
 from models.voting.rules.motion import Absent, MotionKind, VotingForm
 from models.voting.tables import HandCheck, Motion, PaperCount
 from tests.documents.minutes.count_minutes_helpers import numbered, state_of
-from tests.documents.minutes.minutes_helpers import split_annex
+from tests.documents.minutes.minutes_helpers import split_annex, words
 from tests.documents.papers import VI
 from tests.documents.years import Year
 from tests.meetings.rollcall_helpers import EIGHT, CalledMeeting, at
@@ -134,8 +136,37 @@ def test_a_unanimous_vote_takes_one_sentence_and_the_rest_is_in_the_annex(flat):
     for body, annex in (counted, minutes):
         assert "Hình thức: biểu quyết bằng giơ tay." in body
         assert "…" not in body.partition("BIÊN BẢN")[2]
-        assert re.search(r"Nội dung 1, 2: Biểu quyết giơ tay “Đồng ý”.* ghi: 8 đơn vị\.", annex)
+        assert re.search(r"Về nội dung 1 và 2: Đồng chí .* cả 8 đơn vị giơ tay “Đồng ý”\.", annex)
         assert (body.count("mã đối chiếu"), annex.count("mã đối chiếu")) == (0, 1)
+
+
+def test_notes_on_hands_have_a_heading_and_name_the_units_unless_all_raised_one(flat):
+    conference = Conference(flat)
+    conference.vote_by_hands("Thông qua quy chế")
+    state = conference.end()
+    (vote,) = state.results
+    unit, hand = vote.hands[0]
+    state = replace(state, results=(replace(vote, hands=vote.hands[:1]),))
+
+    assert (
+        f"\nViệc ghi nhận biểu quyết:\n- Về nội dung 1: Đồng chí {hand.entered_by} ghi nhận {unit} "
+        f"giơ tay “Đồng ý”. {vote.witness} đã xác nhận danh sách giơ tay.\n"
+    ) in words(render_docx(build_minutes_paper(state, VI, with_annex=False), VI))
+
+
+def test_minutes_give_the_totals_that_were_reviewed_and_name_the_first_signers(flat):
+    state, table = Conference(flat).end(), score_table(2)
+
+    def read(*kinds, names=("Sở Tài chính",)):
+        steps = tuple(HeldStep(kind, EIGHT) for kind in kinds)
+        held = Proceedings(steps, None, 2027, len(names), 2, signed_names=names)
+        return words(render_minutes_docx(replace(state, proceedings=held), VI, table))
+
+    self_scored = VI.points2(table.rows[0].layers[Layer.SELF])
+    assert self_scored in read(StepKind.TABLE)
+    assert self_scored not in read(StepKind.AGREEMENT)
+    assert "1/2 đơn vị đã ký giao ước thi đua năm 2027: Sở Tài chính." in read(StepKind.AGREEMENT)
+    assert "ký giao ước thi đua năm 2027.\n" in read(StepKind.AGREEMENT, names=("A", "B"))
 
 
 def test_the_chair_signs_count_minutes_as_chair_and_the_venue_is_the_room(flat):
@@ -205,7 +236,7 @@ def test_minutes_name_only_those_who_accepted_voted_or_counted(flat):
     assert conference.name_leader("Dự trữ") not in body
     assert "Vũ Thứ Hai" not in body
     assert flat.rows(Person, id=flat.rows(HandCheck)[0].witness_id)[0].name in body
-    assert len(re.findall(r"^- [^:\n]+\.$", body.partition("II. ")[0], re.MULTILINE)) == 2
+    assert len(re.findall(r"^- Đại diện [^:\n]+\.$", body.partition("II. ")[0], re.MULTILINE)) == 2
     assert "Đại diện đơn vị" not in body
 
 

@@ -52,8 +52,10 @@ async def test_hands_and_phones_are_counted_together_and_told_apart(either_stage
 
     assert room.motion(motion).result["votes"] == {"yes": 6, "no": 1, "abstain": 1}
     assert "thư ký ghi: 7." in checked(either_stage)
-    entered = rf"giơ tay “(.+?)”, do đồng chí {room.meeting.person('Cục Thuế')} ghi: (.+?)\."
-    by_hand = dict(re.findall(entered, said_in(room, numbered(room))))
+    entered = rf"Đồng chí {room.meeting.person('Cục Thuế')} ghi nhận (.+?) giơ tay “(.+?)”\."
+    by_hand = {
+        answer: units for units, answer in re.findall(entered, said_in(room, numbered(room)))
+    }
     assert by_hand["Không đồng ý"] == "Cục Hải quan Thanh Hóa"
     assert len(by_hand["Đồng ý"].split("; ")) == 6
     assert "Kho bạc" not in by_hand["Đồng ý"]

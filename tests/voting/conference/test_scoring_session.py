@@ -115,7 +115,7 @@ async def test_three_changes_reach_the_ballot_and_the_minutes(stage):
     minutes = " ".join(words(head.files[-2][1]).split())
     assert re.search(f"I.1.1 .{{9,80}} 90,00 85,00 {WHY} Không biểu quyết riêng", minutes)
     assert re.search("I.1.1 .{9,80} 100,00 97,00 cộng nhầm Đồng chí", minutes)
-    assert re.search("I.1.1 .{9,80} 90,00 93,00 đã có minh chứng.{,57}7/8", minutes)
+    assert re.search("I.1.1 .{9,80} 90,00 93,00 đã có minh chứng Theo[^:]+: 7/8", minutes)
     assert re.findall(r"Theo ý kiến của (.+?)\.", minutes) == ["Cục Hải quan Thanh Hóa"]
 
 

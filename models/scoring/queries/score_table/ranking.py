@@ -242,6 +242,7 @@ def _items(
             standing.points.get(code),
             code in unit.not_assigned,
             reasons.get(code, "") if told else "",
+            scores.layer_reasons.get((sheet.id, code), {}) if told else {},
         )
         for code in (unit.collapsed or scores.declared.loaded.table).codes
     }

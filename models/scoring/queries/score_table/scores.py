@@ -5,7 +5,7 @@ may not see before anything is added up.
 """
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, datetime
 from decimal import Decimal
 
@@ -67,6 +67,8 @@ class PeriodScores:
     """Sheet id -> item code -> rater unit id -> points, from submitted tasks."""
     asked: frozenset[str]
     """Items that peers were asked for; none without a round."""
+    layer_reasons: Mapping[tuple[int, str], Mapping[Layer, str]] = field(default_factory=dict)
+    """(Sheet id, item code) -> the appraisal's reason and the agreed one, where there are any."""
 
     def left_out(self, sheet: Sheet) -> frozenset[str]:
         """Return the items that do not count: unassigned, or in a blank optional part."""
@@ -111,6 +113,7 @@ def gather_scores(session: Session, period: Period, results: Results | None = No
         _grounds(session, period),
         peers,
         asked_of_peers(declared.loaded.table) if _has_round(session, period) else frozenset(),
+        _map_layer_reasons(recognised, agreed),
     )
 
 
@@ -243,6 +246,18 @@ def _reasons(
     return reasons
 
 
+def _map_layer_reasons(
+    recognised: Mapping[int, Mapping[str, Recognised]], agreed: Mapping[int, Mapping[str, Agreed]]
+) -> dict[tuple[int, str], dict[Layer, str]]:
+    by_layer = {Layer.STANDING: _reasons(recognised, {}), Layer.AGREED: _reasons({}, agreed)}
+    reasons: dict[tuple[int, str], dict[Layer, str]] = {}
+    for layer, sheets in by_layer.items():
+        for sheet_id, items in sheets.items():
+            for code, reason in items.items():
+                reasons.setdefault((sheet_id, code), {})[layer] = reason
+    return reasons
+
+
 def _grounds(session: Session, period: Period) -> dict[int, tuple[str, ...]]:
     query = select_columns(Ineligible.unit_id, Ineligible.ground).where(
         col(Ineligible.period_id) == period.id, col(Ineligible.lifted_at).is_(None)
@@ -267,6 +282,8 @@ class TableItem:
     final: Decimal | None
     not_assigned: bool = False
     why: str = ""
+    reasons: Mapping[Layer, str] = field(default_factory=dict, hash=False)
+    """Each layer's own reason: a later change may undo a part of an earlier one."""
 
     @property
     def differs(self) -> bool:

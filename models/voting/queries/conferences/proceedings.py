@@ -53,6 +53,8 @@ class Proceedings:
     """Each earlier closing, with the time at which the meeting went on."""
     sign_by: datetime | None = None
     """The agreement's deadline, if units still had time to sign it."""
+    signed_names: tuple[str, ...] = ()
+    """The units that had signed the agreement."""
 
 
 def read_proceedings(session: Session, meeting_id: int, until: datetime) -> Proceedings:
@@ -66,16 +68,18 @@ def read_proceedings(session: Session, meeting_id: int, until: datetime) -> Proc
     events = [HeldStep(StepKind.ROLL, since), *_list_events(session, conference, locks, until)]
     held = sorted((event for event in events if since <= event.at <= until), key=lambda x: x.at)
     units = conference.agreement.units if conference.agreement else ()
+    signed = tuple(unit.name for unit in units if unit.signed and unit.at and unit.at <= until)
     return Proceedings(
         tuple(_number_step(conference, step) for step in _drop_repetitions(held)),
         max(locks, default=None),
         conference.agreement_year,
-        sum(bool(unit.signed and unit.at and unit.at <= until) for unit in units),
+        len(signed),
         len(units),
         *_divide_offices(session, conference, until),
         later_honours=_list_later_honours(session, meeting),
         reopenings=list_reopenings(session, meeting_id, until),
         sign_by=conference.agreement.find_open_deadline(until) if conference.agreement else None,
+        signed_names=signed,
     )
 
 
