@@ -7,6 +7,7 @@ from typing import Any
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.field_kinds import ForOthers
+from handlers.route import get_route_name
 from handlers.scoring.appraising import appraisal_view as view
 from handlers.scoring.appraising import appraised_item_view as item_view
 from handlers.scoring.appraising import explanations_view
@@ -34,7 +35,7 @@ from handlers.scoring.typed_points_view import (
     say_saved,
     say_unchanged,
 )
-from handlers.screen import Screen
+from handlers.screen import Screen, button
 from handlers.turn import Turn
 from models.criteria.rules.settings import Layer
 from models.people.access import Right, may
@@ -69,6 +70,9 @@ from models.shared.points import to_hundredths
 from models.shared.refusals import UnknownButton
 from models.year.rules.review_deadlines import Milestone
 
+FROM_WHOLE_SHEET = "from_whole_sheet"
+"""Kept with points that were typed at a whole sheet, to which saving them returns."""
+
 
 def _load_appraisal(turn: Turn, sheet_id: int) -> AppraisalView:
     """Return a sheet with its appraisal, only to those who appraise it."""
@@ -93,7 +97,15 @@ def _render_sheet(turn: Turn, appraisal: AppraisalView) -> Screen:
         Right.RUN,
         appraisal.sheet.status.period.year,
     )
-    return view.render_sheet(appraisal, may_run=is_head, t=turn.t)
+    screen, status = view.render_sheet(appraisal, may_run=is_head, t=turn.t), appraisal.sheet.status
+    has_next_step = any(link.style == "primary" for row in screen.rows for link in row)
+    if has_next_step or appraisal.told_at is None or not view.can_appraise(appraisal):
+        return screen
+    next_id = _find_next_sheet(_list_waiting_sheets(turn, status.period.period_id), status.sheet_id)
+    if next_id is None:
+        return screen
+    onward = button(turn.t("On to the next sheet"), "appraisal.whole", next_id, style="primary")
+    return replace(screen, rows=((onward,), *screen.rows))
 
 
 @on.show("appraisal.item")
@@ -137,6 +149,8 @@ def read_typed_points(
     The sentence is about the item that it names or corrects, or else about the one on screen.
     """
     appraisal = _load_appraisal(turn, sheet_id)
+    if appraisal.from_outside and number is None:  # its whole sheet asks for points itself
+        turn = replace(turn, kept={**turn.kept, FROM_WHOLE_SHEET: True})
     if not load_ruling(turn).value and (order := parse_appraisal_command(turn.text)):
         return _lead_to_confirmation(turn, appraisal, order)
     pending, text = load_rulings(turn, number, version), drop_agreement_with_rest(turn.text)
@@ -146,11 +160,18 @@ def read_typed_points(
         replace(turn, text=text), appraisal.sheet.loaded, number, just_saved, sheet.judge
     )
     if view.can_appraise(appraisal) and (screen := join_rulings(turn, sheet, pending, subjects)):
-        return screen
-    subject = subjects[-1]
+        return _keep_origin(turn, screen)
+    subject, typing = subjects[-1], turn
     if subject.number != number or version is None:
-        turn, version = replace(turn, kept={}), appraisal.by_number(subject.number).version
-    return _propose_points(turn, appraisal, subject, version)
+        typing, version = replace(turn, kept={}), appraisal.by_number(subject.number).version
+    return _keep_origin(turn, _propose_points(typing, appraisal, subject, version))
+
+
+def _keep_origin(turn: Turn, screen: Screen) -> Screen:
+    """Let proposed points remember that they were typed at the whole sheet."""
+    if FROM_WHOLE_SHEET not in turn.kept or get_route_name(screen.route) != "appraisal.why":
+        return screen
+    return replace(screen, kept={**screen.kept, FROM_WHOLE_SHEET: True})
 
 
 def _describe_sheet(appraisal: AppraisalView) -> ScoredSheet:
@@ -256,8 +277,8 @@ def show_proposed_points(
         view.can_appraise(appraisal)
         and not (rulings := load_rulings(turn, number, version)).is_single
     ):
-        return propose_rulings(_describe_sheet(appraisal), rulings, turn.t)
-    return _render_proposal(turn, appraisal, item, ruling, version)
+        return _keep_origin(turn, propose_rulings(_describe_sheet(appraisal), rulings, turn.t))
+    return _keep_origin(turn, _render_proposal(turn, appraisal, item, ruling, version))
 
 
 @on.act("appraisal.save")
@@ -285,13 +306,18 @@ def _change_item(
 
 
 def _show_next_item(turn: Turn, sheet_id: int, *saved_codes: str) -> Screen:
-    """Say what was saved, and show the next waiting item; the overview after the last or a list."""
+    """Say what was saved, and show the next waiting item, or else the sheet."""
     appraisal = _load_appraisal(turn, sheet_id)
     notice = say_saved(
         {x: view.format_points(appraisal.items[x], turn.t) for x in saved_codes}, turn.t
     )
     item = None if saved_codes[1:] else appraisal.after(saved_codes[0])
-    screen = _render_sheet(turn, appraisal) if item is None else _render_item(turn, appraisal, item)
+    if FROM_WHOLE_SHEET in turn.kept:
+        screen = show_whole_sheet(turn, sheet_id)
+    elif item is None:
+        screen = _render_sheet(turn, appraisal)
+    else:
+        screen = _render_item(turn, appraisal, item)
     return replace(screen.with_notice(notice), unasked=True)
 
 

@@ -720,6 +720,19 @@ async def test_the_check_of_a_changed_sheet_begins_with_the_appraised_total(stag
     assert "990 điểm sau thẩm định (tự chấm 995)" in head.card.partition("Minh chứng")[0]
 
 
+async def test_points_typed_at_a_whole_sheet_lead_back_to_it(stage):
+    head, way = await closed(stage)
+    await head.tap_data(f"appraisal.whole:{way.sheet_of(UNIT)}")
+    await head.send("mục I.1.1 cho 90")
+    await head.send("thiếu minh chứng")
+    await head.tap("Lưu mục I.1.1")
+
+    assert "990 điểm sau thẩm định" in head.card
+    await head.tap("✅ Công nhận")
+    await head.tap_data(f"appraisal.sheet:{way.sheet_of(UNIT)}")
+    assert head.data("Sang bảng tiếp theo").startswith("appraisal.whole:")
+
+
 async def test_a_sheet_can_be_left_for_later_or_looked_at_item_by_item(stage):
     head, way = await closed(stage)
     first = way.sheet_of(UNIT)
