@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
-from functools import partial
 
 from markupsafe import Markup
 
@@ -22,7 +21,7 @@ from handlers.scoring.sheets.answer_confirmation import confirm_doubtful_answer
 from handlers.scoring.sheets.item_view import _qualify_item
 from handlers.scoring.sheets.loading import load_sheet
 from handlers.scoring.sheets.submitting.submission_view import MAX_ITEM_BUTTONS, _join_first
-from handlers.scoring.typed_points import save_typed_lines
+from handlers.scoring.typed_points import TYPED_AT_MOST
 from handlers.screen import (
     NO_WORDS,
     Rows,
@@ -32,7 +31,7 @@ from handlers.screen import (
     split_into_rows,
     to_plain_text,
 )
-from handlers.turn import Turn
+from handlers.turn import LINES_AT_MOST, Turn
 from models.criteria.rules.settings import EvidenceType, PackagePiece
 from models.criteria.rules.table import Item
 from models.scoring.queries.appraisal import AppraisalView, AppraisedItem, ItemExchange
@@ -42,7 +41,7 @@ from models.scoring.queries.score_table.scores import TableRow
 from models.scoring.queries.sheets.sheet import ItemState, SheetView
 from models.scoring.queries.time_limits import Timer, UnitLimit
 from models.scoring.refusals import UnknownItem
-from models.scoring.rules.stages import TypedVerdict
+from models.scoring.rules.stages import TypedVerdict, read_verdict
 from models.scoring.rules.typed_points import Ruling
 
 Save = Callable[[Turn, str, TypedVerdict, int | None], str]
@@ -113,7 +112,11 @@ def typed(
     turn: Turn, save: Save, one: Callable[[Turn, int, int], Screen], front: Callable[[Turn], Screen]
 ) -> Screen:
     """Save typed lines and show `front`, or pass the payload's item and version to `one`."""
-    if notice := save_typed_lines(turn, partial(save, turn)):
+    pairs = turn.parse_pairs(TYPED_AT_MOST)
+    if pairs and len(pairs) <= LINES_AT_MOST:
+        for key, text in pairs:
+            save(turn, key, read_verdict(text), None)
+        notice = turn.t.n("✅ Saved: %(count)s item.", "✅ Saved: %(count)s items.", len(pairs))
         return front(turn).with_notice(notice)
     if not turn.args[2:]:  # no item is on screen
         raise UnknownItem(turn.text)
