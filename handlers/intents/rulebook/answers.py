@@ -17,6 +17,7 @@ from handlers.route import pack
 from handlers.scoring.appraising import appraisal_view
 from handlers.scoring.appraising.explanations_view import format_exchange
 from handlers.scoring.score_table.ranking import read_table
+from handlers.scoring.score_table.ranking_view import join_reasons
 from handlers.scoring.sheets.item_view import format_answer, format_calculation
 from handlers.screen import Button, Screen, button, join_lines, to_plain_text
 from handlers.turn import Turn
@@ -257,7 +258,7 @@ def _explain_changes(facts: Facts, item: Item | None) -> Answer:
             code,
             _format_points(facts, scored.layers.get(Layer.SELF)),
             _format_points(facts, scored.final),
-            to_plain_text(scored.why, 2 * NAME_LIMIT),
+            to_plain_text(join_reasons(scored, t), 2 * NAME_LIMIT),
         )
         for code, scored in row.items.items()
         if scored.differs and (item is None or item.code == code)

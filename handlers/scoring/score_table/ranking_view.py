@@ -37,7 +37,7 @@ from handlers.screen import (
     to_plain_text,
 )
 from models.criteria.rules.settings import Layer
-from models.scoring.queries.score_table.scores import ScoreTable, TableRow
+from models.scoring.queries.score_table.scores import ScoreTable, TableItem, TableRow
 from models.scoring.rules.stages import Stage
 
 PER_PAGE = 10
@@ -51,6 +51,16 @@ def label_score_layer(layer: Layer, t: Translator) -> Markup:
         Layer.STANDING: t("appraised"),
         Layer.AGREED: t("agreed"),
     }[layer]
+
+
+def join_reasons(scores: TableItem, t: Translator) -> str:
+    """Return why an item was changed, as plain text; of two changes, each with its own reason."""
+    if len(set(scores.reasons.values())) <= 1:
+        return scores.why
+    return "; ".join(
+        f"{label_score_layer(layer, t).striptags()}: {reason.rstrip('. ')}"
+        for layer, reason in scores.reasons.items()
+    )
 
 
 def render_table(

@@ -16,6 +16,7 @@ from handlers.scoring.score_table.correcting_view import format_points, name_cha
 from handlers.scoring.score_table.ranking_view import (
     explain_grade,
     has_details,
+    join_reasons,
     label_score_layer,
     list_proposals,
     make_rank_status,
@@ -137,7 +138,7 @@ def tabulate_items(table: ScoreTable, row: TableRow, t: Translator) -> WideTable
                 name_item(item, t),
                 *(_format_cell(row.items[item.code].layers.get(layer), t) for layer in _LAYERS),
                 to_plain_text(format_counted(row, item, t)),
-                to_plain_text(row.items[item.code].why, _REASON_SHOWN),
+                to_plain_text(join_reasons(row.items[item.code], t), _REASON_SHOWN),
             )
         )
         for item in table.table_for(row).items
@@ -153,7 +154,7 @@ def _describe_item(row: TableRow, item: Item, pieces: int, t: Translator) -> Mar
         if scores.differs and layer in scores.layers
     )
     evidence = pieces and t.n("%(count)s piece of evidence", "%(count)s pieces of evidence", pieces)
-    return join_with_dots(*layers, to_plain_text(scores.why, _REASON_SHOWN), evidence)
+    return join_with_dots(*layers, to_plain_text(join_reasons(scores, t), _REASON_SHOWN), evidence)
 
 
 def render_items(

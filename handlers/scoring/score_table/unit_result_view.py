@@ -29,6 +29,7 @@ from handlers.scoring.score_table.ranking_view import (
     describe_objection_time,
     explain_grade,
     format_layers,
+    join_reasons,
     label_score_layer,
     list_proposals,
     make_rank_status,
@@ -38,7 +39,7 @@ from handlers.scoring.sheets.on_behalf.proxy_words import describe_proxy, format
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines, to_plain_text
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import CriteriaTable, Item
-from models.scoring.queries.score_table.scores import ScoreTable, TableRow
+from models.scoring.queries.score_table.scores import ScoreTable, TableItem, TableRow
 from models.shared.points import ZERO
 
 CHANGES_PER_PAGE = 6
@@ -55,7 +56,7 @@ class ItemChange:
     number: int
     declared: Decimal
     counted: Decimal
-    reason: str
+    scores: TableItem
 
 
 def list_item_changes(state: ScoreTable, row: TableRow) -> list[ItemChange]:
@@ -69,7 +70,7 @@ def list_item_changes(state: ScoreTable, row: TableRow) -> list[ItemChange]:
         counted = later[-1] if scores.final is None else scores.final
         if counted != declared:
             item = state.table_for(row).item(code)
-            changes.append(ItemChange(item, number, declared, counted, scores.why))
+            changes.append(ItemChange(item, number, declared, counted, scores))
     return changes
 
 
@@ -170,7 +171,7 @@ def _list_change(
     return Entry(
         name_item(change.item, t),
         format_difference(-gain if is_deduction else gain, t),
-        note=join_lines(points, to_plain_text(change.reason, REASON_SHOWN)),
+        note=join_lines(points, to_plain_text(join_reasons(change.scores, t), REASON_SHOWN)),
         to=pack("objections.object" if may_object else "ranking.item", sheet_id, change.number),
         action=t("Object") if may_object else "",
         short=t("Object to %(code)s", code=code) if may_object else code,
@@ -269,7 +270,7 @@ def list_layers(row: TableRow, item: Item, t: Translator) -> tuple[Entry, ...]:
         for layer, points in scores.layers.items()
     ]
     if scores.why:
-        entries.append(Entry(t("Reason of the change"), note=scores.why))
+        entries.append(Entry(t("Reason of the change"), note=join_reasons(scores, t)))
     return tuple(entries)
 
 

@@ -3,6 +3,7 @@
 from decimal import Decimal
 
 from models.criteria.rules.answers import Answer
+from models.scoring.actions.score_table.review import record_agreed_points
 from models.scoring.tables import Exchange, Period, PeriodCode
 from tests.scoring.score_table.agreeing_helpers import MINUS_10, under_review
 from tests.scoring.sheets.submission_helpers import presses
@@ -32,6 +33,16 @@ async def test_the_letter_leads_to_the_changed_item_and_on_to_an_objection(stage
 
     assert [row.code for row in stage.rows(Exchange)] == ["I.1.1"]
     assert member.card.count(UNIT) == 1
+
+
+async def test_a_cut_that_was_partly_given_back_shows_both_reasons(stage):
+    member = await stage.joins(UNIT)
+    way = await under_review(stage, changes=LOWERED)
+    change = (way.sheet_of(UNIT), "I.1.1", "87", "một văn bản đúng hạn", stage.clock())
+    stage.do(lambda session: record_agreed_points(session, way.head(session), *change))
+    await presses(member, f"ranking.own:{way.period_id}")
+
+    assert f"được tính 87.\nthẩm định: {REASON}; thống nhất: một văn bản đúng hạn" in member.card
 
 
 async def test_home_leads_a_unit_to_its_own_result_and_on_to_the_ranking(stage):
