@@ -172,12 +172,13 @@ def show_own_result(turn: Turn, period_id: int) -> Screen:
 
 
 def _is_early(turn: Turn, period: Period) -> bool:
-    """Return whether units may still object, or the conference has yet to vote on the result."""
-    if period.stage is Stage.REVIEW:
-        return period.review_due_at is not None and turn.now <= period.review_due_at
-    if period.stage is not Stage.LOCKED:
+    """Return whether units may still object, or a meeting has yet to agree or vote."""
+    if period.stage not in (Stage.REVIEW, Stage.LOCKED):
         return False
     schedule = load_schedule(turn.session, period.cluster_id, period.year, period.code)
+    if period.stage is Stage.REVIEW:
+        is_open = period.review_due_at is not None and turn.now <= period.review_due_at
+        return is_open or schedule.awaits_preparatory(turn.now)
     return schedule.conference_at is not None and turn.now < schedule.conference_at
 
 

@@ -299,6 +299,10 @@ def _of_period(row: Row[Any], known: _Known, now: datetime) -> Iterator[Duty]:
         return
     what, due_at = next_stage
     schedule = known.schedules[row.cluster_id, row.year, row.code]
+    if what is Begin.AGREE and schedule.preparatory_at:
+        if schedule.awaits_preparatory(now):
+            return
+        due_at = max(due_at, end_of_working_day(schedule.preparatory_at, 1))
     if what is Begin.OPEN:
         due_at = schedule.fit_deadline(Milestone.TABLE, due_at, row.closed_at)
         if row.explain_until and due_at < row.explain_until:  # opening would cut that time short

@@ -124,6 +124,11 @@ class Schedule:
         starts = (at for at in (self.preparatory_at, self.conference_at) if at and at > since)
         return min(starts, default=None)
 
+    def awaits_preparatory(self, now: datetime) -> bool:
+        """Tell whether the day of a preparatory meeting, which agrees the scores, is not over."""
+        at = self.preparatory_at
+        return at is not None and local_date(now) <= local_date(at)
+
     def get_planned(self, milestone: Milestone, now: datetime) -> datetime | None:
         """Return the adopted deadline, if it lies between `now` and the conference."""
         at = self.deadlines.get(milestone)
