@@ -334,9 +334,14 @@ def _counts(stays: Iterable[Span]) -> Iterator[tuple[datetime, int]]:
         yield at, count
 
 
+GRACE = timedelta(minutes=5)
+"""Calling the roll takes time, so a unit that is noted sooner than this is not late."""
+
+
 def minutes_late(came_at: datetime, starts_at: datetime) -> int:
     """Return the whole minutes by which an arrival followed the start; 0 if it was on time."""
-    return max(0, (came_at - starts_at) // timedelta(minutes=1))
+    delay = came_at - starts_at
+    return delay // timedelta(minutes=1) if delay >= GRACE else 0
 
 
 # -- when roll can be called ----------------------------------------------------------------------

@@ -248,14 +248,16 @@ def list_roll_units(session: Session, meeting: Meeting, today: date) -> tuple[Ro
     stays: dict[int, list[Presence]] = {}
     for row in session.scalars(_STAYS, {"meeting": meeting.id}).all() if called else ():
         stays.setdefault(row.unit_id, []).append(row)
+    # Nobody is late for a roll call that has not begun, or has noted nobody yet.
+    first = min((rows[0].came_at for rows in stays.values()), default=meeting.starts_at)
+    began_at = max(meeting.starts_at, meeting.roll_opened_at or first, first)
     units = tuple(
         _unit(
             invitee,
             names.get(invitee.unit_id, ("", "")),
             stays.get(invitee.unit_id, ()),
             people.get(invitee.unit_id, ()),
-            # Nobody is late for a roll call that has not begun.
-            max(meeting.starts_at, meeting.roll_opened_at or meeting.starts_at),
+            began_at,
         )
         for invitee in invited.values()
     )

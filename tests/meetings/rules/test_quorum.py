@@ -108,7 +108,7 @@ def test_one_who_leaves_as_another_comes_keeps_the_quorum():
 
 
 @pytest.mark.parametrize(
-    ("seconds", "late"), [(-600, 0), (0, 0), (59, 0), (60, 1), (719, 11), (720, 12)]
+    ("seconds", "late"), [(-600, 0), (0, 0), (60, 0), (299, 0), (300, 5), (719, 11), (720, 12)]
 )
 def test_late_are_whole_minutes_after_the_beginning(seconds, late):
     assert minutes_late(EIGHT + timedelta(seconds=seconds), EIGHT) == late
