@@ -13,6 +13,7 @@ from models.scoring.actions.appraisal import agree_rest
 from models.scoring.actions.stage_changes import close_scoring
 from models.scoring.queries.appraisal import AppraisalView, load_appraisal
 from models.scoring.queries.appraisal_overview import UnitAppraisal
+from models.scoring.queries.appraised_total import sum_appraised
 
 Sheets = list[tuple[UnitAppraisal, AppraisalView]]
 
@@ -22,8 +23,9 @@ def _list_acceptable(turn: Turn, period_id: int) -> Sheets:
     return [(row, load_appraisal(turn.session, turn.me, row.sheet_id, turn.now)) for row in rows]
 
 
-def _take_fingerprint(sheets: Sheets) -> str:
-    return hash_value([[row.sheet_id, str(view.sheet.points)] for row, view in sheets])[:8]
+def _take_fingerprint(turn: Turn, sheets: Sheets) -> str:
+    totals = [[row.sheet_id, str(sum_appraised(turn.session, view).total)] for row, view in sheets]
+    return hash_value(totals)[:8]
 
 
 def _note_exceptions(view: AppraisalView, t: Translator) -> str:
@@ -47,7 +49,7 @@ def show_sheets_to_accept(turn: Turn, period_id: int) -> Screen:
     entries = tuple(
         Entry(
             row.short_name,
-            t.points(view.sheet.points),
+            t.points(sum_appraised(turn.session, view).total),
             note=_note_exceptions(view, t),
             to=pack("appraisal.sheet", row.sheet_id),
         )
@@ -57,7 +59,7 @@ def show_sheets_to_accept(turn: Turn, period_id: int) -> Screen:
     layout = Layout(t("Accept as declared"), entries=entries, footnote=footnote)
     label = t.n("Accept this %(count)s sheet", "Accept these %(count)s sheets", len(sheets))
     accept = button(
-        label, "appraisal.accept_all", period_id, _take_fingerprint(sheets), style="primary"
+        label, "appraisal.accept_all", period_id, _take_fingerprint(turn, sheets), style="primary"
     )
     singly = button(t("Look at each sheet"), "appraisal.whole", sheets[0][0].sheet_id, role="link")
     back = button(t("◀️ All units"), "appraisal.show", period_id, role="back")
@@ -69,7 +71,7 @@ def show_sheets_to_accept(turn: Turn, period_id: int) -> Screen:
 def accept_listed_sheets(turn: Turn, period_id: int, fingerprint: str) -> Screen:
     """Accept exactly the sheets and totals that were on screen, and tell their units."""
     sheets = _list_acceptable(turn, period_id)
-    if sheets and fingerprint != _take_fingerprint(sheets):
+    if sheets and fingerprint != _take_fingerprint(turn, sheets):
         notice = turn.t("⚠️ The sheet has changed meanwhile. Please look at it again.")
         return show_sheets_to_accept(turn, period_id).with_notice(notice)
     for row, _ in sheets:

@@ -1,8 +1,13 @@
 """Several sheets are accepted with one press."""
 
+import re
+
 import pytest
 
+from handlers.i18n import translator
 from models.scoring.actions.appraisal import agree_rest, change_item
+from models.scoring.queries.appraisal import load_appraisal
+from models.scoring.queries.appraised_total import sum_appraised
 from models.scoring.tables import Appraisal, Sheet
 from tests.scoring.way import PeriodDriver
 
@@ -32,6 +37,12 @@ async def test_all_but_her_own_are_accepted_and_changed_points_stay(stage, way, 
     stage.do(lambda session: change_item(session, way.head(session), *verdict))
     await head.tap("Duyệt cùng lúc 7")
     assert "giữ nguyên 1 mục" in head.card
+    listed = dict(re.findall(r"(Kho bạc)\D+(\d[\d.,]*)", head.card))
+    sheet_id = way.sheet_of("Kho bạc")
+    total = stage.do(
+        lambda s: sum_appraised(s, load_appraisal(s, way.head(s), sheet_id, stage.clock())).total
+    )
+    assert listed["Kho bạc"] == translator("vi").points(total)
     await head.tap("Công nhận 7")
     assert list_untold(stage) == [way.sheet_of("Cục Thuế")]
     assert [appraisal.points for appraisal in stage.rows(Appraisal) if appraisal.reason] == [90]
