@@ -213,6 +213,13 @@ def own_points(text: str) -> tuple[str, Decimal | None]:
     return text, parse_amount(match[1]) if match else None
 
 
+def drop_closing_points(name: str, points: Decimal | None) -> str:
+    """Return “Phong trào: 10 điểm” without these points, which a new maximum would make false."""
+    match = re.fullmatch(r"([^:]*\w[^:]*?) ?: ?([0-9][0-9.,]*) ?điểm[.;]?", name)
+    is_own = match and parse_amount(match[2]) == points and not list_point_mentions(match[1])
+    return match[1] if match and is_own else name
+
+
 def find_closing_points(text: str) -> Decimal | None:
     """Return the points with which a sentence of prose ends: “Báo cáo đúng hạn 10 điểm”."""
     match = _LAST_WORDS.search(text)

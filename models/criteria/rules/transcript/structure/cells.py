@@ -21,6 +21,7 @@ from models.criteria.rules.transcript.wording import (
     CellAmount,
     cell_points,
     clean_text,
+    drop_closing_points,
     find_closing_points,
     is_bonus_or_deduction,
     is_up_to,
@@ -278,7 +279,7 @@ def _read_points(entries: Sequence[UnplacedLine], cells: Cells, columns: Columns
             name, points = own_points(entry.line.name)
             if points is None and entry.number.style and columns.points is None:
                 points = find_closing_points(name)
-            name = name if has_words(name) else entry.line.name
+            name = drop_closing_points(name, points) if has_words(name) else entry.line.name
             entry.line = replace(entry.line, name=name, points=points)
 
 
