@@ -105,7 +105,7 @@ from handlers.scoring.sheets.attachments import evidence, sheet_files, unassigne
 from handlers.scoring.sheets.importing import workbook
 from handlers.scoring.sheets.on_behalf import proxy, proxy_moving
 from handlers.scoring.sheets.submitting import approval, submission
-from handlers.voting import past_votes
+from handlers.voting import criteria_changes, past_votes
 from handlers.voting.casting import ballot, show_of_hands, witnessing
 from handlers.voting.conference import chair, hall_codes, nominating, reopen, score_votes
 from handlers.voting.corrections import revote, score_table_votes
@@ -129,7 +129,7 @@ from handlers.voting.outcome import (
     written_opinions,
 )
 from handlers.voting.papers import meeting_minutes_download
-from handlers.voting.preparing import agenda, comment_motions, motion, quick_vote
+from handlers.voting.preparing import agenda, comment_motions, criteria_motion, motion, quick_vote
 from handlers.year import calendar, legal_basis, review_deadlines
 
 GROUP_ROUTES = frozenset({"group.status", "group.link"})

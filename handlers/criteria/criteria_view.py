@@ -362,7 +362,11 @@ def offer_for_period(set_id: int, code: PeriodCode, year: int, t: Translator) ->
 
 
 def render_draft(
-    state: SentTable, table: Editable, t: Translator, for_period: Button | None = None
+    state: SentTable,
+    table: Editable,
+    t: Translator,
+    for_period: Button | None = None,
+    vote: Button | None = None,
 ) -> Screen:
     """Render a draft: what it holds, what it changes, and the button that adopts it."""
     outline, set_id = state.outline, state.outline.version.set_id
@@ -400,7 +404,8 @@ def render_draft(
     entries = (*layout.entries, *list_rule_entries(table, t), *_list_change_entries(state, t))
     edit_rows, edit_rules = _edit_buttons(set_id, t)
     adopt = button(t("✅ Adopt this version"), "criteria.adopting", set_id)
-    steps = [*filter(None, (for_period, adopt))]
+    votes = (vote, adopt) if vote and vote.style == "primary" else (adopt, vote)
+    steps = [*filter(None, (for_period, *votes))]
     main, *others = [edit_rows, *steps] if table.differences else [*steps, edit_rows]
     menu = (
         *(replace(other, role="menu", style="") for other in others),

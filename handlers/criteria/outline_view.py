@@ -264,7 +264,10 @@ def render_row(table: Editable, index: int, t: Translator, onward: Button | None
         replace(back_to_table(table, t), role="back"),
     )
     rows = (*([(onward,)] if onward else []), *split_into_rows(changes, 2), navigation, last)
-    return compose(layout, rows, route=pack("outline.row", *key))
+    takes_points = RowEdit.POINTS in possible
+    layout = replace(layout, placeholder=t("New maximum") if takes_points else t("Find a row"))
+    asks = pack("outline.find", *(key if takes_points else key[:1]))
+    return compose(layout, rows, route=pack("outline.row", *key), asks=asks)
 
 
 def ask_for_correction(
@@ -273,7 +276,7 @@ def ask_for_correction(
     """Let the screen of item `number`, which is the row at `index`, take new points or words."""
     question = t("Type the right maximum or the right wording, or choose what to change.")
     return compose(
-        replace(row.layout or Layout(""), question=question),
+        replace(row.layout or Layout(""), question=question, placeholder=""),
         row.rows,
         route=pack("outline.item", table.set_id, number),
         asks=pack("outline.corrected", *table.key, index),

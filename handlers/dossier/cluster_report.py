@@ -11,6 +11,7 @@ from datetime import date
 from functools import partial
 from itertools import groupby
 
+from handlers.criteria.version_words import list_criteria_changes
 from handlers.documents.blanks import shorten_dots
 from handlers.documents.paper.letterhead import (
     Letterhead,
@@ -30,7 +31,6 @@ from handlers.dossier.cluster_report_scores import (
 from handlers.formatting import office_name
 from handlers.honours.honour_words import cite_vote, name_proposed_honour, name_proposed_unit
 from handlers.i18n import Translator
-from handlers.voting.criteria_changes import list_criteria_changes
 from handlers.voting.papers.signers import add_elected_name
 from handlers.year.report_names import format_report_subject
 from models.dossier.queries.cluster_report import ClusterReport, OfficeHolder

@@ -104,6 +104,8 @@ def make_usual_title(draft: MotionDraft, cluster: ClusterKind, year: int, t: Tra
 def _format_usual_title(
     draft: MotionDraft, cluster: ClusterKind, year: int, t: Translator
 ) -> Markup:
+    if criteria_year := draft.subject.get("criteria"):
+        return t("Adoption of the criteria table of %(year)s", year=criteria_year)
     if draft.kind is MotionKind.HONOUR:
         return _format_honour_title(draft, t)
     if draft.kind is MotionKind.CHOICE and draft.honour is not None:

@@ -289,3 +289,21 @@ async def test_a_bonus_without_a_cap_or_with_levels_is_printed_and_scored(stage)
 
         await head.send(typed)
         assert f" {points} điểm" in head.card
+
+
+@pytest.mark.parametrize("messages", [["I.1.1", "95"], ["mục I.1.1 là 95"], ["I.2", "I.1.1 = 95"]])
+async def test_new_points_are_typed_without_a_button(stage, messages):
+    head = await stage.head()
+    await head.tap_data(f"outline.show:{newest(stage).id}")
+    for message in (*messages, "xong"):
+        await head.send(message)
+
+    assert re.search("I.1.1. .*: từ 100 thành 95 điểm", head.card)
+
+
+async def test_pasted_points_do_not_stay_in_the_names(stage):
+    head = await stage.head()
+    await head.tap_data("criteria.show:1:2027")
+    await head.send("1. Chính trị: 60 điểm\n2. Chuyển đổi số: 30 điểm\n3. Phong trào: 10 điểm")
+
+    assert head.card.endswith("Chuyển đổi số: 30\n3 Phong trào: 10")

@@ -6,6 +6,7 @@ from typing import Any
 
 from handlers import on
 from handlers.criteria.criteria import find_default_year, lacks_vote
+from handlers.criteria.version_words import summarize_criteria_changes
 from handlers.documents.file_names import build_file_name
 from handlers.documents.paper.letterhead import load_letterhead
 from handlers.scoring.papers.criteria_paper import build_criteria_pdf
@@ -16,6 +17,7 @@ from models.criteria.queries import (
     find_current,
     find_previous_adopted_table,
     get_cached_table,
+    list_versions,
     read_table_document,
     summarize_version,
 )
@@ -27,6 +29,7 @@ from models.people import access
 from models.people.access import Right, may
 from models.people.refusals import NotYourCluster
 from models.shared.refusals import UnknownButton
+from models.voting.queries.criteria_changes import compare_versions
 
 
 def _load_version(turn: Turn, set_id: int) -> CriteriaSet:
@@ -122,4 +125,17 @@ def write_adopted_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
         cluster_name,
         turn.t,
         lacks_vote=lacks_vote(turn, version),
+        changes=_describe_changes(turn, version),
     )
+
+
+def _describe_changes(turn: Turn, version: CriteriaSet) -> str:
+    """Say how a version differs from the one in force before it; nothing for a first table."""
+    session, key = turn.session, (version.cluster_id, version.year)
+    earlier = [
+        session.get_one(CriteriaSet, other.set_id)
+        for other in list_versions(session, *key)
+        if other.adopted_at and other.version < version.version
+    ]
+    base = earlier[-1] if earlier else find_previous_adopted_table(session, *key)
+    return summarize_criteria_changes(compare_versions(version, base), turn.t) if base else ""

@@ -98,7 +98,7 @@ def _list_item(item: Item, code: str, t: Translator) -> Entry:
 
 
 def render_adopted_letter(
-    state: Outline, cluster: str, t: Translator, *, lacks_vote: bool = False
+    state: Outline, cluster: str, t: Translator, *, lacks_vote: bool = False, changes: str = ""
 ) -> Screen:
     """Tell the members that a criteria table is in force; a vote tells them by its result."""
     layout = Layout(
@@ -110,6 +110,7 @@ def render_adopted_letter(
         context=cluster,
         body=join_lines(
             lacks_vote and t("The units have not passed this version by a vote."),
+            changes,
             t("Periods opened from now on are scored by it."),
         ),
     )

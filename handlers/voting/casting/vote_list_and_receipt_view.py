@@ -6,6 +6,7 @@ from datetime import datetime
 
 from markupsafe import Markup
 
+from handlers.criteria.version_words import summarize_criteria_changes
 from handlers.formatting import bold, home_button
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout, Status
@@ -22,7 +23,6 @@ from handlers.screen import (
 )
 from handlers.voting.casting.score_words import describe_voted_points
 from handlers.voting.corrections.correction_words import state_reason
-from handlers.voting.criteria_changes import summarize_criteria_changes
 from handlers.voting.words import as_links, format_numbered_title, format_title
 from models.shared.topic_names import ballot_topic
 from models.voting.queries.ballot import BallotState, RollLine, Vote

@@ -6,6 +6,7 @@ from handlers import on
 from handlers.consultation.words import name_document
 from handlers.criteria.criteria import show_criteria_table
 from handlers.criteria.outline import show_row_list
+from handlers.criteria.version_words import summarize_criteria_changes
 from handlers.layout import Entry, Layout, Status
 from handlers.route import pack
 from handlers.screen import Button, Screen
@@ -13,7 +14,6 @@ from handlers.turn import Turn
 from handlers.voting.conference.panel import Panel, StepContext
 from handlers.voting.conference.vote_panels import offer_rules
 from handlers.voting.conference.voting_method import offer_voting_methods
-from handlers.voting.criteria_changes import summarize_criteria_changes
 from models.consultation.actions.consulted_table import ensure_table
 from models.consultation.queries import ConsultationState, find_consultation
 from models.consultation.rules.consultation import ConsultedKind

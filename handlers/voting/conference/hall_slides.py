@@ -8,6 +8,7 @@ from typing import Literal
 from markupsafe import Markup
 from sqlmodel import Session
 
+from handlers.criteria.version_words import summarize_criteria_changes
 from handlers.formatting import bold, describe_departure
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, ProgressBar, Status
@@ -23,7 +24,6 @@ from handlers.screen import WideTable, join_lines, to_plain_text
 from handlers.voting.casting.score_words import describe_score_motion
 from handlers.voting.conference.hall_scores import tabulate_shown_items
 from handlers.voting.conference.words import name_step
-from handlers.voting.criteria_changes import summarize_criteria_changes
 from handlers.voting.outcome import results_words
 from handlers.voting.outcome.hands_words import describe_entered_vote_count
 from handlers.voting.outcome.results_view import list_votes, name_verdict

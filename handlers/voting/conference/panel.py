@@ -83,9 +83,10 @@ class StepContext:
         if year := draft.subject.get("criteria"):
             key = cluster.id, meeting.year + 1, ConsultedKind.REGULATION
             regulation = find_consultation(self.turn.session, *key, self.turn.today)
-            if regulation is None or not regulation.drafts:
-                return t("Adoption of the criteria table of %(year)s", year=year).unescape()
-            return t("Adoption of the criteria and regulation of %(year)s", year=year).unescape()
+            if regulation and regulation.drafts:
+                return t(
+                    "Adoption of the criteria and regulation of %(year)s", year=year
+                ).unescape()
         if meeting.kind is MeetingKind.MID_YEAR:
             return t("Approve the mid-year scores of %(year)s", year=meeting.year).unescape()
         return make_motion_wording(cluster.locale, cluster.kind, meeting.year)[0](draft)

@@ -5,9 +5,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from types import MappingProxyType
 
+from handlers.criteria.version_words import introduce_changes_in_minutes, list_criteria_changes
 from handlers.documents.paper_content import Official, to_paper_text
 from handlers.i18n import Translator
-from handlers.voting.criteria_changes import introduce_changes_in_minutes, list_criteria_changes
 from handlers.voting.outcome import results_words
 from handlers.voting.outcome.hands_words import describe_who_witnessed, list_reservations
 from handlers.voting.papers.corrections import add_corrections

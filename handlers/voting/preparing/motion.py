@@ -3,13 +3,16 @@
 import re
 
 from handlers import on
+from handlers.criteria.criteria import list_editable_years
 from handlers.field_kinds import OwnDraft, is_plain_value
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.preparing import motion_view as view
 from handlers.voting.preparing.motion_rules_view import PARTS
 from handlers.voting.words import Wording, make_motion_wording
+from models.criteria.queries import newest_version
 from models.criteria.rules.settings import Honour
+from models.criteria.tables import SetState
 from models.people.access import Right, may
 from models.people.queries.members import member_units
 from models.people.tables import Cluster
@@ -69,7 +72,17 @@ def ask_motion_kind(turn: Turn, session_id: int) -> Screen:
     """Ask which kind of motion is to be added."""
     agenda = _load_agenda(turn, session_id)
     may_elect = may(turn.me, agenda.cluster_id, Right.PREPARE)
-    return view.ask_motion_kind(agenda, turn.t, may_elect=may_elect)
+    years = _list_criteria_years(turn, agenda)
+    return view.ask_motion_kind(agenda, turn.t, may_elect=may_elect, criteria_years=years)
+
+
+def _list_criteria_years(turn: Turn, agenda: Agenda) -> list[int]:
+    """List the years whose criteria the reader may add: the next, and this one if it is drafted."""
+    if not may(turn.me, agenda.cluster_id, Right.RUN):
+        return []
+    newest = newest_version(turn.session, agenda.cluster_id, agenda.year)
+    first = agenda.year if newest and newest.state == SetState.DRAFT else agenda.year + 1
+    return [year for year in list_editable_years(turn) if first <= year <= agenda.year + 1]
 
 
 def _load_agenda(turn: Turn, session_id: int) -> Agenda:

@@ -52,7 +52,9 @@ WITH_OPTIONS = frozenset(
 )
 
 
-def ask_motion_kind(agenda: Agenda, t: Translator, *, may_elect: bool = True) -> Screen:
+def ask_motion_kind(
+    agenda: Agenda, t: Translator, *, may_elect: bool = True, criteria_years: Sequence[int] = ()
+) -> Screen:
     """Ask which kind of motion is to be added."""
     session_id, cluster = agenda.session_id, agenda.cluster_kind
     last_place = max((motion.place for motion in agenda.motions), default=0)
@@ -64,6 +66,14 @@ def ask_motion_kind(agenda: Agenda, t: Translator, *, may_elect: bool = True) ->
         )
         for kind in _PREPARED
         if may_elect or kind not in (MotionKind.HEAD, MotionKind.DEPUTY)
+    )
+    entries += tuple(
+        Entry(
+            t("Criteria table %(year)s", year=year),
+            note=t("If it passes, the table is in force"),
+            to=pack("criteria.vote", agenda.cluster_id, year, session_id),
+        )
+        for year in criteria_years
     )
     layout = Layout(t("What are the units to vote on?"), entries=entries, section=t("Add an item"))
     return compose_agenda_screen(session_id, layout, (), t, route=pack("agenda.kinds", session_id))

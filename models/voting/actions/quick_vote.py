@@ -52,6 +52,17 @@ def add_quick_vote(
     return motion
 
 
+def ensure_current_session(
+    session: Session, me: Actor, cluster_id: int, title: str, idempotency_key: str, now: datetime
+) -> int:
+    """Return the id of the session that a quick vote would join now.
+
+    Who: the head in office. Refuses: NotForYou, NotYourCluster.
+    """
+    access.require(me, cluster_id, Right.RUN)
+    return _choose_session(session, me, cluster_id, title, idempotency_key, now)
+
+
 def _choose_session(
     session: Session, me: Actor, cluster_id: int, title: str, idempotency_key: str, now: datetime
 ) -> int:

@@ -228,6 +228,12 @@ def draft_usual_motions(
     return UsualMotions(tuple(drafts), tuple(waiting))
 
 
+def draft_criteria_motion(ballot: BallotRules, year: int, source: str) -> MotionDraft:
+    """Draft the adoption of a year's criteria; its opening binds it to their newest version."""
+    terms = usual_terms(MotionKind.DOCUMENT, ballot, source)
+    return MotionDraft(MotionKind.DOCUMENT, VotingForm.OPEN, terms, subject={"criteria": year})
+
+
 def apply_tie_breaks(agreed: AgreedTable, passed: Collection[tuple[int, str]]) -> AgreedTable:
     """Apply the votes that broke ties; `passed` holds their (unit id, honour code) pairs."""
     units = tuple(

@@ -29,6 +29,7 @@ def play_criteria(play):
 
     head.press("period.sample:1:2027:TK", keep=False)
     head.press("criteria.reuse:1:2027", "criteria.drafted:2")
+    head.press("criteria.vote:1:2027", keep=False)
     play.attempt("criteria.faults:1:2026")
     play.attempt("criteria.table:1")
     play.attempt("criteria.paper:2", case="draft")

@@ -14,7 +14,7 @@ from models.voting.actions.show_of_hands import enter_remaining_hands
 from models.voting.queries.criteria_changes import VOTED_SET
 from models.voting.queries.voted_criteria import CriteriaApproval, find_criteria_approval
 from models.voting.queries.witnessing import choose_to_witness, hash_hand_lists, list_hand_lists
-from models.voting.tables import MotionState, is_set_aside
+from models.voting.tables import Motion, MotionState, is_set_aside
 from tests.late_starter.late_starter_helpers import read_word
 from tests.meetings.meetings import living
 from tests.record.record_helpers import checked
@@ -143,6 +143,7 @@ async def test_a_later_change_is_not_called_adopted(stage):
     assert list_states(stage) == ["retired", "adopted"]
     assert "Bản 2: áp dụng từ" in living(head)
     assert any("chưa được các đơn vị biểu quyết thông qua" in text for text in deputy.texts)
+    assert any("Đã ban hành" in text and "bản 1" in text for text in deputy.texts)
 
 
 async def test_a_table_that_lowers_the_voting_rule_needs_a_second_office(stage):
@@ -206,3 +207,34 @@ def test_the_head_adopts_another_table_after_a_rejected_one(stage):
     votes.by(adopt_criteria, edit_newest(votes))
 
     assert list_states(stage)[-1] == "adopted"
+
+
+@pytest.mark.parametrize("is_in_meeting", [True, False])
+async def test_a_draft_is_put_to_the_vote_without_a_preparatory_meeting(stage, is_in_meeting):
+    hall = Hall(stage, await stage.head())
+    if is_in_meeting:
+        await hall.arrive()
+        await hall.follow("Có mặt đủ 8")
+    await hall.phone.tap_data("criteria.show:1:2027")
+    await hall.tap("Dùng lại")
+    assert hall.action == ("Đưa ra biểu quyết" if is_in_meeting else "✅ Thông qua bản này")
+
+    await hall.tap("Đưa ra biểu quyết")
+    assert "Thông qua bảng tiêu chí thi đua năm 2027" in hall.text
+    await hall.follow("Mở")
+    (motion,) = hall.open_motions
+    assert motion.subject[VOTED_SET] == list_versions(stage)[0].id
+    assert (motion.session_id == hall.votes.id) is is_in_meeting
+    hall.votes.cast_all(motion.id, *YES)
+    hall.votes.close_early(motion.id)
+
+    assert list_states(stage) == ["adopted"]
+
+
+async def test_the_criteria_are_added_to_an_agenda_once(stage):
+    hall = Hall(stage, await stage.head())
+    for _ in range(2):
+        await hall.phone.tap_data(f"agenda.kinds:{hall.votes.id}")
+        await hall.tap("Bảng tiêu chí năm 2027")
+
+    assert [motion.subject for motion in stage.rows(Motion)] == [{"criteria": 2027}]

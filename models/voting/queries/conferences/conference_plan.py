@@ -21,7 +21,7 @@ from models.voting.rules.motion import (
     usual_terms,
 )
 from models.voting.rules.tally import read_count
-from models.voting.rules.usual_motions import MotionDraft
+from models.voting.rules.usual_motions import MotionDraft, draft_criteria_motion
 from models.voting.rules.voting_method import Manner, choose_form, fit_form, list_manners
 from models.voting.tables import Motion, MotionState
 
@@ -113,9 +113,7 @@ def _plan_approval(session: Session, conference: Conference, step: Step, source:
 def _plan_criteria(conference: Conference, step: Step, source: str) -> NextVotes:
     if step.state is StepProgress.DONE:
         return NextVotes()
-    terms = usual_terms(MotionKind.DOCUMENT, conference.ballot, source)
-    about = {"criteria": conference.meeting.year + 1}
-    draft = MotionDraft(MotionKind.DOCUMENT, VotingForm.OPEN, terms, subject=about)
+    draft = draft_criteria_motion(conference.ballot, conference.meeting.year + 1, source)
     return NextVotes(new=(_keep_rules(draft, step),))
 
 

@@ -104,7 +104,10 @@ def group_by_step(
     groups: dict[StepKind, list[Motion]] = {}
     for motion in motions:
         kind = classify_motion(motion.kind, motion.subject)
-        groups.setdefault(kind if kind in usual else StepKind.OTHER, []).append(motion)
+        is_of_other_year = motion.subject.get("criteria") not in (None, meeting.year + 1)
+        groups.setdefault(
+            kind if kind in usual and not is_of_other_year else StepKind.OTHER, []
+        ).append(motion)
     return {kind: groups.get(kind, []) for kind in order_steps({*usual, *groups, *spoken}, ())}
 
 

@@ -1,0 +1,76 @@
+"""Word what a version of the criteria changes, for the chair, ballots, letters and minutes."""
+
+from collections.abc import Iterator
+
+from markupsafe import Markup
+
+from handlers.criteria.difference_words import list_item_differences, word_change
+from handlers.criteria.table_rules_view import NAMES, list_rule_entries
+from handlers.i18n import Translator
+from handlers.screen import join_lines, to_plain_text
+from models.criteria.rules.setting_origins import BALLOT, GRADES, HONOURS
+from models.voting.queries.criteria_changes import CriteriaChanges
+
+_CHANGES_SHOWN, _LINE_SHOWN = 5, 200
+_WORDED_SETTINGS = (GRADES, HONOURS, BALLOT)
+
+
+def summarize_criteria_changes(
+    changes: CriteriaChanges, t: Translator, most: int = _CHANGES_SHOWN
+) -> Markup:
+    """Name the version and its first changes, and count the others."""
+    heading, *lines = list_criteria_changes(changes, t)
+    more = len(lines) - most
+    return join_lines(
+        heading,
+        *(f"• {to_plain_text(line, _LINE_SHOWN)}" for line in lines[:most]),
+        more > 0 and t("Further changes: %(count)s.", count=more),
+    )
+
+
+def list_criteria_changes(changes: CriteriaChanges, t: Translator) -> list[Markup]:
+    """Return a sentence that names the version and its base, and then one for each change."""
+    new, old = changes.new, changes.old
+    params = {"number": new.version, "points": t.points(new.total)}
+    if new.set_id == old.set_id:
+        return [t("Version %(number)s, with %(points)s standard points.", **params)]
+    base = _name_base(changes, t)
+    if changes.comparison.nothing:
+        return [t("Version %(number)s keeps %(base)s unchanged.", number=new.version, base=base)]
+    heading = t("Version %(number)s differs from %(base)s:", number=new.version, base=base)
+    return [heading, *_list_settings(changes, t), *list_item_differences(changes.comparison, t)]
+
+
+def introduce_changes_in_minutes(changes: CriteriaChanges, t: Translator) -> Markup:
+    """Return the sentence before the changes, without the number of the voted version."""
+    if changes.new.set_id == changes.old.set_id:
+        return t(
+            "The criteria have %(points)s standard points.", points=t.points(changes.new.total)
+        )
+    if changes.comparison.nothing:
+        return t("The criteria keep %(base)s unchanged.", base=_name_base(changes, t))
+    return t("The changes from %(base)s:", base=_name_base(changes, t))
+
+
+def _name_base(changes: CriteriaChanges, t: Translator) -> Markup:
+    if changes.old_year == changes.new.table.year:
+        return t("version %(number)s", number=changes.old.version)
+    return t("the table of %(year)s", year=changes.old_year)
+
+
+def _list_settings(changes: CriteriaChanges, t: Translator) -> Iterator[Markup]:
+    new, old, changed = changes.new, changes.old, changes.comparison.settings
+    rules = zip(
+        _WORDED_SETTINGS, list_rule_entries(old, t), list_rule_entries(new, t), strict=False
+    )
+    worded = set()
+    for key, before, after in rules:
+        if key in changed and before.note != after.note:
+            worded.add(key)
+            yield word_change(t(NAMES[key]), before.note, after.note, t)
+    if old.total != new.total:
+        worded.add("scale")
+        totals = {"old": t.points(old.total), "new": t.points(new.total)}
+        yield t("The standard total: from %(old)s to %(new)s points.", **totals)
+    if changed - worded:
+        yield t("General information, grades or other lists are different.")

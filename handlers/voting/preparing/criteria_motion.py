@@ -1,0 +1,49 @@
+"""Put a year's criteria to the vote, at any meeting or outside one."""
+
+from handlers import on
+from handlers.criteria.criteria import list_editable_years, show_criteria_table
+from handlers.criteria.version_words import summarize_criteria_changes
+from handlers.screen import Screen
+from handlers.turn import Turn
+from handlers.voting.open_votes.opening import preview_drafts
+from handlers.voting.preparing.motion import show_motion
+from handlers.voting.words import make_motion_wording, make_session_title
+from models.consultation.actions.consulted_table import ensure_table
+from models.criteria.queries import newest_version
+from models.people.access import Right, require
+from models.people.tables import Cluster
+from models.shared.refusals import UnknownButton
+from models.voting.actions.agenda import add_criteria_motion
+from models.voting.actions.quick_vote import ensure_current_session
+from models.voting.queries.criteria_changes import compare_versions
+from models.voting.queries.motion import session_for
+from models.voting.queries.voted_criteria import find_base_version
+from models.year.rules.steps import review_year
+
+
+@on.act("criteria.vote", light=True)
+def put_criteria_to_vote(turn: Turn, cluster_id: int, year: int, session_id: int = 0) -> Screen:
+    """Add the vote on a year's newest table to an agenda; without one, preview its opening now."""
+    session, me = turn.session, turn.me
+    require(me, cluster_id, Right.RUN)
+    if year not in list_editable_years(turn):
+        raise UnknownButton
+    ensure_table(session, me, cluster_id, year, turn.now)
+    version = newest_version(session, cluster_id, year)
+    if version is None:
+        return show_criteria_table(turn, cluster_id, year)
+    cluster = session.get_one(Cluster, cluster_id)
+    title = make_session_title(cluster.locale, review_year(turn.today))
+    review_id = session_id or ensure_current_session(
+        session, me, cluster_id, title, turn.draft_id, turn.now
+    )
+    review = session_for(session, me, review_id, Right.RUN)
+    if review.cluster_id != cluster_id:
+        raise UnknownButton
+    wording, source = make_motion_wording(cluster.locale, cluster.kind, review.year)
+    motion_id = add_criteria_motion(session, me, review_id, year, source, wording, turn.now)
+    screen = (
+        show_motion(turn, motion_id) if session_id else preview_drafts(turn, review_id, motion_id)
+    )
+    changes = compare_versions(version, find_base_version(session, version))
+    return screen.with_notice(summarize_criteria_changes(changes, turn.t))
