@@ -164,9 +164,12 @@ def _handle_typed_request(turn: Turn, event: Event, card: Card) -> HandlerResult
     try:
         reply = interpret_text(typed, place)
     except NotUnderstood:
-        if not place.is_receipt:
+        if place.is_receipt:
+            reply = place.redraw()
+        elif place.is_ballot and turn.by_zalo:  # where a ballot is answered by typing
+            reply = place.redraw().with_notice(turn.t("⚠️ That message does not count as a vote."))
+        else:
             raise
-        reply = place.redraw()
     if reply is None:
         return None
     result = _serve_reply(turn, event, card, reply)

@@ -66,10 +66,11 @@ from handlers.intents.typed_confirmations import (
     POLITE,
     TypedPress,
     serve_action_label,
+    serve_disagreement,
     serve_yes_or_no,
 )
 from handlers.intents.typed_votes import serve_typed_vote
-from handlers.route import unpack
+from handlers.route import pack, unpack
 from handlers.screen import Button, Screen
 from handlers.turn import Turn
 from models.shared.refusals import NotUnderstood, StaleCard
@@ -135,13 +136,24 @@ def _serve_label(turn: Turn, place: TypingPlace, words: Words) -> Reply | TypedP
     return (
         find_labelled_route(links, words)
         or serve_action_label(turn, place)
-        or _find_by_first_clause(turn.text, links)
+        or _find_by_part_of_label(turn.text, links)
+        or serve_disagreement(turn, place)
+        or _find_end_of_editing(turn.text, place)
     )
 
 
-def _find_by_first_clause(text: str, links: list[Button]) -> str | None:
-    """Return the route of a button such as “Hết rồi, tiếp tục” for “hết rồi cháu ạ”."""
-    halves = [replace(x, label=x.label.partition(",")[0]) for x in links if "," in x.label]
+def _find_end_of_editing(text: str, place: TypingPlace) -> str | None:
+    """Return the route to the draft for a “xong” in the editor of the criteria."""
+    if not place.route.startswith(("outline.show", "outline.row", "outline.item")):
+        return None
+    is_done = Sentence.read(text[:LONGEST]).drop(POLITE).find("^(?:(?:sửa )?xong(?: rồi)?|done)$")
+    return pack("criteria.preview", unpack(place.route)[1][0]) if is_done else None
+
+
+def _find_by_part_of_label(text: str, links: list[Button]) -> str | None:
+    """Return the route of “Hết rồi, tiếp tục” for “hết rồi ạ”, or of a way back for its goal."""
+    parts = ((link, link.label.partition(",")[0].removeprefix("Về ")) for link in links)
+    halves = [replace(link, label=part) for link, part in parts if part != link.label]
     if not halves or "?" in text:
         return None
     words = extract_meaningful_words(Sentence.read(text[:LONGEST]).drop(POLITE).typed)

@@ -35,6 +35,7 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import REVIEWS, Period, PeriodCode, SheetState
 from models.shared.dates import local_date
 from models.voting.queries.agenda import find_running_meeting, list_cluster_sessions
+from models.voting.queries.motion import has_roll
 from models.voting.queries.open_votes import VoteProgress, list_open_vote_progress
 from models.year.rules.steps import review_year
 
@@ -336,6 +337,14 @@ class Facts:
     def meeting(self) -> int | None:
         """The id of the coming meeting."""
         return self.coming.meeting_id if self.coming else None
+
+    @property
+    def chaired(self) -> int | None:
+        """The id of today's meeting, or else of the last if it is not closed, or of the next."""
+        is_today = self.coming and local_date(self.coming.starts_at) == self.turn.today
+        last = meeting_for(self.session, self.turn.me, self.held) if self.held else None
+        is_left_open = last and has_roll(last) and last.closed_at is None
+        return self.held if is_left_open and not is_today else self.meeting
 
     @property
     def ahead(self) -> bool:

@@ -30,6 +30,7 @@ _NO_MISTAKE = (
     r"(?:không|chẳng|chưa|đâu)(?: có)?(?: gì| bị)? (?:sai|nhầm)|sai (?:gòn|phạm)|đúng (?:hay )?sai"
     r"|(?:bỏ )?lỡ (?:hạn|hẹn|mất hạn)|bỏ lỡ"
 )
+_REOPENING = "^(?:\\S+ ){0,3}mở lại (?:hội nghị|cuộc họp|buổi họp)"
 _SHORTEST_MESSAGE = 4
 """A command's text of fewer words is the complaint itself: “thông báo sai rồi”."""
 _COMMAND_REGRETTED = r"(?:trả|trả lại|gia hạn|nhắc|giục) nhầm|^(?:\S+ )?lỡ"
@@ -48,7 +49,10 @@ def find_repair(turn: Turn, request: Request) -> ScreenOpening | None:
         and (proposal := _propose_conference_day(facts, request.command))
     ):
         return proposal
-    if not admits_mistake(Sentence.read(turn.text)):
+    words = Sentence.read(turn.text)
+    if is_head and words.find(_REOPENING) and (meeting_id := facts.held or facts.meeting):
+        return ScreenOpening(button(turn.t("Reopen the meeting"), "chair.reopening", meeting_id))
+    if not admits_mistake(words):
         return None
     sentence = mark_slots(facts, turn.text)
     if _corrects_last_words(sentence) or _has_better_reading(facts, sentence, request):

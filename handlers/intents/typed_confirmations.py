@@ -4,6 +4,7 @@ A word presses a button only if that saves the writer's own value or changes her
 anything else it points to the button, or in Zalo to the one word that confirms.
 """
 
+import re
 from typing import NamedTuple
 
 from markupsafe import Markup
@@ -26,6 +27,8 @@ from models.scoring.rules.appraiser_replies import (
     only_agrees,
     only_keeps,
 )
+from models.voting.rules.motion import NO
+from models.voting.rules.typed_choice import read_opinion
 
 POLITE = r",|;|ạ|nhé|em|cháu|anh|chị|bot|thế|vậy|đấy|đó|cứ|đi|luôn|giúp|cho|tôi|mình"
 _MILD = r"vâng|dạ|ừ|ừm|uh|ờ|ok|oke|okay|được|rồi|yes"
@@ -98,6 +101,16 @@ def serve_action_label(turn: Turn, place: TypingPlace) -> TypedPress | Screen | 
         return None
     is_item_answer = named[0].role == "choice" and named[0].to.startswith("sheet.set")
     return None if is_item_answer else _press_or_point(turn, place, named[0])
+
+
+def serve_disagreement(turn: Turn, place: TypingPlace) -> str | Screen | None:
+    """Lead “không đồng ý, vì …” to the refusal of the request on screen; None for other texts."""
+    if place.asks or place.is_ballot or read_opinion(re.split("[,.;:]| vì ", turn.text)[0]) != NO:
+        return None
+    label = to_plain_text(turn.t("I do not agree"))
+    if action := next((x for x in place.actions if x.label == label), None):
+        return point_to_button(turn, place, action)
+    return next((link.to for link in place.buttons if link.label == label), None)
 
 
 def _find_main_action(place: TypingPlace) -> Button | None:

@@ -18,7 +18,7 @@ from handlers.turn import Turn
 from handlers.voting.casting.witnessing_view import name_witness_request
 from handlers.voting.open_votes.latecomers_view import advise_latecomer
 from models.meetings.queries.meeting import ROLL_AFTER, ROLL_BEFORE
-from models.meetings.queries.rollcall import load_roll_call
+from models.meetings.queries.rollcall import list_reopenings, load_roll_call
 from models.people.access import Right, has_right
 from models.people.queries.consent import find_approvers, find_hall_request, list_waiting
 from models.people.tables import Role
@@ -33,6 +33,7 @@ from models.voting.queries.provisional_results import list_provisional
 from models.voting.queries.show_of_hands import list_own_hands
 from models.voting.queries.tellers import paper_counts
 from models.voting.queries.witnessing import find_session_to_witness, list_hand_lists
+from models.voting.rules.conference import StepKind
 from models.voting.rules.paper_count_and_lots import is_counted_by_hand
 from models.voting.tables import MotionState, ReviewSession
 from models.year.queries.calendar import MEETING_OF
@@ -78,7 +79,19 @@ def _list_office_tasks(situation: Situation) -> Iterator[Task]:
         return chain(votes, _list_meetings(situation, meeting))
     if meeting is not None and _is_left_to_predecessor(situation, meeting.year):
         return iter(votes)
-    return chain(_list_meetings(situation, meeting), votes)
+    return chain(_list_meetings(situation, meeting), votes, _list_meetings_to_close(situation))
+
+
+def _list_meetings_to_close(situation: Situation) -> Iterator[Task]:
+    """Lead to a meeting of an earlier day that was reopened, and whose minutes lack their end."""
+    turn, t = situation.turn, situation.t
+    for row in situation.survey.records.meetings:
+        is_left_open = not row.closed_at and local_date(row.starts_at) < turn.today
+        is_own = row.cluster_id == situation.cluster_id and situation.leads(row.year)
+        if is_left_open and is_own and list_reopenings(turn.session, row.id):
+            action = button(t("Close the meeting"), "chair.show", row.id, StepKind.CLOSE)
+            body = t("The meeting of %(day)s is still open.", day=t.date(row.starts_at))
+            yield make_task_from_button(action, body=body)
 
 
 def list_predecessors_meetings(situation: Situation) -> Iterator[Task]:

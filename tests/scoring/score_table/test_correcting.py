@@ -324,6 +324,9 @@ async def test_the_deputy_refuses_a_correction_only_after_a_question(stage):
 
     await Counted(deputy).tap(await go_home(deputy), "Tôi không đồng ý")
     assert stage.rows(Reopening)[0].dropped_at is None
-    await Counted(deputy).tap("Quay lại", "Tôi không đồng ý", "Từ chối đề nghị")
+    await deputy.tap("Quay lại")
+    await deputy.send("tôi không đồng ý, chỉ chậm 1 lần")
+    assert stage.rows(Reopening)[0].dropped_at is None
+    await deputy.tap("Từ chối đề nghị")
 
     assert stage.rows(Reopening)[0].dropped_at == stage.clock()

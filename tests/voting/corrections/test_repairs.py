@@ -501,3 +501,29 @@ async def test_no_screen_leads_back_to_chairing_a_closed_conference(stage):
         await hall.show()
         await hall.tap(label)
         assert [offered for offered in hall.phone.buttons if BACK in offered] == []
+
+
+async def test_a_reopened_conference_is_closed_on_a_later_day(stage):
+    hall = await begin_election(stage)
+    await close(hall)
+    await hall.phone.send("mở lại hội nghị")
+    assert hall.card.route.startswith("chair.reopening")
+    await hall.tap("Mở lại hội nghị")
+    stage.clock.advance(timedelta(days=20))
+
+    await hall.phone.send("/start")
+    await hall.tap("Bế mạc hội nghị")
+    assert any("Bế mạc dù còn" in label for label in hall.phone.buttons)
+    await hall.phone.send("/start")
+    await hall.phone.send("điều hành hội nghị")
+    await hall.tap("Cả chương trình", "Bế mạc", "Bế mạc dù còn")
+
+    assert "Đã bế mạc" in hall.text
+
+
+async def test_the_name_of_the_way_back_is_not_taken_for_a_question(stage):
+    hall = await begin_election(stage)
+    await hall.tap("Biểu quyết nhanh")
+    await hall.phone.send("điều hành hội nghị")
+
+    assert hall.card.route.startswith("chair.show")
