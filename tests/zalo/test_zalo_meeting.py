@@ -470,3 +470,11 @@ async def test_a_ballot_comes_at_once_and_takes_gathered_news_along(stage):
     await stage.later(seconds=1)
 
     assert re.search(rf"Hạn nộp.*Nộp muộn.*{PLAN}.*\nA\. Đồng ý", voter.last, re.DOTALL)
+
+
+async def test_a_remark_on_a_ballot_is_said_to_be_no_vote(stage):
+    voter, sitting = await seat_voter(stage)
+    await call_vote(sitting)
+
+    assert "không được tính là phiếu" in await voter.send("khoan, để tôi xem lại đã")
+    assert list_votes(stage) == {}
