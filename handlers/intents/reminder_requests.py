@@ -113,7 +113,9 @@ def serve_reminder_request(
         return None
     sentence = Sentence.read(turn.text)
     move = parsing.read_move(sentence)
-    if move or parsing.asks_to_cancel(sentence) or parsing.asks_for_list(sentence):
+    # The cluster's schedule has the same name, but only an office can open that.
+    is_own_list = sentence.find("xem lịch nhắc") and not Facts(turn).look_up("remind")
+    if move or parsing.asks_to_cancel(sentence) or parsing.asks_for_list(sentence) or is_own_list:
         return (
             None if _may_be_answer(turn, place) else _manage_reminders(turn, place, sentence, move)
         )

@@ -228,7 +228,7 @@ def render_week_letter(
                 name_calendar_step(step.step, t),
                 note=Markup("{} · {}").format(
                     t.day(step.at, now),
-                    t("The invitation is still to be sent.")
+                    t("That is the day of the meeting; please send the invitation beforehand.")
                     if step.step in MEETING_OF
                     else describe_step_task(step.step, t),
                 ),
@@ -286,7 +286,11 @@ def _make_behind_entry(pending: DutyGroup, t: Translator) -> Entry:
 
 
 def _name_next_action(duty: Duty, t: Translator) -> Markup:
-    return t("please urge them") if duty.is_members else t("please see to it")
+    return (
+        t("please urge them")
+        if duty.is_members
+        else t("please finish it, or remind whoever has it")
+    )
 
 
 def _list_planned(planned: Iterable[Planned], now: datetime, t: Translator) -> Iterable[Entry]:

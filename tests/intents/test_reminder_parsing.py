@@ -6,7 +6,7 @@ from random import Random
 
 import pytest
 
-from handlers.intents.parsing.dates_and_times import read_reminder_time
+from handlers.intents.parsing.dates_and_times import REPEATED, read_reminder_time
 from handlers.intents.parsing.reminders import Matter, read_reminder_request
 from models.people.queries.members import MemberUnit
 from models.shared.dates import ZONE, to_local_time
@@ -80,6 +80,7 @@ FOR_UNITS = [
     ("8h 16/11 nhắc ai chưa bỏ phiếu mang báo cáo", (), Matter.BALLOT, "mang báo cáo"),
     ("8h 16/11 nhắc ai chưa nộp báo cáo quý 3", (), Matter.REPORT, "chưa nộp báo cáo quý 3"),
     ("nhắc các đơn vị 8h ngày 16/11 gửi bản ký", (), None, "gửi bản ký"),
+    ("thông báo cho cả cụm lúc 8h ngày 16/11: họp 14h ngày 20/11", (), None, "họp 14h ngày 20/11"),
 ]
 OTHERS = [
     "đừng nhắc tôi buổi tối",
@@ -126,6 +127,11 @@ def test_request_for_units_names_whom_and_what(text, units, matter, words):
 
     assert (read_time(request), request.is_for_units) == ("16/11 08:00", True)
     assert (request.units, request.matter, request.text) == (units, matter, words)
+
+
+def test_a_reminder_for_several_days_is_read_as_repeated():
+    assert read("nhắc tôi 8h sáng các ngày từ nay đến hạn nộp").when.find(REPEATED)
+    assert not read("8h mai nhắc tôi rà các ngày nghỉ").when.find(REPEATED)
 
 
 def test_a_date_behind_the_units_is_the_time_or_else_part_of_the_words():

@@ -291,7 +291,7 @@ async def test_the_calendars_steps_of_the_week_are_told_too(stage):
     stage.do(lambda session: _in_force(stage, session))
     await until(stage, 7, 8, month=12)
 
-    assert "Họp trù bị · thứ Năm 10/12 · Cần gửi giấy mời họp." in weeks(head)[-1]
+    assert "Họp trù bị · thứ Năm 10/12 · Đây là ngày họp" in weeks(head)[-1]
 
 
 def _in_force(stage, session):

@@ -61,7 +61,7 @@ async def test_past_time_and_missing_words_are_asked_for_and_the_list_cancels(st
     assert "Nhắc việc gì lúc 07:00 thứ Ba 10/11?" in member.card
     await member.send("đóng dấu")
     await member.send("dời lời nhắc đóng dấu sang 7h30")
-    await member.send("lời nhắc của tôi")
+    await member.send("cho xem lịch nhắc")
     await member.tap("Hủy 07:30 thứ Ba 10/11: đóng dấu")
     await until(stage, 10, 8)
 

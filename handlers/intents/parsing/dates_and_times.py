@@ -183,7 +183,8 @@ def mark_reminder_times(sentence: Sentence) -> Sentence:
         sentence.mark(r"[0-9:]{1,5} [ap]m", HOUR, _read_english_hour)
         .mark(
             rf"(?:mỗi|hằng|hàng|every)(?: ngày| tuần| tháng| day|(?= (?:{_PART}|{_WEEKDAY})))"
-            r"|(?:ngày |tuần |tháng )?(?<!vị )nào cũng(?! được)|định kỳ(?=$| [0-9])",
+            r"|(?:ngày |tuần |tháng )?(?<!vị )nào cũng(?! được)|định kỳ(?=$| [0-9])"
+            r"|các ngày từ (?:hôm )?nay",
             REPEATED,
             str,
         )

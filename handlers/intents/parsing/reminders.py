@@ -375,6 +375,8 @@ def _read_for_units(before: Sentence, after: Sentence) -> ReminderRequest | None
     is_dated = False
     if not before.find(_TIME_BEFORE_VERB):
         is_marked = when.find("^(?:vào|lúc|at)") and words.find(f"{_MISSING}|^(?:nộp|gửi)")
+        # In “lúc 15h: họp vào 8h” the message has a time of its own.
+        is_marked = is_marked or rest.find(f"^{_TIME_PHRASE} : .*(?:{_TIME})")
         is_alone = when.tokens and not before.find(_TIME) and not _drop_matter(words).tokens
         if not (is_marked or (is_alone and not rest.find(f"(?:trong|đến) (?:{_TIME})"))):
             is_dated = not before.find(_TIME) and _begins_with_date(rest)
