@@ -12,7 +12,7 @@ from handlers.intents.parsing.periods import PERIOD
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.rulebook.subjects import find_item_subject
 from models.people.queries.questions_to_head import list_inquiries
-from models.scoring.rules.appraiser_replies import restores_points
+from models.scoring.rules.appraiser_replies import restores_points, returns_points
 
 _OF_SCORES = frozenset({"points", "sheet", "table", "rank", "self_score", "period", "appraise"})
 _TAKING_BACK = frozenset({"undo", "remove"})
@@ -68,8 +68,9 @@ def _choose_among_questions(facts: Facts, sentence: Sentence, intent: str) -> st
 
 def _choose_among_orders(facts: Facts, sentence: Sentence, intent: str) -> str:
     """Tell handing in again from withdrawing, and giving points back from returning a sheet."""
-    if intent == "return_sheet" and restores_points(sentence.typed) and facts.appraises:
-        return "appraise"
+    if intent == "return_sheet" and facts.appraises:
+        is_of_points = restores_points(sentence.typed) or returns_points(sentence.typed)
+        return "appraise" if is_of_points else intent
     if intent == "withdraw" and sentence.find("nộp lại") and not sentence.find("rút|sửa|không"):
         return "hand_in" if facts.unsent else intent
     is_withdrawn = intent in ("item", "correct") and sentence.find("rút (?:lại|về|bảng)")
@@ -106,7 +107,7 @@ def _choose_among_disputes(facts: Facts, sentence: Sentence, intent: str) -> str
     if intent == "object" and facts.look_up("appraisal"):
         if any(map(facts.waiting.find_sheet, sentence.list_values(UNIT))):
             return "explain" if sentence.find("giải trình") else "appraise"
-        return "explain" if facts.told else intent
+        return "explain" if facts.told or facts.waiting.explanations else intent
     if intent == "inquiries" and not sentence.find("hỏi đáp|câu hỏi") and facts.look_up("run"):
         return _choose_what_waits(facts)
     return "explain" if intent == "objections" and facts.waiting.explanations else intent

@@ -36,7 +36,7 @@ _OF_JUDGED_UNIT = _OF_APPRAISED_ITEMS | {"missing", "appraise", "points"}
 _OF_ITEM = frozenset({"item", "correct", "evidence", "evidence_sent"})
 _OPENS_ITEM = rf"^{ITEM}$|(?:sửa|chữa|mở|chấm|nhập|điền|open|change)(?: lại)?(?: điểm)? {ITEM}"
 _EDITS_ITEM = rf"(?:sửa|chữa|change)(?: lại)?(?: điểm)? {ITEM}"
-_ANY_UNIT = "ai|(?:đơn vị|bên|bảng|xã|trường|viện) nào"
+ANY_UNIT = "ai|(?:đơn vị|bên|bảng|xã|trường|viện) nào"
 _STAND_IN = "(?:đi|họp|dự|bỏ phiếu|biểu quyết) thay|ủy quyền"
 _SOFTENING = (" mô", " hỉ", " hè", " hen", " hén")
 """Regional endings of an order, which elsewhere end a question."""
@@ -200,7 +200,7 @@ def _note_slots(facts: Facts, sentence: Sentence, last: LastQuestion, intent: st
         units.insert(0, facts.unit)
     elif not units and sentence.find(THEM):
         units = last.list_units(facts)
-    elif not (units or is_own or sentence.find(_ANY_UNIT)) and intent in _OF_JUDGED_UNIT:
+    elif not (units or is_own or sentence.find(ANY_UNIT)) and intent in _OF_JUDGED_UNIT:
         units = last.list_judged_units(facts)
     if not units and leans and not is_own and intent in _OF_UNITS:
         units = list(last.units)

@@ -21,7 +21,8 @@ from models.scoring.rules.clauses import Clause, read_clauses
 
 _AGREES = "(?:đồng ý|nhất trí|chấp nhận)"
 _ACCEPTS = (
-    rf"(?:^|(?:tôi|mình|em|chị|anh|thì|vị|vậy|thôi|,) )(?:(?:xin|cũng|đều|hoàn toàn) )*{_AGREES}"
+    rf"(?:^|(?:tôi|mình|em|chị|anh|thì(?: (?!không|chưa)\S+)?|vị|vậy|thôi|còn lại|kia|,) )"
+    rf"(?:(?:xin|cũng|đều|hoàn toàn) )*{_AGREES}"
     r"|không(?: có)? (?:ý kiến|giải trình)"
 )
 _CONTESTS = rf"(?:không|chưa) {_AGREES}|(?<!không )giải trình|đề nghị|xem xét|mong|nhưng|riêng"
@@ -37,7 +38,8 @@ def serve_reply_to_cuts(facts: Facts, place: TypingPlace, sentence: Sentence) ->
     is_at_result = place.route.startswith("explaining.") or last.question == "rule-changed"
     is_of_others = last.appraised_sheet or last.dispute or last.units
     is_of_others = is_of_others or any(map(facts.waiting.find_sheet, sentence.list_values(UNIT)))
-    if is_of_others or grammar.expects_answer(sentence) or not (facts.sheet and facts.told):
+    is_asked = grammar.expects_answer(sentence) or sentence.find("được không$")
+    if is_of_others or is_asked or not (facts.sheet and facts.told):
         return None
     is_of_result = is_at_result or sentence.find(f"{ITEM}|mục|kết quả|điểm|giải trình")
     is_of_points = is_of_result or list_subjects(facts, sentence, MENTIONED, items_only=True)
@@ -47,6 +49,9 @@ def serve_reply_to_cuts(facts: Facts, place: TypingPlace, sentence: Sentence) ->
     appraisal = load_own_appraisal(turn.session, turn.me, facts.sheet, turn.now)
     changed = {item.code: item.state for item in appraisal.differing}
     clause = _find_contested(turn.text, appraisal.sheet.loaded, changed)
+    shown = facts.get_item(last.item) if sentence.find("^mục (?:này|đó)") else None
+    if shown and shown.code in changed:
+        clause = Clause((shown,), turn.text, turn.text)
     if clause is None or clause.item is None:
         return None
     if not (is_at_result or sentence.find(_CONTESTS) or (is_own and _states_fact(sentence))):
@@ -91,4 +96,6 @@ def accept_cuts(facts: Facts, place: TypingPlace, sentence: Sentence) -> Reply |
     if agreeing and not (sentence.find(ITEM) or find_item_subject(facts, sentence)):
         return point_to_button(facts.turn, place, agreeing[0])
     notice = facts.turn.t("All right. An item that the unit accepts needs no explanation.")
+    if place.holds_input:
+        return place.redraw().with_notice(notice)
     return ScreenOpening(button("", "explaining.show", facts.sheet), notice, is_explicit=True)

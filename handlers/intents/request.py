@@ -171,7 +171,8 @@ def _offer(
     for choice in {choice.to: choice for choice in choices}.values():
         by_label.setdefault(choice.label, choice)
     offers = list(by_label.values())[:OFFERED]
-    if passage := search_guides(facts, sentence):
+    passage = search_guides(facts, sentence)
+    if passage and passage.label not in (offer.label for offer in offers):
         offers = [*offers[: OFFERED - 1], passage]
     intents = [intent for request in ranked for intent in request.intents][:OFFERED]
     return Request(

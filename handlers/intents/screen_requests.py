@@ -2,6 +2,7 @@
 
 import re
 
+from handlers.intents.answering.appraisal_answers import tell_left_to_appraise
 from handlers.intents.appraisal_questions import serve_appraised_unit, serve_question_to_unit
 from handlers.intents.conversation_keys import COMMAND, PROPOSAL
 from handlers.intents.current_screen import Reply, TypingPlace
@@ -9,11 +10,13 @@ from handlers.intents.definitions import ITEM, UNIT
 from handlers.intents.facts import Facts
 from handlers.intents.fields.item_answers import is_supposed
 from handlers.intents.follow_ups import FILLERS, OWN_UNIT
+from handlers.intents.interpretation import ANY_UNIT
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.replies import ScreenOpening
 from handlers.intents.replies_to_cuts import accept_cuts, serve_reply_to_cuts
+from handlers.intents.reply_view import add_reply
 from handlers.intents.request import LONGEST
 from handlers.intents.rulebook.subjects import find_item_subject, rank_texts
 from handlers.route import unpack
@@ -25,7 +28,7 @@ from models.criteria.rules.item_names import MENTIONED, choose_among
 from models.scoring.queries.appraisal import load_appraisal
 from models.scoring.queries.appraised_total import sum_appraised
 from models.scoring.queries.sheets.sheet import SheetView
-from models.scoring.rules.appraiser_replies import restores_points
+from models.scoring.rules.appraiser_replies import Stance, parse_points_and_reason, restores_points
 
 _HOW_MANY = "(?:bao nhiêu|mấy)(?! mục| tiêu chí| ngày| giờ)"
 _GOES_TO = "sang|qua|mở|xem|vào|đến|tới|chuyển|tiếp|quay|lại|về|chấm|làm|đi"
@@ -37,6 +40,8 @@ _REVIEWS_ALL = (
 _WHEN = "(?:bao giờ|(?:khi|lúc|hôm|ngày|chừng) nào|bao lâu)"
 _GAP = r"(?: (?!và )\w+){0,6}"
 _ASKS_FOR_APPRAISAL = rf"{_WHEN}{_GAP} thẩm định|thẩm định{_GAP} {_WHEN}|kết quả thẩm định chưa"
+_WHY_POINTS = r"^(?:(?:tại|vì|ủa) )?sao .+ [0-9]\S*"
+_WHICH_UNIT = f"(?:{ANY_UNIT})"
 _ACCEPTANCE_WORDS = 8
 """In the field of an explanation, a longer text may accept a part and contest the rest."""
 
@@ -47,7 +52,7 @@ def serve_screen_request(turn: Turn, place: TypingPlace) -> Reply | None:
     is_answer = place.is_at_sheet and not Sentence.read(turn.text[:LONGEST]).find("phần|xem")
     is_busy = place.holds_input or place.is_ballot or {COMMAND, PROPOSAL} & turn.kept.keys()
     facts, has_words = Facts(turn), any(map(str.isalpha, turn.text))
-    if place.asks.startswith("explaining.typed") and not is_busy:
+    if place.asks.startswith("explaining.typed") and PROPOSAL not in turn.kept:
         is_short = not turn.text.split()[_ACCEPTANCE_WORDS:]
         return accept_cuts(facts, place, Sentence.read(turn.text)) if is_short else None
     if is_elsewhere or is_answer or is_busy or not (has_words and facts.running):
@@ -93,10 +98,27 @@ def _tell_of_named_sheet(facts: Facts, sentence: Sentence) -> Reply | None:
 def _serve_during_appraisal(facts: Facts, place: TypingPlace, sentence: Sentence) -> Reply | None:
     return (
         serve_question_to_unit(facts, place, sentence)
+        or _serve_waiting_work(facts, place, sentence)
         or _serve_appraiser(facts, place, sentence)
         or serve_appraised_unit(facts, sentence)
         or serve_reply_to_cuts(facts, place, sentence)
     )
+
+
+def _serve_waiting_work(facts: Facts, place: TypingPlace, sentence: Sentence) -> Reply | None:
+    """Tell an appraiser which units wait, or ask which explanation an answer is for."""
+    if not facts.appraises or sentence.find(UNIT):
+        return None
+    if not grammar.is_question(sentence):
+        is_answer = parse_points_and_reason(sentence.typed).stance is not Stance.NONE
+        if is_answer and place.route.startswith("appraisal.answers") and facts.waiting.explanations:
+            return place.redraw().with_notice(facts.turn.t("Please choose the explanation first."))
+    elif sentence.find(f"{_WHICH_UNIT} (?:đã |gửi )?giải trình") and facts.answers_explanations:
+        return ScreenOpening(button("", "appraisal.answers", facts.period), is_explicit=True)
+    elif sentence.find(f"{_WHICH_UNIT} chưa thẩm định") and place.asks:
+        answer, link = tell_left_to_appraise(facts)
+        return add_reply(place.redraw(), answer, [link])
+    return None
 
 
 def _serve_part(turn: Turn, place: TypingPlace, sentence: Sentence, sheet_id: int) -> Reply | None:
@@ -140,13 +162,16 @@ def _find_part(place: TypingPlace, sheet: SheetView, sentence: Sentence) -> int 
 
 
 def _serve_appraiser(facts: Facts, place: TypingPlace, sentence: Sentence) -> Reply | None:
-    """Open a unit's sheet, offer to accept it as declared, or say its total."""
+    """Open a unit's sheet or item, offer to accept it as declared, or say its total."""
     turn, units, last = facts.turn, sentence.list_values(UNIT), place.exchange
     named = facts.waiting.find_sheet(units[0]) if len(units) == 1 else None
     sheet_id = named.sheet_id if named else 0 if units else last.appraised_sheet
     rest = sentence.drop(UNIT)
-    if not sheet_id or rest.find(f"{ITEM}|{OWN_UNIT}") or find_item_subject(facts, rest):
+    if not sheet_id or rest.find(f"{ITEM}|{OWN_UNIT}"):
         return None
+    if number := find_item_subject(facts, rest):
+        link = button("", "appraisal.item", sheet_id, number)
+        return ScreenOpening(link, is_explicit=True) if rest.find(_WHY_POINTS) else None
     if rest.find(_HOW_MANY) and sheet_id == last.appraised_sheet:
         is_of_total = rest.find("tổng" if last.item else "tổng|trừ|điểm|được")
         return _tell_total(turn, place, sheet_id) if is_of_total else None

@@ -12,6 +12,7 @@ from markupsafe import Markup
 from handlers.field_kinds import ForOthers
 from handlers.intents.conversation_keys import PROPOSAL
 from handlers.intents.current_screen import TypingPlace
+from handlers.intents.facts import Facts
 from handlers.intents.fields.unconfirmed_text import TextProposal, get_kind
 from handlers.intents.fields.unconfirmed_text_view import APPEND, CONFIRM, DROP
 from handlers.intents.parsing.grammar import ControlWord, match_control_phrase
@@ -26,7 +27,9 @@ from models.scoring.rules.appraiser_replies import (
     is_confirmation,
     only_agrees,
     only_keeps,
+    parse_appraisal_command,
 )
+from models.shared.text import fold_text
 from models.voting.rules.motion import NO
 from models.voting.rules.typed_choice import read_opinion
 
@@ -78,8 +81,15 @@ def _find_agreement(turn: Turn, place: TypingPlace) -> Button | None:
     agreeing = (x for x in place.actions if x.to.startswith("appraisal.agree") and x.style)
     if (action := next(agreeing, None)) is None or is_confirmation(turn.text):
         return None
+    if parse_appraisal_command(turn.text):  # it is about the whole sheet
+        return None
     is_bare = match_control_phrase(extract_meaningful_words(turn.text)) is not None
     is_kept = only_keeps(turn.text) and Sentence.read(turn.text).find("^(?:mục này )?giữ nguyên")
+    topic, _, verdict = fold_text(turn.text).partition(" thi ")
+    if verdict and only_agrees(verdict) and not is_confirmation(verdict):
+        shown = Facts(turn).get_item(place.exchange.item)
+        if shown and topic.split()[1:] and topic in fold_text(shown.name_vi):
+            return action
     return action if (only_agrees(turn.text) or is_kept) and not is_bare else None
 
 

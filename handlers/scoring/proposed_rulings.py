@@ -109,6 +109,8 @@ def join_rulings(
         row = rows.pop(number, ProposedRuling(Ruling(), sheet.get_version(number)))
         if (ruling := amend_points(row.ruling, text, judged)) is None:
             continue
+        is_taken_back = ruling.reason == row.ruling.reason and ruling.points == judged.declared
+        ruling = Ruling(ruling.value) if is_taken_back and not judged.is_computed else ruling
         rows[number] = row._replace(ruling=check_reason(ruling))
         # In “I.4 cho 5, I.7 cho 4 vì …” the reason is that of both.
         while ruling.reason and unexplained:

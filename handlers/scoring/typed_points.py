@@ -19,6 +19,7 @@ from models.scoring.rules.appraiser_replies import (
     only_keeps,
     parse_appraisal_command,
     restores_points,
+    returns_points,
     split_off_address,
 )
 from models.scoring.rules.clauses import (
@@ -121,6 +122,9 @@ def _read_subjects(
             item and infer_ruling(clause, judge(loaded.number_of[item.code]))
         )
 
+    # An item that has lost no points cannot get any back, so another is meant.
+    is_returned = shown and not is_proposing and returns_points(turn.text)
+    shown = None if shown and is_returned and judge(shown).is_as_declared else shown
     on_screen = loaded.item_by_number(shown or 0)
     clauses = read_clauses(turn.text, loaded, shown=on_screen, has_value=has_points)
     clauses = [piece for clause in clauses for piece in _split_off_other_points(loaded, clause)]
@@ -153,7 +157,11 @@ def _read_subjects(
     if not shown:
         raise UnknownItem(turn.text)
     is_other = address.code and first.item != on_screen
-    return [Subject(shown, turn.text if is_other else address.rest, address.corrects_last)]
+    # “xin lỗi, loại khá mới đúng” corrects the points, and is no reason for them.
+    is_corrected = address.corrects_last and first.item == on_screen
+    told = infer_ruling(first, judge(shown)) if is_corrected and not first.reason else None
+    text = told.value if told else turn.text if is_other else address.rest
+    return [Subject(shown, text, address.corrects_last)]
 
 
 def _split_off_other_points(loaded: Loaded, clause: Clause) -> list[Clause]:

@@ -102,6 +102,8 @@ def render_command(facts: Facts, command: Command, slot: CommandSlot | None = No
         question=_ask_for_slot(facts, command, slot) if slot else "",
         footnote=command.then and t("Next: “%(text)s”", text=command.then),
     )
+    if slot and facts.turn.by_zalo and not layout.footnote:  # Zalo shows no button that cancels
+        layout = replace(layout, footnote=t("To drop this, type “cancel”."))
     cancel = button(t("Never mind"), "home.show", role="link")
     if slot:
         route, asks = pack("ask.command", command.verb, slot), pack("ask.slot", slot)

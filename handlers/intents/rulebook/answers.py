@@ -251,6 +251,9 @@ def _explain_changes(facts: Facts, item: Item | None) -> Answer:
         read_table(turn, period_for(turn.session, turn.me, facts.table)) if facts.table else None
     )
     row = next((row for row in table.rows if row.unit_id == facts.unit), None) if table else None
+    if row is None and facts.unsent and facts.sheet:
+        link = button(t("Open the sheet"), "sheet.show", facts.sheet)
+        return _list_lost_points(facts, facts.sheet), link
     if table is None or row is None:
         return t("No points of the unit have been appraised yet."), _link_table(facts)
     lines = [
@@ -273,6 +276,27 @@ def _explain_changes(facts: Facts, item: Item | None) -> Answer:
         and t("Deducted for lateness: %(points)s points.", points=t.points(abs(row.late_points))),
     )
     return sentence, button(t("See the unit's points"), "ranking.unit", row.sheet_id, 0)
+
+
+def _list_lost_points(facts: Facts, sheet_id: int) -> Markup:
+    """List the saved items of the own sheet that fall short of their maximum."""
+    turn, t = facts.turn, facts.turn.t
+    sheet = my_sheet(turn.session, turn.me, sheet_id, turn.now)
+    bonus, deductions = sheet.loaded.table.bonus, sheet.loaded.table.deductions
+    lines = [
+        Markup("{}: <b>{}</b>").format(
+            to_plain_text(f"{code} {t.pick(state.item.name_vi, state.item.name_en)}"),
+            t.points(state.points),
+        )
+        for code, state in sheet.items.items()
+        if state.points is not None and not (bonus and state.item in bonus.items)
+        if state.points != (0 if deductions and state.item in deductions.items else state.item.max)
+    ]
+    return join_lines(
+        t("Saved items that lose points:") if lines else t("No saved item loses points."),
+        *lines[:LINES_AT_MOST],
+        lines[LINES_AT_MOST:] and t("… and %(more)s more", more=len(lines) - LINES_AT_MOST),
+    )
 
 
 def _say_unchanged(facts: Facts, item: Item | None) -> Markup:

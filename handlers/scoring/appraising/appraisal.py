@@ -4,9 +4,12 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
+from markupsafe import Markup
+
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.field_kinds import ForOthers
+from handlers.i18n import Translator
 from handlers.route import get_route_name
 from handlers.scoring.appraising import appraisal_view as view
 from handlers.scoring.appraising import appraised_item_view as item_view
@@ -35,7 +38,7 @@ from handlers.scoring.typed_points_view import (
     say_saved,
     say_unchanged,
 )
-from handlers.screen import Screen, button
+from handlers.screen import Screen, button, to_plain_text
 from handlers.turn import Turn
 from models.criteria.rules.settings import Layer
 from models.people.access import Right, may
@@ -229,9 +232,22 @@ def _propose_points(turn: Turn, appraisal: AppraisalView, subject: Subject, vers
         screen = _render_item(turn, appraisal, item)
         if not ruling.value and item.mark is AppraisalMark.WAITING:  # to keep them is to agree
             return point_to_main_button(screen, turn.t)
-        return screen.with_notice(say_unchanged(turn.t))
-    answer = _propose_as_answer(turn, appraisal, item, amended)
-    return answer or _render_proposal(turn, appraisal, item, amended, version)
+        return screen.with_notice(_say_kept(item, turn.t))
+    screen = _propose_as_answer(turn, appraisal, item, amended)
+    screen = screen or _render_proposal(turn, appraisal, item, amended, version)
+    # The unit's own points take no reason, so further words would vanish without a sign.
+    if amended.value == ruling.value and amended.reason and not screen.kept.get("why"):
+        words = to_plain_text(turn.text)
+        return screen.with_notice(turn.t("I could not use “%(words)s” here.", words=words))
+    return screen
+
+
+def _say_kept(item: AppraisedItem, t: Translator) -> Markup:
+    """Say which points stay, since “giữ nguyên” at a changed item may mean the unit's own."""
+    if item.mark is not AppraisalMark.CHANGED:
+        return say_unchanged(t)
+    points = view.format_recognised_points(item, t)
+    return t("Nothing has changed: %(code)s still has %(points)s.", code=item.code, points=points)
 
 
 def _propose_as_answer(

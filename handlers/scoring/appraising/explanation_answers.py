@@ -5,6 +5,7 @@ from dataclasses import replace
 from handlers import on
 from handlers.scoring.appraising import appraised_item_view as view
 from handlers.scoring.appraising.appraisal import describe_judged_item
+from handlers.scoring.appraising.appraisal_overview import read_overview
 from handlers.scoring.appraising.appraisal_view import can_appraise
 from handlers.scoring.typed_points import (
     ANSWER_FIELD,
@@ -12,7 +13,7 @@ from handlers.scoring.typed_points import (
     load_ruling,
     read_answer,
 )
-from handlers.screen import Screen
+from handlers.screen import Screen, join_lines
 from handlers.turn import Turn
 from models.scoring.actions import explanations as act
 from models.scoring.actions.appraisal import parse_recognition
@@ -79,8 +80,8 @@ def _render_answer(
 
 @on.act("appraisal.reply")
 def send_answer(turn: Turn, exchange_id: int, checksum: str) -> Screen:
-    """Accept or decline the explanation with the answer on screen."""
-    _load_exchange(turn, exchange_id)  # a stranger learns nothing from a wrong stamp
+    """Accept or decline the explanation with the answer on screen, and go on to the next."""
+    appraisal, *_ = _load_exchange(turn, exchange_id)  # a stranger learns nothing from a stamp
     ruling = load_confirmed_ruling(turn, checksum)
     if ruling.lacks_points:
         raise PointsNeeded
@@ -91,4 +92,8 @@ def send_answer(turn: Turn, exchange_id: int, checksum: str) -> Screen:
     else:
         act.reject_explanation(turn.session, turn.me, exchange_id, ruling.reason, turn.now)
     notice = turn.t("✅ The answer is being sent to the unit.")
-    return show_explanation(turn, exchange_id).with_notice(notice)
+    waiting = read_overview(turn, appraisal.sheet.status.period.period_id).waiting
+    if not waiting:
+        return show_explanation(turn, exchange_id).with_notice(notice)
+    notice = join_lines(notice, turn.t("The next explanation:"))
+    return replace(show_explanation(turn, waiting[0].exchange_id).with_notice(notice), unasked=True)

@@ -464,7 +464,8 @@ def render_answer_letter(
     view: AppraisalView, appraised: AppraisedItem, exchange: ItemExchange, t: Translator
 ) -> Screen:
     """Tell the unit how its explanation was answered, and the points that count now."""
-    points = Entry(t("Points now"), format_points(appraised, t).striptags())
+    current = format_recognised_points(appraised, t) or format_points(appraised, t)
+    points = Entry(t("Points now"), current.striptags())
     look = button(t("⚖️ See the item"), "explaining.item", *_locate_item(view, appraised))
     layout = _put_under_title(
         t("Your unit's explanation has been answered"),

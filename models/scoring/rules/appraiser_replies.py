@@ -79,19 +79,23 @@ def _compile(pattern: str) -> re.Pattern[str]:
     return re.compile(pattern, re.IGNORECASE)
 
 
-_ACCEPT = _any_of(
-    "chấp nhận|chấp thuận|tiếp thu|đồng ý|nhất trí|tán thành|công nhận|thống nhất với"
-    "|accept|accepted|agree|agreed"
+_ACCEPT = (
+    _any_of(
+        "chấp nhận|chấp thuận|tiếp thu|đồng ý|nhất trí|tán thành|công nhận|thống nhất với"
+        "|accept|accepted|agree|agreed"
+    )
+    + f"(?: {_any_of('với')})?"
 )
 _NOT = _any_of("không|chưa|chẳng|ko|k|not|cannot")
-_KEEP = _any_of("giữ nguyên|giữ điểm|vẫn giữ|bảo lưu|bác bỏ|từ chối|keep|decline|reject")
+_KEEP = _any_of("giữ nguyên|để nguyên|giữ điểm|vẫn giữ|bảo lưu|bác bỏ|từ chối|keep|decline|reject")
 _CHANGE = _any_of("nâng|tăng|cộng|sửa|điều chỉnh|thay đổi|giảm|hạ|trả lại|cho thêm|cho đủ|cho lại")
 _CUE = _any_of(
-    "cho|chấm|tính|được|đạt|lên|thành|còn|xuống|về|chốt|lấy|thống nhất|điểm mới|give|to|make it"
+    "cho họ|cho|chấm|tính|được|đạt|lên|thành|còn|xuống|về|chốt|lấy|thống nhất|điểm mới"
+    "|give|to|make it"
 )
 _COURTESY = _any_of("thôi|nhé|nha|ạ|vậy|nhỉ|đi|mới đúng|chứ|rồi|luôn")
 _FILLER = _any_of(
-    "mà thôi|à không|à|ờ|ừ|dạ|vâng|ok|nhầm|đúng|thì|là|tôi|mình|xin|chỉ|lại|sẽ|nên|và|điểm"
+    "mà thôi|à không|à|ờ|ừ|dạ|vâng|ok|nhầm|đúng|thì|là|tôi|mình|xin|chỉ|lại|vẫn|sẽ|nên|và|điểm"
     "|ý kiến|giải trình|đơn vị|của|này|mục|một phần|i"
 )
 _BECAUSE = (
@@ -134,6 +138,10 @@ _CONFIRMATION = _compile(
     rf"(?:\W|{_COURTESY}"
     rf"|{_any_of('ok|oke|yes|dạ|vâng|ừ|đúng|được|gửi|lưu lại|lưu|xác nhận|chuẩn')})+"
 )
+_ITEM_IS_FINE = _compile(
+    rf"{_any_of('mục này|cái này')}(?: {_any_of('thì')})? {_any_of('ok|oke|được|đúng|chuẩn')}"
+    rf"{_TAIL}\W*"
+)
 _EDGE = " \n,;.:!-–"
 _DIFFERENCE = _compile(
     rf"(?:(?P<less>{_any_of('trừ|bớt|giảm|hạ')})|{_any_of('cộng|tăng|nâng|thêm')})"
@@ -141,12 +149,16 @@ _DIFFERENCE = _compile(
     rf"(?:(?P<just_half>{_any_of('nửa')} {_UNIT})|{_AMOUNT.pattern})"
     rf"(?P<more>\s+{_any_of('nữa')})?"
 )
-_GIVES = _compile(rf"{_any_of('cho|chấm|để|chốt|xuống')}\s+$")
+_GIVES = _compile(rf"{_any_of('cho họ|cho|chấm|để|chốt|xuống')}\s+$")
 _GIVES_TO = _compile(rf"{_any_of('cho')}(?:\s+[^\W\d]+){{1,3}}\s+$")
 _SHORT = 5
 """So few words around a figure are no reason."""
 _AS_DECLARED = _compile(rf"{_any_of('như')}(?: \w+){{1,2}} {_any_of('tự chấm')}")
 _GIVING_BACK = _compile(rf"{_any_of('trả lại|cho lại|cộng lại|cho đủ')}\s+{_AMOUNT.pattern}")
+_RETURNING = _compile(
+    rf"(?<!bị )(?<!bi ){_any_of('trả lại')}(?: {_any_of('cho họ|cho đơn vị')})? {_AMOUNT.pattern}"
+    rf"{_CLAUSE_END.pattern}"
+)
 _SECOND_THOUGHT = _compile(
     rf"^(?:\W|{_any_of('à|ơ|ấy|thôi|chết|tôi|mình|gõ|ghi|bị')})*"
     rf"(?:{_any_of('nhầm|lộn|khoan')}(?: {_any_of('rồi')})?(?=\s*(?:$|[,.;!:0-9]|{_CUE}|{_CHANGE}))"
@@ -177,7 +189,7 @@ _RUN_ON = _compile(
 """Points whose reason follows without a sign: “trừ 0,5 thiếu minh chứng”."""
 _RESTORING = _compile(
     rf"{_any_of('giữ|như|theo')}(?: \w+){{0,3}} {_any_of('tự chấm')}"
-    rf"|{_any_of('như')} \w+ {_any_of('chấm|khai')}"
+    rf"|{_any_of('như')} (?:{_any_of('đơn vị')}|\w+) {_any_of('chấm|khai')}"
     rf"|{_any_of('trả lại|cho lại')} {_any_of('điểm|đủ|như')}"
     rf"|{_any_of('bỏ trừ')}|{_NOT} {_any_of('trừ')}(?: {_UNIT})?(?: {_any_of('nữa')})?{_TAIL}\W*$"
 )
@@ -217,6 +229,11 @@ def restores_points(text: str) -> bool:
         return False
     *_, (lead, _) = _split_clauses(statement[: match.start()])
     return not _is_denied(lead)
+
+
+def returns_points(text: str) -> bool:
+    """Say whether a text undoes a cut and names the points: “trả lại cho họ 2,5”."""
+    return bool(_RETURNING.search(BECAUSE.split(normalize("NFC", text)[:WORDS_AT_MOST])[0]))
 
 
 def split_off_denial(text: str) -> str | None:
@@ -389,9 +406,8 @@ def names_points(text: str) -> bool:
 
 def only_agrees(text: str) -> bool:
     """Say whether a text only agrees, or says yes: “đồng ý nhé”, “ok”."""
-    return is_confirmation(text) or parse_points_and_reason(text) == TypedReply(
-        "", "", Stance.ACCEPTS
-    )
+    is_yes = is_confirmation(text) or bool(_ITEM_IS_FINE.fullmatch(normalize("NFC", text)))
+    return is_yes or parse_points_and_reason(text) == TypedReply("", "", Stance.ACCEPTS)
 
 
 def only_keeps(text: str, *, allows_reason: bool = True) -> bool:

@@ -90,6 +90,11 @@ class JudgedItem:
         return isinstance(self.item.rule, Compared)
 
     @property
+    def is_as_declared(self) -> bool:
+        """Whether it has the points that the unit gave itself."""
+        return self.declared is not None and self.points == self.declared
+
+    @property
     def takes_difference(self) -> bool:
         """Whether “trừ 2 điểm” has one meaning: of a deduction it might be more or less."""
         deductions = self.table.deductions.items if self.table.deductions else ()
@@ -102,7 +107,7 @@ def amend_points(ruling: Ruling, text: str, judged: JudgedItem) -> Ruling | None
     A first text without points becomes the value, so that the parser of points quotes it. Raises
     PointsNeeded for a text that speaks of other points without naming them.
     """
-    text = drop_same_reason(text) if ruling.reason else text
+    typed, text = text, drop_same_reason(text) if ruling.reason else text
     if ruling.value and (not text or is_confirmation(text)):
         return ruling
     reply = _read(ruling, text, judged)
@@ -113,13 +118,24 @@ def amend_points(ruling: Ruling, text: str, judged: JudgedItem) -> Ruling | None
         # Too short a reason is asked for again, and must not cost the points.
         is_reason = len(reply.reason) >= REASON_AT_LEAST
         is_reason = is_reason and not (ruling.value and ruling.reason and only_hesitates(text))
-        return Ruling(reply.value, reply.reason if is_reason else ruling.reason)
+        is_stale = typed == text and _is_reason_stale(ruling, reply, judged)
+        earlier = "" if is_stale else ruling.reason
+        return Ruling(reply.value, reply.reason if is_reason else earlier)
     if reply.stance is Stance.UNCLEAR:
         raise PointsNeeded
     if ruling.value:
         return replace(ruling, reason=_choose_reason(ruling, reply))
     verdict = read_spoken_verdict(text, computed=judged.is_computed)
     return Ruling(verdict.value, verdict.reason)
+
+
+def _is_reason_stale(ruling: Ruling, reply: TypedReply, judged: JudgedItem) -> bool:
+    """Say whether a reason tells the result behind points that a reply replaces: “chỉ loại khá”."""
+    clause = Clause((judged.item,), ruling.reason, ruling.reason)
+    told = infer_ruling(clause, replace(judged, points=None)) if ruling.reason else None
+    if told is None or reply.gives(told.points):
+        return False
+    return not ruling.value or told.points == ruling.points
 
 
 def infer_ruling(clause: Clause, judged: JudgedItem) -> Ruling | None:

@@ -77,7 +77,7 @@ async def test_a_unit_sees_what_differs_explains_with_a_file_and_is_answered(eit
         2,
     )
     letter = next(text for text in unit.texts if "Chấp nhận một phần giải trình" in text)
-    assert "95 → 93,5" in letter
+    assert "Điểm hiện nay: 93,5" in letter
     assert either_stage.rows(Exchange)[0].accepted is True
     assert not any("Gửi lại" in label for label in head.buttons)
 
