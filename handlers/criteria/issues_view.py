@@ -151,7 +151,9 @@ def _label_remedy(issue: Issue, remedy: Remedy, review: Review, t: Translator) -
         return t("%(points)s points", points=t.points(Decimal(remedy.value)))
     words = _LABELS[name][remedy.value]
     if issue.cause is IssueCause.PERCENT and remedy.value == Times.EACH:
-        words = N_("No, the unit counts the steps")
+        words = N_("No, the unit counts whole steps")
+    if issue.cause is IssueCause.PERCENT and remedy.value == RowEdit.SHORTFALL:
+        words = N_("Yes, pro rata, not by whole steps")
     if remedy.rows == 1:
         return t(words, **_write_sums(issue, t))
     remedy_name = t(_SHARED.get(remedy.value, words))

@@ -41,6 +41,8 @@ def summarize_rule(proposal: RuleProposal, t: Translator) -> str:
         return t("One level: %(points)s", points=points).unescape()
     if item.kind is RuleKind.PROPORTIONAL:
         return "; ".join(f"{example.words} → {t.points(example.points)}" for example in examples)
+    if item.counts_once:
+        return f"{t('No')} → 0; {t('Yes')} → {t.points(examples[-1].points)} ({t('only once')})"
     times = (t.n("%(count)s time", "%(count)s times", example.times or 0) for example in examples)
     cases = [f"{case} → {t.points(x.points)}" for case, x in zip(times, examples, strict=True)]
     for at, loss in enumerate(item.violations, 1):

@@ -170,7 +170,7 @@ PRESSES = (
     "Cộng điểm thưởng riêng",
     "Bỏ qua ý này",
     "Trừ",
-    "Trừ theo phần trăm còn thiếu",
+    "Có, trừ theo tỷ lệ, tính cả phần lẻ",
     "Tính tối đa 30",
     "Mục II: trừ tối đa 5",
     "Phần điểm thưởng: tối đa 4",

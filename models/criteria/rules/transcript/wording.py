@@ -230,7 +230,15 @@ def find_closing_points(text: str) -> Decimal | None:
 
 def split_clauses(text: str) -> list[str]:
     """Split an explanation into its sentences."""
-    return [clause for part in _CLAUSES.split(text) if (clause := strip_marks(clean_text(part)))]
+    clauses = (strip_marks(clean_text(part)) for part in _CLAUSES.split(text))
+    return [piece for clause in clauses if clause for piece in _split_losses(clause)]
+
+
+def _split_losses(clause: str) -> list[str]:
+    """Split a sentence that is a list of deductions: “A trừ 2 điểm, B trừ 4 điểm”."""
+    pieces = re.split(r"(?<=điểm), ", clause)
+    is_list = pieces[1:] and all(taken_off(piece) and not most_in(piece) for piece in pieces)
+    return pieces if is_list else [clause]
 
 
 def strip_marks(text: str, marks: str = _EDGES) -> str:

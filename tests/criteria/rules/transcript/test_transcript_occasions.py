@@ -65,6 +65,19 @@ def test_a_heading_or_a_column_may_state_the_rate(headings, rows):
     assert score(Owner(headings, PARTS, rows, TOTAL), "con dấu", "3") == -12
 
 
+def test_each_deduction_of_one_sentence_is_read_and_a_missing_rate_is_asked_for():
+    owner = read_rule("Mỗi trường hợp bị khiển trách trừ 2 điểm, cảnh cáo trừ 4 điểm")
+
+    assert owner.causes == [IssueCause.TIMES]
+    assert score(owner.press("Mỗi lần"), "Trực", "1 2") == -10
+
+
+def test_a_bonus_that_counts_once_is_shown_as_a_yes_or_a_no():
+    owner = Owner(HEADINGS, PARTS, TOTAL, "III | Điểm thưởng |\n1 | Có 1 giải thể thao | 3")
+
+    assert list_rules(owner.press("Một lần"))[-1] == "Không → 0; Có → 3 (chỉ tính một lần)"
+
+
 def test_a_plain_bonus_says_that_it_is_typed_and_offers_both_readings():
     owner = Owner(HEADINGS, PARTS, TOTAL, "III | Điểm thưởng |\n1 | Có 1 giải thể thao | 3")
 

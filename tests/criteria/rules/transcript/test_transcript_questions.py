@@ -16,7 +16,7 @@ from tests.criteria.rules.own_rows import HEADINGS, PARTS, TOTAL
 from tests.criteria.rules.transcript.grid_helpers import Owner, list_rules, read_rule, score
 
 COLUMNS = f"{HEADINGS} | Cách chấm"
-SHORTFALL, SHARE = "Trừ theo phần trăm còn thiếu", "Theo tỷ lệ hoàn thành chỉ tiêu"
+SHORTFALL, SHARE = "Có, trừ theo tỷ lệ, tính cả phần lẻ", "Theo tỷ lệ hoàn thành chỉ tiêu"
 
 
 def get_item(data):
