@@ -32,6 +32,7 @@ from models.criteria.rules.item_names import (
     has_negation,
     list_rival_items,
 )
+from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.partial_answers import is_answer
 from models.criteria.rules.readings import compute_reading
 from models.criteria.rules.sentence_answers.answers import (
@@ -61,8 +62,10 @@ _PROPOSALS = (PROPOSING, "sheet.again")
 _JOINT = re.compile(r"[,;] | v[àa] |\n|(?<=%) (?=[^\W\d]+ [0-9])")
 _POINTS = re.compile(r"[0-9] ?(?:%|[đd]i[ểe]m)")
 _MET = re.compile(r"(?:thi |da )?(?:co|dat|day du)")
+_YES = re.compile(r"\bc[óo] (?!quan\b)", re.IGNORECASE)
 _ENDS_LIKE_QUESTION = re.compile(r"(?:\b(?:em|anh|chi|chau) a|[0-9] sao)$")
 """“em ạ” without its diacritic, and the stars of “3 sao”."""
+_DENIED_FIGURE = re.compile(r"\b(?:khong|ko) phai (?:la )?([0-9]+(?:,[0-9]+)?%?)")
 _TAKES_BACK = "^không|^sai|nhầm"
 _OF_ANSWERS = frozenset({"item", "correct", "what_if", "score", "rule_item"})
 """The intents for which the classifier takes an item's answer."""
@@ -83,7 +86,7 @@ def propose_named_items(turn: Turn, place: TypingPlace) -> Reply | None:
         adds_rest = order is SheetOrder.ALL_MET and pending.figures
         return _propose(turn, place, sheet, pending, [], has_rest=True) if adds_rest else None
     is_list = bool(pending.figures) and not place.asks
-    number = [*pending.figures][-1] if is_list else place.is_at_item and place.exchange.item
+    number = _find_disputed(pending, text) if is_list else place.is_at_item and place.exchange.item
     first, *others = clauses = _cut_message(place, sheet, text, number, is_list=is_list)
     is_shown = sheet.loaded.item_by_number(number) in first.items
     is_named = first.code or (first.name and (is_list or not is_shown))
@@ -95,6 +98,13 @@ def propose_named_items(turn: Turn, place: TypingPlace) -> Reply | None:
     if is_asked or (not (has_rest or amendment) and _is_request(turn, place, sheet, clauses)):
         return None
     return _propose(turn, place, sheet, pending, clauses, has_rest=has_rest)
+
+
+def _find_disputed(pending: ProposedAnswers, text: str) -> int:
+    """Return the row whose figure a text denies, as “2 chứ không phải 1” does; else the last."""
+    denied = _DENIED_FIGURE.findall(fold_text(text))
+    rows = [number for number, figures in pending.figures.items() if figures in denied]
+    return rows[0] if len(rows) == 1 else [*pending.figures][-1]
 
 
 def _is_lone_answer(place: TypingPlace, text: str) -> bool:
@@ -112,6 +122,7 @@ def _is_asked(sentence: Sentence) -> bool:
     """Say whether a sentence asks, and does not merely end like “không có vụ nào”."""
     is_alike = _ENDS_LIKE_QUESTION.search(sentence.typed)
     statement = sentence.drop("(?:à|sao)$") if is_alike else sentence
+    statement = statement.drop("^không có ai")
     return grammar.expects_answer(statement) or grammar.asks_how(sentence)
 
 
@@ -271,8 +282,8 @@ def _find_shown_page(place: TypingPlace, sheet: SheetView, number: int) -> PartP
 def _read_clause(sheet: SheetView, clause: Clause, item: Item) -> str:
     """Return a clause's figures. Its name may tell which fault is counted, so it is read too."""
     state = sheet.items[item.code]
-    if says_unknown(clause.words) or not (clause.words or (clause.name and item.tiers[2:])):
-        return ""  # a level may stand before or within the name: “đạt giải nhì hội thi”
+    if says_unknown(clause.words) or not (clause.words or _may_answer_in_name(clause, item)):
+        return ""
     if (
         item.is_given
         and (clause.name or clause.code)
@@ -295,6 +306,14 @@ def _read_clause(sheet: SheetView, clause: Clause, item: Item) -> str:
         texts.insert(0 if item.counted else 2, clause.text)
     readings = (read_figures(item, text, state.target) for text in texts if text)
     return next(filter(None, readings), "")
+
+
+def _may_answer_in_name(clause: Clause, item: Item) -> bool:
+    """Say whether a level or a yes may stand before or within the name: “có tổ chức hội thi”."""
+    lead = clause.text.partition(clause.name)[0][-len("có ") :] if clause.name else ""
+    has_yes = _YES.search(lead + clause.name) and not _YES.search(item.name_vi.partition(" (")[0])
+    is_yes_or_no = item.tiers or item.kind is RuleKind.BINARY
+    return bool(clause.name and (item.tiers[2:] or (is_yes_or_no and has_yes)))
 
 
 def _has_figures(sheet: SheetView, clause: Clause) -> bool:

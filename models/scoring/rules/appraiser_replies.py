@@ -100,6 +100,7 @@ _FILLER = _any_of(
 )
 _BECAUSE = (
     "(?<!don )(?<!thay )" + _any_of("bởi vì|vì|do|bởi|lý do|because|since") + "(?!(?<=vi) ph[ạa]m)"
+    "(?<!muc do)(?<!cap do)(?<!che do)(?<!tien do)"
 )
 BECAUSE = _compile(_BECAUSE)
 """The word that begins a reason."""

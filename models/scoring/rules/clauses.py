@@ -46,6 +46,8 @@ _SHORT_CODE = re.compile(
     r"(?<![\w.,/])(?:([ivx]{1,4})([0-9]{1,2})\b|[0-9]{1,2}(?:\.[0-9]{1,2})+(?=:? ))", re.IGNORECASE
 )
 """“II3”, and “2.1” without a label, which may also be a figure."""
+_NEW_VALUE = re.compile(r" (?:l[ạa]i )?(?:l[àa]|th[àa]nh) [0-9]")
+"""What makes a code of a number in mid-clause: “sửa 1.1 thành 7,5”."""
 _ROW = re.compile(
     r"(?:^|(?<=[,;] )|(?<=\n))(?:[Ss][ốo] ([0-9]{1,2})(?=:? )"
     r"|[0-9]{1,2}(?=(?::| (?:được|duoc|[đd]c|l[àa]|cho)) [0-9]))"
@@ -162,17 +164,18 @@ def read_clauses(
     text = _IN_PART.sub(partial(_write_code, table), normalize("NFC", message).strip())
     mentions = _list_mentions(text, table, shown, nearby) if len(text) <= WORDS_AT_MOST else []
     first = next((mention for mention in mentions if not mention.is_short), None)
-    clauses, stop = list[Clause](), len(text)
+    clauses, stop, may_share = list[Clause](), len(text), False
     for mention in reversed(mentions):
         clause, before = _cut_clause(text, mention, stop), text[: mention.cut]
         is_first = mention is first and not any(map(str.isdigit, before))
         is_in_reason = BECAUSE.search(text, 0, mention.name.start)
         is_listed = mention.code or (clauses and not clause.words)
         if ((is_first or is_listed) and not is_in_reason) or has_value(clause):
-            # In “A và B đều 5”, A shares the words of B.
-            is_shared = clauses and not (clause.words or has_value(clause))
+            # In “A và B đều 5”, A shares the words of B; in “A, có 3 B” the figure counts only B.
+            is_shared = may_share and not (clause.words or has_value(clause))
             clauses.insert(0, replace(clause, words=clauses[0].words) if is_shared else clause)
             stop = mention.cut
+            may_share = not any(map(str.isdigit, text[stop : mention.name.start]))
     opening = text[:stop].strip(_EDGE) if clauses else text
     unnamed = Clause((shown,) if shown else (), opening, opening)
     is_scattered = not (clauses or shown or text[WORDS_AT_MOST:]) and any(map(str.isdigit, text))
@@ -244,7 +247,8 @@ def _list_mentions(
             mentions[-1] = last._replace(name=last.name._replace(items=name.items))
             continue
         is_closed = _ENDS_IN_FIGURE.search(_LABEL.sub("", between)) and not BECAUSE.search(between)
-        runs_on = last and not joints and not is_closed
+        has_words = _JOINT.split(text[name.stop :])[0].strip(_EDGE)
+        runs_on = last and not joints and not (is_closed and has_words)
         current = None if last and shown not in last.name.items else shown
         if code or (not runs_on and _is_topic(text, cut, name, current)):
             close = tuple(item for item in name.items if item.code in nearby)
@@ -303,7 +307,8 @@ def _list_codes(
         code = f"{match[1]}.{match[2]}" if match[1] else match[0]
         lead = _JOINT.split(text[: match.start()])[-1]
         value = BECAUSE.split(_JOINT.split(text[match.end() :])[0])[0]
-        is_figure = lead.strip() or (shown and not any(map(str.isdigit, value)))
+        is_led = lead.strip() and not _NEW_VALUE.match(value)
+        is_figure = is_led or (shown and not any(map(str.isdigit, value)))
         if (match[1] or not is_figure) and (items := _find_by_code(table, code, nearby)):
             yield ItemName(*match.span(), items, is_clear=True), code
 
@@ -338,7 +343,10 @@ def _is_topic(text: str, cut: int, name: ItemName, shown: Item | None) -> bool:
     if _LABEL.search(lead):
         return True
     words, named = fold_text(lead).split(), fold_text(text[name.start : name.stop]).split()
-    if BECAUSE.search(lead) or (shown and USUAL_WORDS.issuperset(named)):
+    is_usual = USUAL_WORDS.issuperset(named)
+    has_figure = any(map(str.isdigit, _JOINT.split(text[name.stop :])[0]))
+    is_measure = text[: name.start].endswith("% ") and not has_figure  # “95% kế hoạch”
+    if BECAUSE.search(lead) or (is_usual and (shown or is_measure)):
         return False
     if shown and shown not in name.items:
         clause = _JOINT.split(text[name.start :])[0]
@@ -352,7 +360,8 @@ def _is_topic(text: str, cut: int, name: ItemName, shown: Item | None) -> bool:
         return is_counted if shown else bool(_ENDS_IN_FIGURE.search(lead))
     if shown:
         return name.is_clear and len(words) <= _LEAD_WORDS
-    return len({*words} - USUAL_WORDS) <= _LEAD_WORDS
+    # Words that any answer may have are a weak name: “thu phí vượt kế hoạch”.
+    return len({*words} - USUAL_WORDS) <= (1 if is_usual else _LEAD_WORDS)
 
 
 def drop_agreement_with_rest(text: str) -> str:

@@ -23,13 +23,15 @@ class SheetOrder(Enum):
 _COURTESY = re.compile(r"\b(?:dạ|vâng|ạ|nhé|nha|nhá|ok|oke|em|cháu|giúp|đi|luôn|thì|thế|vậy)\b")
 _PART = re.compile(r"\bph[ầa]n ([ivx]{1,4}|[1-9]|[a-e])\b", re.IGNORECASE)
 _ASKING = re.compile(r"\?|\b(?:à|hả|nhỉ|chứ|sao)\b")
+_THIS_PART = r"(?:cua |trong |o )?phan nay"
 _ALL = (
-    r"(?:tat ca|toan bo|ca (?:phan(?: nay)?|[0-9]+ muc)|phan nay"
+    rf"(?:tat ca|toan bo|ca (?:phan(?: nay)?|[0-9]+ muc)|{_THIS_PART}"
     r"|(?:cac|nhung|moi) (?:muc|tieu chi|noi dung)|(?:may|cac|nhung) (?:muc|cai) kia"
     r"|(?:(?:[0-9]+|hai|ba|bon|may|cac|nhung) )?(?:muc |cai |phan |tieu chi )?(?:con lai|khac))"
 )
 _MET = r"(?:dat|(?:cho )?du diem|(?:dat |cham |cho )?(?:diem |muc )?(?:toi da|cao nhat))"
-_SUBJECT = rf"(?:(?:don vi|ben) (?:toi |minh )?)?(?:{_ALL} )*(?:deu |da |cung )*"
+_WE = r"(?:(?:don vi|ben|co quan|truong) (?:toi |minh )?)"
+_SUBJECT = rf"(?:{_WE}|{_ALL} )*(?:deu |da |cung )*"
 _PATTERNS = {
     SheetOrder.ALL_MET: (
         rf"{_SUBJECT}{_MET} (?:het|ca|tat|tat ca)(?: {_ALL})*"
@@ -61,7 +63,7 @@ _FULL_MARKS = (
 _ITEM = r"(?:(?:muc|tieu chi) |[a-z]{1,4}\.[0-9])"
 _EXCEPT = rf"[,;.]? (?:ngoai tru|tru|chi tru|rieng|chi co|chi|con) (?={_ITEM})"
 _REST_CLAUSE = re.compile(
-    rf"\b{_OTHERS}(?: phan nay)? {_FULL_MARKS}(?:{_EXCEPT}|(?= ?(?:$|[,;.!]|{_ITEM})))"
+    rf"\b{_OTHERS}(?: {_THIS_PART})? {_FULL_MARKS}(?:{_EXCEPT}|(?= ?(?:$|[,;.!]|{_ITEM})))"
     rf"|^(?:(?:tat ca|toan bo|cac muc|ca phan) )*{_FULL_MARKS}{_EXCEPT}"
     rf"|^(?:phan (?:[ivx]+|[1-9]) )?{_SUBJECT}{_MET} (?:het|ca)[,;]? "
     r"(?:ngoai tru|chi tru|tru|rieng|chi co|chi) (?=[a-z])"

@@ -70,6 +70,22 @@ def test_a_number_has_two_readings_only_if_they_score_differently(
         assert [compute_reading(item, reading).points for reading in readings] == points
 
 
+@pytest.mark.parametrize("noun", ["mức", "mức độ", "cấp độ", "loại"])
+@pytest.mark.parametrize("numbers", ["3 2 1", "1 2 3", "III II I", "4 3 2"])
+def test_a_labels_own_number_wins_over_its_position(noun, numbers):
+    labels = zip(LEVELS.tiers, numbers.split(), strict=True)
+    item = replace(LEVELS, tiers=tuple(replace(x, vi=f"Đạt {noun} {n}") for x, n in labels))
+    grades = [int(n) if n.isdigit() else len(n) for n in numbers.split()]
+    for grade in range(1, 5):
+        meant = str(grades.index(grade) + 1) if grade in grades else None
+        for text in (f"mức {grade}", f"mới đạt {noun} {grade} thôi, không phải {noun} 5"):
+            reading, working = read_worded_answer(item, text), compute_reading(item, text)
+
+            assert (reading and reading.figures) == meant, text
+            assert working in (None, meant and compute_reading(item, meant)), text
+        assert read_worded_answer(item, f"chưa đạt {noun} {grade}") is None
+
+
 def test_any_points_can_be_meant_and_survive_a_button():
     rng = Random(1)  # noqa: S311 - test data
     for item in rng.choices([x for x in ITEMS if x.kind is not RuleKind.TARGET_LEADER], k=600):

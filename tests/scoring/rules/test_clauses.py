@@ -78,6 +78,7 @@ def test_any_list_of_clauses_is_read_back_as_it_was_meant(table, seed):
         ("giải ngân 5 điểm, lưu 3 điểm", [("I.1", "5 điểm", ""), ("II.3", "3 điểm", "")]),
         ("giải ngân 5, tiêm chậm", [("I.1", "5, tiêm chậm", "")]),
         ("I.1 tiêm 4", [("I.1", "tiêm 4", "")]),
+        ("I.3 dat muc do 2", [("I.3", "dat muc do 2", "")]),
         ("tiêm 4", [("", "tiêm 4", "")]),
         ("IX.9 cho 5", [("", "cho 5", "")]),
         ("", [("", "", "")]),
@@ -97,6 +98,12 @@ def test_a_message_is_cut_at_its_items(table, text, expected):
 )
 def test_the_numbers_of_rows_are_told_from_counts(table, text, expected):
     assert [row[:2] for row in read(text, table, nearby={"II.1", "II.2", "II.3"})] == expected
+
+
+def test_a_count_before_a_name_is_not_shared_with_the_item_before(table):
+    clauses = read("giải ngân, có 3 hồ sơ đúng hạn", table, has_value=lambda x: bool(x.words))
+
+    assert clauses == [("I.1", "", ""), ("I.4", "có 3", "")]
 
 
 def test_the_screen_decides_what_is_left_open(table):

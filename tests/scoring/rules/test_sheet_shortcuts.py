@@ -19,6 +19,7 @@ SAID = {
         "đạt hết|đạt cả|Đạt hết rồi|các mục còn lại đều đạt tối đa|còn lại đạt hết|tất cả đều đạt"
         "|7 mục còn lại đạt tối đa|đơn vị tôi đạt hết|đạt tối đa hết|các mục khác đủ điểm"
         "|Cả 5 mục đạt tối đa|may muc kia toi da het|all achieved"
+        "|các mục còn lại của phần này tối đa hết|phần này trường tôi đạt tối đa hết"
     ),
     SheetOrder.NONE: "không|không có|ko có gì|Không có, tiếp tục|hết rồi|không còn khoản nào nữa",
     SheetOrder.AS_MIDYEAR: "lấy như sơ kết|như sơ kết|giữ nguyên như 6 tháng đầu năm",

@@ -35,6 +35,10 @@ from models.shared.text import fold_text
 
 _LEAST_WORD = 3  # letters of a piece of a level's words
 _NUMBERED = re.compile(r"muc ([1-9][0-9]?)")
+_ROMAN = {"i": "1", "ii": "2", "iii": "3", "iv": "4"}
+_GRADE = re.compile(
+    r"\b(?:muc|loai|cap|bac)(?: do)?(?: so)? ([0-9]|i{1,3}|iv)\b(?![.,][0-9]| ?%| diem)"
+)
 
 
 def check_levels_descend(path: Path, node: Mapping[Any, Any]) -> Iterator[Fault]:
@@ -99,6 +103,16 @@ def read_level(tiers: tuple[Tier, ...], line: str) -> int:
         return _by_words(tiers, line)
 
 
+def list_grades(words: str) -> list[str]:
+    """Return the numbers by which words name levels: 2 for “đạt chuẩn mức độ 2” or “loại II”."""
+    return [_ROMAN.get(number, number) for number in _GRADE.findall(fold_text(words))]
+
+
+def has_grades(tiers: Iterable[Tier]) -> bool:
+    """Say whether levels have numbers of their own, so that “mức 1” is no position."""
+    return any(list_grades(tier.vi) for tier in tiers)
+
+
 def _by_points(tiers: tuple[Tier, ...], line: str) -> int:
     points = parse_points(line)
     return _only((n for n, tier in enumerate(tiers, 1) if tier.points == points), tiers, line)
@@ -111,7 +125,7 @@ def _by_words(tiers: tuple[Tier, ...], line: str) -> int:
     numbered = _NUMBERED.fullmatch(words)
     if (
         numbered
-        and not exact
+        and not (exact or has_grades(tiers))
         and not any("muc " in name for _, tier_names in names for name in tier_names)
     ):
         exact = [n for n, _ in names if n == int(numbered[1])]

@@ -18,6 +18,7 @@ from models.criteria.rules.answers import (
 )
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.kinds.measured import Measured
+from models.criteria.rules.kinds.tiered import has_grades
 from models.criteria.rules.sentence_answers.counts import (
     FAULT,
     read_count,
@@ -275,7 +276,8 @@ def _is_label(item: Item, text: str) -> bool:
     typed = _POLITE.sub("", " ".join(normalize("NFC", text).lower().split()))
     if item.tiers:
         labels = [name for tier in item.tiers for name in (tier.vi, tier.en)]
-        labels += [f"mức {level}" for level in range(1, len(item.tiers) + 1)]
+        if not has_grades(item.tiers):
+            labels += [f"mức {level}" for level in range(1, len(item.tiers) + 1)]
     elif item.kind is RuleKind.BINARY or item.counts_once:
         if re.fullmatch(r"((da|khong|chua) )?dat|chua", strip_wording(text)):
             return True  # no particle makes a courtesy of these

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from decimal import Decimal
 from itertools import pairwise
 
+from models.criteria.rules.kinds.tiered import has_grades, list_grades
 from models.criteria.rules.sentence_answers.idioms import standardize_name
 from models.criteria.rules.sentence_answers.results import (
     compute_exact_percentage,
@@ -39,12 +40,15 @@ _BOTTOM = re.compile(
 _SECOND = re.compile(r"\b(nhi(?= (toan|ca nuoc|nuoc|khoi|cum|tinh|nganh)\b)|a quan\b)")
 _MIDDLE = re.compile(r"\b(muc|nhom|o|loai) giua\b")
 _DENIAL = re.compile(r"\b(?:khong|chua|gan|suyt|truot|hut|phan dau|dang ky)\b")
+_BESIDE_GRADE = re.compile(r"\b(duoi|tren|hon) (muc|loai|cap|bac)\b|\bdau$")
 _CLEAR_LEAD = 2
 _FILLERS = frozenset({"co", "con", "viec", "ket", "qua", "danh", "gia", "dat", "duoc", "tro", "vu"})
 
 
 def read_level(item: Item, line: str) -> Reading | None:
     """Read the number of the level that a line states."""
+    if has_grades(item.tiers) and list_grades(line):
+        return _read_grade(item.tiers, line)
     has_bands = any(re.search("[0-9]", tier.vi) for tier in item.tiers)
     worded = write_shares(line, is_exact=True) if has_bands else line
     if has_bands and not any("%" in tier.vi for tier in item.tiers):
@@ -63,6 +67,19 @@ def _choose(levels: Sequence[int], *, is_sure: bool) -> Reading | None:
     return Reading(str(levels[0]), is_sure) if len(set(levels)) == 1 else None
 
 
+def _read_grade(tiers: Sequence[Tier], line: str) -> Reading | None:
+    """Find the level whose label has the number that a line affirms: “mức 1, không phải mức 2”."""
+    said, levels = _list_affirmed_grades(line), enumerate(tiers, 1)
+    fitting = [level for level, tier in levels if said and said == _list_affirmed_grades(tier.vi)]
+    return _choose(fitting, is_sure=not (list_amounts(line)[1:] or _DENIAL.search(line)))
+
+
+def _list_affirmed_grades(words: str) -> set[str]:
+    clauses = split_clauses(fold_text(words))
+    affirmed = (x for x in clauses if not (_DENIAL.search(x) or _BESIDE_GRADE.search(x)))
+    return {grade for clause in affirmed for grade in list_grades(clause)}
+
+
 def _read_numbers(
     item: Item, amounts: list[Amount], line: str, *, has_bands: bool
 ) -> Reading | None:
@@ -73,7 +90,7 @@ def _read_numbers(
             matching_levels = [level for level, tier in levels if tier.points == first.value]
             return None if is_denied else _choose(matching_levels, is_sure=True)
         label = re.search(r"\b(muc|nhom|loai|o|dong|phuong an)( so| thu)?$", first.before)
-        if label and first.value <= len(levels):
+        if label and first.value <= len(levels) and not has_grades(item.tiers):
             matching_levels = [level for level, _ in levels if level == first.value]
             is_upward = "duoi len" in line
             return (
