@@ -146,7 +146,9 @@ async def test_a_figure_after_a_save_is_offered_for_both_items(communes):
 
     await go_to(phone, 2)
     await phone.send("98,6")
-    await phone.tap("Đúng, lưu: Từ 98%")
+
+    assert "✓ I.2: Từ 98% trở lên → 10/10 điểm" in phone.card
+
     await phone.send("87%")
 
     assert "ví dụ 15" in phone.card
