@@ -7,6 +7,7 @@ proviso: the row is scored freely and stays open, until its owner says to count 
 import re
 from collections.abc import Iterable
 from dataclasses import dataclass
+from itertools import pairwise
 
 from models.criteria.rules.transcript.model import Line
 from models.criteria.rules.transcript.wording import (
@@ -87,6 +88,8 @@ def join_words(lines: Iterable[Line]) -> str:
 
 def find_proviso(text: str, *, is_priced: bool) -> str:
     """Return the first proviso of a text, or nothing. `is_priced`: a rule would be applied."""
+    for pair in pairwise(split_clauses(text)):  # a list of deductions is read one by one
+        text = text.replace(", ".join(pair), "; ".join(pair))
     match = _AMOUNT.search(text) or (_CHANGE.search(text) if is_priced else None)
     return find_occasion_limit(text) or (match[0] if match else _find_low_limit(text))
 

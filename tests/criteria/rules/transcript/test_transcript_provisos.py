@@ -41,7 +41,7 @@ def read_part(points, bonuses, total=100):
         "Trừ đến 3 điểm/vụ",
         "Trừ 1 điểm/ngày, tối đa 3 điểm/lần",
         "Mỗi ngày chậm trừ 1 điểm, mỗi báo cáo trừ không quá 3 điểm",
-        "Chậm trừ 1 điểm, không nộp trừ 3 điểm",
+        "Chậm trừ 1 điểm và không nộp trừ 3 điểm",
         "Chậm trừ 1 điểm/lần, không nộp trừ 3",
         "Nhẹ/vừa/nặng: 1/2/3 điểm",
         "Trừ 1 điểm/lần, tối đa ba lần",
