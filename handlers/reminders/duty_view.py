@@ -242,8 +242,10 @@ def lay_out_duty(duty: Duty, names: Names, now: datetime, t: Translator) -> Layo
 def describe_time_left(due_at: datetime, now: datetime, t: Translator) -> Markup:
     """Say how many days are left, or by how many the deadline has passed."""
     days = days_between(now, due_at)
+    if now > due_at and not days:
+        return t("overdue")
     if now > due_at:
-        return t.n("overdue by %(count)s day", "overdue by %(count)s days", max(1, -days))
+        return t.n("overdue by %(count)s day", "overdue by %(count)s days", -days)
     return t.n("%(count)s day to go", "%(count)s days to go", days) if days else t("today")
 
 

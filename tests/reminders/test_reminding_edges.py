@@ -245,6 +245,7 @@ def test_only_a_late_duty_is_called_overdue():
 
     first, _, second = said(late, duty(2), own=True)
 
-    assert first.endswith("quá hạn 1 ngày")
+    assert first.endswith("đã quá hạn")
+    assert said(replace(late, due_at=MOMENT - timedelta(days=1)), own=True)[0].endswith("1 ngày")
     assert "còn 3 ngày" in second
     assert "quá hạn" not in second
