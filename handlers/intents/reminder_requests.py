@@ -129,6 +129,9 @@ def serve_reminder_request(
             else _amend_draft(turn, place, sentence) or _offer_snooze(turn, place, sentence)
         )
     is_answer = not (is_command or request.is_explicit) and _may_be_answer(turn, place)
+    # At “Nhắc 4 đơn vị?”, “để mai hẵng nhắc” is about that command.
+    is_of_command = COMMAND in turn.kept and not (is_command or request.is_explicit)
+    is_answer = is_answer or (is_of_command and not request.is_for_units)
     if is_answer or (request.text and _is_secret_ballot(turn, place)):
         return None
     draft = _begin_draft(turn, place, request)

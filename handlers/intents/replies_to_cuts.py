@@ -23,7 +23,7 @@ _AGREES = "(?:đồng ý|nhất trí|chấp nhận)"
 _ACCEPTS = (
     rf"(?:^|(?:tôi|mình|em|chị|anh|thì(?: (?!không|chưa)\S+)?|vị|vậy|thôi|còn lại|kia|,) )"
     rf"(?:(?:xin|cũng|đều|hoàn toàn) )*{_AGREES}"
-    r"|không(?: có)? (?:ý kiến|giải trình)"
+    r"|không(?: có)? (?:ý kiến|giải trình)|thì thôi(?=$| ,)"
 )
 _CONTESTS = rf"(?:không|chưa) {_AGREES}|(?<!không )giải trình|đề nghị|xem xét|mong|nhưng|riêng"
 _FIGURE = r"[0-9]\S*(?! mục| điểm)"
@@ -87,7 +87,8 @@ def _states_fact(sentence: Sentence) -> bool:
 
 def accept_cuts(facts: Facts, place: TypingPlace, sentence: Sentence) -> Reply | None:
     """Reply to a unit that accepts cuts, which needs no explanation; None for any other text."""
-    is_accepted = sentence.find(_ACCEPTS) and not sentence.find(f"{_CONTESTS}|{_FIGURE}")
+    has_figure = sentence.drop("đúng là [^,;]*").find(_FIGURE)
+    is_accepted = sentence.find(_ACCEPTS) and not (has_figure or sentence.find(_CONTESTS))
     # While a vote is open, “tôi đồng ý” may be somebody's choice.
     is_choice = facts.votes and not place.route.startswith("explaining.")
     if not (is_accepted and facts.told) or is_choice or grammar.expects_answer(sentence):

@@ -36,7 +36,7 @@ from models.voting.rules.typed_choice import read_opinion
 POLITE = r",|;|ạ|nhé|em|cháu|anh|chị|bot|thế|vậy|đấy|đó|cứ|đi|luôn|giúp|cho|tôi|mình"
 _MILD = r"vâng|dạ|ừ|ừm|uh|ờ|ok|oke|okay|được|rồi|yes"
 _EXPLICIT = r"đồng ý|xác nhận|nhất trí|đúng|chuẩn|chính xác|phải|có|confirm"
-_GO_AHEAD = r"(?:gửi|lưu|ghi|mở|làm|chốt|duyệt|thực hiện)(?= đi| luôn| nhé|$)|lưu(?= giúp)"
+_GO_AHEAD = r"(?:gửi|lưu lại|lưu|ghi|mở|làm|chốt|duyệt|thực hiện)(?= đi| luôn| nhé|$)|lưu(?= giúp)"
 _DENIAL = r"^(?:không|không phải|sai|không đúng|chưa đúng|no)$"
 _OWN_ANSWERS = frozenset({"sheet.set", "sheet.step", "sheet.goal", "sheet.meant", "sheet.sure"})
 _LONGEST = 60

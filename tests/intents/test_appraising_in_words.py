@@ -101,7 +101,7 @@ async def test_a_cut_is_taken_back_before_it_is_saved(clinic):
 
     assert "Thêm vào" not in head.buttons
 
-    for text in ("tài chính thì thôi không trừ", "lưu đi"):
+    for text in ("tài chính thì thôi không trừ", "được, lưu lại"):
         await head.send(text)
 
     assert list_saved(clinic, way) == {"II.4": (3, "thiếu hồ sơ")}
@@ -114,6 +114,8 @@ async def test_a_cut_is_taken_back_before_it_is_saved(clinic):
         ("giường bệnh có báo cáo số 12 rồi, còn tài chính thì tôi đồng ý", "explaining.sure"),
         ("tôi muốn giải trình mục giường bệnh", "explaining.item"),
         ("giường bệnh thì tôi đồng ý 8 điểm", "explaining.show"),
+        ("giường bệnh thì chị chấp nhận, đúng là chỉ 80%", "explaining.show"),
+        ("giuong benh thi thoi, the cung duoc", "explaining.show"),
         ("sao giường bệnh lại xuống thế", "ask.rule"),
         ("giải trình của tôi được chấp nhận không", "ask.answer"),
     ],

@@ -273,6 +273,20 @@ def test_points_follow_from_what_an_appraiser_finds(table, code, text, expected)
 
 
 @pytest.mark.parametrize(
+    ("text", "value"),
+    [
+        ("chỉ tính được 90% vì tính lại", "12"),
+        ("không chấp nhận vì số liệu 90% chưa được xác nhận", ""),
+        ("thôi được, cho họ như tự chấm, đã có kế hoạch số 12", "10"),
+    ],
+)
+def test_an_answer_to_an_explanation_takes_a_result_or_the_own_points(table, text, value):
+    judged = JudgedItem(table, table.item("I.1"), Decimal(9), Decimal(10))
+
+    assert amend_answer(Ruling(), text, judged, "").value == value
+
+
+@pytest.mark.parametrize(
     ("rule", "text", "figures"),
     [
         ("Xếp loại tốt: 8 điểm; khá: 6 điểm; trung bình: 4 điểm", "loại khá", "2"),

@@ -151,6 +151,20 @@ async def test_the_head_reminds_those_missing_at_that_time_and_announces_to_all(
     assert sum("gửi báo cáo bản giấy" in text for text in done.texts) == 1
 
 
+async def test_putting_off_the_reminder_to_units_sets_none_for_the_head(stage):
+    head, _ = await stage.head(), await stage.joins("Kho bạc")
+    stage.open_period()
+    await head.send("nhắc các đơn vị chưa nộp")
+    await head.send("thôi để mai hẵng nhắc")
+
+    assert "Sẽ nhắc lúc" not in head.card
+
+    await head.send("nhắc các đơn vị chưa nộp")
+    await head.send("sáng mai nhắc tôi")
+
+    assert "Sẽ nhắc lúc 09:00 thứ Ba 10/11" in head.card
+
+
 async def test_the_head_in_zalo_is_asked_for_the_time_and_confirms_by_a_letter(stage):
     (head,) = await join_without_page(stage, "Cục Thuế")
     stage.open_period()

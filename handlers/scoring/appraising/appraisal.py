@@ -233,8 +233,8 @@ def _propose_points(turn: Turn, appraisal: AppraisalView, subject: Subject, vers
         if not ruling.value and item.mark is AppraisalMark.WAITING:  # to keep them is to agree
             return point_to_main_button(screen, turn.t)
         return screen.with_notice(_say_kept(item, turn.t))
-    screen = _propose_as_answer(turn, appraisal, item, amended)
-    screen = screen or _render_proposal(turn, appraisal, item, amended, version)
+    answer = _propose_as_answer(turn, appraisal, item, amended)
+    screen = answer or _render_proposal(turn, appraisal, item, amended, version)
     # The unit's own points take no reason, so further words would vanish without a sign.
     if amended.value == ruling.value and amended.reason and not screen.kept.get("why"):
         words = to_plain_text(turn.text)

@@ -194,6 +194,7 @@ _RESTORING = _compile(
     rf"|{_any_of('trả lại|cho lại')} {_any_of('điểm|đủ|như')}"
     rf"|{_any_of('bỏ trừ')}|{_NOT} {_any_of('trừ')}(?: {_UNIT})?(?: {_any_of('nữa')})?{_TAIL}\W*$"
 )
+_DOCUMENT_NUMBER = _compile(rf"{_any_of('số')} [0-9]+\b(?!,[0-9]| ?%| {_UNIT})")
 _NO_POINTS = _compile(
     rf"{_NOT} {_any_of('cho|tính|được|cộng|công nhận')}(?: {_UNIT})?{_CLAUSE_END.pattern}"
 )
@@ -225,7 +226,8 @@ def asks_for_vote(text: str) -> bool:
 def restores_points(text: str) -> bool:
     """Say whether a text without figures gives a unit its own points: “giữ như xã chấm”."""
     statement = BECAUSE.split(normalize("NFC", text)[:WORDS_AT_MOST])[0]
-    match = None if any(map(str.isdigit, statement)) else _RESTORING.search(statement)
+    has_figures = any(map(str.isdigit, _DOCUMENT_NUMBER.sub("", statement)))
+    match = None if has_figures else _RESTORING.search(statement)
     if match is None:
         return False
     *_, (lead, _) = _split_clauses(statement[: match.start()])

@@ -172,7 +172,7 @@ def amend_answer(ruling: Ruling, text: str, judged: JudgedItem, usual_reason: st
         return ruling
     if restores_points(text) and judged.declared is not None and not judged.is_computed:
         return Ruling(write_figure(judged.declared), text)
-    reply = _read(ruling, text, judged)
+    reply = _convert_percentage(_read(ruling, text, judged), judged)
     if reply.keeps(judged.points) or (only_keeps(text) and not reply.value):
         earlier = "" if ruling.accepts else ruling.reason
         return Ruling(reason=text if reply.reason else earlier)
@@ -186,6 +186,13 @@ def amend_answer(ruling: Ruling, text: str, judged: JudgedItem, usual_reason: st
     if not reason and reply.stance is Stance.ACCEPTS:
         reason = usual_reason
     return Ruling(value, reason, lacks_points=not value)
+
+
+def _convert_percentage(reply: TypedReply, judged: JudgedItem) -> TypedReply:
+    """Replace a result such as “90%” with the points that the item's rule gives for it."""
+    clause = Clause((judged.item,), reply.value, reply.value)
+    ruling = infer_ruling(clause, replace(judged, points=None)) if "%" in reply.value else None
+    return replace(reply, value=ruling.value) if ruling else reply
 
 
 def _choose_reason(ruling: Ruling, reply: TypedReply) -> str:
