@@ -185,7 +185,7 @@ def _make_row_entry(table: Editable, index: int, t: Translator) -> Entry:
         points and _SIGNS.get(line.area, "") + points,
         status,
         to=pack("outline.row", *table.key, index),
-        warns=line.area == SECTIONS and line.is_heading and _find_difference(line) is not None,
+        warns=_find_difference(table, line) is not None,
     )
 
 
@@ -217,11 +217,11 @@ def describe_saved_edit(before: Editable, after: Editable, t: Translator) -> Mar
     )
 
 
-def _find_difference(line: EditorLine) -> StatedSum | None:
-    stated = read_number(line.node, "stated_max")
-    if stated is None or stated == line.points:
+def _find_difference(table: Editable, line: EditorLine) -> StatedSum | None:
+    """Find the subtotal in the table's own file that a heading does not add up to."""
+    if line.area != SECTIONS or not line.is_heading:
         return None
-    return StatedSum(line.code, stated, line.points or ZERO)
+    return next((stated for stated in table.differences if stated.code == line.code), None)
 
 
 # -- one row --------------------------------------------------------------------------------------
@@ -230,7 +230,7 @@ def _find_difference(line: EditorLine) -> StatedSum | None:
 def render_row(table: Editable, index: int, t: Translator, onward: Button | None = None) -> Screen:
     """Render a row as it is understood, with the edits that it allows."""
     at, key = Cursor(table.lines, index), (*table.key, index)
-    possible, difference = list_edits(at), _find_difference(at.line)
+    possible, difference = list_edits(at), _find_difference(table, at.line)
     numbers = [line for line in at.list_unused_below() if line.unused is UnusedKind.NUMBER]
     rule = describe_rule(at.line, t)
     facts = (*rule[1:], *(describe_entry(line, BRIEF, t) for line in numbers[:NUMBERS_SHOWN]))

@@ -69,7 +69,6 @@ def _list_settings(changes: CriteriaChanges, t: Translator) -> Iterator[Markup]:
             worded.add(key)
             yield word_change(t(NAMES[key]), before.note, after.note, t)
     if old.total != new.total:
-        worded.add("scale")
         totals = {"old": t.points(old.total), "new": t.points(new.total)}
         yield t("The standard total: from %(old)s to %(new)s points.", **totals)
     if changed - worded:

@@ -10,6 +10,7 @@ import pytest
 from handlers.criteria.criteria_workbook import write_criteria_workbook
 from models.criteria import actions
 from models.criteria.queries import parse_stored_table
+from models.criteria.rules.editing.lines import read_lines
 from models.criteria.rules.import_report import Unused, UnusedKind
 from models.criteria.rules.setting_origins import DEFAULT_GRADES
 from models.criteria.tables import CriteriaSet, DraftRevision, SetState
@@ -307,3 +308,19 @@ async def test_pasted_points_do_not_stay_in_the_names(stage):
     await head.send("1. Chính trị: 60 điểm\n2. Chuyển đổi số: 30 điểm\n3. Phong trào: 10 điểm")
 
     assert head.card.endswith("Chuyển đổi số: 30\n3 Phong trào: 10")
+
+
+@pytest.mark.parametrize("has_file", [True, False])
+async def test_a_subtotal_is_checked_only_against_the_tables_own_file(stage, has_file):
+    head = await previewing(stage, imported() if has_file else imported(source=None))
+    await taps(head, "Sửa từng dòng")
+    assert ("⚠️" in head.card) is has_file
+
+    await head.tap_data(f"outline.row:{newest(stage).id}:{newest(stage).stamp}:{find_part(stage)}")
+    assert "Thi đua" in head.card
+    assert ("Mục II ghi 40 điểm" in head.card) is has_file
+
+
+def find_part(stage):
+    lines = read_lines(json.loads(newest(stage).content))
+    return next(index for index, line in enumerate(lines) if line.code == "II")

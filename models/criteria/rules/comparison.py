@@ -82,7 +82,9 @@ def _headings(table: CriteriaTable) -> list[Any]:
 
 
 def _beside(data: Data) -> Any:
-    return normalize_value({key: value for key, value in data.items() if key not in _NOT_COMPARED})
+    settings = {key: value for key, value in data.items() if key not in _NOT_COMPARED}
+    # The standard total follows from the items, so it is no change of its own.
+    return normalize_value(settings | {"scale": {**data["scale"], "base_max": None}})
 
 
 def normalize_value(value: Any) -> Any:

@@ -211,3 +211,10 @@ def test_a_table_moves_to_another_year_with_its_title_and_deadlines():
 
     assert table.title_vi == title.replace("năm 2026", "năm 2027")
     assert str(table.item("I.1").due) == "2027-11-15"
+
+
+def test_other_points_of_an_item_change_no_setting():
+    comparison = compare_tables(imported(), edited("I.1, points, 28"))
+
+    assert [new.code for _, new in comparison.revalued] == ["I.1"]
+    assert not comparison.resettled
