@@ -30,7 +30,7 @@ from tests.honours.honours_helpers import FLAG
 from tests.meetings.meetings import STARTS, Gathering
 from tests.scoring.way import PeriodDriver
 from tests.voting.conference.chairing import Hall
-from tests.voting.corrections.repair_helpers import close
+from tests.voting.corrections.repair_helpers import begin_election, close, elect
 from tests.voting.corrections.table_votes_helpers import WHY, Review
 from tests.voting.sessions import SessionDriver
 
@@ -211,3 +211,12 @@ def test_the_duties_of_her_year_stay_hers(stage):
     duties = stage.do(lambda session: head_duties.list_duties(session, cluster_ids, stage.clock()))
 
     assert {duty.unit_id for duty in duties} == {sitting.unit("Cục Thuế")}
+
+
+async def test_the_successors_step_says_which_office_is_still_open(stage):
+    hall = await begin_election(stage)
+    await elect(hall, "Kho bạc")
+    hand_over(hall.votes, local_date(STARTS))
+    await hall.show()
+
+    assert "Đã bầu Cụm trưởng, chỉ còn bầu Cụm phó.\nNhiệm kỳ mới đã bắt đầu" in hall.text

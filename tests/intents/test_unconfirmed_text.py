@@ -13,7 +13,7 @@ from models.announcements.tables import Announcement
 from models.criteria.rules.sentence_answers.answers import is_bare_answer, read_worded_answer
 from models.criteria.rules.table import read_table
 from models.people.tables import EmulationYear
-from models.scoring.tables import Entry
+from models.scoring.tables import Entry, PeriodCode
 from tests.meetings.meetings import Gathering
 from tests.scoring.sheets.sheet_helpers import at_item, entries, sheet_of
 from tests.zalo.zalo_chat_helpers import answered, at_first_item
@@ -247,3 +247,12 @@ async def test_leaving_it_as_it_was_drops_a_proposal(stage):
 
     assert "Đã lưu: 85%" in phone.card
     assert list_saved(stage) == {"I.1.1": 85}
+
+
+async def test_a_mid_year_figure_is_not_called_the_years_result(stage):
+    await stage.head()
+    stage.open_period(code=PeriodCode.MID_YEAR)
+    phone = await at_item(stage, 1)
+    await phone.send("năm 2025 đạt 85%")
+
+    assert "Ghi 85% là kết quả sơ kết 6 tháng" in phone.card

@@ -30,9 +30,13 @@ def build_criteria_pdf(
     now: datetime,
     *,
     lacks_vote: bool = False,
+    passed_at: datetime | None = None,
 ) -> bytes:
     """Build the criteria table's paper as a PDF."""
-    return render_pdf(build_criteria_paper(table, head, changes, t, lacks_vote=lacks_vote), t, now)
+    paper = build_criteria_paper(
+        table, head, changes, t, lacks_vote=lacks_vote, passed_at=passed_at
+    )
+    return render_pdf(paper, t, now)
 
 
 def build_criteria_paper(
@@ -42,6 +46,7 @@ def build_criteria_paper(
     t: Translator,
     *,
     lacks_vote: bool = False,
+    passed_at: datetime | None = None,
 ) -> Official:
     """Build the paper: each part's items and scoring, the changes since last time, the signers."""
     paper = Official(t.pick(table.title_vi, table.title_en), head.issuer)
@@ -71,7 +76,13 @@ def build_criteria_paper(
     closing = t(
         "The members of the cluster have agreed to this table for %(year)s.", year=table.year
     )
-    if lacks_vote:
+    if passed_at:
+        closing = t(
+            "The units passed this table for %(year)s by a vote on %(day)s.",
+            year=table.year,
+            day=t.date(passed_at),
+        )
+    elif lacks_vote:
         closing = t("The units have not passed this version by a vote.")
     paper.say(to_paper_text(closing), before_signing=True)
     paper.signatures(list_signers(head, t))

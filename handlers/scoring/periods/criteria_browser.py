@@ -30,6 +30,7 @@ from models.people.access import Right, may
 from models.people.refusals import NotYourCluster
 from models.shared.refusals import UnknownButton
 from models.voting.queries.criteria_changes import compare_versions
+from models.voting.queries.voted_criteria import find_adopting_vote
 
 
 def _load_version(turn: Turn, set_id: int) -> CriteriaSet:
@@ -82,6 +83,7 @@ def export_criteria(turn: Turn, set_id: int) -> Screen:
     table = get_cached_table(turn.session, version.id, version.content_hash).table
     head = load_letterhead(turn.session, version.cluster_id, turn.today, year=version.year)
     changes = _compare_with_previous(turn, version)
+    vote = find_adopting_vote(turn.session, version)
     make = partial(
         build_criteria_pdf,
         table,
@@ -90,6 +92,7 @@ def export_criteria(turn: Turn, set_id: int) -> Screen:
         turn.t,
         turn.now,
         lacks_vote=lacks_vote(turn, version),
+        passed_at=vote.closed_at if vote else None,
     )
     cluster_name = access.seat_in(turn.me, version.cluster_id).cluster_name
     name = build_file_name("bang-tieu-chi", cluster_name, str(version.year), "pdf")

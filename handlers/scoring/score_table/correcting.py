@@ -22,7 +22,6 @@ from models.scoring.actions.score_table import review
 from models.scoring.actions.score_table.correcting import ask_correction
 from models.scoring.queries.score_table.ranking import Objection, find_objection
 from models.scoring.queries.score_table.reopening import (
-    list_awaited_confirmers,
     list_joined_confirmers,
     may_confirm,
     may_correct_alone,
@@ -223,13 +222,7 @@ def send_correction_request(
     request = waiting_reopening(turn.session, period.id)
     if request and may_confirm(turn.session, turn.me, period, request, turn.today):
         return confirm_requested_correction(turn, period.id, request.id)
-    notice = t("📨 The request has been sent. The points change once it is confirmed.")
-    if request and (units := list_awaited_confirmers(turn.session, period, request, turn.today)):
-        notice = t(
-            "📨 The request has been sent. The points change once %(units)s confirms it.",
-            units=t(" or ").join(units),
-        )
-    return show_table(turn, period.id).with_notice(notice)
+    return show_table(turn, period.id).with_notice(t("📨 The request has been sent."))
 
 
 def preview_correction_effect(turn: Turn, request: Reopening) -> view.ChangeEffect:

@@ -13,6 +13,7 @@ from handlers.documents.paper.letterhead import Letterhead, load_letterhead
 from handlers.documents.paper_content import make_deferred_template_pdf
 from handlers.field_kinds import OwnValue
 from handlers.formatting import PART_SHOWN
+from handlers.layout import Entry
 from handlers.people.representatives_view import offer_unit_correction
 from handlers.scoring.buttons import make_back_row, set_button_role
 from handlers.scoring.papers.score_paper import TEMPLATE, build_score_paper_data
@@ -45,7 +46,11 @@ from models.scoring.queries.score_table.ranking import (
     score_table,
     waiting_objections,
 )
-from models.scoring.queries.score_table.reopening import list_corrections
+from models.scoring.queries.score_table.reopening import (
+    list_awaited_confirmers,
+    list_corrections,
+    waiting_reopening,
+)
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
 from models.scoring.queries.sheets.evidence import count_evidence
 from models.scoring.queries.sheets.sheet import list_item_history, sheet_view
@@ -149,11 +154,23 @@ def show_table(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
     if own and not is_head:
         steps = (*steps, (button(t("Our result"), "ranking.own", period_id, style="primary"),))
     may_differ = period.code is PeriodCode.YEAR_END and period.stage.is_fixed and period.version > 1
-    warnings = warn_of_doubtful_honours(turn, period) if may_differ else ()
+    doubts = warn_of_doubtful_honours(turn, period) if may_differ else ()
+    warnings = (*_warn_of_own_request(turn, period), *doubts)
     screen = view.render_table(state, page, steps, t, unit_id, warnings, is_head=is_head)
     return (
         replace(screen, table=view.tabulate_scores(state, t, unit_id)) if turn.by_page else screen
     )
+
+
+def _warn_of_own_request(turn: Turn, period: Period) -> tuple[Entry, ...]:
+    """Say for whom the reader's request to change the table waits, as long as it does."""
+    request, t = waiting_reopening(turn.session, period.id), turn.t
+    if request is None or not request.sheet_id or request.by != turn.me.person_id:
+        return ()
+    words = t("The request waits for the second confirmation.")
+    if units := list_awaited_confirmers(turn.session, period, request, turn.today):
+        words = t("The request waits for %(units)s to confirm it.", units=t(" or ").join(units))
+    return (Entry(words, warns=True),)
 
 
 def _find_own_row(turn: Turn, state: ScoreTable) -> TableRow | None:

@@ -6,7 +6,7 @@ from dataclasses import replace
 from markupsafe import Markup
 
 from handlers.criteria.kinds import get_kind_view
-from handlers.formatting import format_standard_points
+from handlers.formatting import format_standard_points, period_of
 from handlers.i18n import Translator
 from handlers.layout import Status
 from handlers.route import pack
@@ -36,6 +36,7 @@ from models.criteria.rules.plausibility import Doubt
 from models.criteria.rules.table import Item
 from models.criteria.rules.terms import UNCAPPED
 from models.scoring.queries.sheets.sheet import ItemState, SheetView, explain_item_points
+from models.scoring.tables import PeriodCode
 from models.shared.topic_names import sheet_topic
 
 TO_EDIT = (0, 1)
@@ -121,9 +122,9 @@ def propose_answer(
     save = button(label, "sheet.set", *save_args, style="" if is_risky else "primary")
     rows: Rows = ((save, button(t("No"), "sheet.item", *item_args)),)
     question = t(
-        "Save <b>%(answer)s</b> as the result of %(year)s?",
+        "Save <b>%(answer)s</b> as the result of %(period)s?",
         answer=new if new[:1].isdigit() else Markup("“{}”").format(new),
-        year=str(view.status.period.year),
+        period=_name_period(view, t),
     )
     if state.answer and state.complete:
         question = t(
@@ -143,6 +144,15 @@ def propose_answer(
     return replace(
         proposal, route=route, kept={make_remark_key(state.number): remark} if remark else {}
     )
+
+
+def _name_period(view: SheetView, t: Translator) -> Markup:
+    """Name the time that a sheet's results are of, as it stands inside a sentence."""
+    period = view.status.period
+    if period.code is PeriodCode.YEAR_END:
+        return t("the year %(year)s", year=str(period.year))
+    name = period_of(period, t)
+    return name[:1].lower() + name[1:]
 
 
 def make_remark_key(number: int | str) -> str:
@@ -176,8 +186,8 @@ def offer_figures(
         t("Which of these do you mean?")
         if item.tiers or any(answer.points is not None for answer in answers.values())
         else t(
-            "You named several figures. Which is the result of %(year)s?",
-            year=str(view.status.period.year),
+            "You named several figures. Which is the result of %(period)s?",
+            period=_name_period(view, t),
         ),
     )
     rows = (

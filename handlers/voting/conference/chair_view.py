@@ -57,6 +57,7 @@ from models.voting.queries.conferences.conference import (
 from models.voting.queries.latecomers import list_latecomers
 from models.voting.queries.motion import has_roll
 from models.voting.rules.conference import StepKind, StepProgress
+from models.voting.tables import MotionState
 
 _PANELS: dict[StepKind, Callable[[StepContext], Panel]] = {
     StepKind.ROLL: step_panels.render_roll_call_panel,
@@ -327,6 +328,8 @@ def _list_votes(step: Step, t: Translator) -> Iterator[Entry]:
         label = to_plain_text(f"{format_vote_number(motion)}. {motion.title}", _TITLE_SHOWN)
         if motion in step.open_motions:
             status, route = Status(t("Voting is open"), "waiting"), "voting.show"
+        elif motion.state is MotionState.VOID:
+            status, route = Status(t("Vote void")), "results.show"
         else:
             status, route = Status(t("Vote ended")), "results.show"
         yield Entry(label, status=status, to=pack(route, motion.id))

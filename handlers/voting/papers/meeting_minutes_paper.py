@@ -43,6 +43,7 @@ from handlers.voting.papers.resolution import (
     drop_table_versions,
     list_vote_notes,
     make_programme_sort_key,
+    number_criteria_votes,
 )
 from handlers.voting.papers.score_changes import add_score_changes
 from handlers.voting.papers.signers import describe_member, get_real_name, list_recipients
@@ -106,6 +107,7 @@ def build_minutes_paper(
         for sentence in describe_corrections(replace(table, corrections=earlier), t):
             paper.say(sentence)
     results = drop_table_versions(state.results, table.version if table else 0, t)
+    results = number_criteria_votes(results, t)
     held = [result for result in results if not result.is_after_meeting]
     if held:
         paper.heading(f"{next(parts)}. {to_paper_text(t('RESULTS OF VOTES AND BALLOTS'))}")

@@ -1,6 +1,6 @@
 """What a meeting has resolved, in the words that its minutes and the count minutes share."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from types import MappingProxyType
@@ -62,6 +62,22 @@ def drop_table_versions(results: Sequence[Result], current: int, t: Translator) 
             title = to_paper_text(t("%(title)s (before it was changed)", title=title.rstrip(".")))
         plain.append(replace(result, title=title, table_version=0))
     return plain
+
+
+def number_criteria_votes(results: Sequence[Result], t: Translator) -> list[Result]:
+    """Add “lần thứ 2” to the title of a vote on criteria that follows a rejection."""
+    rejections: Counter[int] = Counter()
+    numbered = []
+    for result in results:
+        title = result.title
+        if result.criteria and result.count:
+            year = result.criteria.new.table.year
+            if earlier := rejections[year]:
+                which = t("Vote No. %(n)s", n=earlier + 1)
+                title = f"{title.rstrip('.')} ({to_paper_text(which).lower()})"
+            rejections[year] += not (result.passed or result.next_round)
+        numbered.append(replace(result, title=title))
+    return numbered
 
 
 def name_round(votes: Sequence[Result], index: int, t: Translator) -> str:

@@ -34,16 +34,21 @@ class CriteriaApproval(Enum):
 
 def find_criteria_approval(session: Session, version: CriteriaSet) -> CriteriaApproval:
     """Tell whether a version may be called adopted by the units."""
-    if any(
-        is_vote_about(session, vote, version) and not is_provisional(session, vote.id)
-        for vote in _list_passed_votes(session, version)
-    ):
+    if find_adopting_vote(session, version):
         return CriteriaApproval.PASSED
     follows_vote = any(
         vote.opened_at and (version.adopted_at is None or vote.opened_at <= version.adopted_at)
         for vote in _list_motions(session, version)
     )
     return CriteriaApproval.NOT_PASSED if follows_vote else CriteriaApproval.NO_VOTE
+
+
+def find_adopting_vote(session: Session, version: CriteriaSet) -> Motion | None:
+    """Find the last vote that has finally passed a table with this content."""
+    for vote in reversed(_list_passed_votes(session, version)):
+        if is_vote_about(session, vote, version) and not is_provisional(session, vote.id):
+            return vote
+    return None
 
 
 def differs_from_voted_criteria(session: Session, draft: CriteriaSet) -> bool:

@@ -15,6 +15,7 @@ from models.voting.queries.criteria_changes import VOTED_SET
 from models.voting.queries.voted_criteria import CriteriaApproval, find_criteria_approval
 from models.voting.queries.witnessing import choose_to_witness, hash_hand_lists, list_hand_lists
 from models.voting.tables import Motion, MotionState, is_set_aside
+from tests.documents.papers import text_of
 from tests.late_starter.late_starter_helpers import read_word
 from tests.meetings.meetings import living
 from tests.record.record_helpers import checked
@@ -28,7 +29,7 @@ from tests.voting.conference.criteria_helpers import (
     make_table,
     open_vote,
 )
-from tests.voting.corrections.repair_helpers import NO, YES, confirm_from_home, join_deputy
+from tests.voting.corrections.repair_helpers import NO, YES, close, confirm_from_home, join_deputy
 from tests.voting.room import Room
 from tests.voting.sessions import SessionDriver
 
@@ -238,3 +239,20 @@ async def test_the_criteria_are_added_to_an_agenda_once(stage):
         await hall.tap("Bảng tiêu chí năm 2027")
 
     assert [motion.subject for motion in stage.rows(Motion)] == [{"criteria": 2027}]
+
+
+async def test_the_papers_name_the_second_vote_that_passed_the_criteria(stage):
+    hall = Hall(stage, head := await stage.head())
+    await hall.arrive()
+    await hall.follow("Có mặt đủ 8")
+    for marks in (["no"] * 8, [*["yes"] * 7, "no"]):
+        decide_criteria(hall.votes, marks)
+    await stage.later(seconds=60)
+    await head.send("điều hành hội nghị")
+    minutes, _ = await close(hall)
+    assert " ".join(minutes.split()).count("(lần thứ 2)") == 1
+
+    await head.tap_data(f"criteria.paper:{list_versions(stage)[0].id}")
+    paper = " ".join(text_of(head.files[-1][1]).split())
+    assert "biểu quyết thông qua ngày" in paper
+    assert "thống nhất áp dụng" not in paper

@@ -11,6 +11,7 @@ from models.meetings.tables import Meeting
 from models.people.tables import ConsentRequest, OfficeTerm
 from models.scoring.actions.score_table.correcting import ask_correction
 from models.shared.dates import local_date
+from models.voting.actions.open_votes import void_vote
 from models.voting.actions.units.unit_spelling import respell_unit
 from models.voting.tables import Motion, MotionState, ReviewSession
 from tests.documents.minutes.minutes_helpers import words
@@ -527,3 +528,28 @@ async def test_the_name_of_the_way_back_is_not_taken_for_a_question(stage):
     await hall.phone.send("điều hành hội nghị")
 
     assert hall.card.route.startswith("chair.show")
+
+
+async def test_the_score_table_names_a_request_only_while_it_waits(stage):
+    hall = await reach_honours(stage, percents=DISTINCT)
+    deputy, head = await join_deputy(stage), actor(hall.phone)
+    stage.do(lambda s: ask_correction(s, head, 3, "I.1.1", "50", "cộng nhầm", stage.clock()))
+    await hall.phone.tap_data("ranking.show:1:0")
+    assert "Đề nghị sửa bảng điểm đang chờ" in hall.text
+
+    await deputy.tap_data("agreeing.second:1")
+    await deputy.tap("Xác nhận")
+    await hall.phone.tap_data("ranking.show:1:0")
+    assert "Đề nghị sửa bảng điểm đang chờ" not in hall.text
+
+
+async def test_the_programme_tells_a_cancelled_vote_from_an_ended_one(stage):
+    hall = await begin_election(stage)
+    await hall.tap("Kho bạc")
+    await hall.follow("Mở bầu")
+    hall.votes.by(void_vote, hall.open_motions[0].id, "Mở nhầm")
+    await hall.show()
+    await hall.tap("Cả chương trình")
+
+    assert "Không có giá trị" in str(hall.card.screen)
+    assert "Đã kết thúc" not in str(hall.card.screen)
