@@ -125,7 +125,7 @@ def write_document(
         },
         "periods": _periods(before),
         **complete_rules({GRADES: grades}, before),
-        "sections": writer.write_sections(draft.base, title),
+        "sections": writer.write_sections(draft.base),
     }
     for key, kind, nodes, cap in (
         ("bonus", RuleKind.BONUS, draft.bonus, draft.bonus_cap),
@@ -236,11 +236,16 @@ class _Writer:
         if proviso.words and node.line.direction != Direction.FREE:
             self.provisos[node.at] = proviso
 
-    def write_sections(self, base: Sequence[Node], title: str) -> list[Entry]:
+    def write_sections(self, base: Sequence[Node]) -> list[Entry]:
         """Write each part as a group; a plain list of items becomes a single part."""
         if len(base) > MOST_PARTS or (len(base) > 1 and not any(map(_is_group, base))):
             total = to_document_number(sum((node.worth or ZERO for node in base), ZERO))
-            part = {"code": "I", "name_vi": title, "kind": RuleKind.GROUP.value, "max": total}
+            part = {
+                "code": "I",
+                "name_vi": "Các tiêu chí",
+                "kind": RuleKind.GROUP.value,
+                "max": total,
+            }
             return [{**part, "children": list(self._write_entries(base, 2))}]
         parts = list(self._write_entries(base, 1))
         if (count := _count_orphans(base)) > 1:

@@ -302,3 +302,9 @@ def test_every_word_and_number_is_in_the_document_or_its_report(seed):
             keeping = [offer for offer in doubts[0].offers if offer.what is not Say.POINTS]
             answers.append(rng.choice(keeping or doubts[0].offers))
         assert len(answers) <= 5
+
+
+def test_the_part_around_a_plain_list_is_not_named_after_a_year():
+    data = read(HEADINGS, "1 | Chuyên môn | 60", "2 | Đoàn thể | 40")
+
+    assert [section["name_vi"] for section in data["sections"]] == ["Các tiêu chí"]
