@@ -78,7 +78,7 @@ def list_repairs(
     repairs = [
         *_list_votes(turn, decisions),
         *_list_meetings(decisions, t),
-        *_list_other_decisions(decisions, t),
+        *_list_other_decisions(decisions, turn.now, t),
     ]
     if period := decisions.period:
         repairs += _list_period(period, t)
@@ -136,6 +136,7 @@ def _narrow_to_year(turn: Turn, decisions: Decisions, year: int) -> Decisions:
         meetings=tuple(meeting for meeting in decisions.meetings if meeting.year == year),
         unit_change=None,
         announcement=None,
+        next_criteria=None,
     )
 
 
@@ -189,9 +190,16 @@ def _list_meetings(decisions: Decisions, t: Translator) -> Iterator[Repair]:
         yield Repair(at, _make_entry(meeting.title, note, action, to))
 
 
-def _list_other_decisions(decisions: Decisions, t: Translator) -> Iterator[Repair]:
+def _list_other_decisions(decisions: Decisions, now: datetime, t: Translator) -> Iterator[Repair]:
     if dossier := decisions.dossier:
         yield Repair(dossier.at, _make_dossier_entry(dossier, t))
+    if version := decisions.next_criteria:
+        label, to = (
+            t("Criteria table %(year)s", year=version.year),
+            pack("outline.show", version.id),
+        )
+        entry = _make_entry(label, t("A wording or a maximum"), t("Edit"), to)
+        yield Repair(version.adopted_at or now, entry)
     if change := decisions.unit_change:
         request = UnitRequest.from_json(change.request)
         label, to = describe_unit_change(request, change.names, t), pack("units.undo", change.id)

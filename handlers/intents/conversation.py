@@ -48,7 +48,7 @@ from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.parsing.splitting import read_message
 from handlers.intents.reminder_requests import serve_reminder_request
-from handlers.intents.repair_requests import find_repair
+from handlers.intents.repair_requests import find_named_repairs, find_repair
 from handlers.intents.replies import (
     compose_reply,
     render_offers,
@@ -137,6 +137,7 @@ def _serve_label(turn: Turn, place: TypingPlace, words: Words) -> Reply | TypedP
         find_labelled_route(links, words)
         or serve_action_label(turn, place)
         or _find_by_part_of_label(turn.text, links)
+        or (find_named_repairs(turn) if place.asks and not place.is_ballot else None)
         or serve_disagreement(turn, place)
         or _find_end_of_editing(turn.text, place)
     )

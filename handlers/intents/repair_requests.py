@@ -12,7 +12,7 @@ from handlers.intents.parsing.periods import PERIOD
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.replies import ScreenOpening
-from handlers.intents.request import LONGEST
+from handlers.intents.request import LONGEST, extract_meaningful_words
 from handlers.screen import button
 from handlers.turn import Turn
 from handlers.year.review_deadlines import choose_review_by_month
@@ -60,6 +60,15 @@ def find_repair(turn: Turn, request: Request) -> ScreenOpening | None:
     unit_id = next(iter(sentence.list_values(UNIT)), 0)
     points_first = bool(unit_id and sentence.find("điểm"))
     return ScreenOpening(offer_repairs(facts.cluster, turn.t, unit_id, points_first=points_first))
+
+
+def find_named_repairs(turn: Turn) -> str | None:
+    """Return the route of the list of repairs if a head has typed just its name."""
+    name = turn.t("Mend a mistake")
+    if extract_meaningful_words(turn.text) != extract_meaningful_words(name):
+        return None
+    facts = Facts(turn)
+    return offer_repairs(facts.cluster, turn.t).to if facts.look_up("run") else None
 
 
 def _has_just_handed_over(facts: Facts) -> bool:

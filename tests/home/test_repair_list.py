@@ -259,3 +259,14 @@ async def test_a_head_who_left_during_the_year_is_told_whom_to_ask(stage):
     assert "đã hết nhiệm kỳ" in head.card
     assert "Cụm trưởng hiện nay: Cục Thống kê" in head.card
     assert head.buttons == ["🏠 Trang chính"]
+
+
+async def test_the_name_of_the_list_is_no_reason_for_a_new_election(stage):
+    hall = await begin_election(stage)
+    await elect(hall, "Kho bạc")
+
+    for text, route in (("sửa khi lỡ nhầm", "repairs.list"), ("ghi nhầm phiếu", "revote.preview")):
+        await hall.phone.tap_data("revote.ask:1")
+        await hall.phone.send(text)
+
+        assert read_route(hall.phone).startswith(route)

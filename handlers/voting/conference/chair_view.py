@@ -43,7 +43,8 @@ from handlers.voting.open_votes.latecomers_view import list_latecomer_rows
 from handlers.voting.words import format_vote_number
 from models.meetings.queries.meeting import meeting_for
 from models.meetings.refusals import MeetingCancelled
-from models.people.access import Right
+from models.meetings.tables import MeetingKind
+from models.people.access import Right, may
 from models.people.queries.consent import list_waiting
 from models.people.rules.consent import ConsentKind
 from models.shared.topic_names import group_topic
@@ -140,6 +141,7 @@ def show_steps(turn: Turn, meeting_id: int) -> Screen:
             context.offer(
                 t("Note the discussion"), "rollcall.notes", meeting_id, right=Right.REMIND
             ),
+            _offer_next_criteria(context),
         ),
     )
     back = _offer_back(context)
@@ -150,6 +152,18 @@ def show_steps(turn: Turn, meeting_id: int) -> Screen:
     )
     layout, rows = replace(panel.layout, entries=programme), (*panel.list_rows(), (back,))
     return _compose(context, layout, rows, pack("chair.steps", meeting_id))
+
+
+def _offer_next_criteria(context: StepContext) -> Button | None:
+    """Lead to next year's table from a year-end conference, whose programme has no step for it."""
+    turn, meeting = context.turn, context.conference.meeting
+    if meeting.kind is not MeetingKind.YEAR_END or meeting.closed_at:
+        return None
+    if context.conference.find_step(StepKind.CRITERIA):
+        return None
+    label = turn.t("Criteria table %(year)s", year=meeting.year + 1)
+    link = button(label, "criteria.show", meeting.cluster_id, meeting.year + 1)
+    return link if may(turn.me, meeting.cluster_id, Right.RUN) else None
 
 
 def render_conference_step(context: StepContext) -> Screen:

@@ -6,6 +6,8 @@ from datetime import datetime, timedelta
 from sqlmodel import Session, col, select
 
 from models.announcements.tables import Announcement
+from models.criteria.queries import find_current, newest_version
+from models.criteria.tables import CriteriaSet
 from models.dossier.queries.dossier import dossiers_sent
 from models.dossier.tables import Dossier
 from models.meetings.rules import can_reopen
@@ -39,6 +41,8 @@ class Decisions:
     unit_change: UnitChange | None
     announcement: Announcement | None
     dossier: Dossier | None
+    next_criteria: CriteriaSet | None = None
+    """The newest version of next year's table, if one was lately adopted and has no period yet."""
 
 
 def load_decisions(session: Session, cluster_id: int, year: int, now: datetime) -> Decisions:
@@ -63,7 +67,18 @@ def load_decisions(session: Session, cluster_id: int, year: int, now: datetime) 
         change if change and change.at > since and not is_built_on(session, change) else None,
         session.exec(announcements.limit(1)).first(),
         next(iter(dossiers_sent(session, cluster_id, (year, year - 1))), None),
+        None
+        if period and period.year > year
+        else _find_adopted_criteria(session, cluster_id, year + 1, since),
     )
+
+
+def _find_adopted_criteria(
+    session: Session, cluster_id: int, year: int, since: datetime
+) -> CriteriaSet | None:
+    adopted = find_current(session, cluster_id, year)
+    is_recent = adopted and (adopted.adopted_at or since) > since
+    return newest_version(session, cluster_id, year) if is_recent else None
 
 
 def _list_votes(session: Session, cluster_id: int, since: datetime) -> tuple[Motion, ...]:

@@ -18,6 +18,7 @@ from models.voting.tables import Motion, MotionState, is_set_aside
 from tests.documents.papers import text_of
 from tests.late_starter.late_starter_helpers import read_word
 from tests.meetings.meetings import living
+from tests.people.repairs_helpers import Typed, count_taps
 from tests.record.record_helpers import checked
 from tests.scoring.sheets.submission_helpers import presses
 from tests.voting.conference.chairing import Hall
@@ -147,6 +148,20 @@ async def test_a_later_change_is_not_called_adopted(stage):
     assert any("Đã ban hành" in text and "bản 1" in text for text in deputy.texts)
 
 
+async def test_a_number_of_the_voted_criteria_is_mended_within_five_taps(stage):
+    head, deputy = await stage.head(), await join_deputy(stage)
+    decide_criteria(SessionDriver(stage), YES)
+    await stage.later(seconds=2)
+    await head.send("/start")
+    await head.send("sửa khi lỡ nhầm")
+
+    way = ("Bảng tiêu chí năm 2027", Typed("mục I.1.1 là 17"), "Về dự thảo", "Thông qua", "Đồng ý")
+    assert await count_taps(head, *way) == 4
+    assert list_states(stage) == ["adopted", "draft"]
+    await confirm_from_home(deputy)
+    assert list_states(stage) == ["retired", "adopted"]
+
+
 async def test_a_table_that_lowers_the_voting_rule_needs_a_second_office(stage):
     head, deputy = await stage.head(), await join_deputy(stage)
     votes, table = SessionDriver(stage), make_table("Bảng khác")
@@ -216,7 +231,9 @@ async def test_a_draft_is_put_to_the_vote_without_a_preparatory_meeting(stage, i
     if is_in_meeting:
         await hall.arrive()
         await hall.follow("Có mặt đủ 8")
-    await hall.phone.tap_data("criteria.show:1:2027")
+        await hall.tap("Cả chương trình", "Bảng tiêu chí năm 2027")
+    else:
+        await hall.phone.tap_data("criteria.show:1:2027")
     await hall.tap("Dùng lại")
     assert hall.action == ("Đưa ra biểu quyết" if is_in_meeting else "✅ Thông qua bản này")
 
