@@ -74,6 +74,14 @@ def period_of(period: PeriodState, t: Translator) -> Markup:
     return period_name(period.code, period.year, t)
 
 
+def describe_overdue(due_at: datetime, now: datetime, t: Translator) -> Markup:
+    """Say by how many days a deadline has passed; on its own day, only that it has."""
+    days = days_between(due_at, now)
+    if not days:
+        return t("overdue")
+    return t.n("overdue by %(count)s day", "overdue by %(count)s days", days)
+
+
 def format_deadline(
     due_at: datetime, now: datetime, t: Translator, *, is_suggested: bool = False
 ) -> Markup:
@@ -83,13 +91,7 @@ def format_deadline(
     days = days_between(now, due_at)
     when = t.moment(due_at)
     if now > due_at:
-        late = max(1, -days)
-        return t.n(
-            "Deadline %(when)s (%(count)s day overdue)",
-            "Deadline %(when)s (%(count)s days overdue)",
-            late,
-            when=when,
-        )
+        return t("Deadline %(when)s (%(late)s)", when=when, late=describe_overdue(due_at, now, t))
     if days == 0:
         return t("Deadline %(when)s (today)", when=when)
     return t.n(

@@ -7,7 +7,13 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.consultation.words import name_document
-from handlers.formatting import describe_late_cost, format_deadline, name_report, period_name
+from handlers.formatting import (
+    describe_late_cost,
+    describe_overdue,
+    format_deadline,
+    name_report,
+    period_name,
+)
 from handlers.i18n import Translator
 from handlers.layout import Figure, Layout, ProgressBar, Status
 from handlers.reminders.forewarning_view import (
@@ -242,10 +248,8 @@ def lay_out_duty(duty: Duty, names: Names, now: datetime, t: Translator) -> Layo
 def describe_time_left(due_at: datetime, now: datetime, t: Translator) -> Markup:
     """Say how many days are left, or by how many the deadline has passed."""
     days = days_between(now, due_at)
-    if now > due_at and not days:
-        return t("overdue")
     if now > due_at:
-        return t.n("overdue by %(count)s day", "overdue by %(count)s days", -days)
+        return describe_overdue(due_at, now, t)
     return t.n("%(count)s day to go", "%(count)s days to go", days) if days else t("today")
 
 

@@ -5,7 +5,7 @@ from datetime import date, datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import office_name
+from handlers.formatting import describe_overdue, office_name
 from handlers.i18n import Translator
 from models.people.tables import ClusterKind, Office
 from models.shared.dates import (
@@ -75,8 +75,7 @@ def format_days_left(at: datetime, now: datetime, t: Translator) -> Markup:
     """Say how many days are left until a date, or by how many it is overdue."""
     days = days_between(now, at)
     if now > at:
-        overdue = max(1, -days)
-        return t.n("⚠️ %(count)s day overdue", "⚠️ %(count)s days overdue", overdue)
+        return Markup("⚠️ {}").format(describe_overdue(at, now, t))
     return t.n("%(count)s day left", "%(count)s days left", days) if days else t("Today")
 
 

@@ -1,5 +1,6 @@
 """Papers stay true when a score and a name are corrected after the dossier has gone."""
 
+import re
 from datetime import timedelta
 from io import BytesIO
 from zipfile import ZipFile
@@ -71,6 +72,11 @@ async def test_every_paper_says_what_was_corrected_after_the_meeting(stage):
     stage.clock.advance(timedelta(days=1))
     await ask_from_table(head, review.period_id)
     await confirm(deputy)
+    await show(head, f"rollcall.minutes:{review.meeting.id}")
+    held, unvoted = split_annex(head.files[-2][1])[0].split("\nGHI CHÚ SAU CUỘC HỌP\n")
+    assert "CHƯA ĐƯỢC THÔNG QUA" not in held
+    assert "chưa được thông qua lại" not in held
+    assert "chưa được thông qua lại" in unvoted
     await Counted(head).tap(await go_home(head), "Mở bỏ phiếu")
     review.decide(stage.rows(Motion)[-1].id)
     review.by(publish_table, review.period_id)
@@ -82,14 +88,18 @@ async def test_every_paper_says_what_was_corrected_after_the_meeting(stage):
     submission, _, scores, minutes, first_count, second_count, _ = papers
 
     meeting, note = minutes.split("\nGHI CHÚ SAU CUỘC HỌP\n")
-    assert "Bảng điểm dưới đây đã được điều chỉnh sau cuộc họp" in meeting
-    assert "theo điểm và thứ hạng trước khi điều chỉnh" in meeting
+    assert "điểm tại thời điểm kết thúc cuộc họp" in meeting
+    points = re.compile(r"[0-9]+,[0-9]{2}\b")
+    assert points.findall(meeting) == points.findall(sent[3]) != []
     assert meeting.count("thống nhất thông qua bảng điểm") == 1
     assert "\n2. Cụm thi đua số 10 thống nhất đề nghị tặng" in meeting
     assert CORRECTED not in meeting
     assert "./." not in meeting
-    correction, vote, replacement = note.splitlines()[:3]
-    assert correction.endswith(CORRECTED)
+    correction, vote, totals, replacement = note.splitlines()[:4]
+    assert f"{CORRECTED} Người xác nhận: " in correction
+    assert "(hạng 1)" in totals
+    assert set(points.findall(totals)) - set(points.findall(meeting))
+    assert "chưa được thông qua lại" not in totals
     assert "lấy biểu quyết" in vote
     assert "8/8 đơn vị đồng ý" in vote
     assert "đính chính và thay thế biên bản cùng số đã gửi ngày" in replacement

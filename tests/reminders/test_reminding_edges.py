@@ -9,8 +9,11 @@ from sqlalchemy import update
 from sqlmodel import select
 
 from bot.sending.outbox import LetterResult, claim_due_letters, record_letter_results
+from handlers.formatting import format_deadline
 from handlers.i18n import translator
+from handlers.reminders.duty_view import describe_time_left
 from handlers.reminders.reminders_view import Names, Reminder, render_reminder
+from handlers.year.calendar_words import format_days_left
 from models.people import access
 from models.people.outbox import enqueue_letter_at, recheck_reminders
 from models.people.tables import Cluster, Membership, Role
@@ -249,3 +252,11 @@ def test_only_a_late_duty_is_called_overdue():
     assert said(replace(late, due_at=MOMENT - timedelta(days=1)), own=True)[0].endswith("1 ngày")
     assert "còn 3 ngày" in second
     assert "quá hạn" not in second
+
+
+@pytest.mark.parametrize("describe", [format_deadline, format_days_left, describe_time_left])
+def test_no_day_is_overdue_on_the_day_of_the_deadline(describe):
+    t = translator("vi")
+
+    assert "đã quá hạn" in describe(MOMENT, MOMENT + timedelta(minutes=2), t)
+    assert "quá hạn 1 ngày" in describe(MOMENT, MOMENT + timedelta(days=1), t)

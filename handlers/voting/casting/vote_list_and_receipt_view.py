@@ -197,8 +197,16 @@ def describe_recording(state: BallotState, line: RollLine, t: Translator) -> Mar
     if line.by_hand:
         return t("The raised hand of %(unit)s has been entered.", unit=line.name)
     if line.written:
-        return t("The written opinion of %(unit)s has been recorded.", unit=line.name)
+        return t("The office has entered the written opinion of %(unit)s.", unit=line.name)
     return t("The vote of %(unit)s has been recorded.", unit=line.name)
+
+
+def _describe_written_opinion(state: BallotState, line: RollLine, t: Translator) -> Markup:
+    """Say that the office has entered a unit's written opinion, and what it has entered."""
+    entered = describe_recording(state, line, t)
+    if state.method is Method.COMMENT:
+        return join_lines(entered, to_plain_text(line.said, _CITED_LENGTH))
+    return join_lines(entered, format_ballot_choice(state, line.marks or (), t))
 
 
 def _describe_vote(state: BallotState, line: RollLine, t: Translator) -> Markup:
@@ -336,7 +344,7 @@ def _describe_own_vote(state: BallotState, line: RollLine, t: Translator) -> Mar
         answer = format_ballot_choice(state, line.marks or (), t)
         return t("%(unit)s: entered by raised hand, %(answer)s", unit=line.name, answer=answer)
     if line.written:
-        return t("The written opinion of %(unit)s has been recorded.", unit=line.name)
+        return _describe_written_opinion(state, line, t)
     code = line.fingerprint if state.receipt is not BallotReceipt.NOTHING else ""
     if not code:
         return t("%(unit)s: vote recorded", unit=line.name)

@@ -4,22 +4,60 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 
+from sqlmodel import Session
+
 from handlers.documents.paper_content import to_paper_text
 from handlers.i18n import Translator
 from handlers.scoring.papers.correction_words import describe_corrections
+from handlers.scoring.papers.score_table_words import format_points, format_rank
 from handlers.voting.corrections import correction_words
 from handlers.voting.outcome.results_words import format_result_title
 from handlers.voting.papers.resolution import describe_votes
+from models.scoring.queries.score_table.reopening import rewind_totals
 from models.scoring.queries.score_table.scores import ScoreTable
+from models.scoring.rules.stages import TableApproval
 from models.voting.queries.minutes import Minutes
 from models.voting.queries.results import Result
 from models.voting.rules.conference import StepKind
 
 
-def explain_corrected_table(state: Minutes, table: ScoreTable, t: Translator) -> str:
-    """Say that the minutes' table is not the one that the meeting had; nothing if it is."""
+def find_closing_table(session: Session, state: Minutes, table: ScoreTable) -> ScoreTable | None:
+    """Return the table that the meeting ended with, if it has been corrected since."""
+    closed_at = state.roll.closed_at
+    earlier = rewind_totals(session, table, closed_at) if closed_at else None
+    if earlier is None:
+        return None
+    votes = (*state.results, *(state.preparation.results if state.preparation else ()))
+    passed = {x.table_version for x in votes if x.passed and 0 < x.table_version <= earlier.version}
+    approval = TableApproval.OUTDATED if passed else TableApproval.NONE
+    return replace(
+        earlier, approval=TableApproval.APPROVED if earlier.version in passed else approval
+    )
+
+
+def describe_corrected_totals(table: ScoreTable, t: Translator) -> str:
+    """Give every unit's total and rank after the corrections, and say if they await a vote."""
+    totals = []
+    for row in table.rows:
+        total = f"{row.name}: {format_points(row.final, t)}"
+        rank = to_paper_text(t("rank %(rank)s", rank=format_rank(row)))
+        totals.append(f"{total} ({rank})" if table.ranked and row.rank else total)
+    sentences = [t("The totals after the correction: %(totals)s.", totals="; ".join(totals))]
+    if table.approval is TableApproval.OUTDATED:
+        sentences.append(t("The score table was changed after the vote and is not approved."))
+    return " ".join(map(to_paper_text, sentences))
+
+
+def explain_corrected_table(
+    state: Minutes, table: ScoreTable, t: Translator, *, is_as_closed: bool = False
+) -> str:
+    """Say what has changed in the minutes' table since the meeting; nothing if nothing has."""
     closed_at, sentences = state.roll.closed_at, []
-    if any(correction.is_after(closed_at) for correction in table.corrections):
+    if is_as_closed:
+        sentences.append(
+            t("These are the points at the meeting's end. For later changes, see the last note.")
+        )
+    elif any(correction.is_after(closed_at) for correction in table.corrections):
         sentences.append(
             t("The table below was corrected after the meeting (see the note at the end).")
         )
@@ -41,6 +79,9 @@ def list_later_events(
         for correction in table.corrections:
             if correction.at and correction.is_after(state.roll.closed_at):
                 (sentence,) = describe_corrections(replace(table, corrections=(correction,)), t)
+                if correction.confirmer:
+                    confirmed = t("It was confirmed by %(name)s.", name=correction.confirmer)
+                    sentence += f" {to_paper_text(confirmed)}"
                 events.append((correction.at, sentence))
     for vote in results:
         if vote.opened_at and vote.is_after_meeting:

@@ -13,6 +13,7 @@ from handlers.meetings.rollcall import load_roll_as_keeper
 from handlers.scoring.score_table.ranking import find_agreed_table
 from handlers.screen import File, Screen
 from handlers.turn import Turn
+from handlers.voting.papers.later_corrections import find_closing_table
 from handlers.voting.papers.meeting_minutes_paper import build_minutes_paper as minutes_paper
 from models.dossier.queries.dossier import DossierState, dossier_state, dossiers_sent, read_details
 from models.dossier.queries.dossier_facts import list_differences
@@ -57,15 +58,19 @@ def make_minutes_files(
         minutes = replace(minutes, corrected_on=corrected_on, sent_on=sent_on)
     if table and state.kind is MeetingKind.PREPARATORY:
         table = _drop_later_decisions(turn, minutes, table)
-    if is_handout and table and table.approval is TableApproval.APPROVED and state.closed_at:
-        review = Half(state.cluster_id, state.year, table.period.code)
+    closing_table = find_closing_table(turn.session, minutes, table) if table else None
+    shown = closing_table or table
+    if is_handout and shown and shown.approval is TableApproval.APPROVED and state.closed_at:
+        review = Half(state.cluster_id, state.year, shown.period.code)
         is_preparatory = state.kind is MeetingKind.PREPARATORY
         only_announces = only_announces_results(turn.session, state.meeting_id)
         usual = suggest_conclusion(
             review, turn.t, is_preparatory=is_preparatory, only_announces=only_announces
         )
         minutes = replace(minutes, conclusion=minutes.conclusion or usual)
-    paper = minutes_paper(minutes, turn.t, table, with_annex=with_annex)
+    paper = minutes_paper(
+        minutes, turn.t, table, with_annex=with_annex, closing_table=closing_table
+    )
     name = partial(
         build_file_name, "bien-ban", state.cluster_name, f"{view.get_meeting_day(state):%Y-%m-%d}"
     )

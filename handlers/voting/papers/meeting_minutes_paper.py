@@ -32,6 +32,7 @@ from handlers.scoring.papers.correction_words import describe_corrections
 from handlers.voting.conference.words import list_step_names
 from handlers.voting.papers.corrections import add_reopenings
 from handlers.voting.papers.later_corrections import (
+    describe_corrected_totals,
     describe_replacement,
     explain_corrected_table,
     list_later_events,
@@ -78,12 +79,18 @@ def render_minutes_pdf(
 
 
 def build_minutes_paper(
-    state: Minutes, t: Translator, table: ScoreTable | None = None, *, with_annex: bool = True
+    state: Minutes,
+    t: Translator,
+    table: ScoreTable | None = None,
+    *,
+    with_annex: bool = True,
+    closing_table: ScoreTable | None = None,
 ) -> Official:
     """Write the minutes: place, attendance, quorum, programme, points and votes.
 
     `table` holds the points that were agreed, if the meeting is about any. Without the annex, its
     notes on hands, witnesses and new voters follow the results, since units check them there.
+    A `closing_table` stands in the place of a `table` that was corrected since, which a note gives.
     """
     roll = state.roll
     head = _make_letterhead(state)
@@ -101,7 +108,8 @@ def build_minutes_paper(
     if state.score_changes or state.table_events:
         add_score_changes(paper, state, next(parts), t)
     if table is not None:
-        _add_agreed_points(paper, state, table, next(parts), t)
+        explanation = explain_corrected_table(state, table, t, is_as_closed=bool(closing_table))
+        _add_agreed_points(paper, state, closing_table or table, explanation, next(parts), t)
         _note_later_honours(paper, table, state.proceedings.later_honours, t)
         earlier = tuple(x for x in table.corrections if not x.is_after(roll.closed_at))
         for sentence in describe_corrections(replace(table, corrections=earlier), t):
@@ -115,7 +123,10 @@ def build_minutes_paper(
         _add_vote_notes(paper, () if with_annex else list_vote_notes(held, t), t)
     _add_conclusions(paper, state, next(parts), t)
     add_reopenings(paper, state, t)
-    _add_ending(paper, state, list_later_events(state, results, table, t), t)
+    later = list_later_events(state, results, table, t)
+    if table and closing_table:
+        later.append(describe_corrected_totals(table, t))
+    _add_ending(paper, state, later, t)
     _add_signatures(paper, state, t)
     if with_annex:
         codes = [cite_checkpoint(checkpoint, t) for checkpoint in state.checkpoints]
@@ -241,7 +252,7 @@ def _describe_signing(held: Proceedings, t: Translator) -> str:
 
 
 def _add_agreed_points(
-    paper: Official, state: Minutes, table: ScoreTable, part: str, t: Translator
+    paper: Official, state: Minutes, table: ScoreTable, explanation: str, part: str, t: Translator
 ) -> None:
     """Add the table of agreed points, with the proposed honours if there are any."""
     proposed = any(row.honour for row in table.rows)
@@ -251,7 +262,7 @@ def _add_agreed_points(
     if table.approval is TableApproval.OUTDATED:
         title = t("POINTS CHANGED AFTER THE VOTE, NOT APPROVED")
     paper.heading(f"{part}. {to_paper_text(title)}")
-    if explanation := explain_corrected_table(state, table, t):
+    if explanation:
         paper.point(explanation, bold=False, sticky=True)
     points = t("Self-scored") if table.period.is_unreviewed else t("Final points")
     graded = table.is_graded

@@ -580,8 +580,15 @@ async def test_the_written_opinion_that_the_office_entered_is_shown(stage):
     stage.do(enter)
     await phone.tap_data(f"ballot.show:{motion}")
 
-    assert "Đã ghi nhận ý kiến bằng văn bản của Cục Hải quan" in phone.card
+    entered = "Người chủ trì hoặc thư ký đã nhập ý kiến bằng văn bản của Cục Hải quan"
+    assert entered in phone.card
     assert any("Bỏ phiếu lại" in label for label in phone.buttons)
+
+    stage.clock.advance(sitting.motion(motion).closes_at - stage.clock())
+    await phone.tap_data(f"ballot.show:{motion}")
+
+    assert "Không đồng ý" in phone.card.split(entered)[1]
+    assert not any("Bỏ phiếu lại" in label for label in phone.buttons)
 
 
 async def test_a_further_round_says_so(stage):

@@ -98,8 +98,8 @@ async def test_a_unit_still_reads_its_hand_after_a_member_annuls_the_vote(stage)
     await stage.later(seconds=40)
 
     assert room.motion(motion).state is MotionState.VOID
-    (message,) = (text for text in member.texts if "Trước khi hủy" in text)
-    assert "Đồng ý" in message.partition("Trước khi hủy")[2]
+    (message,) = (text for text in member.texts if "đã được ghi là" in text)
+    assert "Đồng ý" in message.partition("đã được ghi là")[2]
 
 
 @pytest.mark.parametrize("is_changed", [False, True])

@@ -1,7 +1,10 @@
 """Requests to reopen or correct an agreed score table: who may confirm one, and those confirmed."""
 
+import json
 from collections.abc import Sequence
-from datetime import date
+from dataclasses import replace
+from datetime import date, datetime
+from decimal import Decimal
 
 from sqlalchemy import and_, or_
 from sqlmodel import Session, col, select
@@ -10,10 +13,10 @@ from models.people.access import Actor, Right, list_own_unit_ids, load_actor, ma
 from models.people.queries.consent import has_other_people, list_second_offices
 from models.people.queries.members import MemberUnit, joined_people, member_units
 from models.people.refusals import NotForYou
-from models.people.tables import Office
-from models.scoring.queries.score_table.scores import TableCorrection
+from models.people.tables import Office, Person
+from models.scoring.queries.score_table.scores import ScoreTable, TableCorrection
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import Period, Reopening, Sheet
+from models.scoring.tables import Period, Reopening, Sheet, TableVersion
 from models.shared import audit_verbs
 from models.shared.audit import Audit
 from models.shared.dates import local_date
@@ -139,10 +142,48 @@ def list_corrections(session: Session, period_id: int) -> tuple[TableCorrection,
             row.old_points,
             row.new_points,
             row.confirmed_at,
+            session.get_one(Person, row.confirmed_by).name
+            if row.confirmed_by not in (None, row.by)
+            else "",
         )
         for row in session.exec(query)
         if row.confirmed_at and not row.is_before_lock
     )
+
+
+def rewind_totals(session: Session, table: ScoreTable, moment: datetime) -> ScoreTable | None:
+    """Return a table with the version, totals, grades and ranks that were locked at `moment`.
+
+    None if it has not been corrected since, or was not locked then.
+    """
+    if not any(correction.is_after(moment) for correction in table.corrections):
+        return None
+    versions = select(TableVersion).filter_by(period_id=table.period.period_id)
+    locked = session.exec(
+        versions.where(TableVersion.at <= moment).order_by(col(TableVersion.version).desc())
+    ).first()
+    if locked is None or any(
+        correction.is_after(locked.at) and not correction.is_after(moment)
+        for correction in table.corrections
+    ):
+        return None
+    rows = {row.unit_id: row for row in table.rows}
+    units = [unit for unit in json.loads(locked.content)["units"] if unit["unit"] in rows]
+    ranks = [unit["rank"] for unit in units]
+    earlier = tuple(
+        replace(
+            rows[unit["unit"]],
+            final=None if unit["final"] is None else Decimal(unit["final"]),
+            grade=unit["grade"],
+            rank=unit["rank"],
+            tied=unit["rank"] is not None and ranks.count(unit["rank"]) > 1,
+            decided_by=unit["decided_by"] if unit["honour"] == rows[unit["unit"]].honour else "",
+            grounds=tuple(unit["grounds"]),
+            held_back=None,
+        )
+        for unit in units
+    )
+    return replace(table, rows=earlier, version=locked.version)
 
 
 def was_published(session: Session, period_id: int) -> bool:

@@ -355,6 +355,8 @@ class TableCorrection:
     old_points: Decimal | None
     new_points: Decimal | None
     at: datetime | None = None
+    confirmer: str = ""
+    """Who confirmed it, unless the head had nobody to ask."""
 
     def is_after(self, moment: datetime | None) -> bool:
         """Tell whether it was confirmed after that moment, if there is one."""
