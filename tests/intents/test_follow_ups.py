@@ -12,6 +12,7 @@ from models.reports.tables import UnitReport
 from models.scoring.tables import Entry
 from models.shared.messaging_tables import Card
 from models.shared.refusals import Refusal
+from tests.intents.commands_helpers import route_of
 from tests.intents.turns import with_turn
 from tests.meetings.meetings import Gathering
 from tests.scoring.way import PeriodDriver
@@ -92,6 +93,21 @@ async def test_two_questions_get_two_answers(stage):
 
     assert "23/11" in phone.card
     assert "15/12" in phone.card
+
+
+async def test_the_criteria_of_the_named_year_are_opened(stage):
+    head, member = await stage.head(), await stage.joins("Kho bạc")
+    await member.send("bảng tiêu chí năm 2026")
+
+    assert "I.1.1" in member.card
+
+    await member.send("bảng tiêu chí năm 2027")
+
+    assert "Năm 2027 chưa có bảng tiêu chí" in member.card
+
+    await head.send("bảng tiêu chí năm 2027")
+
+    assert route_of(stage, head) == "criteria.show:1:2027"
 
 
 async def test_a_slot_that_a_screen_does_not_take_is_named(stage):

@@ -5,7 +5,12 @@ from functools import partial
 from typing import Any
 
 from handlers import on
-from handlers.criteria.criteria import find_default_year, lacks_vote
+from handlers.criteria.criteria import (
+    find_default_year,
+    lacks_vote,
+    list_editable_years,
+    show_criteria_table,
+)
 from handlers.criteria.version_words import summarize_criteria_changes
 from handlers.documents.file_names import build_file_name
 from handlers.documents.paper.letterhead import load_letterhead
@@ -46,9 +51,11 @@ def _load_version(turn: Turn, set_id: int) -> CriteriaSet:
 
 
 @on.show("criteria.table")
-def show_current_criteria(turn: Turn, cluster_id: int) -> Screen:
-    """Show the criteria of the year under review, else of this year, else the latest ones."""
+def show_current_criteria(turn: Turn, cluster_id: int, named_year: int | None = None) -> Screen:
+    """Show a year's criteria; by default those under review, else this year's or the latest."""
     access.seat_in(turn.me, cluster_id)
+    if named_year:
+        return _show_named_year(turn, cluster_id, named_year)
     year = turn.today.year
     version = (
         find_current(turn.session, cluster_id, find_default_year(turn, cluster_id))
@@ -58,6 +65,15 @@ def show_current_criteria(turn: Turn, cluster_id: int) -> Screen:
     if version is None:
         raise NoCriteria(year)
     return _render_part(turn, version, 0, 0)
+
+
+def _show_named_year(turn: Turn, cluster_id: int, year: int) -> Screen:
+    """Show the year's adopted table; without one, the head gets the screen that makes it."""
+    if version := find_current(turn.session, cluster_id, year):
+        return _render_part(turn, version, 0, 0)
+    if may(turn.me, cluster_id, Right.RUN) and year in list_editable_years(turn):
+        return show_criteria_table(turn, cluster_id, year)
+    raise NoCriteria(year)
 
 
 @on.show("criteria.read")
