@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
 from typing import NamedTuple
 
 from handlers.field_kinds import ForOthers
@@ -34,8 +35,8 @@ from models.shared.refusals import StaleCard
 from models.shared.text import checked_reason
 
 TYPED_AT_MOST = 3000
-_NUMBERED = re.compile(r"(?:^|(?<=[\n;])|(?<=[0-9,;] )) *([0-9]+(?:\.[0-9]+)*) ?=")
-"""An item's number in `3=90 vì …`."""
+_KEY = re.compile(r"(?:^|(?<=[\n;])|(?<=[0-9,;] )) *(\w+(?:\.\w+)*) ?=")
+"""An item's number or code in `3=90 vì …`."""
 _PAUSE = re.compile(r"[,;] |\n")
 _NAMED_POINTS = 4
 """The most words in “vật tư 3 điểm”."""
@@ -97,12 +98,22 @@ def list_subjects(
     Raises UnknownItem, ItemUnclear, TextTooLong.
     """
     lines = turn.text.splitlines() if turn.parse_pairs(TYPED_AT_MOST) else [turn.text]
-    texts = (_NUMBERED.sub(r"mục \1 ", line) for line in lines if line.strip() or not lines[1:])
+    name_item = partial(_name_keyed_item, loaded)
+    texts = (_KEY.sub(name_item, line) for line in lines if line.strip() or not lines[1:])
     return [
         subject
         for text in texts
         for subject in _read_subjects(replace(turn, text=text), loaded, shown, just_saved, judge)
     ]
+
+
+def _name_keyed_item(loaded: Loaded, match: re.Match[str]) -> str:
+    """Reword `3=` as a clause's beginning, and also a code that no sentence would hold: `II=`."""
+    key = match[1]
+    if key[0].isdigit():
+        return f"mục {key} "
+    item = None if "." in key else loaded.find(key)
+    return f"mục {loaded.number_of[item.code]} " if item else match[0]
 
 
 def _read_subjects(

@@ -60,7 +60,7 @@ async def enter_and_appraise(cluster, head):
     await head.send("I=85; II=9")
     await head.tap("Lưu", "Chốt tự chấm", "Quản lý thị trường")
     await head.send("II=8 vì thiếu minh chứng")
-    await head.tap("Xác nhận", "Tất cả đơn vị", "Duyệt cùng lúc", "Công nhận")
+    await head.tap("Lưu", "Tất cả đơn vị", "Duyệt cùng lúc", "Công nhận")
     await let_others_act(cluster)
 
 

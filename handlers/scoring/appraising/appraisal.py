@@ -27,6 +27,7 @@ from handlers.scoring.rule_repair import add_rule_repair
 from handlers.scoring.sheets import whole_sheet_view
 from handlers.scoring.typed_points import (
     SCORING_FIELD,
+    TYPED_AT_MOST,
     Subject,
     check_reason,
     list_subjects,
@@ -73,8 +74,8 @@ from models.shared.points import to_hundredths
 from models.shared.refusals import UnknownButton
 from models.year.rules.review_deadlines import Milestone
 
-FROM_WHOLE_SHEET = "from_whole_sheet"
-"""Kept with points that were typed at a whole sheet, to which saving them returns."""
+FROM_SHEET = "from_sheet"
+"""Kept with points that were typed at a sheet, to return there; True for its whole view."""
 
 
 def _load_appraisal(turn: Turn, sheet_id: int) -> AppraisalView:
@@ -152,8 +153,9 @@ def read_typed_points(
     The sentence is about the item that it names or corrects, or else about the one on screen.
     """
     appraisal = _load_appraisal(turn, sheet_id)
-    if appraisal.from_outside and number is None:  # its whole sheet asks for points itself
-        turn = replace(turn, kept={**turn.kept, FROM_WHOLE_SHEET: True})
+    # An outside body's whole sheet asks for points itself.
+    if number is None and (appraisal.from_outside or turn.parse_pairs(TYPED_AT_MOST)):
+        turn = replace(turn, kept={**turn.kept, FROM_SHEET: appraisal.from_outside})
     if not load_ruling(turn).value and (order := parse_appraisal_command(turn.text)):
         return _lead_to_confirmation(turn, appraisal, order)
     pending, text = load_rulings(turn, number, version), drop_agreement_with_rest(turn.text)
@@ -171,10 +173,10 @@ def read_typed_points(
 
 
 def _keep_origin(turn: Turn, screen: Screen) -> Screen:
-    """Let proposed points remember that they were typed at the whole sheet."""
-    if FROM_WHOLE_SHEET not in turn.kept or get_route_name(screen.route) != "appraisal.why":
+    """Let proposed points remember that they were typed at the sheet."""
+    if FROM_SHEET not in turn.kept or get_route_name(screen.route) != "appraisal.why":
         return screen
-    return replace(screen, kept={**screen.kept, FROM_WHOLE_SHEET: True})
+    return replace(screen, kept={**screen.kept, FROM_SHEET: turn.kept[FROM_SHEET]})
 
 
 def _describe_sheet(appraisal: AppraisalView) -> ScoredSheet:
@@ -328,9 +330,9 @@ def _show_next_item(turn: Turn, sheet_id: int, *saved_codes: str) -> Screen:
         {x: view.format_points(appraisal.items[x], turn.t) for x in saved_codes}, turn.t
     )
     item = None if saved_codes[1:] else appraisal.after(saved_codes[0])
-    if FROM_WHOLE_SHEET in turn.kept:
+    if turn.kept.get(FROM_SHEET):
         screen = show_whole_sheet(turn, sheet_id)
-    elif item is None:
+    elif item is None or FROM_SHEET in turn.kept:
         screen = _render_sheet(turn, appraisal)
     else:
         screen = _render_item(turn, appraisal, item)
