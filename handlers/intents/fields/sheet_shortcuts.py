@@ -54,8 +54,8 @@ def _confirm_part(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
     sheet = my_sheet(turn.session, turn.me, int(unpack(place.asks)[1][0]), turn.now)
     for index, part in enumerate(sheet.loaded.table.sections):
         if name in (part.code, str(index + 1)):
-            confirming = pack("sheet.rest", sheet.status.sheet_id, index) + ":"
-            shown = next((x.to for x in place.actions if x.to.startswith(confirming)), "")
+            lists = (x.to for x in place.actions if get_route_name(x.to) == "sheet.rest")
+            shown = next((route for route in lists if unpack(route)[1][1] == str(index)), "")
             return TypedPress(shown) if shown else _show_claims(turn, place, sheet, part.code)
     return None
 
