@@ -26,7 +26,7 @@ POLL_SECONDS = 3
 _STAMP = re.compile(r'name="s\.([^"]+)" value="([^"]*)"')
 _ROW = re.compile(r'<tbody data-key="([^"]+)" data-stamp="([^"]*)"')
 _PER_CENT = re.compile(
-    r'<input name="v\.([^"]+\.result)" aria-label="(\S+) [^"]*" value=""><small>%<'
+    r'<input name="v\.([^"]+\.result)" aria-label="(\S+) [^"]*" value=""><small(?: data-live)?>%<'
 )
 """An empty cell that takes a percentage."""
 
