@@ -6,6 +6,7 @@ import pytest
 from sqlalchemy import event, update
 
 from models.scoring.actions import appraisal, cross_scores
+from models.scoring.refusals import ChangeNeedsReason, CommentNeeded
 from models.scoring.tables import Appraisal, CrossScore, Entry
 from models.shared.audit import Audit
 from models.shared.messaging_tables import Mark
@@ -33,6 +34,10 @@ class Scorer:
         accept = appraisal.accept_item if is_appraiser else cross_scores.accept_declared_points
         self._do(accept, CODE, None)
 
+    def gives_no_points(self, why):
+        give = appraisal.change_item if self.actions is appraisal else cross_scores.give_points
+        self._do(give, CODE, "0", why, None)
+
     def agrees_with_the_rest(self):
         every_part = [""] if self.actions is appraisal else []
         return self._do(self.actions.agree_rest, *every_part)
@@ -46,6 +51,16 @@ class Scorer:
 @pytest.fixture(params=[appraisal, cross_scores], ids=["appraiser", "peer"])
 def scorer(request, flat):
     return Scorer(flat, request.param)
+
+
+def test_a_cut_is_stored_only_with_its_reason(scorer, flat):
+    with pytest.raises(ChangeNeedsReason if scorer.actions is appraisal else CommentNeeded):
+        scorer.gives_no_points("")
+    assert flat.rows(scorer.table) == []
+
+    scorer.gives_no_points("chưa có minh chứng")
+
+    assert [(row.code, row.points) for row in flat.rows(scorer.table)] == [(CODE, 0)]
 
 
 def test_cards_are_marked_as_for_one_item_and_not_again_by_a_second_press(scorer):
