@@ -158,6 +158,13 @@ async def read_honours(cluster, year):
     return honours
 
 
+def read_corrected_totals(minutes):
+    """Return the ranking in the last note of minutes whose table is the one that was voted on."""
+    note = minutes.text.partition("Tổng điểm sau khi điều chỉnh: ")[2].partition("\n")[0]
+    totals = re.findall(r"(?:^|; )([^:]+): ([\d.,]+) \(hạng (\d+)\)", note)
+    return {unit: (int(rank), read_number(points)) for unit, points, rank in totals}
+
+
 def check_ranking(plan, ranking, papers):
     assert set(ranking) == set(plan.units)
     for rank, points in ranking.values():
@@ -171,6 +178,8 @@ def check_ranking(plan, ranking, papers):
             if "Điểm cuối cùng" in row
         }
         assert printed, papers[number].name
+        if number == MINUTES:
+            printed = read_corrected_totals(papers[number]) or printed
         assert printed.items() <= ranking.items()
         if number != PROPOSALS:
             assert printed == ranking
