@@ -61,6 +61,18 @@ async def test_no_word_hands_in_a_sheet(stage):
     assert SheetState.SUBMITTED not in {sheet.state for sheet in stage.rows(Sheet)}
 
 
+async def test_an_order_to_send_leads_from_a_parts_list_to_the_check(stage):
+    phone = await at_item(stage, 1)
+    await phone.send("95")
+    [entry] = stage.rows(Entry)
+    for typed in ("nộp đi", "gửi đi", "ok gửi luôn nhé"):
+        await phone.tap_data(f"sheet.part:{entry.sheet_id}:0")
+        await phone.send(typed)
+
+        assert route_of(stage, phone) == f"sheet.check:{entry.sheet_id}", typed
+    assert list_saved(stage) == {"I.1.1": 95}
+
+
 @pytest.mark.by_page_too
 async def test_a_proposed_answer_is_taken_by_yes_and_dropped_by_no(stage):
     phone = await at_item(stage, 1)
