@@ -77,6 +77,8 @@ async def test_units_are_read_from_a_workbook_and_can_be_corrected(admin):
     rows += [[2, "<b>Sở</b> Du lịch", None], [3, "Dòng thừa", None]]
     await admin.open("/tao-cum")
     await admin.press("Tiếp tục", ("ds.xlsx", make_xlsx(rows)), name=NAME)
+    assert admin.tree.xpath("//select[@required]") == [], "a browser would hold the form back"
+
     await admin.press("Tạo cụm", **{"name.2": ""})
     assert "chọn đơn vị Cụm trưởng" in admin.words
 
