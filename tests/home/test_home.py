@@ -114,6 +114,9 @@ async def test_a_new_head_sees_what_the_year_needs_and_opens_the_next_of_it(stag
     for name in ("Cục Hải quan", "Kho bạc", "Cục Thống kê"):
         await stage.joins(name)
     await home(stage, head)
+
+    assert "4/8 đơn vị đã tham gia · Xong một phần" in head.card
+
     await head.tap("Lập lịch năm")
 
     assert "Lịch thi đua năm 2026" in head.card

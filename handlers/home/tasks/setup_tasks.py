@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import timedelta
+from typing import Literal
 
 from markupsafe import Markup
 
@@ -24,8 +25,8 @@ from models.year.rules.steps import YearStep
 
 HALF = 6
 """The last month in which a year is still planned."""
-Check = tuple[bool, Markup, Button]
-"""A line of a checklist: whether it is done, its label, and the button that does it."""
+Check = tuple[bool | Literal["partly"], Markup, Button]
+"""A line of a checklist: whether it is done (partly is enough), its label, and its button."""
 REVIEW_NEAR = timedelta(days=28)
 """A review is the head's task so long before its sheets: earlier than she is reminded of it."""
 
@@ -130,7 +131,7 @@ def _check_invitations(situation: Situation) -> Check:
     joined = units - len(absent)
     are_invited = all(unit.invited for unit in absent)
     return (
-        2 * joined >= units or are_invited,
+        "partly" if 2 * joined >= units and not are_invited else are_invited,
         t("Codes made for all units (%(done)s/%(all)s have joined)", done=joined, all=units)
         if absent and are_invited
         else t("Representatives: %(done)s/%(all)s units have joined", done=joined, all=units),
@@ -142,7 +143,8 @@ def _make_checklist(
     name: Markup, steps: Sequence[Check], action: Button, *links: Button, t: Translator
 ) -> Task:
     """Make the task of the next step. The rows of `links` can be opened out of turn."""
-    done = sum(is_done for is_done, _, _ in steps)
+    done = sum(bool(is_done) for is_done, _, _ in steps)
+    statuses = {True: Status(t("Done"), "good"), "partly": Status(t("Partly done"))}
     return make_task_from_button(
         action,
         figure=Figure(str(done), Markup("/{} · {}").format(len(steps), name)),
@@ -150,7 +152,7 @@ def _make_checklist(
         entries=tuple(
             Entry(
                 label,
-                status=Status(t("Done"), "good") if is_done else None,
+                status=statuses.get(is_done),
                 to=link.to if link in links else "",
                 short=strip_leading_emoji(link.label),
             )

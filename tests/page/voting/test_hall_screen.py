@@ -174,7 +174,7 @@ async def test_the_programme_follows_a_result_until_the_meeting_is_closed(stage,
 
     room.by(rollcall.end_meeting, room.meeting_id)
     assert await projector.read() == "Đã bế mạc"
-    assert "Bầu" in read_steps("partial")
+    assert read_steps("partial") == "✓ Bầu Cụm trưởng, Cụm phó (xong một phần)"
     assert "Ký giao ước" in read_steps("skipped")
 
 
