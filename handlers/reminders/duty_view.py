@@ -256,7 +256,7 @@ def describe_time_left(due_at: datetime, now: datetime, t: Translator) -> Markup
 def describe_cutoff(duty: Duty, now: datetime, t: Translator) -> Markup | str:
     """Say what ends a duty: the meeting or, from its due day on, the last moment for a sheet."""
     if duty.is_optional:
-        return t("If the unit agrees with its points, there is nothing to do.")
+        return t("If the unit agrees with its points, it can skip this.")
     if duty.kind is DutyKind.INVITATION and duty.until:
         return t("The meeting begins at %(when)s.", when=t.moment(duty.until))
     if duty.kind is not DutyKind.SHEET or duty.until is None or days_between(now, duty.due_at) > 0:

@@ -109,8 +109,8 @@ def render_reminder(state: Reminder, now: datetime, t: Translator) -> Screen:
 
 
 def _link_to_all_duties(own: Sequence[Duty], t: Translator) -> Button | None:
-    """Make a mail's one link lead to the list, if a right would lapse behind the first duty."""
-    if not any(duty.is_optional for duty in own[1:]):
+    """Make a mail's one link lead to the list, if an optional duty stands beside another."""
+    if not (own[1:] and any(duty.is_optional for duty in own)):
         return None
     return button(t("What is to be done"), "reminders.mine", style="primary")
 

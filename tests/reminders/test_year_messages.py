@@ -121,11 +121,11 @@ def test_a_meetings_reminder_names_the_venue_except_in_mail(year, channel):
     assert {"Địa điểm: " in text for text in texts} == {channel != "mail"}
 
 
-def test_a_required_answer_leads_a_mail_whose_link_also_opens_the_optional_task(year):
+def test_a_right_that_ends_first_leads_a_mail_whose_link_also_opens_the_required_task(year):
     [mail] = [one for one in year.read("late", "mail") if f"{one.at:%d/%m}" == "03/07"]
 
-    assert "Kính nhắc: Trả lời giấy mời “Hội nghị sơ kết”" in mail.text
-    assert "• Xem bảng điểm và nêu ý kiến" in mail.text
+    assert "Kính nhắc: Xem bảng điểm và nêu ý kiến" in mail.text
+    assert "• Trả lời giấy mời “Hội nghị sơ kết”" in mail.text
     assert mail.text.endswith("/s/reminders.mine")
 
 

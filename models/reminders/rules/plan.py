@@ -344,15 +344,18 @@ def list_digest_readers(book: ReminderSnapshot, digest: datetime) -> list[Recipi
 def sort_by_urgency(items: Iterable[ReminderItem], now: datetime) -> list[ReminderItem]:
     """Sort a reminder's items: sheets due today, other things due today, then today's steps.
 
-    Optional things come last, so that nothing required stands under their heading.
+    An optional thing comes last, unless it ends on an earlier day than everything required.
     """
+    items = list(items)
+    deadlines = [item.duty.due_at for item in items if not item.duty.is_optional]
 
     def rank(item: ReminderItem) -> tuple[tuple[bool, ...], datetime]:
         duty = item.duty
         is_today = days_between(now, duty.due_at) == 0 and not duty.is_suggested
         is_sheet_today = is_today and duty.kind is DutyKind.SHEET
         is_repeated = days_between(item.slot.at, now) > 0
-        flags = duty.is_optional, not is_sheet_today, not is_today, is_repeated, not item.own
+        gives_way = duty.is_optional and any(days_between(at, duty.due_at) >= 0 for at in deadlines)
+        flags = gives_way, not is_sheet_today, not is_today, is_repeated, not item.own
         return flags, duty.due_at
 
     return sorted(items, key=rank)

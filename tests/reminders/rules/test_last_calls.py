@@ -4,7 +4,12 @@ from dataclasses import replace
 
 import pytest
 
-from models.reminders.rules.plan import list_digest_readers, list_reminder_items, sort_by_urgency
+from models.reminders.rules.plan import (
+    ReminderItem,
+    list_digest_readers,
+    list_reminder_items,
+    sort_by_urgency,
+)
 from models.reminders.rules.schedule import USUAL, list_last_call, with_hour, with_overdue_days
 from models.shared.dates import ZONE, local_date
 from models.shared.duties import DutyKind
@@ -48,6 +53,18 @@ def test_missing_sheets_come_before_the_heads_own_task_on_their_day():
     items = list_reminder_items([snapshot], HEAD_OFFICER.person_id, at(13, 9))
 
     assert [item.duty.thing for item in sort_by_urgency(items, at(13, 9))] == ["sheet:1", "step"]
+
+
+@pytest.mark.parametrize(("day", "first"), [(12, "step"), (13, "step"), (16, "object")])
+def test_a_right_leads_only_if_it_ends_on_an_earlier_day_than_a_required_task(day, first):
+    right = replace(
+        sheet(HEAD, at(13, 17)), kind=DutyKind.ANSWER, thing="object", about={"optional": True}
+    )
+    [slot] = list_last_call(right.due_at, ZONE.key)
+    duties = (replace(HEADS_STEP, due_at=at(day, 23)), right)
+    items = [ReminderItem(duty, slot, own=True) for duty in duties]
+
+    assert sort_by_urgency(items, at(13, 9))[0].duty.thing == first
 
 
 def test_the_weekly_summary_gives_way_to_a_reminder_of_the_same_day():
