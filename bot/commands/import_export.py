@@ -112,12 +112,12 @@ def cluster_import(
         from handlers.i18n import translator
 
         files = expand_document_paths(paths)
-        t = translator(config.language)
+        t, file_language = terminal.get_translator(), translator(config.language)
         read = list[dict[str, Any]]()
         with show_progress(t("Checking")) as told_to:
             for path in files:
                 told_to(len(read), len(files))
-                read.append(read_cluster(path, t))
+                read.append(read_cluster(path, file_language))
         with open_migrated_database(config, begin=True, read_only=check) as database:
             take = Take(yes=yes, check=check, same_people=same_people, same_units=same_units)
             take.files(database, read, now)
