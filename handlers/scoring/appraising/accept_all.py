@@ -1,5 +1,8 @@
 """Accept the waiting sheets at once, as declared wherever no appraiser has changed them."""
 
+from dataclasses import dataclass
+from decimal import Decimal
+
 from handlers import on
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
@@ -15,17 +18,24 @@ from models.scoring.queries.appraisal import AppraisalView, load_appraisal
 from models.scoring.queries.appraisal_overview import UnitAppraisal
 from models.scoring.queries.appraised_total import sum_appraised
 
-Sheets = list[tuple[UnitAppraisal, AppraisalView]]
+
+@dataclass(frozen=True, slots=True)
+class _WaitingSheet:
+    unit: UnitAppraisal
+    appraisal: AppraisalView
+    total: Decimal
 
 
-def _list_acceptable(turn: Turn, period_id: int) -> Sheets:
-    rows = read_overview(turn, period_id).acceptable
-    return [(row, load_appraisal(turn.session, turn.me, row.sheet_id, turn.now)) for row in rows]
+def _list_acceptable(turn: Turn, period_id: int) -> list[_WaitingSheet]:
+    sheets = []
+    for unit in read_overview(turn, period_id).acceptable:
+        appraisal = load_appraisal(turn.session, turn.me, unit.sheet_id, turn.now)
+        sheets.append(_WaitingSheet(unit, appraisal, sum_appraised(turn.session, appraisal).total))
+    return sheets
 
 
-def _take_fingerprint(turn: Turn, sheets: Sheets) -> str:
-    totals = [[row.sheet_id, str(sum_appraised(turn.session, view).total)] for row, view in sheets]
-    return hash_value(totals)[:8]
+def _take_fingerprint(sheets: list[_WaitingSheet]) -> str:
+    return hash_value([[sheet.unit.sheet_id, str(sheet.total)] for sheet in sheets])[:8]
 
 
 def _note_exceptions(view: AppraisalView, t: Translator) -> str:
@@ -48,20 +58,22 @@ def show_sheets_to_accept(turn: Turn, period_id: int) -> Screen:
         return show_overview(turn, period_id)
     entries = tuple(
         Entry(
-            row.short_name,
-            t.points(sum_appraised(turn.session, view).total),
-            note=_note_exceptions(view, t),
-            to=pack("appraisal.sheet", row.sheet_id),
+            sheet.unit.short_name,
+            t.points(sheet.total),
+            note=_note_exceptions(sheet.appraisal, t),
+            to=pack("appraisal.sheet", sheet.unit.sheet_id),
         )
-        for row, view in sheets
+        for sheet in sheets
     )
     footnote = t("Units that have joined are told at once. Points can still be changed afterwards.")
     layout = Layout(t("Accept as declared"), entries=entries, footnote=footnote)
     label = t.n("Accept this %(count)s sheet", "Accept these %(count)s sheets", len(sheets))
     accept = button(
-        label, "appraisal.accept_all", period_id, _take_fingerprint(turn, sheets), style="primary"
+        label, "appraisal.accept_all", period_id, _take_fingerprint(sheets), style="primary"
     )
-    singly = button(t("Look at each sheet"), "appraisal.whole", sheets[0][0].sheet_id, role="link")
+    singly = button(
+        t("Look at each sheet"), "appraisal.whole", sheets[0].unit.sheet_id, role="link"
+    )
     back = button(t("◀️ All units"), "appraisal.show", period_id, role="back")
     rows = ((accept,), (singly,), (back,))
     return compose(layout, rows, route=pack("appraisal.acceptable", period_id))
@@ -71,14 +83,14 @@ def show_sheets_to_accept(turn: Turn, period_id: int) -> Screen:
 def accept_listed_sheets(turn: Turn, period_id: int, fingerprint: str) -> Screen:
     """Accept exactly the sheets and totals that were on screen, and tell their units."""
     sheets = _list_acceptable(turn, period_id)
-    if sheets and fingerprint != _take_fingerprint(turn, sheets):
+    if sheets and fingerprint != _take_fingerprint(sheets):
         notice = turn.t("⚠️ The sheet has changed meanwhile. Please look at it again.")
         return show_sheets_to_accept(turn, period_id).with_notice(notice)
-    for row, _ in sheets:
-        agree_rest(turn.session, turn.me, row.sheet_id, "", turn.now)
-        send_result(turn, row.sheet_id)
+    for sheet in sheets:
+        agree_rest(turn.session, turn.me, sheet.unit.sheet_id, "", turn.now)
+        send_result(turn, sheet.unit.sheet_id)
     screen = show_overview(turn, period_id)
-    if names := [row.short_name for row, _ in sheets if row.unreachable]:
+    if names := [sheet.unit.short_name for sheet in sheets if sheet.unit.unreachable]:
         t = turn.t
         return screen.with_notice(
             t("Please tell these units their result yourself: %(units)s.", units=t.joined(names))

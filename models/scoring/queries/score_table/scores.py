@@ -4,7 +4,7 @@ Nothing is hidden here, so never show these scores directly: `ranking.py` leaves
 may not see before anything is added up.
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from decimal import Decimal
@@ -100,6 +100,7 @@ def gather_scores(session: Session, period: Period, results: Results | None = No
             Layer.STANDING: standing.get(sheet_id, {}),
             Layer.AGREED: {code: row.points for code, row in agreed.get(sheet_id, {}).items()},
         }
+    layer_reasons = _map_layer_reasons(recognised, agreed)
     return PeriodScores(
         declared,
         layers,
@@ -109,11 +110,11 @@ def gather_scores(session: Session, period: Period, results: Results | None = No
             )
             for sheet_id, total in totals.items()
         },
-        _reasons(recognised, agreed),
+        _pick_last_reasons([*recognised, *agreed], layer_reasons),
         _grounds(session, period),
         peers,
         asked_of_peers(declared.loaded.table) if _has_round(session, period) else frozenset(),
-        _map_layer_reasons(recognised, agreed),
+        layer_reasons,
     )
 
 
@@ -234,27 +235,28 @@ def _agreed(session: Session, period: Period) -> dict[int, dict[str, Agreed]]:
     return rows_by_sheet
 
 
-def _reasons(
-    recognised: Mapping[int, Mapping[str, Recognised]], agreed: Mapping[int, Mapping[str, Agreed]]
-) -> dict[int, dict[str, str]]:
-    reasons = {
-        sheet_id: {code: row.reason for code, row in rows.items() if row.reason}
-        for sheet_id, rows in recognised.items()
-    }
-    for sheet_id, rows in agreed.items():
-        reasons.setdefault(sheet_id, {}).update({code: row.reason for code, row in rows.items()})
-    return reasons
-
-
 def _map_layer_reasons(
     recognised: Mapping[int, Mapping[str, Recognised]], agreed: Mapping[int, Mapping[str, Agreed]]
 ) -> dict[tuple[int, str], dict[Layer, str]]:
-    by_layer = {Layer.STANDING: _reasons(recognised, {}), Layer.AGREED: _reasons({}, agreed)}
-    reasons: dict[tuple[int, str], dict[Layer, str]] = {}
-    for layer, sheets in by_layer.items():
-        for sheet_id, items in sheets.items():
-            for code, reason in items.items():
-                reasons.setdefault((sheet_id, code), {})[layer] = reason
+    reasons = {
+        (sheet_id, code): {Layer.STANDING: appraisal.reason}
+        for sheet_id, appraisals in recognised.items()
+        for code, appraisal in appraisals.items()
+        if appraisal.reason
+    }
+    for sheet_id, rows in agreed.items():
+        for code, row in rows.items():
+            reasons.setdefault((sheet_id, code), {})[Layer.AGREED] = row.reason
+    return reasons
+
+
+def _pick_last_reasons(
+    sheet_ids: Iterable[int], layer_reasons: Mapping[tuple[int, str], Mapping[Layer, str]]
+) -> dict[int, dict[str, str]]:
+    reasons: dict[int, dict[str, str]] = {sheet_id: {} for sheet_id in sheet_ids}
+    for (sheet_id, code), by_layer in layer_reasons.items():
+        last_layer = Layer.AGREED if Layer.AGREED in by_layer else Layer.STANDING
+        reasons[sheet_id][code] = by_layer[last_layer]
     return reasons
 
 
