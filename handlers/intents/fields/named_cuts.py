@@ -17,7 +17,7 @@ from handlers.intents.replies import ScreenOpening, pass_on_dictated
 from handlers.intents.request import LONGEST, extract_meaningful_words
 from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.route import pack
-from handlers.scoring.appraising.appraisal import FROM_SHEET
+from handlers.scoring.appraising.appraisal import RETURN_ROUTE
 from handlers.scoring.proposed_rulings import load_rulings
 from handlers.screen import Screen, button
 from handlers.turn import Turn
@@ -150,5 +150,5 @@ def _submit_to_sheet(
     turn: Turn, sheet: UnitAppraisal, text: str, *, is_whole: bool = False
 ) -> Screen:
     route, asks = (pack(name, sheet.sheet_id) for name in ("appraisal.sheet", "appraisal.typed"))
-    kept = {FROM_SHEET: True} if is_whole else {}
+    kept = {RETURN_ROUTE: "appraisal.whole"} if is_whole else {}
     return submit_text(replace(turn, text=text, kept=kept), route, asks)

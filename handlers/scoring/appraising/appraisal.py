@@ -74,8 +74,8 @@ from models.shared.points import to_hundredths
 from models.shared.refusals import UnknownButton
 from models.year.rules.review_deadlines import Milestone
 
-FROM_SHEET = "from_sheet"
-"""Kept with points that were typed at a sheet, to return there; True for its whole view."""
+RETURN_ROUTE = "return_route"
+"""Kept with points that were typed at a sheet: the name of the route to show after saving."""
 
 
 def _load_appraisal(turn: Turn, sheet_id: int) -> AppraisalView:
@@ -155,7 +155,8 @@ def read_typed_points(
     appraisal = _load_appraisal(turn, sheet_id)
     # An outside body's whole sheet asks for points itself.
     if number is None and (appraisal.from_outside or turn.parse_pairs(TYPED_AT_MOST)):
-        turn = replace(turn, kept={**turn.kept, FROM_SHEET: appraisal.from_outside})
+        origin = "appraisal.whole" if appraisal.from_outside else "appraisal.sheet"
+        turn = replace(turn, kept={**turn.kept, RETURN_ROUTE: origin})
     if not load_ruling(turn).value and (order := parse_appraisal_command(turn.text)):
         return _lead_to_confirmation(turn, appraisal, order)
     pending, text = load_rulings(turn, number, version), drop_agreement_with_rest(turn.text)
@@ -174,9 +175,9 @@ def read_typed_points(
 
 def _keep_origin(turn: Turn, screen: Screen) -> Screen:
     """Let proposed points remember that they were typed at the sheet."""
-    if FROM_SHEET not in turn.kept or get_route_name(screen.route) != "appraisal.why":
+    if RETURN_ROUTE not in turn.kept or get_route_name(screen.route) != "appraisal.why":
         return screen
-    return replace(screen, kept={**screen.kept, FROM_SHEET: turn.kept[FROM_SHEET]})
+    return replace(screen, kept={**screen.kept, RETURN_ROUTE: turn.kept[RETURN_ROUTE]})
 
 
 def _describe_sheet(appraisal: AppraisalView) -> ScoredSheet:
@@ -330,9 +331,10 @@ def _show_next_item(turn: Turn, sheet_id: int, *saved_codes: str) -> Screen:
         {x: view.format_points(appraisal.items[x], turn.t) for x in saved_codes}, turn.t
     )
     item = None if saved_codes[1:] else appraisal.after(saved_codes[0])
-    if turn.kept.get(FROM_SHEET):
+    origin = turn.kept.get(RETURN_ROUTE)
+    if origin == "appraisal.whole":
         screen = show_whole_sheet(turn, sheet_id)
-    elif item is None or FROM_SHEET in turn.kept:
+    elif origin == "appraisal.sheet" or item is None:
         screen = _render_sheet(turn, appraisal)
     else:
         screen = _render_item(turn, appraisal, item)
