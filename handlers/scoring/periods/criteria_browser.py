@@ -21,8 +21,8 @@ from handlers.turn import Turn
 from models.criteria.queries import (
     find_current,
     find_previous_adopted_table,
+    find_replaced_table,
     get_cached_table,
-    list_versions,
     read_table_document,
     summarize_version,
 )
@@ -150,11 +150,5 @@ def write_adopted_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
 
 def _describe_changes(turn: Turn, version: CriteriaSet) -> str:
     """Say how a version differs from the one in force before it; nothing for a first table."""
-    session, key = turn.session, (version.cluster_id, version.year)
-    earlier = [
-        session.get_one(CriteriaSet, other.set_id)
-        for other in list_versions(session, *key)
-        if other.adopted_at and other.version < version.version
-    ]
-    base = earlier[-1] if earlier else find_previous_adopted_table(session, *key)
+    base = find_replaced_table(turn.session, version)
     return summarize_criteria_changes(compare_versions(version, base), turn.t) if base else ""
