@@ -106,8 +106,7 @@ def queue_due_reminders(
             )
         alarm.ran_until, alarm.at = now, find_next_check_time(book, now)
     letters = _merge_letters(_reminders(due, now), others)
-    # Sorted, so that two processes that queue letters for the same people cannot deadlock.
-    insert_all_new(session, Letter, sorted(letters, key=lambda letter: str(letter["key"])))
+    insert_all_new(session, Letter, sorted(letters, key=_rank_for_queue))
     _mark_done(session, cluster_books)
     return len(alarms)
 
@@ -128,7 +127,7 @@ def _merge_letters(
     """Let a person's reminder replace her digest, and carry the list of whom to tell by hand.
 
     The carrier is a copy under the list's key, so the list is queued once, whether or not the
-    reminder's own key is taken. That key sorts first: the original finds its duties told.
+    reminder's own key is taken.
     """
     by_person = {letter["person_id"]: letter for letter in reminders}
     letters = list(by_person.values())
@@ -140,6 +139,15 @@ def _merge_letters(
             params = {**reminder["params"], "pass_on": letter["params"]["cluster"]}
             letters.append(reminder | {"key": letter["key"], "params": params})
     return letters
+
+
+def _rank_for_queue(letter: Mapping[str, Any]) -> tuple[bool, str]:
+    """Put the lists of whom to tell first, so that a carrier's original finds its duties told.
+
+    The order depends only on the keys, so two processes that queue the same ones cannot deadlock.
+    """
+    key = letter["key"]
+    return not key.startswith("pass-on:"), key
 
 
 def _digests(book: ReminderSnapshot, since: datetime, now: datetime) -> Iterable[dict[str, Any]]:
