@@ -6,7 +6,7 @@ import pytest
 
 from handlers.i18n import translator
 from handlers.meetings import rollcall_view as view
-from handlers.voting.papers.meeting_minutes_paper import _name_roll_attendees
+from handlers.voting.papers.attendance import _name_roll_attendees
 from models.meetings.actions import meeting as meeting_act
 from models.meetings.actions import rollcall
 from models.meetings.actions.invitation_reply import InvitationAnswer

@@ -11,7 +11,7 @@ from handlers.arguments import PageNumber
 from handlers.field_kinds import ForOthers
 from handlers.screen import File, Screen
 from handlers.turn import Turn
-from handlers.voting.casting import choice_view
+from handlers.voting.casting import choice_view, secrecy_view
 from handlers.voting.casting import vote_list_and_receipt_view as view
 from handlers.voting.casting.ballot_call import acknowledge_choice, render_call, render_ended_call
 from handlers.voting.casting.choice import (
@@ -25,6 +25,7 @@ from handlers.voting.casting.choice import (
     list_rank_choices,
     list_toggle_choices,
 )
+from handlers.voting.casting.opening_letter_view import render_ended_letter, render_opening_letter
 from handlers.voting.next_screen import find_chair_screen, show_vote
 from handlers.voting.open_votes.latecomers_view import advise_latecomer
 from handlers.voting.outcome.result_sentence import state_result
@@ -192,7 +193,7 @@ def _get_ballot(states: Sequence[BallotState], motion_id: int) -> BallotState:
 def explain_secrecy(turn: Turn, motion_id: int, unit_id: int) -> Screen:
     """Explain what a secret ballot means here."""
     state = _load_ballot(turn, motion_id)
-    return view.explain_secrecy(state, unit_id, turn.t, by_page=turn.by_page)
+    return secrecy_view.explain_secrecy(state, unit_id, turn.t, by_page=turn.by_page)
 
 
 @on.act("ballot.read", idempotent=True, light=True)
@@ -421,7 +422,7 @@ def _render_letter(
     letter = (
         replace(render_call(turn, states[0], turn.t("Please vote")), tells=tuple(tells.items()))
         if len(states) == 1
-        else view.render_opening_letter(title, states, votes, tells, turn.t)
+        else render_opening_letter(title, states, votes, tells, turn.t)
     )
     return add_voter_lines(letter, notes, turn.t)
 
@@ -438,4 +439,4 @@ def update_opening_letter(
     ended = [state for state in ballots if state.opening == params["opening"]]
     if len(ended) == 1:
         return render_ended_call(ended[0], _state_outcome(turn, ended[0]), turn.t)
-    return view.render_ended_letter(title, params["agenda"], turn.t)
+    return render_ended_letter(title, params["agenda"], turn.t)

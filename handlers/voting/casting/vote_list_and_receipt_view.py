@@ -1,6 +1,6 @@
-"""A voter's screens: the list of motions, the receipt, and what a secret ballot promises."""
+"""A voter's screens: the list of motions, the receipt, and the parts that ballots share."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 
@@ -174,7 +174,7 @@ def render_receipt(
         body=join_lines(
             bold(describe_recording(state, line, t)),
             _describe_vote(state, line, t),
-            len(votes) > 1 and _count_votes(votes, t),
+            len(votes) > 1 and summarize_own_votes(votes, t),
         ),
         footnote=_explain_voting_again(state, t),
     )
@@ -351,61 +351,6 @@ def _describe_own_vote(state: BallotState, line: RollLine, t: Translator) -> Mar
     return t("%(unit)s: vote recorded, check code <code>%(code)s</code>", unit=line.name, code=code)
 
 
-# -- what a secret ballot promises -----------------------------------------------------------------
-
-
-def explain_secrecy(
-    state: BallotState, unit_id: int, t: Translator, *, by_page: bool = False
-) -> Screen:
-    """Explain what a secret ballot promises, and what it does not."""
-    promise = t(
-        "🔒 The other units, the head of the cluster and the secretary cannot see what a "
-        "unit has chosen."
-    )
-    entries = (*_list_promises(t), *_list_limits(t, by_page=by_page))
-    back = button(t("Back to the ballot"), "ballot.show", state.motion_id, unit_id, style="primary")
-    return compose(
-        Layout(t("Secret ballot"), body=promise, entries=entries),
-        ((back,), *list_secondary_ballot_buttons(state, t)),
-        route=pack("ballot.about", state.motion_id, unit_id),
-        topic=make_ballot_topic(state),
-    )
-
-
-def _list_promises(t: Translator) -> tuple[Entry, ...]:
-    sealed = t(
-        "Each ballot is sealed (encrypted) at once. Nobody sees any result before the vote "
-        "ends. Until then a unit may vote again; the last ballot counts."
-    )
-    mixed = t(
-        "When the vote ends, all ballots are opened together, mixed and counted, and the key "
-        "is destroyed. After that, nothing that is stored connects a ballot with a unit."
-    )
-    return Entry(sealed), Entry(mixed)
-
-
-def _list_limits(t: Translator, *, by_page: bool) -> tuple[Entry, ...]:
-    server = (
-        t(
-            "At the moment of a press, the server knows whose browser it is. If this page was "
-            "opened inside Zalo, Zalo could read it, too: please open it in a browser. Whoever has "
-            "full control of the server while the vote is under way could interfere."
-        )
-        if by_page
-        else t(
-            "At the moment of a press, the bot's server and the messaging platform (Telegram) "
-            "know which account presses. Whoever has full control of the server while the vote is "
-            "under way could interfere."
-        )
-    )
-    few = t("With few units, or where all vote alike, the choices may be inferred from the result.")
-    turnout = t(
-        "Which units have voted and which have not is known to the whole cluster. Please "
-        "take no pictures of the ballot on the screen."
-    )
-    return Entry(server, heading=t("Limits that should be known")), Entry(few), Entry(turnout)
-
-
 # -- a session's motions ---------------------------------------------------------------------------
 
 
@@ -468,13 +413,13 @@ def _describe_progress(
     states: Sequence[BallotState], votes: Sequence[Vote], t: Translator
 ) -> Markup:
     if votes:
-        return bold(_count_votes(votes, t))
+        return bold(summarize_own_votes(votes, t))
     if not states:
         return t("No motion of this session has been opened yet.")
     return t("There is nothing to vote on just now.")
 
 
-def _count_votes(votes: Sequence[Vote], t: Translator) -> Markup:
+def summarize_own_votes(votes: Sequence[Vote], t: Translator) -> Markup:
     """Say how many votes the reader has cast, and apart from them how many were entered."""
     own, hands = sum(line.has_own_vote for _, line in votes), sum(line.by_hand for _, line in votes)
     by_hand = hands and t("Entered by raised hand: %(count)s.", count=hands)
@@ -482,54 +427,3 @@ def _count_votes(votes: Sequence[Vote], t: Translator) -> Markup:
     in_writing = written and t("Entered as a written opinion: %(count)s.", count=written)
     cast = (own or not (hands or written)) and format_cast_count(own, len(votes), t)
     return join_lines(cast, by_hand, in_writing)
-
-
-# -- the letter -----------------------------------------------------------------------------------
-
-
-def render_opening_letter(
-    title: str,
-    states: Sequence[BallotState],
-    votes: Sequence[Vote],
-    tells: Mapping[str, str],
-    t: Translator,
-) -> Screen:
-    """Announce opened votes: which motions, until when, and a button to vote."""
-    closes_at = min(state.closes_at for state in states if state.closes_at)
-    done = sum(line.voted for _, line in votes)
-    entries = [
-        Entry(
-            format_numbered_title(ballot, ballot.title, ballot.round, t, 300),
-            status=Status(t("Repeated vote")) if ballot.replaced_at else None,
-            note=describe_voting_method(ballot.form, t) if ballot.secret else "",
-        )
-        for ballot in states[:PER_PAGE]
-    ]
-    if more := len(states[PER_PAGE:]):
-        entries.append(
-            Entry(t.n("And %(count)s more motion.", "And %(count)s more motions.", more))
-        )
-    until = t("Votes are taken until %(when)s.", when=t.moment(closes_at))
-    return compose(
-        Layout(
-            t("Voting has been opened: %(title)s", title=title),
-            entries=tuple(entries),
-            footnote=join_lines(until, _count_votes(votes, t)),
-        ),
-        ((_make_vote_button(states, done == len(votes), t),),),
-        tells=tuple(tells.items()),
-    )
-
-
-def _make_vote_button(states: Sequence[BallotState], done: bool, t: Translator) -> Button:
-    label = t("🗳 See the motions") if done else t("🗳 Vote")
-    style = "" if done else "primary"
-    if len(states) == 1:
-        return button(label, "ballot.show", states[0].motion_id, style=style)
-    return button(label, "ballot.list", states[0].session_id, style=style)
-
-
-def render_ended_letter(title: str, session_id: int, t: Translator) -> Screen:
-    """Render the announcement once none of its votes is open any more."""
-    motions = button(t("🗳 See the motions"), "ballot.list", session_id)
-    return compose(Layout(title, status=Status(t("Voting has ended"))), ((motions,),))

@@ -4,7 +4,7 @@ import re
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import datetime
-from itertools import count, zip_longest
+from itertools import count
 
 from handlers.documents.paper.letterhead import (
     BLANK,
@@ -26,10 +26,10 @@ from handlers.documents.paper_content import (
 from handlers.formatting import office_name
 from handlers.i18n import Translator
 from handlers.meetings.rollcall_view import format_hour, get_meeting_day
-from handlers.people.invitation_view import is_unnamed
 from handlers.scoring.papers import score_table_words
 from handlers.scoring.papers.correction_words import describe_corrections
 from handlers.voting.conference.words import list_step_names
+from handlers.voting.papers.attendance import add_attendance, format_long_moment
 from handlers.voting.papers.corrections import add_reopenings
 from handlers.voting.papers.later_corrections import (
     describe_corrected_totals,
@@ -47,12 +47,9 @@ from handlers.voting.papers.resolution import (
     number_criteria_votes,
 )
 from handlers.voting.papers.score_changes import add_score_changes
-from handlers.voting.papers.signers import describe_member, get_real_name, list_recipients
+from handlers.voting.papers.signers import get_real_name, list_recipients
 from models.criteria.rules.settings import Layer
-from models.meetings.queries.rollcall import Roll, RollUnit
-from models.meetings.rules import Span, count_peak_attendance, find_quorate_spans, split_guest_names
-from models.meetings.tables import Reply
-from models.people.tables import Office
+from models.meetings.queries.rollcall import Roll
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.rules.stages import TableApproval
 from models.voting.queries.conferences.proceedings import HeldStep, Proceedings
@@ -98,7 +95,7 @@ def build_minutes_paper(
     paper.head(format_letterhead(head, t))
     paper.title(to_paper_text(t("MINUTES")), roll.title)
     parts = map(format_roman, count(1))
-    _add_attendance(paper, state, next(parts), t)
+    add_attendance(paper, state, next(parts), t)
     if contents := _list_contents(state, t):
         paper.heading(f"{next(parts)}. {to_paper_text(t('BUSINESS'))}")
         for line in contents:
@@ -338,181 +335,6 @@ def _make_letterhead(state: Minutes) -> Letterhead:
     return build_letterhead(state.issuing, get_meeting_day(state.roll), CODE, state.number)
 
 
-# -- time, place, people --------------------------------------------------------------------------
-
-
-def _add_attendance(paper: Official, state: Minutes, part: str, t: Translator) -> None:
-    roll = state.roll
-    office = to_paper_text(office_name(Office.HEAD, state.issuing.kind, t))
-    if state.is_chair_outgoing:
-        office = to_paper_text(t("%(office)s of %(year)s", office=office, year=roll.year))
-    chair = describe_member(state.chair, t)
-    attendance = t(
-        "representatives of %(present)s/%(all)s units that were invited.",
-        present=len(roll.attended),
-        all=len(roll.units),
-    )
-    paper.heading(f"{part}. {to_paper_text(t('TIME, PLACE AND ATTENDANCE'))}")
-    paper.facts(
-        [
-            (t("Begun at"), _format_moment(state.begun_at, t)),
-            (t("Venue"), roll.place),
-            (t("Chair of the meeting"), chair and f"{chair} ({office})"),
-            (t("Secretary of the meeting"), describe_member(state.secretary, t)),
-            (t("In attendance"), to_paper_text(attendance)),
-        ]
-    )
-    _add_attendees(paper, state, t)
-    if roll.absent:
-        absent = "; ".join(_describe_absence(unit, t) for unit in roll.absent)
-        paper.say(to_paper_text(t("Absent: %(units)s.", units=absent)))
-    quorum = describe_meeting_quorum(roll, t)
-    paper.say(quorum[:1].upper() + quorum[1:])
-    if arrivals := _list_arrivals_after_first_vote(state, t):
-        sentence = t("Arrived after voting had begun: %(units)s.", units="; ".join(arrivals))
-        paper.say(to_paper_text(sentence))
-
-
-def _list_arrivals_after_first_vote(state: Minutes, t: Translator) -> list[str]:
-    first_vote_at = state.first_vote_at
-    return [
-        f"{unit.name} ({format_hour(unit.stays[0].span.since, state.roll, t)})"
-        for unit in state.roll.attended
-        if first_vote_at and unit.stays[0].span.since > first_vote_at
-    ]
-
-
-def _add_attendees(paper: Official, state: Minutes, t: Translator) -> None:
-    """Add who came: as a table if all are known by name, else as a list without empty places."""
-    units = state.roll.attended
-    people = [_name_attendees(unit, state) for unit in units]
-    remarks = [_describe_attendance(unit, state, t) for unit in units]
-    if not all(people):
-        for unit, names, remark in zip(units, people, remarks, strict=True):
-            named = "; ".join(to_paper_text(t("Mr/Ms %(name)s", name=name)) for name in names)
-            unnamed = to_paper_text(t("A representative of %(unit)s", unit=unit.name))
-            line = f"{unit.name}: {named}" if named else unnamed
-            paper.say(f"- {line} ({'; '.join(remark.splitlines())})." if remark else f"- {line}.")
-        return
-    has_titles = all(", " in name for names in people for name in names)
-    heading = t("Represented by") if has_titles else t("Who attended")
-    columns = [
-        Column(to_paper_text(t("No.")), 1.3, centred=True),
-        Column(to_paper_text(t("Unit")), 5.6 if any(remarks) else 7.7),
-        Column(to_paper_text(heading), 5.3 if any(remarks) else 7),
-        *([Column(to_paper_text(t("Remarks")), 3.8)] if any(remarks) else []),
-    ]
-    rows = [
-        [str(number), unit.name, "\n".join(names), remark][: len(columns)]
-        for number, (unit, names, remark) in enumerate(zip(units, people, remarks, strict=True), 1)
-    ]
-    if rows:
-        paper.table(columns, rows)
-
-
-def _format_moment(moment: datetime, t: Translator) -> str:
-    return f"{t.time(moment)}, {t.long_date(moment)}"
-
-
-def _name_attendees(unit: RollUnit, state: Minutes) -> list[str]:
-    """Name who stood for the unit, by the best evidence that there is."""
-    officers = [member for member in (state.chair, state.secretary) if member.unit == unit.name]
-    known = state.attendees.get(unit.unit_id, ())
-    others = {officer.name: officer.title for officer in officers if officer.name}
-    if unit.reply is Reply.SUBSTITUTE and unit.delegate:
-        others[unit.delegate] = unit.delegate_title
-    others |= {attendee.name: attendee.title for attendee in known}
-    for people in (
-        _name_roll_attendees(unit).splitlines(),
-        [", ".join(filter(None, person)) for person in others.items()],
-    ):
-        if named := [person for person in people if not is_unnamed(person)]:
-            return named
-    return []
-
-
-def _name_roll_attendees(unit: RollUnit) -> str:
-    """Name everybody whom the roll call lists for the unit, once each, with their title."""
-    return "\n".join(dict.fromkeys(person for stay in unit.stays for person in stay.people))
-
-
-def _describe_attendance(unit: RollUnit, state: Minutes, t: Translator) -> str:
-    """Say who is a substitute, and when a unit was there that was not there throughout."""
-    roll = state.roll
-    is_announced = unit.reply is Reply.SUBSTITUTE and any(
-        unit.delegate in split_guest_names(stay.name) for stay in unit.stays
-    )
-    remarks = [t("authorised")] if is_announced or unit.unit_id in state.units_with_stand_in else []
-    if unit.late:
-        remarks.append(t.n("%(count)s minute late", "%(count)s minutes late", unit.late))
-    reopenings = dict(state.proceedings.reopenings)
-    for stay, following in zip_longest(unit.stays, unit.stays[1:]):
-        if stay.span.until is None:
-            continue
-        left = format_hour(stay.span.until, roll, t)
-        if following is None and unit.left_at_closing:
-            remarks.append(t("present until the closing at %(when)s", when=left))
-        elif following is None:
-            remarks.append(t("left early, at %(when)s", when=left))
-        elif reopened_at := reopenings.get(stay.span.until):
-            back = format_hour(following.span.since, roll, t)
-            if back != format_hour(reopened_at, roll, t):
-                remarks.append(t("noted again at %(when)s", when=back))
-        elif (back := format_hour(following.span.since, roll, t)) != left:
-            remarks.append(t("away %(since)s–%(until)s", since=left, until=back))
-    return "\n".join(map(to_paper_text, remarks))
-
-
-def _describe_absence(unit: RollUnit, t: Translator) -> str:
-    if unit.reply is Reply.EXCUSED:
-        return to_paper_text(
-            t("%(unit)s (excused: %(why)s)", unit=unit.name, why=unit.why.rstrip("."))
-        )
-    return to_paper_text(t("%(unit)s (no reason given)", unit=unit.name))
-
-
-def describe_meeting_quorum(roll: Roll, t: Translator) -> str:
-    """Say how many of the invited units were present, and when they made a quorum."""
-    stays = [stay.span for unit in roll.units for stay in unit.stays]
-    spans = find_quorate_spans(stays, roll.quorum.needed)
-    params = {
-        "present": len(roll.attended),
-        "all": len(roll.units),
-        "share": roll.share,
-        "needed": roll.quorum.needed,
-    }
-    if not spans:
-        return to_paper_text(
-            t(
-                "at most %(most)s/%(all)s units present at one time, which is not the quorum "
-                "(at least %(share)s, which is %(needed)s units).",
-                most=count_peak_attendance(stays),
-                **params,
-            )
-        )
-    when = t.joined([_format_span(span, roll, t) for span in spans])
-    return to_paper_text(
-        t(
-            "%(present)s/%(all)s units present; the quorum (at least %(share)s, "
-            "which is %(needed)s units) was there %(when)s.",
-            when=when,
-            **params,
-        )
-    )
-
-
-def _format_span(span: Span, roll: Roll, t: Translator) -> str:
-    since = format_hour(span.since, roll, t)
-    if span.until is None:
-        return to_paper_text(t("from %(since)s to the end", since=since))
-    return to_paper_text(
-        t("from %(since)s to %(until)s", since=since, until=format_hour(span.until, roll, t))
-    )
-
-
-# -- contents and the end -------------------------------------------------------------------------
-
-
 def split_programme(programme: str) -> list[str]:
     """Split a programme into its points, without their leading numbers or dashes."""
     lines = (_BULLET.sub("", line).strip() for line in programme.splitlines())
@@ -535,7 +357,7 @@ def _add_ending(paper: Official, state: Minutes, later: Sequence[str], t: Transl
 
 
 def _format_closing(roll: Roll, t: Translator) -> str:
-    ended = _format_moment(roll.closed_at, t) if roll.closed_at else BLANK * 4
+    ended = format_long_moment(roll.closed_at, t) if roll.closed_at else BLANK * 4
     return to_paper_text(t("The meeting ended at %(when)s./.", when=ended))
 
 

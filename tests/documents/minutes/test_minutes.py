@@ -13,8 +13,8 @@ from docx.oxml.ns import qn
 from pypdf import PdfReader
 
 from handlers.i18n import translator
+from handlers.voting.papers.attendance import describe_meeting_quorum
 from handlers.voting.papers.meeting_minutes_paper import (
-    describe_meeting_quorum,
     render_minutes_docx,
     split_programme,
 )

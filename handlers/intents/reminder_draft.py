@@ -1,0 +1,261 @@
+"""The draft of a requested reminder: the questions that complete it, and their buttons."""
+
+import json
+from contextlib import suppress
+from dataclasses import asdict, dataclass, field, replace
+from datetime import datetime, timedelta
+from typing import Any
+
+from markupsafe import Markup
+
+from handlers import on
+from handlers.formatting import quote
+from handlers.intents.conversation_keys import CONVERSATION_KEYS, REMINDER
+from handlers.intents.fields.unconfirmed_text import (
+    hash_typed_text,
+    keep_conversation,
+    render_question,
+)
+from handlers.intents.reply_view import add_reply, render_reply
+from handlers.layout import Layout
+from handlers.reminders import requested
+from handlers.reminders.duty_view import name_shared_duty
+from handlers.reminders.requested import format_reminder_time
+from handlers.screen import Button, Rows, Screen, button, compose, join_lines
+from handlers.turn import Turn
+from models.reminders.actions import requested as act
+from models.reminders.actions.schedules import Snooze, find_snooze_end, snooze_duties_until
+from models.reminders.queries import own_duties
+from models.reminders.requested import (
+    Addressees,
+    list_duties_to_snooze,
+    list_pending_reminders,
+)
+from models.shared.refusals import Refusal, StaleCard
+
+QUESTION_ROUTE = "ask.reminder"
+_DUTIES_NAMED = 3
+
+
+@dataclass(frozen=True, slots=True)
+class Draft:
+    """A reminder as far as it is known. It is stored with the card."""
+
+    text: str = ""
+    at: str = ""
+    """In ISO format. A time that has passed is kept, because “mai” may put it right."""
+    is_next_week: bool = False
+    """She said “tuần sau”, and was asked for the day."""
+    cluster: int = 0
+    """The cluster whose units are reminded; 0 for the writer's own reminder."""
+    units: list[int] = field(default_factory=list)
+    things: list[str] = field(default_factory=list)
+    letter_id: int = 0
+    """The reminder that has been set, which a correction replaces."""
+    origin: str = ""
+    """The route of the interrupted question."""
+    conversation: dict[str, Any] = field(default_factory=dict)
+    """What that question had stored under the `CONVERSATION_KEYS`."""
+    is_immediate: bool = False
+    """The units are reminded at the press; `at` is when it was asked for."""
+    is_repeated: bool = False
+    """She asked for a series, so `at` is only offered."""
+    text_if_now: str = ""
+    """If given, she may instead send these words at once."""
+
+    @property
+    def moment(self) -> datetime | None:
+        """The time that was named."""
+        return datetime.fromisoformat(self.at) if self.at else None
+
+    @property
+    def addressees(self) -> Addressees:
+        """The units to remind."""
+        return Addressees(self.cluster, tuple(self.units), tuple(self.things))
+
+    @property
+    def digest(self) -> str:
+        """The short name that ties the confirming button to what was read back."""
+        return hash_typed_text(json.dumps(asdict(self), sort_keys=True))
+
+
+def advance_draft(turn: Turn, draft: Draft) -> Screen:
+    """Set the writer's own reminder if it is complete; otherwise ask what is still open."""
+    session, at = turn.session, draft.moment
+    if at is None or at <= turn.now or draft.cluster or draft.is_repeated:
+        return ask_about_draft(turn, draft)
+    duties = [] if draft.text else list_duties_to_snooze(session, turn.me, at, turn.now)
+    if not (draft.text or duties):
+        return ask_about_draft(turn, draft)
+    replaced = _cancel_replaced(turn, draft)
+    if draft.text:
+        letter_id = act.schedule_own_reminder(session, turn.me, draft.text, at, turn.now)
+    else:
+        letter_id = snooze_duties_until(session, turn.me, at, turn.now)
+    promise, links = requested.promise_reminder(turn, at)
+    if draft.text:
+        matter = join_lines(quote(draft.text), requested.say_where_words_are(turn))
+    else:
+        names = dict.fromkeys(name_shared_duty(duty, turn.t) for duty in duties[:_DUTIES_NAMED])
+        matter = join_lines(*names, _warn_of_deadline(turn, at))
+    sentence = join_lines(promise, matter, replaced)
+    return reply_at_origin(turn, replace(draft, letter_id=letter_id), sentence, links)
+
+
+def _cancel_replaced(turn: Turn, draft: Draft) -> str:
+    """Cancel the reminder that a draft corrects, or the earlier snooze, and say so."""
+    is_snooze = not (draft.text or draft.cluster)
+    for reminder in list_pending_reminders(turn.session, turn.me.person_id, turn.now):
+        is_replaced = reminder.letter_id == draft.letter_id or (is_snooze and reminder.is_snooze)
+        if is_replaced and (reminder.at, reminder.text) != (draft.moment, draft.text):
+            act.cancel_reminder(turn.session, turn.me, reminder.letter_id, turn.now)
+            when = format_reminder_time(turn, reminder.at)
+            return turn.t("It replaces the one at %(when)s.", when=when)
+    return ""
+
+
+def _warn_of_deadline(turn: Turn, at: datetime) -> str:
+    for duty in own_duties(turn.session, turn.me, turn.now):
+        if turn.now < duty.due_at <= at and not duty.is_suggested:
+            what, when = name_shared_duty(duty, turn.t), format_reminder_time(turn, duty.due_at)
+            return turn.t("⚠️ Due before then: %(what)s, %(when)s.", what=what, when=when)
+    return ""
+
+
+def reply_at_origin(turn: Turn, draft: Draft, sentence: Markup, links: list[Button]) -> Screen:
+    """Reply above the interrupted question, or else alone; a set reminder can be taken back."""
+    t = turn.t
+    if draft.letter_id:
+        undo = button(t("Cancel the reminder"), "ask.unremind", draft.letter_id, role="link")
+        links = [*links, undo]
+    screen = render_reply(sentence, links, t, route="ask.offer")
+    if draft.origin:
+        earlier = replace(turn, kept=_get_input(turn) | draft.conversation)
+        with suppress(Refusal):  # the question may have closed meanwhile
+            question = keep_conversation(earlier, render_question(earlier, draft.origin))
+            screen = add_reply(question, sentence, links)
+    stored = {REMINDER: asdict(draft)} if draft.letter_id else {}
+    return replace(screen, kept={**screen.kept, **stored})
+
+
+def _get_input(turn: Turn) -> dict[str, Any]:
+    return {key: value for key, value in turn.kept.items() if key not in CONVERSATION_KEYS}
+
+
+def load_draft(turn: Turn) -> Draft:
+    """Return the draft that is stored with the card. Raises StaleCard if there is none."""
+    if REMINDER not in turn.kept:
+        raise StaleCard
+    return Draft(**turn.kept[REMINDER])
+
+
+def ask_about_draft(turn: Turn, draft: Draft) -> Screen:
+    """Ask for the time, for the words, or for the press that schedules a reminder for units."""
+    t, at = turn.t, draft.moment
+    whom = draft.cluster and requested.describe_addressees(turn, draft.addressees)
+    body = join_lines(whom, draft.text and quote(draft.text))
+    if draft.cluster and draft.text and turn.notifier_contacts:
+        body = join_lines(body, t("Mail and notifications only link to these words."))
+    when = format_reminder_time(turn, at) if at else ""
+    rows: Rows = ()
+    if draft.is_immediate:
+        warnings = requested.warn_of_delivery(turn, draft.addressees, turn.now)
+        layout = Layout(t("Remind them now?"), body=join_lines(body, warnings))
+        rows = ((button(t("Send the reminder"), "ask.schedule", draft.digest, style="primary"),),)
+    elif at is None or at <= turn.now or draft.is_repeated:
+        reason = t("⚠️ %(when)s has passed.", when=when) if at else ""
+        if draft.is_repeated:
+            reason = t("A reminder comes only once; it cannot be repeated.")
+        layout = Layout(
+            t("When shall the reminder come?"),
+            body=join_lines(reason, body),
+            question=t("Choose a time, or type one, such as “Friday 15:00”."),
+        )
+        rows = tuple(
+            (button(format_reminder_time(turn, end), "ask.when", end, role="choice"),)
+            for end in _suggest_times(turn, at)
+        )
+    elif draft.cluster:
+        warnings = requested.warn_of_delivery(turn, draft.addressees, at)
+        layout = Layout(t("Remind at %(when)s?", when=when), body=join_lines(body, warnings))
+        rows = (
+            (button(t("Schedule the reminder"), "ask.schedule", draft.digest, style="primary"),),
+        )
+    else:
+        layout = Layout(
+            t("What shall I remind you of at %(when)s?", when=when),
+            question=t("Your unit has no open task for then. Type the words to send you."),
+        )
+    if draft.cluster and draft.text_if_now and not (draft.is_immediate or draft.letter_id):
+        rows = (*rows, (button(t("Send it now instead"), "ask.now", role="link"),))
+    leave = button(t("Never mind"), "ask.resume", role="back")
+    kept = _get_input(turn) | {REMINDER: asdict(draft)}
+    return compose(layout, (*rows, (leave,)), route=QUESTION_ROUTE, kept=kept, is_dialog=True)
+
+
+def _suggest_times(turn: Turn, named: datetime | None) -> list[datetime]:
+    """List the ends of the snoozes, and the next occurrence of the hour that was named."""
+    moments = {find_snooze_end(turn.session, turn.me, span, turn.now) for span in Snooze}
+    if named:
+        moments.add(named + timedelta(days=max(0, (turn.now - named).days + 1)))
+    return sorted(moments, key=lambda moment: (moment != named, moment))
+
+
+@on.show(QUESTION_ROUTE)
+def show_reminder_question(turn: Turn) -> Screen:
+    """Draw the open question about a reminder again."""
+    return ask_about_draft(turn, load_draft(turn))
+
+
+@on.show("ask.now")
+def confirm_sending_now(turn: Turn) -> Screen:
+    """Read a reminder for units back to be sent at once, with its date among its words."""
+    draft = load_draft(turn)
+    if not (draft.cluster and draft.text_if_now):
+        raise StaleCard
+    at_once = replace(draft, text=draft.text_if_now, text_if_now="", is_immediate=True)
+    return ask_about_draft(turn, replace(at_once, at=turn.now.isoformat()))
+
+
+@on.show("ask.resume")
+def leave_reminder(turn: Turn) -> Screen:
+    """Drop the draft of a reminder, and go back to what it interrupted."""
+    draft = replace(load_draft(turn), letter_id=0)
+    return reply_at_origin(turn, draft, turn.t("All right, nothing has been done."), [])
+
+
+@on.act("ask.when", light=True)
+def choose_reminder_time(turn: Turn, at: datetime) -> Screen:
+    """Go on with one of the offered times."""
+    return advance_draft(turn, replace(load_draft(turn), at=at.isoformat(), is_repeated=False))
+
+
+@on.act("ask.schedule")
+def schedule_for_units(turn: Turn, digest: str) -> Screen:
+    """Schedule or send the reminder for units that was read back."""
+    draft = load_draft(turn)
+    if draft.digest != digest or draft.moment is None:
+        raise StaleCard
+    if draft.is_immediate:
+        units = act.remind_units(
+            turn.session, turn.me, draft.addressees, draft.text, digest, turn.now
+        )
+        return reply_at_origin(turn, draft, requested.describe_outcome(turn, draft.text, units), [])
+    replaced = _cancel_replaced(turn, draft)
+    letter_id = act.schedule_units_reminder(
+        turn.session, turn.me, draft.addressees, draft.text, draft.moment, turn.now
+    )
+    when = format_reminder_time(turn, draft.moment)
+    receipt = turn.t("⏰ The reminder will go out at <b>%(when)s</b>.", when=when)
+    return reply_at_origin(
+        turn, replace(draft, letter_id=letter_id), join_lines(receipt, replaced), []
+    )
+
+
+@on.act("ask.unremind", idempotent=True, light=True)
+def take_reminder_back(turn: Turn, letter_id: int) -> Screen:
+    """Cancel a reminder from its receipt, and stay at the question that it interrupted."""
+    listed = requested.cancel_reminder(turn, letter_id)
+    if REMINDER not in turn.kept:
+        return listed
+    return reply_at_origin(turn, replace(load_draft(turn), letter_id=0), listed.notice, [])
