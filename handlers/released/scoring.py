@@ -35,6 +35,7 @@ from handlers.turn import LINES_AT_MOST, Turn
 from models.criteria.rules.settings import EvidenceType, PackagePiece
 from models.criteria.rules.table import Item
 from models.scoring.queries.appraisal import AppraisalView, AppraisedItem, ItemExchange
+from models.scoring.queries.appraisal_overview import UnitAppraisal
 from models.scoring.queries.cross_scores import CrossItem, TaskView
 from models.scoring.queries.period import PeriodState
 from models.scoring.queries.score_table.scores import TableRow
@@ -43,6 +44,8 @@ from models.scoring.queries.time_limits import Timer, UnitLimit
 from models.scoring.refusals import UnknownItem
 from models.scoring.rules.stages import TypedVerdict, read_verdict
 from models.scoring.rules.typed_points import Ruling
+
+Sheets = list[tuple[UnitAppraisal, AppraisalView]]
 
 Save = Callable[[Turn, str, TypedVerdict, int | None], str]
 """Takes an item's number or code, its points and reason, and the version on screen."""
