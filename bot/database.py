@@ -19,8 +19,8 @@ from sqlmodel import Session, create_engine
 from bot.database_session import WorkSession
 from bot.group_commit import GroupCommitter, SavepointConnection
 from bot.refusals import BusyDatabase, NewerDatabase, OldSqlite
+from bot.sqlite_dialect import SQLITE_DRIVER
 from bot.topic_relay import Relay
-from models.shared.prepared_statements import execute_sql
 from models.shared.topic_versions import get_changed
 
 if TYPE_CHECKING:
@@ -64,18 +64,18 @@ def make_engine(url: str, *, durable: bool = True) -> Engine:
         raise OldSqlite(sqlite3.sqlite_version, ".".join(map(str, OLDEST_SQLITE)))
     # Parameters hold what people typed: no error message may show them.
     engine = create_engine(
-        url,
+        make_url(url).set(drivername=SQLITE_DRIVER),
         connect_args={"factory": SavepointConnection, "cached_statements": CACHED_STATEMENTS},
         poolclass=QueuePool,
         pool_size=2,
         max_overflow=2,
         hide_parameters=True,
     )
+    engine.url = make_url(url)  # as given: it is shown, and scripts hand it to other programs
     event.listen(engine, "connect", _keep_to_ourselves)
     event.listen(engine, "connect", _set_pragmas)
     if not durable:
         event.listen(engine, "connect", _let_the_system_write)
-    event.listen(engine, "begin", _begin)
     return engine
 
 
@@ -101,10 +101,6 @@ def _set_pragmas(connection: Any, _record: Any) -> None:
 
 def _let_the_system_write(connection: Any, _record: Any) -> None:
     connection.execute("PRAGMA synchronous=OFF")
-
-
-def _begin(connection: Any) -> None:
-    execute_sql(connection, connection.connection.driver_connection.begin_statement)
 
 
 class Database:

@@ -55,7 +55,8 @@ class ProcessLiveness:
     def __init__(self, engine: Engine, holder: str) -> None:
         self._engine, self._holder = engine, holder
         self._connection: psycopg.Connection[Any] | None = None
-        event.listen(engine, "engine_disposed", self._close_connection)
+        if engine.dialect.name != "sqlite":  # which takes no lock; a listener slows each statement
+            event.listen(engine, "engine_disposed", self._close_connection)
 
     def hold_lock(self) -> None:
         """Take the liveness lock unless it is held. Raises DBAPIError while the server is down."""

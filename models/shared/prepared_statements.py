@@ -149,11 +149,12 @@ def _execute(connection: Connection, sql: str, parameters: Any, read: Callable[[
     """Run SQL on the driver's cursor, with SQLAlchemy's cursor events and exception classes."""
     driver, dialect, events = connection.connection, connection.dialect, connection.dispatch
     cursor = _get_cursor(driver, sql)
+    has_listeners = connection._has_events or connection.engine._has_events  # noqa: SLF001
     try:
-        if events.before_cursor_execute:
+        if has_listeners:
             events.before_cursor_execute(connection, cursor, sql, parameters, None, False)
         cursor.execute(sql, parameters)
-        if events.after_cursor_execute:
+        if has_listeners:
             events.after_cursor_execute(connection, cursor, sql, parameters, None, False)
         return read(cursor)
     except dialect.loaded_dbapi.Error as error:
