@@ -1,8 +1,9 @@
 """The session of a unit of work: locking refreshes a row, and SQLite does not read it twice."""
 
+from functools import cache
 from typing import Any
 
-from sqlalchemy import event
+from sqlalchemy import Select, bindparam, event, inspect, select
 from sqlalchemy.orm.util import identity_key
 from sqlmodel import Session
 
@@ -20,16 +21,15 @@ class WorkSession(Session):
         if refresh:
             self.flush()
             options["populate_existing"] = True
-        if self.get_bind().dialect.name != "sqlite":
+        if isinstance(ident, dict) or not _are_plain(options):
             return super().get(entity, ident, **options)
-        key, current = identity_key(entity, ident), self._find_current_rows()
-        if key in current and key in self.identity_map:
+        key = identity_key(entity, ident)
+        current = self._find_current_rows() if self.get_bind().dialect.name == "sqlite" else {}
+        if key in self.identity_map and (key in current or not refresh):
             return super().get(entity, ident)
-        is_read = refresh or key not in self.identity_map
-        row = super().get(entity, ident, **options)
-        if is_read:
-            current[key] = row
-        return row
+        query = _select_by_key(entity, lock=bool(options.get("with_for_update")), refresh=refresh)
+        current[key] = self.scalar(query, {f"key_{n}": value for n, value in enumerate(key[1])})
+        return current[key]
 
     def _find_current_rows(self) -> dict[Any, Any]:
         """Return the rows read since SQLite's last write; the identity map holds them weakly."""
@@ -38,6 +38,22 @@ class WorkSession(Session):
             self.info.update(writes=writes, current_rows={})
         rows: dict[Any, Any] = self.info["current_rows"]
         return rows
+
+
+def _are_plain(options: dict[str, Any]) -> bool:
+    """Say whether the options of `get` ask for no more than an exclusive lock or a refresh."""
+    return all(
+        not value or (value is True and name in ("with_for_update", "populate_existing"))
+        for name, value in options.items()
+    )
+
+
+@cache
+def _select_by_key(entity: Any, *, lock: bool, refresh: bool) -> Select[Any]:
+    """Build the query for one row once; the stock `get` builds and hashes it in every call."""
+    matches = (key == bindparam(f"key_{n}") for n, key in enumerate(inspect(entity).primary_key))
+    query = select(entity).where(*matches).execution_options(populate_existing=refresh)
+    return query.with_for_update() if lock else query
 
 
 @event.listens_for(WorkSession, "after_transaction_end")

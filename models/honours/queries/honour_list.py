@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
+from sqlalchemy import bindparam
 from sqlmodel import Session, col, select
 
 from models.criteria.queries import find_current, get_cached_table
@@ -82,20 +83,23 @@ def is_about_honour(motion: Motion) -> bool:
     return key is not None and bool(motion.subject.get(key))
 
 
+_MOTIONS = (
+    select(Motion)
+    .join(ReviewSession, col(ReviewSession.id) == Motion.session_id)
+    .where(
+        col(Motion.cluster_id) == bindparam("cluster"),
+        col(ReviewSession.year) == bindparam("year"),
+        col(ReviewSession.dropped_at).is_(None),
+        col(Motion.kind).in_((MotionKind.HONOUR, MotionKind.CHOICE)),
+    )
+    .order_by(col(Motion.id))
+)
+
+
 def list_honour_motions(session: Session, cluster_id: int, year: int) -> list[Motion]:
     """List the year's motions on honours, drafts included, the oldest first."""
-    query = (
-        select(Motion)
-        .join(ReviewSession, col(ReviewSession.id) == Motion.session_id)
-        .where(
-            Motion.cluster_id == cluster_id,
-            ReviewSession.year == year,
-            col(ReviewSession.dropped_at).is_(None),
-            col(Motion.kind).in_((MotionKind.HONOUR, MotionKind.CHOICE)),
-        )
-        .order_by(col(Motion.id))
-    )
-    return [motion for motion in session.exec(query).all() if is_about_honour(motion)]
+    motions = session.scalars(_MOTIONS, {"cluster": cluster_id, "year": year}).all()
+    return [motion for motion in motions if is_about_honour(motion)]
 
 
 def _read_tables(

@@ -29,6 +29,17 @@ def put_lease(session, owner, name="job"):
     put_row(session, Lease, name=name, owner=owner, until=NOW)
 
 
+@pytest.mark.parametrize(
+    ("lock", "clause"), [(None, ""), (True, "UPDATE"), ({"read": True}, "SHARE")]
+)
+def test_a_row_is_read_with_the_lock_that_was_asked_for(pg_flat, lock, clause):
+    with record_statements(pg_flat.database.engine) as statements:
+        unit = pg_flat.do(lambda session: session.get(Unit, 2, with_for_update=lock))
+
+    assert unit.id == 2
+    assert [statement.partition(" FOR ")[2] for statement in statements] == [clause]
+
+
 def test_a_lock_refreshes_a_row_that_was_written_past_the_orm(database):
     def work(session):
         put_lease(session, "first")
