@@ -45,6 +45,16 @@ async def test_the_guide_for_heads_is_quoted_to_the_head_only(stage):
     assert "dành cho đơn vị chủ trì" in phone.card
 
 
+async def test_a_button_from_an_earlier_guide_quotes_the_passage_of_its_intent(stage):
+    name, intent = next(pair for pair in load_intents().items() if pair[1].guide)
+    index = next(n for n, passage in enumerate(load_passages()) if intent.guide in passage.text)
+    head = await stage.head()
+
+    await head.tap_data(f"ask.guide:{index + 3}:{name}")
+
+    assert stage.rows(Card, chat_id=head.user_id)[0].route == f"ask.guide:{index}:{name}"
+
+
 @pytest.mark.parametrize("payload", ["ask.guide:9999", "ask.guide:-1", "ask.guide:0:nonsense"])
 async def test_a_button_to_no_passage_is_refused(stage, payload):
     phone = await stage.joins("Cục Hải quan")

@@ -73,7 +73,11 @@ def search_guides(facts: Facts, sentence: Sentence) -> Button | None:
 def quote_guide(turn: Turn, index: int, intent: str = "") -> Screen:
     """Quote a passage, with the button to the screen of the intent that it is about."""
     facts, passages = Facts(turn), load_passages()
-    if index not in range(len(passages)) or (intent and intent not in load_intents()):
+    if intent and intent not in load_intents():
+        raise UnknownButton
+    if intent and (words := load_intents()[intent].guide):
+        index = find_passage(words)  # the button may be older than the guide's last edit
+    if index not in range(len(passages)):
         raise UnknownButton
     target = facts.find_target(intent) if intent else None
     source = turn.t("From the guide to the page: %(heading)s", heading=passages[index].heading)
