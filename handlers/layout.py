@@ -1,5 +1,6 @@
 """The parts of a structured screen. The page draws them as components, a chat as text."""
 
+import re
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Literal
@@ -8,6 +9,7 @@ from markupsafe import Markup, escape
 
 Tone = Literal["neutral", "good", "waiting", "bad"]
 _SIGNS: dict[Tone, str] = {"neutral": "", "good": "✅ ", "waiting": "⏳ ", "bad": "⚠️ "}
+_NEEDS_ESCAPING = re.compile("[&<>'\"]")
 _BUTTON_WIDTH = 40
 """Characters that a phone shows on a chat's button of full width."""
 
@@ -21,7 +23,7 @@ class Status:
 
     def to_text(self) -> Markup:
         """Return the label behind a sign that stands for the colour."""
-        return Markup("{}{}").format(_SIGNS[self.tone], self.label)
+        return _join("", _SIGNS[self.tone], self.label)
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,8 +82,11 @@ class Entry:
 
     def to_text(self) -> Markup:
         """Return the entry as one line."""
-        named = self.sign + _join(": ", self.label, self.value and _bold(self.value))
-        return _join(" · ", named, self.status and self.status.to_text(), self.note)
+        value = self.value and f"<b>{to_html(self.value)}</b>"
+        named = self.sign + ": ".join(filter(None, (self.label and to_html(self.label), value)))
+        status = self.status.to_text() if self.status else ""
+        parts = (named, status, self.note and to_html(self.note))
+        return Markup(" · ".join(filter(None, parts)))  # noqa: S704 - each part is escaped
 
 
 def warn(label: str, action: str, to: str, note: str = "") -> Entry:
@@ -186,9 +191,16 @@ def _list_entries(entries: tuple[Entry, ...], *, with_links: bool) -> Markup:
     return _join("\n\n", *(_join("\n", *lines) for lines in groups))
 
 
+def to_html(text: str) -> str:
+    """Escape text unless it is Markup. Faster than `escape`, since it returns a plain string."""
+    is_safe = isinstance(text, Markup) or not _NEEDS_ESCAPING.search(str(text))
+    return str(text if is_safe else escape(text))
+
+
 def _bold(text: str) -> Markup:
-    return Markup("<b>{}</b>").format(text)
+    return Markup(f"<b>{to_html(text)}</b>")  # noqa: S704 - escaped
 
 
 def _join(separator: str, *parts: object) -> Markup:
-    return escape(separator).join(part for part in parts if isinstance(part, str) and part)
+    escaped = [to_html(part) for part in parts if part and isinstance(part, str)]
+    return Markup(separator.join(escaped))  # noqa: S704 - the separators are constants

@@ -16,9 +16,9 @@ STAMP = "%Y%m%dT%H%MZ"
 def pack(name: str, *args: object) -> str:
     """Build a payload. Raises ValueError if it is too long or an argument holds a colon."""
     parts = [name, *(encode_moment(arg) if isinstance(arg, datetime) else str(arg) for arg in args)]
-    if any(":" in part for part in parts):
-        raise ValueError(f"a colon in {parts}")
     payload = ":".join(parts)
+    if payload.count(":") != len(args):
+        raise ValueError(f"a colon in {parts}")
     if len(payload.encode()) > LIMIT:
         raise ValueError(f"longer than {LIMIT} bytes: {payload}")
     return payload

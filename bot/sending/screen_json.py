@@ -3,13 +3,14 @@
 import base64
 import json
 import zlib
-from dataclasses import asdict, fields, is_dataclass
+from dataclasses import asdict, is_dataclass
 from datetime import datetime
 from typing import Any, cast
 
-from markupsafe import Markup, escape
+from markupsafe import Markup
 
 from bot.sending.redrawing import is_dialog
+from handlers.layout import to_html
 from handlers.screen import Button, Screen
 from models.shared.stored_screen import StoredButton, StoredScreen, is_encrypted
 from models.voting.ballot_sealing import KeyLost, Keys, StoreAway
@@ -35,7 +36,7 @@ def _serialize_button(button: Button) -> StoredButton:
         ("style", button.style),
         ("role", button.role),
         ("selected", button.selected),
-        ("badge", _serialize_layout(button.badge)),
+        ("badge", button.badge and _serialize_layout(button.badge)),
         ("full_label", button.full_label),
     )
     return cast("StoredButton", {key: value for key, value in values if value})
@@ -47,12 +48,6 @@ def _serialize_page_parts(screen: Screen, *, with_layout: bool) -> StoredScreen:
     body = screen.text
     if screen.notice and body.startswith(screen.notice):
         parts["notice"], body = screen.notice, body[len(screen.notice) :]
-    if screen.layout and with_layout:
-        # Handlers may add paragraphs around a composed screen; the page must show those too.
-        before, composed, after = body.partition(screen.layout.to_text())
-        if composed:
-            added = {"before": before.strip(), "after": after.strip()}
-            parts["layout"] = _serialize_layout(screen.layout) | added
     if screen.grid:
         parts["grid"], parts["opens_grid"] = screen.grid, not screen.grid_is_optional
     plain = {"per_device": screen.per_device, "expects": screen.expects, "fills": screen.fills}
@@ -66,21 +61,30 @@ def _serialize_page_parts(screen: Screen, *, with_layout: bool) -> StoredScreen:
     if screen.table:
         parts["table"], parts["listed"] = asdict(screen.table), screen.listed
     stored: StoredScreen = json.loads(json.dumps(parts)) if parts else {}
+    if screen.layout and with_layout:
+        # Handlers may add paragraphs around a composed screen; the page must show those too.
+        before, composed, after = str(body).partition(screen.layout.to_text())
+        if composed:
+            added = {"before": before.strip(), "after": after.strip()}
+            stored["layout"] = _serialize_layout(screen.layout) | added
     return stored
 
 
 def _serialize_layout(part: Any) -> Any:
     """Convert a part of a layout to JSON values, with every string as escaped HTML."""
     if isinstance(part, str):
-        return str(escape(part))
+        return to_html(part)
+    if isinstance(part, int):
+        return part
     if isinstance(part, tuple):
         return [_serialize_layout(child) for child in part]
     if isinstance(part, datetime):
         return part.isoformat()
     if is_dataclass(part):
-        values = ((field.name, getattr(part, field.name)) for field in fields(part))
         return {
-            name: _serialize_layout(value) for name, value in values if value not in (None, "", ())
+            name: _serialize_layout(value)
+            for name in part.__dataclass_fields__
+            if (value := getattr(part, name)) not in (None, "", ())
         }
     return part
 

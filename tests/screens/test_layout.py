@@ -1,11 +1,12 @@
 """A structured screen as chat text, and as the page receives it."""
 
 from dataclasses import replace
+from itertools import product
 
-from markupsafe import Markup
+from markupsafe import Markup, escape
 
 from bot.sending.screen_json import serialize_screen
-from handlers.layout import Entry, Figure, Layout, ProgressBar, Status, warn
+from handlers.layout import Entry, Figure, Layout, ProgressBar, Status, to_html, warn
 from handlers.screen import Screen, button, compose, join_paragraphs
 
 SHEET = Layout(
@@ -24,6 +25,19 @@ def test_a_chat_gets_the_parts_as_text():
         "<b>Sở &lt;A&gt; &amp; B</b>\n⏳ Chưa nộp · còn 6 ngày\n<b>0</b>/32 mục\n\n"
         "Phần I: <b>412</b>\n\nChấm <b>tiếp</b>?"
     )
+
+
+def test_text_is_escaped_as_markupsafe_does_it():
+    texts = ["".join(pair) for pair in product([*map(chr, range(128)), "ở"], ("", "a", "<"))]
+    texts += [Markup("<b>A &amp; B</b>"), ""]
+
+    assert [to_html(text) for text in texts] == [escape(text) for text in texts]
+
+
+def test_each_part_of_an_entry_is_escaped_once():
+    entry = Entry("<a>", "<b>", Status("<c>", "good"), "&", mine=True)
+
+    assert entry.to_text() == "👉 &lt;a&gt;: <b>&lt;b&gt;</b> · ✅ &lt;c&gt; · &amp;"
 
 
 def test_the_page_gets_the_parts_with_names_escaped():

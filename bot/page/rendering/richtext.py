@@ -39,6 +39,8 @@ class Paragraph:
 
 def sanitize_html(html: str) -> Markup:
     """Trust a stored screen's HTML, but show as text any tag that screens do not use."""
+    if "<" not in html:
+        return Markup(html)  # noqa: S704 - it has no tag
     safe = _TAG.sub(lambda tag: tag[0] if _ALLOWED.fullmatch(tag[0]) else escape(tag[0]), str(html))
     safe = safe.replace("<a href", '<a target="_blank" rel="noopener noreferrer" href')
     return Markup(safe)  # noqa: S704 - users' text was escaped when the screen was made

@@ -19,6 +19,7 @@ COOKIE_HERE = "thidua"
 """The cookie over plain HTTP (on this machine, or with PLAIN_HTTP), where `__Host-` is refused."""
 PLAIN_HTTP = "thidua.plain_http"
 """The key of the PLAIN_HTTP setting in a request's scope."""
+_CHOSEN_COOKIE = "thidua.cookie"
 POSTPONED_SECONDS = 600
 LOOPBACK = {"127.0.0.1", "localhost", "[::1]"}
 
@@ -71,6 +72,13 @@ class Visits:
 
     def _cookie(self, request: Request) -> tuple[str, bool]:
         """Return the cookie's name for this request, and whether only HTTPS may carry it."""
+        if _CHOSEN_COOKIE not in request.scope:
+            request.scope[_CHOSEN_COOKIE] = self._choose_cookie(request)
+        chosen: tuple[str, bool] = request.scope[_CHOSEN_COOKIE]
+        return chosen
+
+    @staticmethod
+    def _choose_cookie(request: Request) -> tuple[str, bool]:
         host = request.headers.get("host", "")
         here = host.rpartition(":")[0] in LOOPBACK or host in LOOPBACK
         if request.url.scheme != "http" or not (here or request.scope.get(PLAIN_HTTP)):

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from handlers.route import pack
 from handlers.scoring.sheets.item_view import ITEMS_PER_PAGE
-from models.scoring.queries.sheets.claims import list_claims
+from models.scoring.queries.sheets.claims import find_claim
 from models.scoring.queries.sheets.sheet import ItemState, SheetView
 
 
@@ -90,7 +90,8 @@ def list_missing(view: SheetView, place: PartPage) -> list[ItemState]:
 
 def has_items_to_confirm_together(view: SheetView, place: PartPage) -> bool:
     """Say whether the reader goes by parts, and a page has items that wait to be confirmed."""
-    return view.goes_by_parts and bool(list_claims(view, list_page_items(view, place)))
+    states = list_page_items(view, place) if view.goes_by_parts else ()
+    return any(find_claim(view, state) for state in states)
 
 
 def _lead_to(view: SheetView, state: ItemState | None) -> Step:

@@ -79,7 +79,8 @@ def render_part(
         rows = _offer_part_steps(view, place, listed, claims, t)
     pages = listed.last and t("page %(page)s/%(all)s", page=listed.number + 1, all=listed.last + 1)
     later = _list_asked_later(view, listed.rows, claims)
-    shown = [state for state in listed.rows if state not in later]
+    later_numbers = {state.number for state in later}
+    shown = [state for state in listed.rows if state.number not in later_numbers]
     layout = replace(
         layout,
         context=join_with_dots(layout.context, pages),
