@@ -11,6 +11,7 @@ import psycopg
 import pytest
 from psycopg import sql
 from sqlalchemy import update
+from sqlalchemy.util import LRUCache
 from sqlmodel import select
 
 from bot.database import Database
@@ -47,6 +48,8 @@ class AtOnce(Executor):
         return future
 
 
+COMPILED_STATEMENTS = 10_000
+"""The tests together use far more than the 500 that an engine keeps."""
 _SHARED = {}
 
 
@@ -56,7 +59,7 @@ def share_statements(engine):
     Each test has an engine of its own; compiling every statement anew took an eighth of its time.
     """
     dialect, compiled = _SHARED.setdefault(
-        engine.dialect.name, (engine.dialect, engine._compiled_cache)
+        engine.dialect.name, (engine.dialect, LRUCache(COMPILED_STATEMENTS))
     )
     engine.dialect, engine._compiled_cache = dialect, compiled
 

@@ -1,13 +1,18 @@
 """A browser without scripts that sees a page by its shape: main button, choices, fields."""
 
 import httpx
-from lxml import html
+from lxml import etree, html
 
 from handlers.i18n import translator
 
 HERE = "http://127.0.0.1"
 _ANSWER = translator("vi")("Your answer")
 _CLASS = "contains(concat(' ', @class, ' '), ' {} ')".format
+_PARSER = html.HTMLParser()
+# The default lookup calls Python for each element, and reading a page's text visits them all.
+_CLASSES = etree.ElementNamespaceClassLookup(etree.ElementDefaultClassLookup(html.HtmlElement))
+_CLASSES.get_namespace(None).update(html.HtmlElementClassLookup._default_element_classes)
+_PARSER.set_element_class_lookup(_CLASSES)
 
 
 def read_text(element):
@@ -53,7 +58,7 @@ class Browser:
 
     def _show(self, response):
         assert response.status_code < 500, response.text
-        self.tree = html.fromstring(response.text, base_url=str(response.url))
+        self.tree = html.fromstring(response.text, base_url=str(response.url), parser=_PARSER)
 
     def _find(self, path):
         return next(iter(self.card.xpath(path)), None)

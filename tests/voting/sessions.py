@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+from sqlalchemy import bindparam
 from sqlmodel import Session, col, select
 
 from bot.jobs.vote_counting import VoteCounter
@@ -29,6 +30,7 @@ __all__ = ["SessionDriver", "declare_void"]
 USUAL = MotionTerms((PRESETS["70"].threshold,), preset="70")
 FIRST_USER = 910_000_000
 """Telegram ids of the people that `everybody_joins` gives accounts to."""
+_CLUSTER_ID = select(Cluster.id).where(Cluster.code == bindparam("code"))
 
 
 class SessionDriver:
@@ -58,7 +60,7 @@ class SessionDriver:
     # -- people -------------------------------------------------------------------------------
 
     def cluster_id_in(self, session):
-        return session.exec(select(Cluster.id).where(Cluster.code == self.cluster)).one()
+        return session.scalars(_CLUSTER_ID, {"code": self.cluster}).one()
 
     @property
     def cluster_id(self):

@@ -206,7 +206,8 @@ class Walk:
 
     def follow_letters(self, depth):
         """Render one waiting letter of each new kind, and go on from it as its reader."""
-        waiting = self.session.exec(select(Letter).where(Letter.state == LetterState.WAITING)).all()
+        query = select(Letter.id, Letter.kind, Letter.person_id, Letter.params)
+        waiting = self.session.exec(query.where(Letter.state == LetterState.WAITING)).all()
         fresh = {
             letter.kind: letter.id
             for letter in waiting
