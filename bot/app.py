@@ -447,7 +447,7 @@ class App:
                 cards.move_card_to_bottom, chat_id=chat_id, now=self.clock(), holder=self.holder
             )
         else:
-            again = partial(self.dispatcher.redraw_card, chat_id=chat_id, now=self.clock())
+            again = partial(self.dispatcher.redrawer.redraw_card, chat_id=chat_id, now=self.clock())
             work = partial(again, notice=notice, below=True)
         try:
             delivery = await self.database.run(work)
@@ -469,7 +469,9 @@ class App:
 
         try:
             if notice := await self.file_sender.send_files(chat_id, effects.files, keep):
-                redraw = partial(self.dispatcher.redraw_card, chat_id=chat_id, now=self.clock())
+                redraw = partial(
+                    self.dispatcher.redrawer.redraw_card, chat_id=chat_id, now=self.clock()
+                )
                 if delivery := await self.database.run(partial(redraw, notice=notice)):
                     self.card_sender.deliver(delivery)
             await self.database.run(

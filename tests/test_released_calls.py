@@ -361,3 +361,12 @@ async def test_a_script_finds_the_units_whose_leader_has_joined(stage):
     units = stage.do(lambda session: motion_queries.find_units_with_voters(session, 1, today))
 
     assert units == {stage.do(lambda session: find_actor(session, user_id, today)).seat.unit_id}
+
+
+async def test_a_script_redraws_a_card_through_the_dispatcher(stage):
+    chat_id = (await stage.joins("Kho bạc")).user_id
+    dispatcher, now = stage.app.dispatcher, stage.clock()
+
+    delivery = stage.do(lambda session: dispatcher.redraw(session, chat_id, now, below=True))
+
+    assert delivery.chat_id == chat_id

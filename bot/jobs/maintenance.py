@@ -94,7 +94,7 @@ class Upkeep:
         if stale_cards is None:
             return 0
         for chat_id in stale_cards.chats:
-            refresh = partial(self._dispatcher.refresh_card, chat_id=chat_id, now=now)
+            refresh = partial(self._dispatcher.redrawer.refresh_card, chat_id=chat_id, now=now)
             has_own_change = chat_id not in stale_cards.bystanders
             await self._draw_and_deliver(partial(refresh, has_own_change=has_own_change))
         return await self._database.run(
@@ -148,7 +148,7 @@ class Upkeep:
             return claim
         try:
             with session.begin_nested():
-                return self._dispatcher.renew_delivery(session, claim, now)
+                return self._dispatcher.redrawer.renew_delivery(session, claim, now)
         except TRANSIENT:
             raise
         except Exception as error:  # noqa: BLE001 - one bad card must not hold up the others
@@ -208,7 +208,7 @@ class Upkeep:
         """Put a notice on Telegram's recent cards, whose presses were lost."""
 
         def redraw(session: Session, chat_id: int) -> CardDelivery | None:
-            return self._dispatcher.redraw_card(session, chat_id, self._clock(), notice)
+            return self._dispatcher.redrawer.redraw_card(session, chat_id, self._clock(), notice)
 
         await self._redraw_all(partial(_list_recent_telegram_chats, now=self._clock()), redraw)
 
@@ -234,11 +234,13 @@ class Upkeep:
         card = session.get(Card, chat_id, with_for_update=True)
         if card is None or (skips_todays and cards.is_drawn_today(card, now)):
             return None  # a redraw would only take its notice away
-        delivery = self._dispatcher.redraw_card(session, chat_id, now)
+        delivery = self._dispatcher.redrawer.redraw_card(session, chat_id, now)
         if delivery is None:
             trial = session.begin_nested()
             days = (now + MEANWHILE, now + AHEAD)
-            changes = any(self._dispatcher.redraw_card(session, chat_id, day) for day in days)
+            changes = any(
+                self._dispatcher.redrawer.redraw_card(session, chat_id, day) for day in days
+            )
             trial.rollback()
             if not changes:
                 card.holds_until = local_date(now + AHEAD)

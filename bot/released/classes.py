@@ -1,4 +1,4 @@
-"""Let today's classes take the arguments that they had in released versions.
+"""Let today's classes offer the arguments and methods that they had in released versions.
 
 Each function is given its class while the class's module is still being imported.
 """
@@ -8,6 +8,26 @@ from typing import Any
 
 _FOLDED_BUBBLES = 12
 """Where 0.4.0 had this argument of `View`; 0.3.0 and today's class have `files` there."""
+
+
+def extend_dispatcher(cls: Any) -> None:
+    """Give `Dispatcher` the methods that have moved to its `redrawer`."""
+
+    def redraw_card(
+        self: Any,
+        session: object,
+        chat_id: int,
+        now: object,
+        notice: object = None,
+        *,
+        below: bool = False,
+    ) -> Any:
+        return self.redrawer.redraw_card(session, chat_id, now, notice, below=below)
+
+    def renew_delivery(self: Any, session: object, delivery: object, now: object) -> Any:
+        return self.redrawer.renew_delivery(session, delivery, now)
+
+    cls.redraw_card, cls.renew_delivery = redraw_card, renew_delivery
 
 
 def extend_view(cls: Any) -> None:

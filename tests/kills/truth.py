@@ -120,7 +120,7 @@ def check_card(database, person, outcome):
         now = system_clock()
         dispatcher = Dispatcher(offline_bot(), None, "examiner")
         card.held_by = None
-        dispatcher.redraw_card(session, person.id, now)
+        dispatcher.redrawer.redraw_card(session, person.id, now)
         fresh = card.screen
         lasting = [row for row in rows if row[0].get("role") != "notice"]  # the rest go with it
         if not text.endswith(fresh["text"]) or keyboard(lasting) != keyboard(fresh["rows"]):
