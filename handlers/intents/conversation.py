@@ -65,6 +65,7 @@ from handlers.intents.screen_requests import serve_screen_request
 from handlers.intents.typed_confirmations import (
     POLITE,
     TypedPress,
+    point_to_button,
     serve_action_label,
     serve_disagreement,
     serve_yes_or_no,
@@ -170,6 +171,12 @@ def _serve_request(turn: Turn, place: TypingPlace, words: Words, *, is_control: 
     if place.is_ballot and mark_slots(Facts(turn), turn.text[:LONGEST]).find(UNIT):
         raise NotUnderstood
     requests = read_message(turn, turn.text, place.exchange)
+    if place.is_ballot and _asks_to_send_ballot(requests[0]):
+        return _point_to_ballots_button(turn, place)
+    return _serve_read_message(turn, place, requests)
+
+
+def _serve_read_message(turn: Turn, place: TypingPlace, requests: list[Request]) -> Reply:
     first = requests[0]
     is_busy = place.is_ballot or place.holds_input or COMMAND in turn.kept
     if not is_busy and (repair := find_repair(turn, first)):
@@ -188,6 +195,20 @@ def _serve_request(turn: Turn, place: TypingPlace, words: Words, *, is_control: 
     if COMMAND in turn.kept:
         return cancel_open_command(turn, first) or serve_on_card(turn, place, requests)
     return serve_requests(turn, requests)
+
+
+def _asks_to_send_ballot(request: Request) -> bool:
+    """Say whether a text on a ballot asks to submit, and does not say that it means the sheet."""
+    names_sheet = Sentence.read(request.text).find("bảng|bài|điểm|chấm|sheet")
+    return request.intents[:1] == ("hand_in",) and not names_sheet
+
+
+def _point_to_ballots_button(turn: Turn, place: TypingPlace) -> Screen:
+    """Name the button that casts the marked choice. Raises NotUnderstood if there is none."""
+    for action in place.actions:
+        if action.to.startswith("ballot.cast"):
+            return point_to_button(turn, place, action)
+    raise NotUnderstood
 
 
 def _keeps_confirmation(facts: Facts, place: TypingPlace, request: Request) -> bool:

@@ -81,6 +81,27 @@ async def test_a_text_at_the_receipt_is_read_back_or_said_to_change_nothing(stag
     assert list_marks(stage) == [["yes"]]
 
 
+@pytest.mark.parametrize("is_marked", [False, True])
+async def test_an_order_to_send_on_a_ballot_is_not_about_the_sheet(stage, is_marked):
+    stage.open_period()
+    phone, _, motion = await call_voter(stage)
+    await phone.tap_data(f"ballot.show:{motion}")
+    if is_marked:
+        await phone.send("nhất trí")
+    buttons = phone.buttons
+
+    for text in ("gửi đi", "nộp luôn nhé", "gui di em", "xong rồi, gửi giúp tôi", "nộp phiếu"):
+        await phone.send(text)
+
+        assert phone.buttons == buttons, text
+        assert ("bấm “Xác nhận: Đồng ý”" in phone.card) == is_marked, text
+    assert list_marks(stage) == []
+
+    await phone.send("nộp bảng tự chấm")
+
+    assert "Kiểm tra" in phone.card
+
+
 async def test_a_held_button_that_led_to_a_confirmation_still_does(stage):
     phone, _, motion = await call_voter(stage)
     await phone.tap_data(f"ballot.show:{motion}")
