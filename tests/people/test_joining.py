@@ -78,6 +78,21 @@ async def test_a_forged_code_is_refused_and_guessing_is_slowed_down(stage):
     assert "Cục Hải quan" in phone.card
 
 
+async def test_a_second_press_on_joining_shows_what_the_first_did(stage):
+    phone, head = stage.stranger(), await stage.head()
+    await phone.send(f"/start {stage.code_for('Cục Hải quan')}")
+    payload = phone.data("Đúng")
+    await phone.tap_data(payload)
+    joined = phone.card
+
+    await phone.tap_data(payload)
+    await head.send("/start")
+    await head.tap_data(payload)
+
+    assert phone.card == joined
+    assert "đã được sử dụng hoặc hết hạn" in head.card
+
+
 async def test_a_used_code_admits_nobody_else(stage):
     code = stage.code_for("Cục Hải quan")
     first, second = stage.stranger(), stage.stranger()

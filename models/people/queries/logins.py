@@ -60,6 +60,14 @@ def find_valid_invitation(
     return state_and_validity[0] if state_and_validity and state_and_validity[1] else None
 
 
+def holds_invited_seat(session: Session, me: Actor, invitation_id: int) -> bool:
+    """Say whether an invitation has been used, and its seat is the actor's."""
+    invitation = session.get(Invitation, invitation_id)
+    if invitation is None or invitation.used_at is None:
+        return False
+    return any(seat.mandate_id == invitation.mandate_id for seat in me.everywhere)
+
+
 def _load_invitation(
     session: Session, which: ColumnElement[bool], now: datetime, today: date
 ) -> tuple[InvitationState, bool] | None:
