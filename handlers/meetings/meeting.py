@@ -9,6 +9,7 @@ from handlers.field_kinds import ForOthers
 from handlers.layout import Entry
 from handlers.meetings import invitation_reply_view, reply_list_view
 from handlers.meetings import meeting_view as view
+from handlers.people.reminder_receipt import say_units_reminded
 from handlers.route import pack
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -272,7 +273,5 @@ def send_authorisation(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
 def remind_units(turn: Turn, meeting_id: int) -> Screen:
     """Remind the units that have not answered."""
     reminded = act.remind_units(turn.session, turn.me, meeting_id, turn.now)
-    notice = turn.t.n(
-        "🔔 %(count)s unit has been reminded.", "🔔 %(count)s units have been reminded.", reminded
-    )
+    notice = say_units_reminded(turn, reminded, "invitation-reminder")
     return list_invitation_answers(turn, meeting_id).with_notice(notice)

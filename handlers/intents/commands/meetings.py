@@ -20,6 +20,7 @@ from handlers.intents.facts import Facts
 from handlers.meetings.invitation_reply import show_invitation
 from handlers.meetings.meeting import call_and_attend
 from handlers.meetings.meeting_letters_view import propose_title
+from handlers.people.reminder_receipt import say_units_reminded
 from handlers.screen import Button, button, join_lines
 from models.meetings.actions import invitation_reply, meeting
 from models.meetings.queries.meeting import (
@@ -197,9 +198,7 @@ class RemindInvited(_OfMeeting):
     def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
         turn = facts.turn
         count = meeting.remind_units(turn.session, turn.me, command.subject, turn.now)
-        receipt = turn.t.n(
-            "🔔 %(count)s unit has been reminded.", "🔔 %(count)s units have been reminded.", count
-        )
+        receipt = say_units_reminded(turn, count, "invitation-reminder")
         return receipt, _link_meeting(facts, command.subject)
 
 

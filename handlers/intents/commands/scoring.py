@@ -15,8 +15,9 @@ from handlers.intents.commands.command import (
     name_units,
 )
 from handlers.intents.facts import Facts
+from handlers.people.reminder_receipt import mention_quiet_hours, mention_unreached
 from handlers.scoring.period_changes.common import cap_deadlines_to_schedule, warn_of_date
-from handlers.screen import Button, button
+from handlers.screen import Button, button, join_lines
 from models.people.tables import Office
 from models.scoring import access
 from models.scoring.actions import deadline_extension, period
@@ -262,7 +263,13 @@ class Remind(_OfPeriod):
         turn = facts.turn
         for sheet_id in _list_sheets(facts, command):
             period.remind_missing_units(turn.session, turn.me, command.subject, sheet_id, turn.now)
-        receipt = turn.t("🔔 Reminded: %(names)s.", names=name_units(facts, command.units))
+        owing = facts.board.owing if facts.board else ()
+        unreached = sum(row.is_unreached for row in owing if row.unit_id in command.units)
+        receipt = join_lines(
+            turn.t("🔔 Reminded: %(names)s.", names=name_units(facts, command.units)),
+            mention_quiet_hours(turn, "reminder"),
+            unreached and mention_unreached(turn, unreached),
+        )
         return receipt, _link_board(facts, command)
 
 

@@ -7,6 +7,7 @@ from typing import Any
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.field_kinds import ForOthers, OwnDraft
+from handlers.people.reminder_receipt import say_units_reminded
 from handlers.route import decode_moment, encode_moment
 from handlers.scoring.cross_scoring import cross_setup_view as view
 from handlers.scoring.layouts import add_entries, list_warnings
@@ -223,9 +224,7 @@ def show_progress(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
 def remind_raters(turn: Turn, period_id: int) -> Screen:
     """Remind the units that have not submitted their cross-scores."""
     count = cross_round.remind_raters(turn.session, turn.me, period_id, turn.now)
-    notice = turn.t.n(
-        "🔔 %(count)s unit has been reminded.", "🔔 %(count)s units have been reminded.", count
-    )
+    notice = say_units_reminded(turn, count, "cross-reminder")
     return show_progress(turn, period_id).with_notice(notice)
 
 

@@ -9,6 +9,7 @@ from handlers import on
 from handlers.arguments import PageNumber
 from handlers.field_kinds import ForOthers
 from handlers.layout import Entry
+from handlers.people.reminder_receipt import mention_unreached, say_units_reminded
 from handlers.scoring.period_changes.common import (
     cap_deadlines_to_schedule,
     read_own_status,
@@ -98,16 +99,10 @@ def remind_units(turn: Turn, period_id: int, sheet_id: int) -> Screen:
     """Remind the unit of one sheet or, with 0, all units that have not submitted."""
     count = act.remind_missing_units(turn.session, turn.me, period_id, sheet_id or None, turn.now)
     t, state, screen = turn.t, _load_board(turn, period_id), show_board(turn, period_id)
-    notice = t.n(
-        "🔔 %(count)s unit has been reminded.", "🔔 %(count)s units have been reminded.", count
-    )
+    notice = say_units_reminded(turn, count, "reminder")
     unreached = [row for row in state.owing if row.is_unreached and sheet_id in (0, row.sheet_id)]
     if unreached:
-        caution = t.n(
-            "%(count)s unit will see it only when it opens the page.",
-            "%(count)s units will see it only when they open the page.",
-            len(unreached),
-        )
+        caution = mention_unreached(turn, len(unreached))
         share = button(t("Remind in Zalo"), "zalo.text", state.period.cluster_id, role="notice")
         notice, screen = join_lines(notice, caution), replace(screen, rows=((share,), *screen.rows))
     return screen.with_notice(notice)

@@ -18,6 +18,7 @@ from models.people.tables import (
 )
 from models.shared import audit_verbs
 from models.shared.audit import Audit
+from models.shared.messaging_tables import IS_WAITING, Letter
 from models.shared.tables import fetch_prepared, same_fields, select_columns
 
 _REST = select_columns(Person.zone, Person.quiet_from, Person.quiet_to).where(
@@ -55,6 +56,15 @@ def find_quiet_hours_ends(
     """Map each person to the first moment from `now` on that is outside their quiet hours."""
     rows = fetch_prepared(session, _MANNERS, people=list(people))
     return {row.id: skip_quiet_hours(now, row.zone, row.quiet_from, row.quiet_to) for row in rows}
+
+
+def list_quiet_hours_delays(session: Session, kind: str, now: datetime) -> list[datetime]:
+    """List when quiet hours end for the readers of the letters of a kind that were queued `now`."""
+    readers = select_columns(Letter.person_id).where(
+        IS_WAITING, col(Letter.kind) == kind, col(Letter.made_at) == now
+    )
+    ends = find_quiet_hours_ends(session, session.scalars(readers).all(), now)
+    return [end for end in ends.values() if end > now]
 
 
 @dataclass(frozen=True, slots=True)

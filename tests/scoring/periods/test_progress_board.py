@@ -84,6 +84,20 @@ async def test_all_who_owe_are_reminded_once_a_day_and_nobody_else(stage):
     assert len(stage.rows(Letter, kind="reminder")) == 6
 
 
+@pytest.mark.parametrize(("hours", "is_delayed"), [(0, False), (14, True)])
+@pytest.mark.parametrize("is_typed", [False, True])
+async def test_a_reminders_receipt_says_if_quiet_hours_delay_it(stage, is_typed, hours, is_delayed):
+    head, half = await begun(stage)
+    stage.clock.advance(timedelta(hours=hours))
+    if is_typed:
+        await head.send("nhắc các đơn vị chưa nộp")
+    await head.tap("Gửi lời nhắc" if is_typed else "🔔 Nhắc")
+
+    delay = "3 người đang trong giờ yên lặng, sẽ nhận chậm nhất lúc 07:00 ngày 10/11/2026."
+    assert (delay in "".join(head.texts)) == is_delayed
+    assert ("Kính nhắc" in "".join(half.texts)) != is_delayed
+
+
 @pytest.mark.telegram  # a page alone reaches nobody
 async def test_one_unit_is_reminded_from_its_own_screen(stage):
     head, half = await begun(stage)
