@@ -3,12 +3,15 @@
 import os
 import subprocess
 import sys
+from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
 
 from bot.files.worker_pool import Workers
 from models.released import has_import_hook
+from tests.bench import programs
+from tests.bench.clients.people import gather_people
 from tests.import_hook import NEED_HOOK
 
 ROOT = Path(__file__).parent.parent
@@ -67,6 +70,25 @@ def test_only_a_script_that_starts_the_program_has_old_names(tmp_path, start, ha
     lines = run_python(*start, "--help", PYTHONPATH=str(tmp_path))
 
     assert lines[-1].split() == [str(has_old_names)] * 3
+
+
+async def test_a_bot_that_a_script_starts_answers_and_keeps_the_old_names(sqlite_url, tmp_path):
+    script = f"{REPORT_AT_EXIT}\nfrom bot.__main__ import main; main()"
+
+    def start_script(folder, name, *_arguments, **environment):
+        return programs.Program(folder, name, "-c", script, "run", **environment)
+
+    with ExitStack() as stack:
+        playground, url = programs.playground(tmp_path)
+        stack.callback(playground.stop)
+        [person] = await gather_people(url, 1)
+        stack.callback(person.wire.close)
+        stack.callback(programs.bot(tmp_path, url, sqlite_url, start=start_script).stop)
+        await person.send("/start")
+        [greeting] = await person.answered()
+
+    assert "mã tham gia" in greeting["text"]
+    assert (tmp_path / "bot.log").read_text().splitlines()[-1] == "True True True"
 
 
 def test_the_tests_and_the_workers_run_without_the_hook():
