@@ -71,6 +71,7 @@ from handlers.intents.typed_confirmations import (
     serve_yes_or_no,
 )
 from handlers.intents.typed_votes import serve_typed_vote
+from handlers.intents.unchanged_screens import warn_of_no_vote
 from handlers.route import pack, unpack
 from handlers.screen import Button, Screen
 from handlers.turn import Turn
@@ -173,7 +174,9 @@ def _serve_request(turn: Turn, place: TypingPlace, words: Words, *, is_control: 
     requests = read_message(turn, turn.text, place.exchange)
     if place.is_ballot and _asks_to_send_ballot(requests[0]):
         return _point_to_ballots_button(turn, place)
-    return _serve_read_message(turn, place, requests)
+    reply = _serve_read_message(turn, place, requests)
+    may_be_vote = place.awaits_vote and not grammar.is_question(Sentence.read(turn.text[:LONGEST]))
+    return warn_of_no_vote(turn, reply) if may_be_vote and isinstance(reply, Screen) else reply
 
 
 def _serve_read_message(turn: Turn, place: TypingPlace, requests: list[Request]) -> Reply:

@@ -25,6 +25,7 @@ from handlers.screen import Button, Screen
 from handlers.turn import Turn
 
 HOME = "home.show"
+_VOTING = ("ballot.tap", "ballot.pick", "ballot.toggle", "ballot.rank", "ballot.cast")
 
 Reply = str | ScreenOpening | Screen
 """The route of a button whose label was typed, a guessed screen, or the reply itself."""
@@ -53,6 +54,11 @@ class TypingPlace:
     def is_ballot(self) -> bool:
         """Whether a text typed here may tell of a vote."""
         return self.route.startswith("ballot.")
+
+    @property
+    def awaits_vote(self) -> bool:
+        """Whether it is a ballot on which a choice is still to be marked or confirmed."""
+        return self.is_ballot and any(action.to.startswith(_VOTING) for action in self.actions)
 
     @property
     def is_receipt(self) -> bool:

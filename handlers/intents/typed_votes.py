@@ -29,7 +29,7 @@ def serve_typed_vote(turn: Turn, place: TypingPlace) -> TypedPress | None:
     if len(turn.text) > _LONGEST or (place.holds_input and not place.is_ballot):
         return None
     opinion = read_opinion(turn.text)
-    if place.asks and not opinion:
+    if place.asks and not (opinion or (place.is_at_sheet and find_mentioned_opinion(turn.text))):
         return None
     asked = list_asked_votes(turn.session, turn.me, turn.now)
     if not asked:
@@ -50,6 +50,8 @@ def serve_typed_vote(turn: Turn, place: TypingPlace) -> TypedPress | None:
     is_shown = _shows_vote(place, state)
     if choice is None and is_shown and place.is_ballot:
         choice = _find_mentioned_choice(turn, state)
+    elif choice is None and is_called and state.method is Method.APPROVE:
+        choice = find_mentioned_opinion(turn.text)
     is_busy = bool(place.asks) or any(action.style == "primary" for action in place.actions)
     is_plausible = bool(opinion) or not (line.voted or turn.text.strip().isdecimal())
     if choice is None or not (is_called or is_shown or (is_plausible and not is_busy)):

@@ -10,6 +10,11 @@ from handlers.turn import Turn
 _STEP_SCREENS = ("chair.show", "voting.show")
 
 
+def warn_of_no_vote(turn: Turn, screen: Screen) -> Screen:
+    """Say that a text which was typed on a ballot has cast nothing."""
+    return screen.with_notice(turn.t("⚠️ That message does not count as a vote."))
+
+
 def explain_unchanged_screen(turn: Turn, place: TypingPlace, screen: Screen) -> Screen:
     """Add a notice if a text has only redrawn a vote's receipt, or the step that it names."""
     if screen.route != place.route:

@@ -16,6 +16,7 @@ from models.voting.rules.typed_choice import (
 )
 from models.voting.rules.voting_method import Manner
 from models.voting.tables import Envelope, MotionState, OpenVote, ReviewSession
+from tests.scoring.sheets.sheet_helpers import at_item
 from tests.voting.casting.ballot_helpers import VOTER, opened, ready
 from tests.voting.room import Room
 from tests.voting.sessions import SessionDriver
@@ -100,6 +101,32 @@ async def test_an_order_to_send_on_a_ballot_is_not_about_the_sheet(stage, is_mar
     await phone.send("nộp bảng tự chấm")
 
     assert "Kiểm tra" in phone.card
+
+
+@pytest.mark.parametrize("is_scoring", [False, True])
+async def test_a_sentence_of_assent_below_the_call_is_read_back(stage, is_scoring):
+    if is_scoring:
+        await at_item(stage, 1)
+    phone, _, _ = await call_voter(stage)
+
+    await phone.send("bên tôi nhất trí 100%")
+
+    assert "Xác nhận: Đồng ý" in phone.buttons
+    assert list_marks(stage) == []
+
+
+async def test_a_statement_that_casts_nothing_is_told_so_and_a_question_is_not(stage):
+    stage.open_period()
+    phone, _, motion = await call_voter(stage)
+    texts = ("tôi không phản đối", "sao cũng được, theo đa số", "xác nhận", "bao giờ hết hạn nộp?")
+    warned = []
+    for text in texts:
+        await phone.tap_data(f"ballot.show:{motion}")
+        await phone.send(text)
+        warned.append(phone.card.count("không được tính là phiếu"))
+
+    assert warned == [1, 1, 1, 0]
+    assert list_marks(stage) == []
 
 
 async def test_a_held_button_that_led_to_a_confirmation_still_does(stage):
