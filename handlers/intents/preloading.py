@@ -4,13 +4,14 @@ from datetime import date
 
 from handlers.intents.answering.guides import rank_passages
 from handlers.intents.classifier.models import classify, find_joint
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import grammar, reminders
+from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_names_and_times
 from models.scoring.rules.appraiser_replies import parse_appraisal_command
 
 
 def preload_indexes(today: date) -> None:
-    """Read one message without answering it, which caches the indexes and the common patterns."""
+    """Read messages without answering them, which caches the indexes and the common patterns."""
     sentence = mark_names_and_times("xin gia hạn đến 17h thứ sáu, và nhắc họ nộp", (), today)
     parse_appraisal_command(sentence.typed)
     grammar.is_question(sentence)
@@ -18,3 +19,9 @@ def preload_indexes(today: date) -> None:
     find_joint(sentence)
     classify(sentence)
     rank_passages(sentence)
+    # Every text is first tried as one about reminders, and those patterns are the longest.
+    pause = Sentence.read("thôi để mai làm tiếp")
+    reminders.read_move(pause)
+    reminders.asks_to_cancel(pause)
+    reminders.asks_for_list(pause)
+    reminders.read_pause(pause)

@@ -9,6 +9,8 @@ from bot.clock import system_clock
 from bot.scheduler import Scheduler
 from handlers.intents import definitions
 from handlers.intents.answering import guides
+from handlers.intents.parsing.reminders import read_pause
+from handlers.intents.parsing.sentence import Sentence, compile_pattern
 from handlers.intents.preloading import preload_indexes
 
 INDEXES = (definitions.load_intents, definitions.load_matcher, guides._index_passages)
@@ -33,6 +35,15 @@ async def test_typed_requests_find_the_indexes_built(stage):
     await head.send("làm sao để in cái này ra giấy khổ lớn?")
 
     assert built == count_builds() == [1, 1, 1]
+
+
+def test_the_patterns_for_reminders_are_compiled_beforehand():
+    compile_pattern.cache_clear()
+    preload_indexes(date(2026, 11, 10))
+    compiled = compile_pattern.cache_info().misses
+
+    assert read_pause(Sentence.read("để chiều mai làm tiếp")).typed == "chiều mai"
+    assert compile_pattern.cache_info().misses == compiled
 
 
 async def test_a_started_server_builds_them_by_itself(monkeypatch):

@@ -2,27 +2,31 @@
 
 from datetime import datetime, timedelta
 
+from sqlalchemy import bindparam
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor
 from models.shared.messaging_tables import Card, Letter
+from models.shared.tables import CLUSTERS
 from models.voting.tables import Elector, Motion, MotionState
 
 JUST_ENDED = timedelta(minutes=10)
 """For so long after a vote's end, an answer may still be meant for it."""
+_ASKED = (
+    select(Motion.id)
+    .where(col(Motion.cluster_id).in_(CLUSTERS))
+    .where((col(Motion.state) == MotionState.OPEN) | (col(Motion.closed_at) > bindparam("since")))
+    .join(Elector, col(Elector.motion_id) == Motion.id)
+    .where(col(Elector.person_id) == bindparam("person"))
+    .order_by(col(Motion.opened_at).desc(), col(Motion.id))
+)
 
 
 def list_asked_votes(session: Session, me: Actor, now: datetime) -> list[int]:
     """List the actor's votes that are open or have just ended, the newest first."""
-    query = (
-        select(Motion.id)
-        .where(col(Motion.cluster_id).in_([seat.cluster_id for seat in me.seats]))
-        .where((col(Motion.state) == MotionState.OPEN) | (col(Motion.closed_at) > now - JUST_ENDED))
-        .join(Elector, col(Elector.motion_id) == Motion.id)
-        .where(Elector.person_id == me.person_id)
-        .order_by(col(Motion.opened_at).desc(), col(Motion.id))
-    )
-    return list(dict.fromkeys(session.exec(query)))
+    clusters = [seat.cluster_id for seat in me.seats]
+    values = {"clusters": clusters, "since": now - JUST_ENDED, "person": me.person_id}
+    return list(dict.fromkeys(session.scalars(_ASKED, values)))
 
 
 def find_unanswered_letter_kind(session: Session, me: Actor, chat_id: int, now: datetime) -> str:
