@@ -205,8 +205,10 @@ def test_every_fault_of_a_cluster_is_said_with_file_and_line(place):
         (("criteria", "check", "[/red].yaml"), "[/red].yaml"),
     ],
 )
-def test_a_missing_file_or_cluster_is_reported_without_a_traceback(words, said):
-    run("migrate")
+def test_a_missing_file_or_cluster_is_reported_without_a_traceback(
+    words, said, empty_url, monkeypatch
+):
+    monkeypatch.setenv("DATABASE_URL", empty_url)
     result = run(*words)
 
     assert result.exit_code == 1

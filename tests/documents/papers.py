@@ -3,6 +3,7 @@
 import struct
 from dataclasses import replace
 from decimal import Decimal
+from functools import lru_cache
 from io import BytesIO
 from unicodedata import normalize
 
@@ -26,6 +27,7 @@ HOSTILE = (
 )
 
 
+@lru_cache(maxsize=32)  # a dossier that is fetched again holds mostly the same files
 def text_of(pdf):
     """The words of a PDF on one line, without the invisible breaks of long names."""
     pages = [page.extract_text() for page in PdfReader(BytesIO(pdf)).pages]

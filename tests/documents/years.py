@@ -2,6 +2,7 @@
 
 from datetime import date, timedelta
 from decimal import Decimal
+from functools import lru_cache
 from io import BytesIO
 from random import Random
 from zipfile import ZipFile
@@ -140,6 +141,7 @@ def by_number(content):
     return {int(name[:2]): file for name, file in reversed(unpack(content).items())}
 
 
+@lru_cache(maxsize=32)
 def read_text(content):
     """Return all words of a PDF or Word file on one line, those of its foot included."""
     if content.startswith(b"%PDF"):
