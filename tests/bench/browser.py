@@ -21,7 +21,7 @@ from tests.bench.stored import (
     expect_answers,
 )
 from tests.browser import open_browser
-from tests.page.browsing import PHONE, press
+from tests.page.browsing import PHONE
 from tests.page.scoring.worksheet import PASTE
 from tests.page.tour import PC
 
@@ -166,8 +166,7 @@ async def measure_chat(page, link, sheet, folder, repeats):
     await page.evaluate("navigator.serviceWorker.ready")
     print(f"first visit: {link.carried / 1000:.0f} KB, loaded in {seconds:.1f} s", flush=True)
 
-    await page.goto(f"/s/sheet.part:{sheet}:0")
-    await press(page, "sheet.singly")
+    await page.goto(f"/s/sheet.next:{sheet}")
     tap = page.locator('#card [value^="sheet.set"]').first.click
     taps = [await time_action(page, link, tap, "click", "h1") for _ in range(repeats)]
     report("tap to next question", taps)
