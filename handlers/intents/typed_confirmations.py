@@ -67,8 +67,9 @@ def serve_yes_or_no(turn: Turn, place: TypingPlace) -> TypedPress | Screen | Non
         sentence = sentence.drop("cảm ơn")
     order = f"{_GO_AHEAD}|thì|nộp" if place.route.startswith("sheet.check") else _GO_AHEAD
     has_other_words = sentence.drop(order).drop(f"{_EXPLICIT}|{_MILD}|{POLITE}").tokens
-    if main and main.to.startswith("sheet.rest") and rest.find("^gửi$"):
-        main = None  # “gửi đi” asks to submit the sheet, not to give the rest full marks
+    if rest.find("^(?:gửi|nộp)$") and (main is None or main.to.startswith("sheet.rest")):
+        # “gửi đi” asks to submit even an incomplete sheet, not to give the rest full marks.
+        main = next((x for x in place.actions if x.to.startswith("sheet.submit")), None)
     if main and rest.find(_DENIAL):
         return place.redraw().with_notice(turn.t("All right, nothing has been done."))
     if main is None or has_other_words or not (rest.tokens or sentence.find(_MILD)):

@@ -61,6 +61,18 @@ async def test_no_word_hands_in_a_sheet(stage):
     assert SheetState.SUBMITTED not in {sheet.state for sheet in stage.rows(Sheet)}
 
 
+async def test_only_an_order_to_send_points_to_submitting_an_incomplete_sheet(stage):
+    phone = await at_item(stage, 1)
+    await phone.send("95")
+    [entry] = stage.rows(Entry)
+    for typed, is_order in (("gửi đi", True), ("cứ nộp đi", True), ("ok", False)):
+        await phone.tap_data(f"sheet.check:{entry.sheet_id}")
+        await phone.send(typed)
+
+        assert ("Vẫn nộp”" in phone.card) == is_order, typed
+    assert SheetState.SUBMITTED not in {sheet.state for sheet in stage.rows(Sheet)}
+
+
 async def test_an_order_to_send_leads_from_a_parts_list_to_the_check(stage):
     phone = await at_item(stage, 1)
     await phone.send("95")
