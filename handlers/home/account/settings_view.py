@@ -104,7 +104,7 @@ def render_quiet_hours(rest: Rest, t: Translator) -> Screen:
         t("Quiet hours"),
         body=t(
             "In these hours no reminder and no announcement is sent; they come once the hours are "
-            "over."
+            "over. A call to vote and other news of your work still come at once."
         ),
         section=t("Settings"),
     )
