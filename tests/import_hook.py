@@ -13,8 +13,10 @@ from models import released
 NEED_HOOK = ("test_released_calls.py", "test_released_names.py")
 
 
-def pytest_configure(config):
-    named = [Path(argument.partition("::")[0]).name in NEED_HOOK for argument in config.args]
+def pytest_addoption(pluginmanager):
+    """Decide in the earliest hook, because a named folder's `conftest.py` imports the program."""
+    arguments = pluginmanager.get_plugin("pytestconfig").known_args_namespace.file_or_dir
+    named = [Path(argument.partition("::")[0]).name in NEED_HOOK for argument in arguments]
     if not any(named):
         released.remove_import_hook()
     elif not all(named):

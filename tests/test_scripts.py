@@ -95,6 +95,14 @@ def test_the_tests_and_the_workers_run_without_the_hook():
     assert [has_import_hook(), Workers().run(has_import_hook)] == [False, False]
 
 
+def test_a_folder_with_fixtures_of_its_own_runs_without_the_hook(tmp_path):
+    (tmp_path / "sitecustomize.py").write_text(REPORT_AT_EXIT)
+
+    lines = run_python("-m", "pytest", "--co", "tests/authorization", PYTHONPATH=str(tmp_path))
+
+    assert lines[-1] == "False False False"
+
+
 def test_the_script_of_the_manual_lists_each_units_sheet(flat, tmp_path):
     page = (ROOT / "docs/design/libraries.md").read_text("utf-8")
     script = page.split("```python\n")[1].split("```")[0]
