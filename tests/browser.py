@@ -64,6 +64,7 @@ def _endpoint() -> str:
         process_group=0,
     )
     atexit.register(_stop, process, folder)
+    os.environ.setdefault("NODE_COMPILE_CACHE", f"{folder}/node")  # each test starts Playwright
     assert process.stderr is not None
     for line in process.stderr:
         if match := re.search(r"ws://\S+", line):
