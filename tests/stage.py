@@ -38,6 +38,7 @@ from tests.databases import CLUSTER, AtOnce, share_statements
 from tests.inprocess import InProcess
 from tests.page.phone import PagePhone, all_go_on
 from tests.phone import Phone
+from tests.remembered import remembered_conversation
 
 MONDAY = datetime(2026, 11, 9, 1, 30, tzinfo=UTC)
 """8:30 in Vietnam."""
@@ -79,6 +80,7 @@ class Stage:
         )
         self.page = PageChannel(self.database, self.clock, self._folder / "page")
         self._lives += 1
+        self.remembers = False  # a test may have set this process up in any way
         pace = RateLimiter(per_second=10_000, chat_seconds=0.0)
         chats = ZaloChats(self.database, self.clock, self.address, self.notifiers, self.quota)
         app = App(
@@ -207,13 +209,16 @@ class Stage:
     async def joins(self, unit, role=Role.LEADER, cluster=CLUSTER):
         """A unit's person joins with their code; the same person however often asked."""
         key = (unit, role, cluster)
-        if key in self._joined:
-            return self._joined[key]
+        if key not in self._joined:
+            self._joined[key] = await self._join(*key)
+        return self._joined[key]
+
+    @remembered_conversation
+    async def _join(self, unit, role, cluster):
         phone = self.stranger(f"{unit} {role.value}")
         number = phone.user_id or phone.sign_in()
         self.do(lambda session: self._seat(session, number, unit, role, cluster))
         await phone.send("/start")
-        self._joined[key] = phone
         return phone
 
     def _seat(self, session, user_id, unit, role, cluster):

@@ -31,6 +31,7 @@ from models.shared.dates import local_date
 from models.shared.messaging_tables import Letter, LetterState
 from tests.databases import OTHER_CLUSTER
 from tests.documents.sample_files import pdf, picture
+from tests.remembered import remembered_conversation
 from tests.scoring.sheets.submission_helpers import presses
 from tests.stage import MONDAY
 
@@ -39,6 +40,7 @@ SEND = "📤 Gửi thông báo"
 SEEN = "✅ Đã nhận"
 
 
+@remembered_conversation
 async def composes(stage, text=WORDS):
     """The head before the preview of an announcement to all."""
     head = await stage.head()
@@ -47,6 +49,7 @@ async def composes(stage, text=WORDS):
     return head
 
 
+@remembered_conversation
 async def announces(stage, text=WORDS):
     head = await composes(stage, text)
     await head.tap(SEND)

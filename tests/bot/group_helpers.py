@@ -3,6 +3,7 @@
 import pytest
 
 from bot.playground.telegram.user_actions import new_group, press_button, send_user_text
+from tests.remembered import remembered_conversation
 
 LINK = "🔗 Gắn nhóm này với cụm"
 
@@ -63,6 +64,7 @@ def list_buttons(post):
     return [button for row in rows for button in row]
 
 
+@remembered_conversation
 async def linked(stage, *phones, bot_admin=True):
     """The head's group, linked to the cluster."""
     head = await stage.head()

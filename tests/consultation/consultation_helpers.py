@@ -8,6 +8,7 @@ from models.people import access
 from models.people.tables import Cluster
 from models.shared.dates import end_of_day, local_date
 from tests.databases import CLUSTER
+from tests.remembered import remembered_conversation
 
 REGULATION = """Điều 1. Nguyên tắc hoạt động
 Các tỉnh trong Cụm hoạt động tự nguyện, bình đẳng.
@@ -21,6 +22,7 @@ def cluster_in(stage, code=CLUSTER):
     return stage.rows(Cluster, code=code)[0].id
 
 
+@remembered_conversation
 async def put_up(stage):
     """The head has asked for comments on the regulation; their phone."""
     head = await stage.head()

@@ -19,6 +19,7 @@ from models.consultation.tables import Comment, Consultation, ConsultedDraft
 from models.criteria.rules.table import read_table
 from models.criteria.tables import CriteriaSet, SetState
 from models.voting.queries.comment_motions import with_votes
+from tests.remembered import remembered_conversation
 
 CODE = "I.1.2"
 WORDING = "Báo cáo đúng hạn, đủ nội dung & có số liệu"
@@ -29,6 +30,7 @@ def load_tables(stage, year=2027):
     return [(row.state, read_table(json.loads(row.content))) for row in rows]
 
 
+@remembered_conversation
 async def consult(stage, year=2027, press="Đề nghị sửa"):
     """The head asks for comments and a unit sends new wording for one row."""
     unit, head = await stage.joins("Kho bạc"), await stage.head()

@@ -24,6 +24,7 @@ from tests.documents.papers import text_of
 from tests.honours.honours_helpers import FLAG, MERIT, Honours
 from tests.meetings.rollcall_helpers import EIGHT, CalledMeeting
 from tests.people.consents import do_with_consent
+from tests.remembered import remembered_conversation
 from tests.scoring.way import PeriodDriver
 from tests.voting.sessions import SessionDriver
 
@@ -33,8 +34,9 @@ class Year(SessionDriver):
 
     votes, voted = Honours.votes, Honours.voted
 
-    @classmethod
-    async def play(cls, stage, seed=0):
+    @staticmethod
+    @remembered_conversation
+    async def play(stage, seed=0):
         rng, head = Random(seed), await stage.head()  # noqa: S311 - seeded
         stage.clock.advance(timedelta(days=-5))  # objections are over by the conference
         way = PeriodDriver(stage)
@@ -45,7 +47,7 @@ class Year(SessionDriver):
         way.appraise_all({n: {"I.1.1": (f"9{n % 3},5", "chưa có xác nhận số liệu")} for n in cut})
         way.open()
         stage.clock.advance(EIGHT - stage.clock())
-        year = cls(stage, meeting_id=meeting.opened().id)
+        year = Year(stage, meeting_id=meeting.opened().id)
         for _, name in year.units():
             meeting.comes(name, 0)
         way.agree()
@@ -115,6 +117,7 @@ def forget_place(stage):
     stage.do(lambda session: setattr(session.get_one(Cluster, 1), "province", ""))
 
 
+@remembered_conversation
 async def close_conference(stage):
     """Return a year whose conference is closed, in a cluster without optional features."""
     forget_place(stage)

@@ -6,6 +6,7 @@ from models.meetings.tables import Invitee, Meeting, Reply
 from models.scoring.tables import Sheet
 from models.shared.messaging_tables import Card
 from tests.meetings.meetings import living
+from tests.remembered import remembered_conversation
 from tests.scoring.way import PeriodDriver
 
 
@@ -19,6 +20,7 @@ def read_main(phone):
     return [button["label"] for button in list_buttons(phone) if button.get("style") == "primary"]
 
 
+@remembered_conversation
 async def draft_meeting(stage):
     head = await stage.head()
     await head.tap_data("meeting.make:1:year_end:20261215T0100Z")

@@ -11,6 +11,7 @@ from models.criteria.tables import CriteriaSet
 from models.honours.tables import HonourProposal, HonourState
 from models.people.tables import UnitName
 from models.scoring.tables import TableVersion
+from tests.remembered import remembered_conversation
 from tests.scoring.way import PeriodDriver
 from tests.voting.conference.chairing import Hall
 
@@ -35,6 +36,7 @@ def tie_all_units(session):
     version.content = json.dumps(content)
 
 
+@remembered_conversation
 async def reach_honours(stage, edit=lambda _honours: [], percents=SHARED_THIRD):
     """Return the hall with everybody present and the table locked."""
     stage.do(lambda session: edit_honours(session, edit))

@@ -2,6 +2,7 @@
 
 from models.scoring.tables import Sheet
 from models.shared.messaging_tables import Card
+from tests.remembered import remembered_conversation
 from tests.scoring.way import PeriodDriver
 
 CUSTOMS, TREASURY = 5, 3
@@ -23,6 +24,7 @@ def list_extended(stage):
     return {sheet.unit_id: sheet.due_at for sheet in stage.rows(Sheet) if sheet.due_at}
 
 
+@remembered_conversation
 async def running(stage):
     """The head, in a period that is due on Monday 23 November."""
     head = await stage.head()

@@ -12,6 +12,7 @@ from models.shared.dates import local_date
 from models.year.rules.steps import YearStep
 from tests.intents.commands_helpers import route_of
 from tests.intents.test_unexplained_words import clinic, document
+from tests.remembered import remembered_conversation
 from tests.scoring.appraising.appraisal_helpers import PLACE, UNIT, closed, rows, to_item, to_sheet
 from tests.scoring.way import PeriodDriver
 from tests.year.calendar_helpers import Year
@@ -27,6 +28,7 @@ def list_saved(stage, way, unit=UNIT):
     return {code: (row.points, row.reason) for code, row in rows(stage, way, unit).items()}
 
 
+@remembered_conversation
 async def told(stage):
     unit = await stage.joins(UNIT)
     head, way = await closed(stage, DECLARED)

@@ -14,6 +14,7 @@ from models.scoring.tables import Period, Sheet, SheetState
 from models.shared.messaging_tables import Card, Letter
 from tests.intents.turns import with_turn
 from tests.meetings.meetings import TITLE, Gathering
+from tests.remembered import remembered_conversation
 from tests.scoring.sheets.sheet_helpers import at_item, entries
 from tests.scoring.way import PeriodDriver
 from tests.voting.sessions import SessionDriver
@@ -24,6 +25,7 @@ def card_of(stage, phone):
     return stage.rows(Card, chat_id=phone.user_id)[0]
 
 
+@remembered_conversation
 async def at_home(stage):
     await stage.head()
     stage.open_period()

@@ -15,6 +15,7 @@ from models.shared.refusals import Refusal
 from tests.intents.commands_helpers import route_of
 from tests.intents.turns import with_turn
 from tests.meetings.meetings import Gathering
+from tests.remembered import remembered_conversation
 from tests.scoring.way import PeriodDriver
 
 
@@ -22,6 +23,7 @@ def card_of(stage, phone):
     return stage.rows(Card, chat_id=phone.user_id)[0]
 
 
+@remembered_conversation
 async def at_home(stage):
     await stage.head()
     stage.open_period()

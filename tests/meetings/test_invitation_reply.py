@@ -41,6 +41,7 @@ from models.shared.refusals import HiddenCharacters, WhyNeeded
 from tests.databases import OTHER_CLUSTER
 from tests.documents import sample_files as sample
 from tests.meetings.meetings import COMES, HEAD, OTHER_HEAD, STARTS, Gathering, living
+from tests.remembered import remembered_conversation
 from tests.scoring.one_moment_helpers import together
 
 SUBSTITUTE = InvitationAnswer(Reply.SUBSTITUTE, "Nguyễn Văn An", "Phó Giám đốc")
@@ -48,6 +49,7 @@ EXCUSED = InvitationAnswer(Reply.EXCUSED, why="đi công tác nước ngoài")
 PROOF = NewEvidence(EvidenceKind.PDF, "a" * 64, "uy-quyen.pdf", 10)
 
 
+@remembered_conversation
 async def invited_phone(stage, unit="Kho bạc", **terms):
     """A unit's person who has just got the invitation, and the meeting."""
     phone = await stage.joins(unit)

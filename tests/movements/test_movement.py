@@ -48,6 +48,7 @@ from models.shared.refusals import DateInPast, NothingTyped, TextTooLong
 from models.year.refusals import NotAMember
 from tests.databases import CLUSTER, OTHER_CLUSTER
 from tests.movements.movement_helpers import ENDS, GOAL, NAME, PLAN, REPORTS, TODAY, launched
+from tests.remembered import remembered_conversation
 from tests.scoring.one_moment_helpers import together
 from tests.scoring.sheets.submission_helpers import presses
 from tests.stage import MONDAY
@@ -56,6 +57,7 @@ PLEDGE = "Rút ngắn 20% thời gian giải quyết"
 LAUNCH = "🚩 Phát động phong trào"
 
 
+@remembered_conversation
 async def drafted(stage):
     """The head before the last screen of a movement from today to 30 June."""
     head = await stage.head()

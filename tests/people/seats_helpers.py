@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from models.people.tables import Role
 from models.record.tables import RecordEntry
 from tests.phone import Phone
+from tests.remembered import remembered_conversation
 
 DEPUTY = "Quản lý thị trường"
 
@@ -21,6 +22,7 @@ class People:
     other: Phone
 
 
+@remembered_conversation
 async def gather(stage):
     return People(
         await stage.head(),

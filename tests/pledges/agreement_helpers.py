@@ -2,6 +2,7 @@
 
 from models.people.tables import Cluster
 from tests.databases import CLUSTER
+from tests.remembered import remembered_conversation
 
 NINE = """1. Chấp hành tốt chủ trương, đường lối của Đảng, pháp luật của Nhà nước
 2. Hưởng ứng các phong trào thi đua
@@ -13,6 +14,7 @@ def cluster_in(stage):
     return stage.rows(Cluster, code=CLUSTER)[0].id
 
 
+@remembered_conversation
 async def put_up(stage, text=NINE):
     """The head has had a text put up; their phone."""
     head = await stage.head()

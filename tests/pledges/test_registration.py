@@ -17,12 +17,14 @@ from models.year.tables import StepDone
 from tests.databases import OTHER_CLUSTER
 from tests.documents.sample_files import picture
 from tests.pledges.registration_helpers import MOVEMENTS, types
+from tests.remembered import remembered_conversation
 from tests.scoring.sheets.submission_helpers import presses
 from tests.year.calendar_helpers import Year
 
 FEBRUARY = datetime(2027, 2, 22, 2, 0, tzinfo=UTC)
 
 
+@remembered_conversation
 async def february(stage):
     """The calendar of 2027 is in force, and the units are to register."""
     year = Year(stage)

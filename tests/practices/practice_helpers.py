@@ -3,8 +3,10 @@
 from models.people.tables import Cluster
 from tests.databases import CLUSTER
 from tests.documents.sample_files import picture
+from tests.remembered import remembered_conversation
 
 
+@remembered_conversation
 async def tells(stage, name="Thu thuế tại nhà văn hóa thôn"):
     """A unit tells of one, with a picture; its phone."""
     unit = await stage.joins("Kho bạc")

@@ -15,6 +15,7 @@ from models.shared.audit import Audit
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Letter, LetterState
 from models.year.actions.calendar import put_in_force
+from tests.remembered import remembered_conversation
 from tests.reminders.reminding_helpers import DUE_IN, reminded, until
 from tests.reminders.schedules_helpers import at_secretary, cluster_id
 from tests.scoring.sheets.submission_helpers import presses, submits
@@ -25,6 +26,7 @@ async def to_plan(stage, phone):
     await presses(phone, f"reminders.plan:{cluster_id(stage)}")
 
 
+@remembered_conversation
 async def begun(stage, *, days=DUE_IN):
     """Head and two officers; the period is open; the head reads what is to come."""
     head = await stage.head()

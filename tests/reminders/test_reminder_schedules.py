@@ -6,6 +6,7 @@ from models.people.tables import Person, Role
 from models.reminders.rules.schedule import Audience, Tone, parse_reminder_schedule
 from models.reminders.tables import ScheduleSetting
 from models.shared.audit import Audit
+from tests.remembered import remembered_conversation
 from tests.reminders.reminding_helpers import DUE_IN, reminded, until
 from tests.reminders.schedules_helpers import at_secretary, cluster_id
 from tests.scoring.sheets.submission_helpers import presses
@@ -16,6 +17,7 @@ def stored(stage):
     return parse_reminder_schedule(row.rungs, row.after_days, daily=row.daily)
 
 
+@remembered_conversation
 async def at_sheets(stage):
     """The head at the steps of self-score sheets."""
     head = await stage.head()

@@ -9,6 +9,7 @@ from models.voting.actions.show_of_hands import enter_remaining_hands
 from models.voting.actions.tellers import put_count
 from models.voting.rules.motion import QuorumOn, VotingForm
 from tests.people.consents import answer, invite, mandate_of, sees, use
+from tests.remembered import remembered_conversation
 from tests.voting.room import Room
 from tests.voting.sessions import USUAL
 from tests.voting.witnesses import witness_before_count, witness_hands
@@ -20,6 +21,7 @@ COUNT = {"issued": 8, "collected": 8, "invalid": 0, "option:yes": 8, "option:no"
          "option:abstain": 0}  # fmt: skip
 
 
+@remembered_conversation
 async def open_votes(stage, *forms):
     """Open votes at a meeting; only the head and the holder of one first invitation have joined."""
     head = await stage.head()

@@ -17,6 +17,7 @@ from models.year.rules.review_deadlines import Milestone
 from models.year.rules.steps import YearStep
 from models.year.tables import CalendarStep
 from tests.meetings.meetings import Gathering
+from tests.remembered import remembered_conversation
 from tests.scoring.way import PeriodDriver
 from tests.voting.sessions import SessionDriver
 from tests.year.calendar_helpers import Year
@@ -26,6 +27,7 @@ from tests.year.schedule_talk_helpers import move_clock
 ADOPT = "Dùng các thời hạn này"
 
 
+@remembered_conversation
 async def propose(stage, day="07/01", now="25/12 09:00"):
     move_clock(stage, now)
     head = await stage.head()
@@ -36,6 +38,7 @@ async def propose(stage, day="07/01", now="25/12 09:00"):
     return head
 
 
+@remembered_conversation
 async def adopt(stage, day="07/01", now="25/12 09:00"):
     head = await propose(stage, day, now)
     await head.tap(ADOPT)

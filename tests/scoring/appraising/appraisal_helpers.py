@@ -4,6 +4,7 @@ from decimal import Decimal
 
 from models.criteria.rules.answers import Answer
 from models.scoring.tables import Appraisal
+from tests.remembered import remembered_conversation
 from tests.scoring.way import PeriodDriver
 
 UNIT, PLACE = "Cục Hải quan", 4
@@ -11,6 +12,7 @@ DECLARED = {PLACE: {"I.1.1": Answer(Decimal(95))}}
 REST = "✅ Đồng ý"
 
 
+@remembered_conversation
 async def closed(stage, answers=None):
     """Everybody has handed in, self-scoring is closed; the head's phone and the way."""
     head = await stage.head()

@@ -1,5 +1,6 @@
 """Helpers and values that `test_explanations.py` shares with other tests."""
 
+from tests.remembered import remembered_conversation
 from tests.scoring.appraising.appraisal_helpers import DECLARED, PLACE, UNIT
 from tests.scoring.way import PeriodDriver
 
@@ -7,6 +8,7 @@ RESULT = "Kết quả thẩm định"
 CHANGES = {PLACE: {"I.1.1": ("90", "chưa đủ minh chứng"), "I.1.3": ("60", "hai việc quá hạn")}}
 
 
+@remembered_conversation
 async def told(stage):
     """The head's and a unit's phone; the unit has been told that two items differ."""
     unit = await stage.joins(UNIT)

@@ -3,6 +3,7 @@
 from models.people.tables import Role
 from models.scoring.tables import Evidence
 from tests.documents import sample_files as sample
+from tests.remembered import remembered_conversation
 from tests.scoring.sheets.sheet_helpers import at_item
 
 B1, B2, B4, PLAIN = 33, 34, 36, 1
@@ -13,6 +14,7 @@ def rows(stage, **equals):
     return sorted(stage.rows(Evidence, **equals), key=lambda row: row.id)
 
 
+@remembered_conversation
 async def at_evidence(stage, number, unit="Cục Hải quan", role=Role.LEADER):
     """A person of a unit looking at the evidence of an item."""
     phone = await at_item(stage, number, unit, role)
@@ -20,6 +22,7 @@ async def at_evidence(stage, number, unit="Cục Hải quan", role=Role.LEADER):
     return phone
 
 
+@remembered_conversation
 async def proven(stage, number=B4, unit="Cục Hải quan", content=None, name="qd.pdf"):
     """A unit's person who has sent a file for an item."""
     phone = await at_evidence(stage, number, unit)

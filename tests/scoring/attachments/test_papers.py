@@ -9,6 +9,7 @@ from models.reports.tables import UnitReport
 from models.scoring.rules.sheet_papers import names_report, names_sheet
 from models.scoring.tables import SheetFile
 from tests.documents.sample_files import pdf, picture
+from tests.remembered import remembered_conversation
 from tests.scoring.sheets.sheet_helpers import at_item, sheet_of
 from tests.scoring.sheets.submission_helpers import SUBMIT, presses, submits, to_check
 from tests.scoring.way import PeriodDriver
@@ -19,6 +20,7 @@ REPORT, SIGNED, AGREEMENT = "Báo cáo tổng kết năm 2026", "Bản đã ký"
 MAY_FOLLOW = "chưa có, gửi sau cũng được"
 
 
+@remembered_conversation
 async def at_check(stage):
     phone = await at_item(stage, 1)
     await phone.send("1=95")

@@ -12,6 +12,7 @@ from models.scoring.actions import cross_scores as act
 from models.scoring.refusals import CrossMissing, NotYourTask, OwnUnit, SheetNotHandedIn, WrongStage
 from models.scoring.tables import CrossScore, CrossTask, Sheet, SheetState
 from models.shared.audit import Audit
+from tests.remembered import remembered_conversation
 from tests.scoring.cross_scoring.cross_helpers import at_task
 from tests.scoring.cross_scoring.rounds import Round
 
@@ -23,6 +24,7 @@ REST = "mục còn lại"
 SUBMIT = "📤 Nộp"
 
 
+@remembered_conversation
 async def given(stage, unit="Kho bạc", role=Role.LEADER, **round_):
     """A person of the unit that scores Ngân hàng, looking at the task."""
     phone = await stage.joins(unit, role)
@@ -31,6 +33,7 @@ async def given(stage, unit="Kho bạc", role=Role.LEADER, **round_):
     return phone, crossing
 
 
+@remembered_conversation
 async def at_item(stage, **round_):
     phone, crossing = await given(stage, **round_)
     await phone.tap("▶️")

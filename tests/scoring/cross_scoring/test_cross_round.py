@@ -20,6 +20,7 @@ from models.scoring.tables import (
 from models.shared.audit import Audit
 from models.shared.messaging_tables import Alarm, Letter
 from models.shared.refusals import DateInPast, RemindedToday
+from tests.remembered import remembered_conversation
 from tests.scoring.cross_scoring.cross_helpers import at_task
 from tests.scoring.cross_scoring.rounds import UNITS, Round
 
@@ -27,6 +28,7 @@ SET_UP = "🔎 Tổ chức chấm chéo"
 OPEN = "✅ Mở chấm chéo"
 
 
+@remembered_conversation
 async def at_setup(stage, **round_):
     head = await stage.head()
     around = Round(stage, pairs=None, **round_)

@@ -2,6 +2,7 @@
 
 import re
 
+from tests.remembered import remembered_conversation
 from tests.scoring.sheets.sheet_helpers import at_item, go_to
 from tests.scoring.sheets.submission_helpers import SUBMIT, submits, to_check
 
@@ -12,6 +13,7 @@ async def to_board(phone):
     await phone.seeks("tiến độ")
 
 
+@remembered_conversation
 async def begun(stage):
     """Head's board with one unit that has submitted, one under way, one that has not begun."""
     head = await stage.head()

@@ -17,6 +17,7 @@ from models.scoring.tables import Entry, Period, PeriodCode, Sheet, SheetState, 
 from models.shared.messaging_tables import Letter
 from tests.criteria.rules.criteria_tables import document_of
 from tests.databases import CLUSTER, OTHER_CLUSTER, SEEDED_AT
+from tests.remembered import remembered_conversation
 from tests.scoring.sheets.sheet_helpers import open_overview
 from tests.scoring.sheets.submission_helpers import presses
 
@@ -24,6 +25,7 @@ DUE_15 = datetime(2026, 11, 15, 16, 59, 59, tzinfo=UTC)
 """23:59:59 in Vietnam."""
 
 
+@remembered_conversation
 async def choosing(stage, label="Tổng kết năm"):
     """The head, being asked until when."""
     head = await stage.head()
@@ -36,6 +38,7 @@ async def open_new(head, label):
     await head.tap(label)
 
 
+@remembered_conversation
 async def opens(stage):
     """The head opens the year-end period until 15/11."""
     head = await choosing(stage)

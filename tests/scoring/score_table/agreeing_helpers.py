@@ -3,11 +3,13 @@
 from decimal import Decimal
 
 from models.criteria.rules.answers import Answer
+from tests.remembered import remembered_conversation
 from tests.scoring.way import PeriodDriver
 
 MINUS_10 = {"I.1.1": Answer(Decimal(90))}
 
 
+@remembered_conversation
 async def under_review(stage, answers=None, changes=None):
     """A table that lies open to the members."""
     way = PeriodDriver(stage)

@@ -6,6 +6,7 @@ from models.meetings.tables import Meeting
 from models.scoring.tables import Period
 from models.voting.actions.score_table_votes import publish_table
 from tests.honours.honours_helpers import FLAG
+from tests.remembered import remembered_conversation
 from tests.voting.corrections.table_votes_helpers import Review
 
 DEPUTY = "Quản lý thị trường"
@@ -36,6 +37,7 @@ async def show(phone, route):
     await phone.tap_data(route)
 
 
+@remembered_conversation
 async def send_dossier(stage):
     """Vote on the table and an honour, close the conference, publish, and send the dossier."""
     head = await stage.head()

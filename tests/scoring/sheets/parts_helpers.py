@@ -8,6 +8,7 @@ from models.scoring.tables import Entry, PeriodCode
 from tests.authorization.cast import make_criteria
 from tests.databases import CLUSTER
 from tests.documents.sample_files import pdf
+from tests.remembered import remembered_conversation
 from tests.scoring.sheets.sheet_helpers import by_parts, go_to, sheet_of
 
 UNIT = "Cục Hải quan"
@@ -16,6 +17,7 @@ PLAIN_IN_FIRST_PART = {"I.2.1", "I.2.3", "I.2.4", "I.3.2", "I.3.4", "I.4.1", "I.
 FIRST_PART = "7 mục còn lại đạt tối đa"
 
 
+@remembered_conversation
 async def at_first_part(stage, role=Role.LEADER):
     """Return a person of the unit who has pressed home's main button."""
     by_parts(stage)
@@ -68,6 +70,7 @@ def adopt_free_table(stage, sizes, name="Nội dung thi đua"):
     stage.do(lambda s: import_criteria(s, CLUSTER, table, stage.clock(), adopted=True))
 
 
+@remembered_conversation
 async def after_midyear(stage, *, submits=True):
     """Return a leader whose year-end sheet is open, after a mid-year sheet with three answers."""
     phone = await stage.joins(UNIT)

@@ -4,9 +4,11 @@ from sqlalchemy import update
 
 from models.people.tables import Person, Role
 from models.scoring.tables import Entry
+from tests.remembered import remembered_conversation
 from tests.stage import Phone
 
 
+@remembered_conversation
 async def at_item(stage, number, unit="Cục Hải quan", role=Role.LEADER):
     """A person of a unit with an open period, looking at an item."""
     phone = await stage.joins(unit, role)

@@ -2,6 +2,7 @@
 
 from models.people.tables import Role
 from models.scoring.tables import Sheet, Submission
+from tests.remembered import remembered_conversation
 from tests.scoring.sheets.sheet_helpers import at_item, open_overview, sheet_of
 
 SUBMIT = "📤 Vẫn nộp"
@@ -14,6 +15,7 @@ async def to_check(phone):
     await phone.tap("Kiểm tra và nộp")
 
 
+@remembered_conversation
 async def submits(stage, unit="Cục Hải quan", role=Role.LEADER):
     """A unit's person answers one item and hands in."""
     phone = await at_item(stage, 1, unit, role)

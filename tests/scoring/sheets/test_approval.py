@@ -8,11 +8,13 @@ from models.scoring.actions.sheets.approval import return_sheet_to_officers
 from models.scoring.refusals import NotAwaitingApproval
 from models.scoring.tables import Sheet, SheetState
 from models.shared.dates import local_date
+from tests.remembered import remembered_conversation
 from tests.scoring.sheets.sheet_helpers import at_item, sheet_of
 
 UNIT = "Cục Hải quan"
 
 
+@remembered_conversation
 async def wanted(stage):
     """The head has chosen it: an officer with one answer, and the leader of the same unit."""
     head = await stage.head()

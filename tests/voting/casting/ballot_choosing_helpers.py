@@ -2,6 +2,7 @@
 
 from models.voting.actions import casting
 from models.voting.rules.motion import PRESETS, MotionKind, MotionTerms, Option, VotingForm
+from tests.remembered import remembered_conversation
 from tests.voting.sessions import SessionDriver
 
 VOTER = "Hải quan"
@@ -16,6 +17,7 @@ def seats(count):
     return MotionTerms((PRESETS["more_than_half"].threshold,), seats=count)
 
 
+@remembered_conversation
 async def at_the_paper(stage, kind=MotionKind.CHOICE, form=VotingForm.SECRET, **about):
     """A voter in front of the ballot paper of one open motion."""
     phone = await stage.joins(VOTER)

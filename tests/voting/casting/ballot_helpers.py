@@ -1,11 +1,13 @@
 """Helpers and values that `test_ballot.py` shares with other tests."""
 
 from models.voting.actions import casting
+from tests.remembered import remembered_conversation
 from tests.voting.sessions import SessionDriver
 
 VOTER = "Hải quan"
 
 
+@remembered_conversation
 async def ready(stage, *, read=True):
     """A voter at the phone, and a session of their cluster without motions."""
     phone = await stage.joins(VOTER)

@@ -16,6 +16,7 @@ from models.voting.rules.typed_choice import (
 )
 from models.voting.rules.voting_method import Manner
 from models.voting.tables import Envelope, MotionState, OpenVote, ReviewSession
+from tests.remembered import remembered_conversation
 from tests.scoring.sheets.sheet_helpers import at_item
 from tests.voting.casting.ballot_helpers import VOTER, opened, ready
 from tests.voting.room import Room
@@ -24,6 +25,7 @@ from tests.voting.sessions import SessionDriver
 LABELS = {"yes": "Đồng ý", "no": "Không đồng ý", "o1": "Hà Nam", "o2": "Hạ Nam", "o3": "12"}
 
 
+@remembered_conversation
 async def call_voter(stage, form=VotingForm.OPEN, **fields):
     phone, sitting = await ready(stage)
     motion = sitting.add(form=form, **fields)

@@ -10,12 +10,14 @@ from models.voting.rules.motion import VotingForm
 from models.voting.tables import Motion, MotionState, PaperCount, ReviewSession
 from tests.late_starter.late_starter_helpers import read_word
 from tests.record.record_helpers import checked
+from tests.remembered import remembered_conversation
 from tests.scoring.way import PeriodDriver
 from tests.voting.conference.chairing import BACK, Hall
 
 BY_HANDS = ("giơ tay đồng ý", "Kiểm phiếu")
 
 
+@remembered_conversation
 async def begin(stage, *, scored=False, **meeting):
     """Call the roll of a conference at which only the head's unit has joined."""
     if scored:

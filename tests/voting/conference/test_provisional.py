@@ -38,6 +38,7 @@ from tests.documents.minutes.count_minutes_helpers import numbered, said_in
 from tests.meetings.meetings import living
 from tests.record.record_helpers import checked
 from tests.record.record_votes_helpers import PLAIN
+from tests.remembered import remembered_conversation
 from tests.scoring.way import PeriodDriver
 from tests.voting.conference.chairing import Hall
 from tests.voting.conference.provisional_helpers import count_by_hands, deny
@@ -51,6 +52,7 @@ NEXT_YEAR = (date(2027, 1, 1), date(2027, 12, 31))
 HALF = (Threshold(Op.AT_LEAST, 1, 2, Base.CAST),)
 
 
+@remembered_conversation
 async def hold_conference(stage):
     """Approve the table, pass the honours and elect both offices, all by hands."""
     member, way = await stage.joins("Hải quan"), PeriodDriver(stage)
@@ -67,6 +69,7 @@ async def hold_conference(stage):
     return hall, member
 
 
+@remembered_conversation
 async def open_room(stage):
     phones = await stage.head(), await stage.joins("Kho bạc"), await stage.joins("Hải quan")
     return Room(stage), *phones

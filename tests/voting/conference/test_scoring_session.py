@@ -58,6 +58,7 @@ from models.voting.rules.motion_edits import MotionPart
 from models.voting.tables import Motion, MotionState
 from tests.documents.minutes.minutes_helpers import words
 from tests.record.record_helpers import checked
+from tests.remembered import remembered_conversation
 from tests.scoring.score_table.correcting_helpers import DEPUTY, confirm
 from tests.voting.conference.chairing import Hall
 from tests.voting.conference.provisional_helpers import count_by_hands, deny
@@ -68,6 +69,7 @@ from tests.zalo.zalo_chat_helpers import join_without_page, notified
 YES = ["yes"] * 8
 
 
+@remembered_conversation
 async def begin_session(stage):
     score_units(stage)
     hall = Hall(stage, await stage.head())

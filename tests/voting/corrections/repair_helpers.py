@@ -9,6 +9,7 @@ from models.voting.actions.corrections.table_corrections import confirm_correcti
 from tests.honours.honour_years import reach_honours
 from tests.late_starter.late_starter_helpers import read_word
 from tests.people.consents import actor
+from tests.remembered import remembered_conversation
 from tests.voting.conference.chairing import Hall
 
 DEPUTY = "Quản lý thị trường"
@@ -39,6 +40,7 @@ async def confirm_from_home(phone):
     await phone.stage.later(seconds=2)
 
 
+@remembered_conversation
 async def pass_honours(stage):
     """Return the hall after it has passed the flag for Thuế, and two Bằng khen."""
     hall = await reach_honours(stage, percents=DISTINCT)
@@ -68,6 +70,7 @@ def correct_points(hall, deputy):
     stage.do(lambda s: confirm_correction(s, second, hall.period_id, request.id, now))
 
 
+@remembered_conversation
 async def begin_election(stage):
     """Return a hall with everybody present. Nothing was scored, so the election is next."""
     hall = Hall(stage, await stage.head())

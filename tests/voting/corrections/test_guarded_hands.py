@@ -14,11 +14,13 @@ from models.voting.refusals import WitnessNeeded
 from models.voting.rules.motion import MotionKind, VotingForm
 from models.voting.tables import NO_WITNESS, HandDispute, MotionState, is_set_aside
 from tests.record.record_helpers import checked
+from tests.remembered import remembered_conversation
 from tests.voting.refusing import refused
 from tests.voting.room import Room
 from tests.voting.witnesses import confirm_waiting_hands
 
 
+@remembered_conversation
 async def open_room(stage, *absent):
     await stage.head()
     member = await stage.joins("Kho bạc")

@@ -16,6 +16,7 @@ from models.voting.rules.motion import VotingForm
 from models.voting.tables import MotionState
 from tests.people.consents import answer, invite, mandate_of, sees, use
 from tests.record.record_helpers import checked
+from tests.remembered import remembered_conversation
 from tests.voting.room import Room
 from tests.voting.sessions import SessionDriver
 from tests.voting.witnesses import witness_before_count, witness_hands
@@ -24,6 +25,7 @@ LATE = "Kho bạc"
 ENTERED = "Đã ghi đơn vị mình giơ tay"
 
 
+@remembered_conversation
 async def open_without_late_unit(stage, *forms):
     """Open votes while every leader but one has joined; return the head, sitting and motions."""
     head, sitting = await stage.head(), SessionDriver(stage)

@@ -8,6 +8,7 @@ from models.voting.actions.show_of_hands import enter_hand, enter_remaining_hand
 from models.voting.queries.record import find_chain_head
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import Motion
+from tests.remembered import remembered_conversation
 from tests.scoring.way import PeriodDriver
 from tests.voting.conference.chairing import Hall
 from tests.voting.room import Room
@@ -94,6 +95,7 @@ def _checked_first(monkeypatch):
 checked_first = pytest.mark.usefixtures("_checked_first")
 
 
+@remembered_conversation
 async def open_named_vote(stage):
     await stage.head()
     member, room = await stage.joins("Hải quan"), Room(stage)

@@ -24,6 +24,7 @@ from tests.elections.outgoing_head_helpers import hand_over
 from tests.meetings.meetings import living
 from tests.people import consents
 from tests.record.record_helpers import checked
+from tests.remembered import remembered_conversation
 from tests.voting.conference.chairing import Hall
 
 UNIT, LEADER, GUEST = "Kho bạc", "Phạm Anh Toàn", "Lê Thị Hạnh"
@@ -32,6 +33,7 @@ NAMED, SECRET = "Mở biểu quyết công khai", "Mở bỏ phiếu kín"
 CODE = re.compile(rf"\b[{CODE_LETTERS}]{{5}}-[{CODE_LETTERS}]{{5}}\b")
 
 
+@remembered_conversation
 async def begin(stage):
     """Begin a meeting with all units ticked in; return it, the leader's phone and a member's."""
     leader, member = await stage.joins(UNIT), await stage.joins(OTHER)

@@ -31,6 +31,7 @@ from tests.meetings.meetings import COMES, Gathering, living
 from tests.page.phone import PagePhone
 from tests.people import consents
 from tests.record.record_helpers import checked
+from tests.remembered import remembered_conversation
 from tests.voting.conference.chairing import Hall
 from tests.voting.room import Room, SparseSitting
 from tests.voting.sessions import SessionDriver
@@ -39,6 +40,7 @@ UNIT, LEADER, OFFICER = "Kho bạc", "Phạm Anh Toàn", "Đặng Xuân Phong"
 SENDS = InvitationAnswer(Reply.SUBSTITUTE, OFFICER)
 
 
+@remembered_conversation
 async def invite(stage):
     phones = await stage.joins(UNIT), await stage.joins(UNIT, Role.OFFICER)
     return Gathering(stage), *phones

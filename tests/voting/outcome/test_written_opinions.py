@@ -15,6 +15,7 @@ from models.voting.tables import MotionState
 from tests.documents.minutes.count_minutes_helpers import numbered, said_in
 from tests.meetings.meetings import living
 from tests.record.record_helpers import checked
+from tests.remembered import remembered_conversation
 from tests.voting.room import Room
 from tests.voting.sessions import USUAL
 from tests.voting.witnesses import witness_hands
@@ -24,6 +25,7 @@ PAPER = NewEvidence(EvidenceKind.PDF, "a" * 64, "y-kien.pdf", 10)
 UNWITNESSED = "Không có đơn vị khác xác nhận danh sách phiếu ghi thay"
 
 
+@remembered_conversation
 async def open_vote(stage, kind=MotionKind.DOCUMENT, minutes=30, quorum=USUAL.quorum):
     """Open a named vote of which only the head, a witness and an absent unit have joined."""
     phones = await stage.head(), await stage.joins("Kho bạc"), await stage.joins(ABSENT)
