@@ -67,7 +67,8 @@ def _guess_choice(turn: Turn, state: BallotState) -> str | None:
     """Return the choice that other words than its own, or an option's number, stand for."""
     if state.method is Method.APPROVE:
         return read_opinion(turn.text)
-    by_number = {str(number): key for number, key in enumerate(state.keys, 1)}
+    numbered = () if turn.by_zalo else state.keys  # Zalo's options have letters
+    by_number = {str(number): key for number, key in enumerate(numbered, 1)}
     return by_number.get(turn.text.strip()) or guess_option(
         turn.text, map_choice_labels(state, turn.t)
     )

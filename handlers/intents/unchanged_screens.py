@@ -4,15 +4,18 @@ from handlers.intents.current_screen import TypingPlace
 from handlers.intents.parsing.grammar import ControlWord, match_control_phrase
 from handlers.intents.request import extract_meaningful_words
 from handlers.intents.typed_confirmations import say_nothing_done
-from handlers.screen import Screen
+from handlers.screen import Screen, join_lines
 from handlers.turn import Turn
 
 _STEP_SCREENS = ("chair.show", "voting.show")
 
 
 def warn_of_no_vote(turn: Turn, screen: Screen) -> Screen:
-    """Say that a text which was typed on a ballot has cast nothing."""
-    return screen.with_notice(turn.t("⚠️ That message does not count as a vote."))
+    """Say that a text typed on a ballot has cast nothing, and name the button that does."""
+    buttons = () if turn.by_zalo else (button for row in screen.rows for button in row)
+    hints = (say_nothing_done(turn, x) for x in buttons if x.to.startswith("ballot.cast"))
+    warning = turn.t("⚠️ That message does not count as a vote.")
+    return screen.with_notice(join_lines(warning, *hints))
 
 
 def explain_unchanged_screen(turn: Turn, place: TypingPlace, screen: Screen) -> Screen:

@@ -112,6 +112,17 @@ async def test_the_choices_own_words_cast_it_and_can_change_it(stage):
     assert list_votes(stage) == {motion: ["no"]}
 
 
+async def test_neither_a_number_nor_an_objection_marks_an_option(stage):
+    voter, sitting = await seat_voter(stage)
+    days = [Option(f"day{day}", f"Ngày {day}/2") for day in (2, 3, 1)]
+    await call_vote(sitting, kind=MotionKind.CHOICE, options=days)
+
+    for text in ("2", "ngày 1/2 thì tôi bận"):
+        assert "Xác nhận" not in await voter.send(text), text
+    assert "Xác nhận: Ngày 2/2" in await voter.send("tôi thích ngày 2/2 hơn")
+    assert list_votes(stage) == {}
+
+
 async def test_own_words_that_are_not_timed_after_the_call_cast_nothing(stage):
     voter, sitting = await seat_voter(stage)
     early = voter.write("đồng ý")

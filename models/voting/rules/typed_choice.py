@@ -2,7 +2,7 @@
 
 import re
 import unicodedata
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 
 from models.shared.text import fold_text
 from models.voting.rules.motion import ABSTAIN, NO, YES
@@ -21,6 +21,12 @@ _OPINIONS = {
 }
 _NO_STATEMENT = re.compile(r"[?:=]|\b(?:bao nhieu|don vi nao|the nao|la gi|(?:tai|vi) sao)\b|^ai ")
 _DOUBT = re.compile(r"\b(?:khong|ko|k|hong|chua|chang|cha|neu|huy|rut|not|don.t|if)\b")
+_PREFERENCE = re.compile(
+    rf"\b(?:{_AGREE}|chon|bau|bo phieu|ung ho|de nghi|thich|muon|nen|theo|duoc|hop ly|phu hop|tot"
+    r"|hon|nhat|doi|sua|lai|sang|thanh|phuong an|don vi|chung|toi|em|minh|anh|chi|xin|cho|voi|vao"
+    r"|thay|van|la|thi|y|co|di|thoi|vay|da|vang|a|nhe|i|we|choose|prefer|vote for|please)\b"
+)
+"""All that may stand beside a chosen option; the ways to reject one cannot be listed."""
 
 
 def find_named_choice(text: str, labels: Mapping[str, str]) -> str | None:
@@ -52,17 +58,23 @@ def guess_option(text: str, labels: Mapping[str, str]) -> str | None:
 
 def find_mentioned_opinion(text: str) -> str | None:
     """Return yes, no or abstain for a statement that holds exactly one of them."""
-    return _find_only_mention(text, _OPINIONS)
+    return _find_only_mention(text, _OPINIONS, lambda rest: not _DOUBT.search(rest))
 
 
 def find_mentioned_option(text: str, labels: Mapping[str, str]) -> str | None:
-    """Return the key of the only option that a statement names."""
+    """Return the key of the only option that a statement names and favours."""
     names = {key: re.escape(fold_text(_normalize(label))) for key, label in labels.items()}
-    return _find_only_mention(text, names)
+    return _find_only_mention(text, names, _states_preference)
 
 
-def _find_only_mention(text: str, patterns: Mapping[str, str]) -> str | None:
-    """Return the key of the only pattern in a text, unless its clause asks or denies it."""
+def _states_preference(words: str) -> bool:
+    return not any(map(str.isalnum, _PREFERENCE.sub("", words)))
+
+
+def _find_only_mention(
+    text: str, patterns: Mapping[str, str], affirms: Callable[[str], bool]
+) -> str | None:
+    """Return the key of the only pattern in a statement, if the rest of its clause affirms it."""
     words = fold_text(_normalize(text))
     mentions = [
         (key, match)
@@ -79,7 +91,7 @@ def _find_only_mention(text: str, patterns: Mapping[str, str]) -> str | None:
         if other != key and not is_part:
             return None
     clause = re.split("[,.;!]", words[:start])[-1] + re.split("[,.;!]", words[end:])[0]
-    return None if _DOUBT.search(clause) else key
+    return key if affirms(clause) else None
 
 
 def _strip_lead_in(text: str) -> str:

@@ -69,6 +69,26 @@ def test_a_statement_mentions_a_choice_unless_it_asks_denies_or_names_two():
     assert find_mentioned_option("tôi thích ha nam hơn", LABELS) is None
 
 
+def test_an_option_is_not_chosen_by_speaking_against_it():
+    days = {"first": "Ngày 1/2", "second": "Ngày 2/2"}
+    for form in ("{} thì tôi bận", "trừ {} ra", "bỏ {} đi", "tôi phản đối {}", "{} tôi nghỉ"):
+        assert find_mentioned_option(form.format("ngày 1/2"), days) is None, form
+    for form in ("tôi thích {} hơn", "{} là hợp lý", "đơn vị tôi bỏ phiếu cho {}", "thôi, {} đi"):
+        assert find_mentioned_option(form.format("ngày 1/2"), days) == "first", form
+
+
+async def test_a_typed_confirmation_names_the_button_that_casts(stage):
+    phone, _, motion = await call_voter(stage)
+    await phone.tap_data(f"ballot.show:{motion}")
+    await phone.send("nhất trí")
+
+    for text in ("xác nhận", "đúng rồi"):
+        await phone.send(text)
+
+        assert phone.card.count("bấm “Xác nhận: Đồng ý”") == 1, text
+    assert list_marks(stage) == []
+
+
 @pytest.mark.by_page_too
 async def test_a_text_at_the_receipt_is_read_back_or_said_to_change_nothing(stage):
     phone, _, _ = await call_voter(stage)
