@@ -104,7 +104,8 @@ def list_repairs(
         *([(restart,)] if is_in_office else []),
         make_home_row(t),
     )
-    return compose(layout, rows, route=listed.route, topic=cluster_topic(cluster_id))
+    route = pack("repairs.list", cluster_id, unit_id, page, 1) if points_first else listed.route
+    return compose(layout, rows, route=route, topic=cluster_topic(cluster_id))
 
 
 def _refer_to_present_head(turn: Turn, seat: Seat) -> Screen:

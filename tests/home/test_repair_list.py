@@ -91,6 +91,7 @@ async def test_a_named_units_points_come_first_and_every_row_opens(either_stage)
         assert read_route(head).partition(".")[0] == name.partition(".")[0]
 
 
+@pytest.mark.by_page_too
 async def test_points_come_before_a_later_vote_only_if_the_sentence_speaks_of_them(stage):
     head = await stage.head()
     review = await send_dossier(stage)
