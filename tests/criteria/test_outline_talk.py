@@ -302,6 +302,7 @@ async def test_new_points_are_typed_without_a_button(stage, messages):
     assert re.search("I.1.1. .*: từ 100 thành 95 điểm", head.card)
 
 
+@pytest.mark.telegram
 async def test_pasted_points_do_not_stay_in_the_names(stage):
     head = await stage.head()
     await head.tap_data("criteria.show:1:2027")
