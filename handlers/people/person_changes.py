@@ -1,11 +1,13 @@
 """The head corrects a person's name, moves them to another unit, or gives their seat away."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import Any
 
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.field_kinds import ForOthers
+from handlers.home.home import show_home
 from handlers.people import person_changes_view as view
 from handlers.people.consent import request_consent
 from handlers.people.representatives import (
@@ -17,6 +19,7 @@ from handlers.people.representatives import (
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.meetings.actions.attendee_names import correct_attendee_name
+from models.people import access
 from models.people.access import Right, may
 from models.people.actions import person_moves as act
 from models.people.actions.person_names import read_name
@@ -71,7 +74,16 @@ def replace_person(turn: Turn, mandate_id: int) -> Screen:
     successor_mandate = act.name_successor(
         turn.session, turn.me, speaker.mandate_id, _read_stored_name(turn), turn.now, turn.today
     )
-    return invite_person(turn, successor_mandate)
+    screen = invite_person(turn, successor_mandate)
+    if speaker.person_id != turn.me.person_id:
+        return screen
+    # She may no longer see the seat, and on the page a code vanishes with its screen.
+    after = replace(turn, person=access.find_actor(turn.session, turn.user_id, turn.today))
+    notice = turn.t(
+        "🎟 Please pass the code below on to your successor. It is shown only once; if it is "
+        "lost, ask the administrator for another."
+    )
+    return replace(show_home(after).with_notice(notice), secrets=screen.secrets)
 
 
 @on.show("moving.units")

@@ -22,7 +22,11 @@ from models.people.access import Right
 from models.people.actions import mandates as act
 from models.people.actions.person_names import read_name
 from models.people.queries.consent import is_turned_away, list_guarded_units
-from models.people.queries.logins import list_unrepresented_units, map_unused_code_expiries
+from models.people.queries.logins import (
+    find_last_inviter,
+    list_unrepresented_units,
+    map_unused_code_expiries,
+)
 from models.people.queries.members import (
     MemberUnit,
     Speaker,
@@ -122,8 +126,16 @@ def show_person(turn: Turn, mandate_id: int) -> Screen:
     cluster_id, speaker, _ = load_managed_seat(turn, mandate_id, Right.RESPELL)
     if not access.may(turn.me, cluster_id, Right.INVITE):
         return show_unit(turn, cluster_id, speaker.unit_id or 0)
-    until = map_unused_code_expiries(turn.session, cluster_id, turn.now).get(mandate_id)
-    return view.render_person(cluster_id, speaker, turn.t, until=until)
+    return _render_person(turn, cluster_id, speaker)
+
+
+def _render_person(turn: Turn, cluster_id: int, speaker: Speaker) -> Screen:
+    until = map_unused_code_expiries(turn.session, cluster_id, turn.now).get(speaker.mandate_id)
+    needs_consent = False
+    if until and (inviter := find_last_inviter(turn.session, speaker.mandate_id)):
+        taking = SeatChange(ConsentKind.TAKE, cluster_id, inviter, [speaker.unit_id or 0])
+        needs_consent = bool(list_guarded_units(turn.session, taking, turn.today))
+    return view.render_person(cluster_id, speaker, turn.t, until=until, needs_consent=needs_consent)
 
 
 @on.act("people.invite")
@@ -131,14 +143,7 @@ def invite_person(turn: Turn, mandate_id: int) -> Screen:
     """Make an invitation code, and show it once below the person's screen."""
     cluster_id, speaker, place = load_managed_seat(turn, mandate_id)
     code = act.create_invitation(turn.session, turn.me, mandate_id, turn.now, turn.rng)
-    taking = SeatChange(ConsentKind.TAKE, cluster_id, turn.me.person_id, [speaker.unit_id or 0])
-    screen = view.render_person(
-        cluster_id,
-        speaker,
-        turn.t,
-        until=map_unused_code_expiries(turn.session, cluster_id, turn.now).get(mandate_id),
-        needs_consent=bool(list_guarded_units(turn.session, taking, turn.today)),
-    )
+    screen = _render_person(turn, cluster_id, speaker)
     return view.add_invitation(screen, _format_invitation(turn, speaker, place, code), turn.t)
 
 

@@ -16,6 +16,18 @@ from tests.people.people_helpers import code_in, to_unit
 from tests.voting.sessions import SessionDriver
 
 
+async def test_the_administrators_code_is_not_said_to_need_consent(stage):
+    head = await stage.head()
+    await stage.joins("Kho bạc")
+    stage.code_for("Kho bạc")
+    await to_unit(head)
+    await head.tap("Phạm Anh Toàn")
+
+    assert "Đã có mã chưa dùng" in head.card
+    assert "xác nhận" not in head.card
+
+
+@pytest.mark.by_page_too
 async def test_somebody_else_takes_over_a_seat(either_stage):
     stage, head = either_stage, await either_stage.head()
     former = await stage.joins("Kho bạc")

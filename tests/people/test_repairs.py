@@ -12,6 +12,7 @@ from models.shared.issued_papers import list_editions
 from models.voting.tables import Motion
 from tests.honours.honours_helpers import Honours
 from tests.people.consents import actor, seat, sees, use
+from tests.people.people_helpers import code_in
 from tests.people.repairs_helpers import Typed, confirm_as, count_taps, read_papers
 from tests.people.units_helpers import Units
 from tests.record.record_helpers import checked
@@ -170,13 +171,14 @@ async def test_a_corrected_name_reaches_count_minutes_and_outdates_a_download(st
     assert stage.rows(DossierDraft)[0].downloaded != downloaded
 
 
+@pytest.mark.by_page_too
 async def test_a_transferred_head_passes_her_seat_on_from_her_units_people(stage):
     head = await stage.head()
     await head.seeks("Đại diện đơn vị mình")
 
     assert await count_taps(head, "Tôi chuyển công tác", Typed("Lê Văn Mới"), "Thay người") == 2
 
-    invitation = next(text for text in reversed(head.texts) if "start=" in text)
+    invitation = code_in(" ".join(head.texts))
     colleague = await use(stage.stranger(), invitation)
 
     assert Office.HEAD in seat(colleague).offices

@@ -159,6 +159,13 @@ def map_unused_code_expiries(
     return {row.mandate_id: row.until for row in rows}
 
 
+def find_last_inviter(session: Session, mandate_id: int) -> int | None:
+    """Return who made a seat's newest code; None if the administrator did, or nobody."""
+    makers = select_columns(Invitation.made_by).where(col(Invitation.mandate_id) == mandate_id)
+    inviter: int | None = session.scalar(makers.order_by(col(Invitation.id).desc()).limit(1))
+    return inviter
+
+
 @dataclass(frozen=True, slots=True)
 class LinkOffer:
     """The person to whom a sign-in code would link this account, once its holder confirms."""
