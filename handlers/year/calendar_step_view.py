@@ -364,5 +364,5 @@ def refer_to_meeting(calendar: YearCalendar, state: StepState, t: Translator) ->
         button(t("Open the meeting"), "meeting.show", meeting_id, style="primary"),
         (*_make_back_to_step_row(calendar, state, t), home_button(t)),
     )
-    route = pack("calendar.step", *_get_step_key(calendar, state))
+    route = pack("calendar.move", *_get_step_key(calendar, state))
     return compose(layout, rows, route=route, topic=make_topic(calendar))

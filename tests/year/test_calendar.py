@@ -423,6 +423,7 @@ async def test_cross_scoring_moves_with_its_step_and_is_done_when_it_is_closed(s
     assert not stage.rows(CalendarStep)
 
 
+@pytest.mark.by_page_too
 async def test_a_meetings_date_is_changed_on_the_meetings_own_card(stage):
     year, head = Year(stage), await stage.head()
     starts_at = datetime(2027, 7, 15, 1, 0, tzinfo=UTC)
