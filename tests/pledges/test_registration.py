@@ -161,6 +161,7 @@ async def test_a_leader_confirms_only_what_is_still_on_screen(stage):
     assert [bool(row.confirmed_at) for row in stage.rows(Registration)] == [False, True]
 
 
+@pytest.mark.telegram
 async def test_two_of_a_unit_do_not_overwrite_each_other_unseen(stage):
     leader, officer = await stage.joins("Kho bạc"), await stage.joins("Kho bạc", Role.OFFICER)
     year = await february(stage)

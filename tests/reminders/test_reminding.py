@@ -82,6 +82,7 @@ async def test_a_sheet_that_was_never_handed_in_is_not_called_done(stage):
     assert "Đã xong" not in "".join(officer.texts)
 
 
+@pytest.mark.telegram
 async def test_a_person_who_put_it_off_is_reminded_again_then_and_only_if_it_is_still_owed(stage):
     await stage.head()
     officer = await stage.joins("Kho bạc", Role.OFFICER)
@@ -120,6 +121,7 @@ async def test_an_urgent_reminder_cannot_be_snoozed(stage):
     assert "không thể lùi thêm" in officer.card
 
 
+@pytest.mark.telegram
 async def test_a_snooze_into_the_night_says_why_it_ends_in_the_morning(stage):
     await stage.head()
     officer = await stage.joins("Kho bạc", Role.OFFICER)

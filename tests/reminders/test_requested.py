@@ -25,6 +25,7 @@ def list_own_reminders(phone):
     return [text for text in phone.texts if "Lời nhắc đã hẹn lúc" in text]
 
 
+@pytest.mark.telegram
 async def test_own_words_come_back_once_after_a_restart_even_at_night(either_stage):
     stage = either_stage
     member = await stage.joins("Kho bạc")
@@ -53,6 +54,7 @@ async def test_own_words_come_back_once_after_a_restart_even_at_night(either_sta
     assert "09:00 thứ Bảy 14/11\nxin <b>chữ</b> ký" in member.card.replace(".", "")
 
 
+@pytest.mark.telegram
 async def test_past_time_and_missing_words_are_asked_for_and_the_list_cancels(stage):
     member = await stage.joins("Kho bạc")
     await member.send("/remind 7h")
@@ -151,6 +153,7 @@ async def test_the_head_reminds_those_missing_at_that_time_and_announces_to_all(
     assert sum("gửi báo cáo bản giấy" in text for text in done.texts) == 1
 
 
+@pytest.mark.telegram
 async def test_putting_off_the_reminder_to_units_sets_none_for_the_head(stage):
     head, _ = await stage.head(), await stage.joins("Kho bạc")
     stage.open_period()

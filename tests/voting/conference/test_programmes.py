@@ -41,6 +41,7 @@ def test_only_a_mid_year_period_ends_with_its_self_scores_and_only_once(flat):
     assert len(flat.rows(TableVersion)) == 1
 
 
+@pytest.mark.telegram
 async def test_a_mid_year_review_is_report_discussion_and_tasks(either_stage):
     stage, head = either_stage, await either_stage.head()
     PeriodDriver(stage).submit_all(but=(7,))
@@ -82,6 +83,7 @@ async def test_a_mid_year_review_is_report_discussion_and_tasks(either_stage):
     assert f"ngày {day.day:02} tháng {day.month} năm 2026" in read_word(head.files[-1][1])
 
 
+@pytest.mark.telegram
 async def test_a_preparatory_meeting_does_not_minute_the_table_that_it_left_open(stage):
     way = PeriodDriver(stage)
     way.submit_all()

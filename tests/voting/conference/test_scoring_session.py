@@ -480,6 +480,7 @@ async def test_a_slip_is_taken_back_and_stays_out_of_the_minutes(stage):
     assert "không có thay đổi nào" in hall.text
 
 
+@pytest.mark.telegram
 async def test_taking_back_a_rivals_gain_needs_approval(stage):
     await stage.joins(DEPUTY)
     hall = await begin_session(stage)
