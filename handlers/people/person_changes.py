@@ -7,7 +7,6 @@ from typing import Any
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.field_kinds import ForOthers
-from handlers.home.home import show_home
 from handlers.people import person_changes_view as view
 from handlers.people.consent import request_consent
 from handlers.people.representatives import (
@@ -78,12 +77,13 @@ def replace_person(turn: Turn, mandate_id: int) -> Screen:
     if speaker.person_id != turn.me.person_id:
         return screen
     # She may no longer see the seat, and on the page a code vanishes with its screen.
-    after = replace(turn, person=access.find_actor(turn.session, turn.user_id, turn.today))
+    me = access.find_actor(turn.session, turn.user_id, turn.today)
+    home = on.ROUTES["home.show"](replace(turn, person=me, args=()))
     notice = turn.t(
         "🎟 Please pass the code below on to your successor. It is shown only once; if it is "
         "lost, ask the administrator for another."
     )
-    return replace(show_home(after).with_notice(notice), secrets=screen.secrets)
+    return replace(home.with_notice(notice), secrets=screen.secrets)
 
 
 @on.show("moving.units")
