@@ -52,6 +52,8 @@ FACTS = {
             UNION SELECT 'criteria ' || id, content_hash FROM criteriaset
             UNION SELECT 'membership ' || id, to_on FROM membership
             UNION SELECT 'seat ' || id, to_on FROM mandate WHERE unit_id != :own_unit
+            -- She may invite a substitute to a meeting of her own year, but not let one in.
+            AND (role != 'substitute' OR person_id IN (SELECT person_id FROM account))
         ) WHERE NOT EXISTS (
             SELECT * FROM officeterm
             WHERE office = 'head' AND unit_id = :own_unit AND to_on >= date(:start)
