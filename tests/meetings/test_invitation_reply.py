@@ -117,6 +117,20 @@ async def test_hesitating_at_the_substitutes_title_loses_nothing(stage):
     assert "Người dự thay: đồng chí Nguyễn Văn An, Phó Giám đốc" in phone.card
 
 
+@pytest.mark.telegram
+async def test_a_chair_names_her_substitute_for_another_meeting(stage):
+    head, later = await stage.head(), Gathering(stage)
+    await stage.settle()
+    await head.send("/start")
+    await head.tap_data("chair.begin:1:preparatory")
+    await head.tap_data(f"invited.substitute:{later.id}")
+    await head.send("Nguyễn Văn An")
+    await head.send("Ghi nhầm")  # it could be a request, so the field first tries it
+
+    assert "Về điều hành hội nghị" in head.buttons
+    assert "Nguyễn Văn An" in head.card
+
+
 async def test_a_substitutes_title_may_be_typed_with_the_name(stage):
     phone, _ = await invited_phone(stage)
     await phone.tap("Cử người thay")

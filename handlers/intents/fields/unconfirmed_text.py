@@ -21,6 +21,7 @@ from handlers.intents.fields.read_back import keep_guess
 from handlers.route import get_route_name, unpack
 from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.voting.conference.back_to_chair import strip_return_route
 from models.scoring.access import forget_sheets
 from models.shared.refusals import Refusal, StaleCard
 from models.shared.savepoint import open_savepoint
@@ -81,7 +82,7 @@ def try_text(turn: Turn, asks: str) -> Attempt:
     """Find out what the field would do with the text. Nothing is changed."""
     try:
         with open_savepoint(turn.session) as savepoint:
-            _run_handler(turn, asks)
+            _run_handler(strip_return_route(turn), asks)
             writes = savepoint.has_written()
             savepoint.undo()
     except Refusal as refusal:
