@@ -1,7 +1,7 @@
 """The head corrects a person's name, moves them to another unit, or gives their seat away."""
 
+import dataclasses  # `replace` is a released name of this module
 from collections.abc import Mapping
-from dataclasses import replace
 from typing import Any
 
 from handlers import on
@@ -78,12 +78,12 @@ def replace_person(turn: Turn, mandate_id: int) -> Screen:
         return screen
     # She may no longer see the seat, and on the page a code vanishes with its screen.
     me = access.find_actor(turn.session, turn.user_id, turn.today)
-    home = on.ROUTES["home.show"](replace(turn, person=me, args=()))
+    home = on.ROUTES["home.show"](dataclasses.replace(turn, person=me, args=()))
     notice = turn.t(
         "🎟 Please pass the code below on to your successor. It is shown only once; if it is "
         "lost, ask the administrator for another."
     )
-    return replace(home.with_notice(notice), secrets=screen.secrets)
+    return dataclasses.replace(home.with_notice(notice), secrets=screen.secrets)
 
 
 @on.show("moving.units")
