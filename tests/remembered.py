@@ -101,9 +101,13 @@ def _may_skip_conversation(stage):
     return (
         stage.remembers
         and stage.database.is_sqlite
-        and not (stage.by_page or stage.page_phones or stage.database.engine._has_events)
+        and not (stage.by_page or stage.page_phones or _is_watched(stage.database.engine))
         and len(asyncio.all_tasks()) == 1
     )
+
+
+def _is_watched(engine):
+    return "_has_events" in vars(engine) or bool(engine.dispatch.before_cursor_execute)
 
 
 def _forget_real_time(stage):

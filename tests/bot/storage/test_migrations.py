@@ -83,6 +83,7 @@ def test_a_killed_migration_leaves_the_database_unchanged(tmp_path):
         database.upgrade()
     finally:
         event.remove(Engine, "before_cursor_execute", look)
+        Engine._has_events = False  # SQLAlchemy leaves it set, which slows every later test
         database.close()
 
     assert len(snapshots) > 300
