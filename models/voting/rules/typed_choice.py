@@ -21,12 +21,18 @@ _OPINIONS = {
 }
 _NO_STATEMENT = re.compile(r"[?:=]|\b(?:bao nhieu|don vi nao|the nao|la gi|(?:tai|vi) sao)\b|^ai ")
 _DOUBT = re.compile(r"\b(?:khong|ko|k|hong|chua|chang|cha|neu|huy|rut|not|don.t|if)\b")
-_PREFERENCE = re.compile(
-    rf"\b(?:{_AGREE}|chon|bau|bo phieu|ung ho|de nghi|thich|muon|nen|theo|duoc|hop ly|phu hop|tot"
-    r"|hon|nhat|doi|sua|lai|sang|thanh|phuong an|don vi|chung|toi|em|minh|anh|chi|xin|cho|voi|vao"
-    r"|thay|van|la|thi|y|co|di|thoi|vay|da|vang|a|nhe|i|we|choose|prefer|vote for|please)\b"
+_FAVOUR = (
+    "đồng ý|nhất trí|tán thành|chọn|bầu|bỏ phiếu|ủng hộ|đề nghị|thích|nên|theo|được"
+    "|hợp lý|phù hợp|tốt|hơn|sang|thành|cơ|choose|prefer|vote for"
 )
-"""All that may stand beside a chosen option; the ways to reject one cannot be listed."""
+_FILLER = (
+    "nhất|đổi|sửa|nghĩ lại|nhầm|lại|rồi|phương án|đơn vị|chúng|tôi|em|mình|anh|chị|xin lỗi|xin"
+    "|cảm ơn|cho|với|vào|thấy|vẫn|là|thì|ý|đi|thôi|vậy|dạ|à|ạ|nhé|i|we|please"
+)
+"""With `_FAVOUR`, all that may stand beside a chosen option; objections cannot be listed."""
+_BEFORE_ONLY = "^(?:dạ )?vâng|muốn"
+"""Elsewhere, and without accents, these are rather “vắng” (absent) and “muộn” (late)."""
+_CLAUSE_END = re.compile("[,.;!]")
 
 
 def find_named_choice(text: str, labels: Mapping[str, str]) -> str | None:
@@ -58,24 +64,43 @@ def guess_option(text: str, labels: Mapping[str, str]) -> str | None:
 
 def find_mentioned_opinion(text: str) -> str | None:
     """Return yes, no or abstain for a statement that holds exactly one of them."""
-    return _find_only_mention(text, _OPINIONS, lambda rest: not _DOUBT.search(rest))
+    return _find_only_mention(text, _OPINIONS, _is_free_of_doubt)
 
 
 def find_mentioned_option(text: str, labels: Mapping[str, str]) -> str | None:
     """Return the key of the only option that a statement names and favours."""
-    names = {key: re.escape(fold_text(_normalize(label))) for key, label in labels.items()}
+    names = {key: re.escape(_fold_letters(_normalize(label))) for key, label in labels.items()}
     return _find_only_mention(text, names, _states_preference)
 
 
-def _states_preference(words: str) -> bool:
-    return not any(map(str.isalnum, _PREFERENCE.sub("", words)))
+def _is_free_of_doubt(before: str, after: str) -> bool:
+    return not _DOUBT.search(fold_text(" ".join(_cut_to_clause(before, after))))
+
+
+def _states_preference(before: str, after: str) -> bool:
+    """Say whether the words around an option favour it. A bare option takes its sense from all."""
+    clause = _cut_to_clause(before, after)
+    if any(_drop_words(_FAVOUR, part) != part for part in clause):
+        before, after = clause
+    rest = _drop_words(f"{_FAVOUR}|{_FILLER}", f"{_drop_words(_BEFORE_ONLY, before)} {after}")
+    return not any(map(str.isalnum, rest))
+
+
+def _cut_to_clause(before: str, after: str) -> tuple[str, str]:
+    return _CLAUSE_END.split(before)[-1], _CLAUSE_END.split(after)[0]
+
+
+def _drop_words(words: str, text: str) -> str:
+    """Remove these words, written with their own accents or with none."""
+    return re.sub(rf"\b(?:{words}|{fold_text(words)})\b", "", text)
 
 
 def _find_only_mention(
-    text: str, patterns: Mapping[str, str], affirms: Callable[[str], bool]
+    text: str, patterns: Mapping[str, str], affirms: Callable[[str, str], bool]
 ) -> str | None:
-    """Return the key of the only pattern in a statement, if the rest of its clause affirms it."""
-    words = fold_text(_normalize(text))
+    """Return the key of the only pattern in a statement, if the text around it affirms it."""
+    typed = _normalize(text)
+    words = _fold_letters(typed)
     mentions = [
         (key, match)
         for key, pattern in patterns.items()
@@ -90,8 +115,12 @@ def _find_only_mention(
         is_part = start <= match.start() and match.end() <= end and match[0] != longest[0]
         if other != key and not is_part:
             return None
-    clause = re.split("[,.;!]", words[:start])[-1] + re.split("[,.;!]", words[end:])[0]
-    return key if affirms(clause) else None
+    return key if affirms(typed[:start], typed[end:]) else None
+
+
+def _fold_letters(text: str) -> str:
+    """Remove accents, and keep every character's position."""
+    return "".join(fold_text(letter)[:1] or " " for letter in text)
 
 
 def _strip_lead_in(text: str) -> str:

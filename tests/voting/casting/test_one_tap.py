@@ -6,6 +6,7 @@ from random import Random
 import pytest
 
 from models.shared.messaging_tables import Letter
+from models.shared.text import fold_text
 from models.voting.actions.conferences.voting_method import remember_manner
 from models.voting.rules.motion import MotionKind, Option, VotingForm
 from models.voting.rules.typed_choice import (
@@ -69,12 +70,21 @@ def test_a_statement_mentions_a_choice_unless_it_asks_denies_or_names_two():
     assert find_mentioned_option("tôi thích ha nam hơn", LABELS) is None
 
 
-def test_an_option_is_not_chosen_by_speaking_against_it():
+@pytest.mark.parametrize("spell", [str, fold_text])
+def test_an_option_is_not_chosen_by_speaking_against_it(spell):
     days = {"first": "Ngày 1/2", "second": "Ngày 2/2"}
-    for form in ("{} thì tôi bận", "trừ {} ra", "bỏ {} đi", "tôi phản đối {}", "{} tôi nghỉ"):
-        assert find_mentioned_option(form.format("ngày 1/2"), days) is None, form
-    for form in ("tôi thích {} hơn", "{} là hợp lý", "đơn vị tôi bỏ phiếu cho {}", "thôi, {} đi"):
-        assert find_mentioned_option(form.format("ngày 1/2"), days) == "first", form
+    objections = (
+        "{} thì tôi bận|trừ {} ra|bỏ {} đi|tôi phản đối {}|{} tôi đi vắng"
+        "|{} thì muộn|{}, tôi bận|{} à, không được|tôi bận rồi, {}|{} tôi nghỉ|tôi vắng {}"
+    )
+    preferences = (
+        "tôi thích {} hơn|{} là hợp lý|đơn vị tôi bỏ phiếu cho {}|thôi, {} đi|vâng, tôi muốn {}"
+        "|tôi chọn {}, hôm sau tôi bận|☑️ {} nhé, cảm ơn"
+    )
+    for forms, key in ((objections, None), (preferences, "first")):
+        for form in forms.split("|"):
+            assert find_mentioned_option(spell(form.format("ngày 1/2")), days) == key, form
+    assert find_mentioned_option("ngày 1/2 tối", days) is None
 
 
 async def test_a_typed_confirmation_names_the_button_that_casts(stage):
