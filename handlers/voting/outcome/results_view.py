@@ -65,7 +65,7 @@ def render_results(
     layout = Layout(
         t("Results: %(title)s", title=results.title),
         body="" if results.results else t("Nothing has been opened yet."),
-        entries=tuple(_link_result(result, t) for result in current_page.rows),
+        entries=tuple(_link_result(result, reader, t) for result in current_page.rows),
         section=results.cluster_name,
     )
     rows = (
@@ -73,7 +73,7 @@ def render_results(
         *_list_export_buttons(results, reader, t),
         list_ways_back(button(t("◀️ The agenda"), "agenda.show", results.session_id), t),
     )
-    table = _tabulate_results(results.results, t)
+    table = _tabulate_results(results.results, reader, t)
     return compose(layout, rows, route=current_page.route, table=table)
 
 
@@ -85,16 +85,19 @@ def describe_result(result: Result, t: Translator) -> Entry:
     return Entry(f"{format_vote_number(result)}. {title}", note=note)
 
 
-def _link_result(result: Result, t: Translator) -> Entry:
-    to = "" if result.state is MotionState.OPEN else pack("results.show", result.motion_id)
+def _link_result(result: Result, reader: ResultsReader, t: Translator) -> Entry:
+    to = pack("results.show", result.motion_id)
+    if result.state is MotionState.OPEN:
+        to = pack("voting.show", result.motion_id) if reader.runs else ""
     return replace(describe_result(result, t), to=to)
 
 
-def _tabulate_results(results: Sequence[Result], t: Translator) -> WideTable:
+def _tabulate_results(results: Sequence[Result], reader: ResultsReader, t: Translator) -> WideTable:
     rows = []
     for result in results:
-        entry = _link_result(result, t)
-        verdict = name_verdict(result, t) if entry.to else Status(t("Voting is open"), "waiting")
+        entry = _link_result(result, reader, t)
+        is_open = result.state is MotionState.OPEN
+        verdict = Status(t("Voting is open"), "waiting") if is_open else name_verdict(result, t)
         cells = (
             entry.label,
             results_words.name_voting_form(result.form, t),

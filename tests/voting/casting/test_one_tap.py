@@ -309,3 +309,14 @@ async def test_home_holds_the_choices_of_a_quick_vote_on_the_page(stage):
     await phone.tap("Không đồng ý", message_id=phone.card_id)
 
     assert list_marks(stage) == [["no"]]
+
+
+async def test_the_list_of_results_leads_only_the_head_to_an_open_vote(stage):
+    voter, sitting, motion = await call_voter(stage)
+    head = await stage.head()
+    for phone in (head, voter):
+        await phone.tap_data(f"results.list:{sitting.motion(motion).session_id}")
+
+    assert not any(label.startswith("1") for label in voter.buttons)
+    await head.tap("1.")
+    assert "Kho bạc" in head.card
