@@ -25,7 +25,7 @@ from handlers.intents.replies import ScreenOpening
 from handlers.intents.reply_view import render_reply
 from handlers.intents.slash_commands import serve_unknown_command
 from handlers.intents.typed_confirmations import TypedPress
-from handlers.intents.unchanged_screens import explain_unchanged_screen, warn_of_no_vote
+from handlers.intents.unchanged_screens import explain_unchanged_screen, explain_unread_text
 from handlers.route import get_route_name, unpack
 from handlers.routing_tables import (
     ACTS,
@@ -164,11 +164,7 @@ def _handle_typed_request(turn: Turn, event: Event, card: Card) -> HandlerResult
     try:
         reply = interpret_text(typed, place)
     except NotUnderstood:
-        if place.is_receipt:
-            reply = place.redraw()
-        elif place.awaits_vote or (place.is_ballot and turn.by_zalo):
-            reply = warn_of_no_vote(turn, place.redraw())
-        else:
+        if (reply := explain_unread_text(turn, place)) is None:
             raise
     if reply is None:
         return None

@@ -373,8 +373,10 @@ def _write_hint(prompt: Prompt, menu: Keyed, t: Translator, *, is_brief: bool) -
     is_ranking = any(route.startswith("ballot.rank") for route in routes.values())
     if any(route.startswith("ballot.tap") for route in routes.values()):
         return view.explain_voting(t, is_yes_or_no=PlainAnswer.ASSENT in routes)
+    is_ballot_read_back = routes.get(WAY_ON, "").startswith("ballot.cast") and Word.CHANGE in routes
     return join_lines(
         marks[1:] and view.explain_marking(marks[:2], t, is_ranking=is_ranking),
+        is_ballot_read_back and view.explain_choosing_again(t),
         view.format_reply_hint(
             t,
             has_letters=not is_brief and not marks[1:] and bool({*letters} - {confirm_by}),

@@ -278,6 +278,14 @@ def explain_voting(t: Translator, *, is_yes_or_no: bool) -> Markup:
     return t("Send the name of your choice, or its letter.")
 
 
+def explain_choosing_again(t: Translator) -> Markup:
+    """Say how to correct a read-back, at which the first option's letter would confirm it."""
+    return t(
+        "To choose something else, send %(word)s first, not the option's letter.",
+        word=name_word(Word.CHANGE, t),
+    )
+
+
 def ask_to_confirm_anew(t: Translator) -> Markup:
     """Say that an “agree” has confirmed nothing, above the screen that it may have meant."""
     return t("⚠️ Nothing is confirmed yet. Please read this, and answer as its last lines say.")

@@ -65,7 +65,6 @@ from handlers.intents.screen_requests import serve_screen_request
 from handlers.intents.typed_confirmations import (
     POLITE,
     TypedPress,
-    point_to_button,
     serve_action_label,
     serve_disagreement,
     serve_yes_or_no,
@@ -173,7 +172,7 @@ def _serve_request(turn: Turn, place: TypingPlace, words: Words, *, is_control: 
         raise NotUnderstood
     requests = read_message(turn, turn.text, place.exchange)
     if place.is_ballot and _asks_to_send_ballot(requests[0]):
-        return _point_to_ballots_button(turn, place)
+        raise NotUnderstood  # the ballot then names the button that casts it
     reply = _serve_read_message(turn, place, requests)
     may_be_vote = place.awaits_vote and not grammar.is_question(Sentence.read(turn.text[:LONGEST]))
     return warn_of_no_vote(turn, reply) if may_be_vote and isinstance(reply, Screen) else reply
@@ -204,14 +203,6 @@ def _asks_to_send_ballot(request: Request) -> bool:
     """Say whether a text on a ballot asks to submit, and does not say that it means the sheet."""
     names_sheet = Sentence.read(request.text).find("bảng|bài|điểm|chấm|sheet")
     return request.intents[:1] == ("hand_in",) and not names_sheet
-
-
-def _point_to_ballots_button(turn: Turn, place: TypingPlace) -> Screen:
-    """Name the button that casts the marked choice. Raises NotUnderstood if there is none."""
-    for action in place.actions:
-        if action.to.startswith("ballot.cast"):
-            return point_to_button(turn, place, action)
-    raise NotUnderstood
 
 
 def _keeps_confirmation(facts: Facts, place: TypingPlace, request: Request) -> bool:

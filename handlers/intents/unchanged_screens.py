@@ -18,9 +18,28 @@ def warn_of_no_vote(turn: Turn, screen: Screen) -> Screen:
     return screen.with_notice(join_lines(warning, *hints))
 
 
+def explain_unread_text(turn: Turn, place: TypingPlace) -> Screen | None:
+    """Answer a text that was not understood, if it may have been meant as a vote."""
+    if not place.is_ballot:
+        return None
+    screen = place.redraw()
+    if _shows_ended_vote(screen):
+        return screen.with_notice(
+            turn.t("⚠️ Voting has ended. That message has neither cast nor changed a vote.")
+        )
+    if place.is_receipt:
+        return screen
+    return warn_of_no_vote(turn, screen) if place.awaits_vote or turn.by_zalo else None
+
+
+def _shows_ended_vote(screen: Screen) -> bool:
+    has_result = any(button.to.startswith("results.show") for row in screen.rows for button in row)
+    return has_result and screen.route.startswith("ballot.show")
+
+
 def explain_unchanged_screen(turn: Turn, place: TypingPlace, screen: Screen) -> Screen:
     """Add a notice if a text has only redrawn a vote's receipt, or the step that it names."""
-    if screen.route != place.route:
+    if screen.route != place.route or _shows_ended_vote(screen):
         return screen
     words = extract_meaningful_words(turn.text)
     if place.is_receipt and match_control_phrase(words) is not ControlWord.THANKS:

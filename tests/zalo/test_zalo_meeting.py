@@ -120,7 +120,24 @@ async def test_neither_a_number_nor_an_objection_marks_an_option(stage):
     for text in ("2", "ngày 1/2 thì tôi bận"):
         assert "Xác nhận" not in await voter.send(text), text
     assert "Xác nhận: Ngày 2/2" in await voter.send("tôi thích ngày 2/2 hơn")
+    assert "Muốn chọn khác, nhắn sửa trước" in voter.last
+    assert "Muốn chọn khác" not in await voter.send("sửa")
     assert list_votes(stage) == {}
+
+
+@pytest.mark.parametrize("is_read_back", [False, True])
+async def test_a_change_that_crosses_the_count_is_told_that_voting_has_ended(stage, is_read_back):
+    voter, sitting = await seat_voter(stage)
+    motion = await call_vote(sitting)
+    await voter.send("đồng ý")
+    if is_read_back:
+        await voter.send("không đồng ý")
+    sitting.cast(motion, "Cục Thuế", "yes")
+    sitting.close_early(motion)
+
+    assert "không thêm hay đổi phiếu nào" in await voter.send("không có ý kiến")
+    assert "Bỏ phiếu lại" not in voter.last
+    assert {tuple(vote.marks) for vote in stage.rows(OpenVote)} == {("yes",)}
 
 
 async def test_own_words_that_are_not_timed_after_the_call_cast_nothing(stage):
