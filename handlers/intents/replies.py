@@ -175,12 +175,20 @@ def _explain_doubt(turn: Turn, request: Request) -> tuple[Markup, list[Button]]:
         return t("All right, nothing has been done."), []
     if request.barred:
         target, lack = request.barred
+        if lack in _OF_PERIOD:
+            offers = _offer_first_period(Facts(turn)) or offers
         return _explain_lack(
             turn, t.pick(target.vi, target.en).replace(" {item}", ""), lack
         ), offers[:2]
     if not offers:
         return join_lines(t("I did not understand that."), list_examples(t)), []
     return t("Did you mean one of these?"), offers
+
+
+def _offer_first_period(facts: Facts) -> list[Button]:
+    """Offer to open a scoring period, if there is none and the reader may open one."""
+    target = None if facts.latest else facts.find_target("open_period")
+    return [facts.make_button(target)] if target else []
 
 
 def _offer_command(turn: Turn, request: Request, command: Command) -> tuple[Markup, list[Button]]:
