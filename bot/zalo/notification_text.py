@@ -274,6 +274,7 @@ def _join_news(turn: Turn, news: Sequence[News]) -> Markup:
             text = join_lines(text, format_link(turn.page, item.route, turn.t))
             share = room if item in sharing else NEWS_ROOM
             text = Markup(drop_middle_lines(text, share))  # noqa: S704 - lines of formatted text
+            text = join_lines(text, *(x for x in lines if view.is_checkpoint(x) and x not in text))
         texts.insert(0, text)
     if earlier:
         texts.insert(0, _mention_earlier_news(turn, earlier))

@@ -81,7 +81,10 @@ def explain_checkpoint(head: ChainHead | None, t: Translator) -> Markup:
     if head is None:
         return Markup()
     checkpoint = describe_checkpoint(head, t)
-    return t("Keep this to check the result later. %(checkpoint)s", checkpoint=checkpoint)
+    return t(
+        "Keep this to check the result later; minutes may cite another entry. %(checkpoint)s",
+        checkpoint=checkpoint,
+    )
 
 
 def name_export(cluster: str, year: int) -> str:

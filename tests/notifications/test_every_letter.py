@@ -254,3 +254,4 @@ def test_a_checkpoint_comes_with_results_only_and_is_explained(wordings):
     assert {"ballot-results", "stage:agreed", "stage:published"} <= mails.keys()
     assert not mails.keys() & {"stage:closed", *DATED.split()}
     assert all("không cần làm gì, chỉ giữ tin này" in mail for mail in mails.values())
+    assert all("mã trên biên bản có thể khác" in mail for mail in mails.values())
