@@ -16,6 +16,7 @@ from models.voting.rules.typed_choice import (
     find_mentioned_option,
     find_named_choice,
     guess_option,
+    is_retraction,
     read_opinion,
 )
 
@@ -43,21 +44,32 @@ def serve_typed_vote(turn: Turn, place: TypingPlace) -> TypedPress | None:
     state = _choose_ballot(turn, place, asked, is_below_call=letter in _CALLS)
     if state is None:
         return None
+    return _answer_ballot(turn, place, state, letter, is_only_vote=len(asked) == 1)
+
+
+def _answer_ballot(
+    turn: Turn, place: TypingPlace, state: BallotState, letter: str, *, is_only_vote: bool
+) -> TypedPress | None:
+    """Cast, propose or withdraw a choice. `letter` is the kind of the chat's unanswered letter."""
     named = find_named_choice(turn.text, map_choice_labels(state, turn.t))
     choice = _guess_choice(turn, state) if named is None else named
     line = state.mine[0]
     is_called = letter in _CALLS and not line.voted
     is_shown = _shows_vote(place, state)
-    if choice is None and is_shown and place.is_ballot:
+    if choice is None and (is_called or (is_shown and place.is_ballot)):
         choice = _find_mentioned_choice(turn, state)
-    elif choice is None and is_called and state.method is Method.APPROVE:
-        choice = find_mentioned_opinion(turn.text)
+    is_read_back = is_shown and place.route.startswith("ballot.sure")
+    if choice is None and is_read_back and is_retraction(turn.text):
+        # Left on screen, the rejected choice would be cast by the next “vâng”.
+        return TypedPress(pack("ballot.vote", state.motion_id, line.unit_id))
     is_busy = bool(place.asks) or any(action.style == "primary" for action in place.actions)
-    is_plausible = bool(opinion) or not (line.voted or turn.text.strip().isdecimal())
+    is_plausible = bool(read_opinion(turn.text)) or not (
+        line.voted or turn.text.strip().isdecimal()
+    )
     if choice is None or not (is_called or is_shown or (is_plausible and not is_busy)):
         return None
     is_last = is_called or (is_shown and not letter and not line.voted)
-    is_certain = is_last and named is not None and len(asked) == 1
+    is_certain = is_last and named is not None and is_only_vote
     route = "ballot.tap" if is_certain and not (is_busy or turn.by_zalo) else "ballot.pick"
     token = BallotPaper(turn, state, line).words("pick", [choice])[choice]
     return TypedPress(pack(route, state.motion_id, line.unit_id, token))
@@ -80,12 +92,17 @@ def _find_mentioned_choice(turn: Turn, state: BallotState) -> str | None:
     return find_mentioned_option(turn.text, map_choice_labels(state, turn.t))
 
 
+def list_running_ballots(turn: Turn, motion_ids: list[int]) -> list[BallotState]:
+    """Load those of these votes in which the reader can vote now."""
+    states = (ballot_state(turn.session, turn.me, motion_id, turn.now) for motion_id in motion_ids)
+    return [state for state in states if state.takes(turn.now) and state.mine]
+
+
 def _choose_ballot(
     turn: Turn, place: TypingPlace, asked: list[int], *, is_below_call: bool
 ) -> BallotState | None:
     """Choose the vote that stands last in the chat, or else the newest, if words can answer it."""
-    states = (ballot_state(turn.session, turn.me, motion_id, turn.now) for motion_id in asked)
-    running = [state for state in states if state.takes(turn.now) and state.mine]
+    running = list_running_ballots(turn, asked)
     # Beside a secret ballot the text may be a secret choice, which must not be stored.
     if not running or any(state.secret for state in running):
         return None

@@ -1,11 +1,16 @@
 """Say that a text has done nothing, where the same screen again would seem to confirm it."""
 
+from dataclasses import replace
+
 from handlers.intents.current_screen import TypingPlace
 from handlers.intents.parsing.grammar import ControlWord, match_control_phrase
 from handlers.intents.request import extract_meaningful_words
 from handlers.intents.typed_confirmations import say_nothing_done
+from handlers.intents.typed_votes import list_running_ballots
 from handlers.screen import Screen, join_lines
 from handlers.turn import Turn
+from handlers.voting.casting.ballot import show_ballot
+from models.voting.queries.asked_votes import list_asked_votes
 
 _STEP_SCREENS = ("chair.show", "voting.show")
 
@@ -24,6 +29,8 @@ def explain_unread_text(turn: Turn, place: TypingPlace) -> Screen | None:
         return None
     screen = place.redraw()
     if _shows_ended_vote(screen):
+        if running := list_running_ballots(turn, list_asked_votes(turn.session, turn.me, turn.now)):
+            return warn_of_no_vote(turn, show_ballot(replace(turn, kept={}), running[0].motion_id))
         return screen.with_notice(
             turn.t("⚠️ Voting has ended. That message has neither cast nor changed a vote.")
         )

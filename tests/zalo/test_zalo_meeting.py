@@ -125,18 +125,34 @@ async def test_neither_a_number_nor_an_objection_marks_an_option(stage):
     assert list_votes(stage) == {}
 
 
+@pytest.mark.parametrize(("day", "votes"), [("thứ sáu", [["friday"]]), ("hôm cuối tuần", [])])
+async def test_a_yes_after_a_correction_never_casts_the_rejected_option(stage, day, votes):
+    voter, sitting = await seat_voter(stage)
+    days = [Option("tuesday", "Thứ ba 12/1"), Option("friday", "Thứ sáu 15/1")]
+    await call_vote(sitting, kind=MotionKind.CHOICE, options=days)
+
+    for text in ("A", f"ấy nhầm, {day} nhé", "vâng"):
+        await voter.send(text)
+
+    assert list(list_votes(stage).values()) == votes
+
+
 @pytest.mark.parametrize("is_read_back", [False, True])
 async def test_a_change_that_crosses_the_count_is_told_that_voting_has_ended(stage, is_read_back):
-    voter, sitting = await seat_voter(stage)
+    voter, _ = await seat_voter(stage)
+    sitting = SessionDriver(stage)
     motion = await call_vote(sitting)
     await voter.send("đồng ý")
     if is_read_back:
         await voter.send("không đồng ý")
-    sitting.cast(motion, "Cục Thuế", "yes")
+    for _, name in sitting.units():
+        if "Kho bạc" not in name:
+            sitting.cast(motion, name, "yes")
     sitting.close_early(motion)
 
     assert "không thêm hay đổi phiếu nào" in await voter.send("không có ý kiến")
     assert "Bỏ phiếu lại" not in voter.last
+    assert "đã bỏ phiếu “Đồng ý”" in voter.last
     assert {tuple(vote.marks) for vote in stage.rows(OpenVote)} == {("yes",)}
 
 

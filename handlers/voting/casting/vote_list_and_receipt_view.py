@@ -345,6 +345,13 @@ def _describe_own_vote(state: BallotState, line: RollLine, t: Translator) -> Mar
         return t("%(unit)s: entered by raised hand, %(answer)s", unit=line.name, answer=answer)
     if line.written:
         return _describe_written_opinion(state, line, t)
+    return _describe_cast_vote(state, line, t)
+
+
+def _describe_cast_vote(state: BallotState, line: RollLine, t: Translator) -> Markup:
+    if line.mine and line.marks is not None and state.is_one_tap:
+        answer = format_ballot_choice(state, line.marks, t)
+        return t("%(unit)s: voted “%(answer)s”", unit=line.name, answer=answer)
     code = line.fingerprint if state.receipt is not BallotReceipt.NOTHING else ""
     if not code:
         return t("%(unit)s: vote recorded", unit=line.name)

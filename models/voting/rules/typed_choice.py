@@ -3,6 +3,7 @@
 import re
 import unicodedata
 from collections.abc import Callable, Mapping
+from itertools import combinations
 
 from models.shared.text import fold_text
 from models.voting.rules.motion import ABSTAIN, NO, YES
@@ -27,12 +28,15 @@ _FAVOUR = (
 )
 _FILLER = (
     "nhất|đổi|sửa|nghĩ lại|nhầm|lại|rồi|phương án|đơn vị|chúng|tôi|em|mình|anh|chị|xin lỗi|xin"
-    "|cảm ơn|cho|với|vào|thấy|vẫn|là|thì|ý|đi|thôi|vậy|dạ|à|ạ|nhé|i|we|please"
+    "|cảm ơn|cho|với|vào|thấy|vẫn|là|thì|ý|đi|(?<!thì )thôi|vậy|dạ|à|ạ|nhé|ấy chết|ấy|mà|bấm|bên"
+    "|i|we|please"
 )
 """With `_FAVOUR`, all that may stand beside a chosen option; objections cannot be listed."""
 _BEFORE_ONLY = "^(?:dạ )?vâng|muốn"
 """Elsewhere, and without accents, these are rather “vắng” (absent) and “muộn” (late)."""
 _CLAUSE_END = re.compile("[,.;!]")
+_RETRACTION = "nhầm|sai rồi|không phải|khoan|đổi sang|đổi thành|thì thôi|bận"
+_WEEKDAYS = {"2": "hai", "3": "ba", "4": "tư", "5": "năm", "6": "sáu", "7": "bảy"}
 
 
 def find_named_choice(text: str, labels: Mapping[str, str]) -> str | None:
@@ -68,9 +72,45 @@ def find_mentioned_opinion(text: str) -> str | None:
 
 
 def find_mentioned_option(text: str, labels: Mapping[str, str]) -> str | None:
-    """Return the key of the only option that a statement names and favours."""
-    names = {key: re.escape(_fold_letters(_normalize(label))) for key, label in labels.items()}
-    return _find_only_mention(text, names, _states_preference)
+    """Return the key of the only option that a statement favours, by its name or a part of it."""
+    text = _normalize_days(text)
+    names = {key: _fold_letters(_normalize_days(label)) for key, label in labels.items()}
+    phrases = _list_phrases(_fold_letters(text))
+    patterns = {}
+    for key, name in names.items():
+        own = (phrase for phrase in phrases if _list_names_containing(phrase, names) == [key])
+        parts = [phrase for phrase in own if not _states_preference(phrase, "")]
+        # A part of “Không tổ chức” may say the opposite.
+        spellings = [name] if _DOUBT.search(name) else [name, *parts]
+        patterns[key] = "|".join(map(re.escape, spellings))
+    return _find_only_mention(text, patterns, _states_preference)
+
+
+def is_retraction(text: str) -> bool:
+    """Say whether a statement takes back the choice that was just made."""
+    typed = _normalize(text)
+    return "?" not in typed and _drop_words(_RETRACTION, typed) != typed
+
+
+def _normalize_days(text: str) -> str:
+    """Spell days in one way: “thứ 6 ngày 15/1” becomes “thứ sáu 15/1”."""
+    text = re.sub(r"\bng[àa]y (?=\d+/\d)", "", _normalize(text))
+    return re.sub(r"\bth[ứu] ?([2-7])\b", lambda match: f"thứ {_WEEKDAYS[match[1]]}", text)
+
+
+def _list_phrases(text: str) -> list[str]:
+    """List the dates and the runs of words that could name an option, the longest first."""
+    words = re.findall(r"[\w/]+", text)
+    runs = (" ".join(words[start:end]) for start, end in combinations(range(len(words) + 1), 2))
+    return sorted((run for run in runs if " " in run or "/" in run), key=len, reverse=True)
+
+
+def _list_names_containing(phrase: str, names: Mapping[str, str]) -> list[str]:
+    return [
+        key
+        for key, name in names.items()
+        if phrase in name and re.search(rf"(?<![\w/]){re.escape(phrase)}\b", name)
+    ]
 
 
 def _is_free_of_doubt(before: str, after: str) -> bool:

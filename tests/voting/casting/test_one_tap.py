@@ -87,6 +87,31 @@ def test_an_option_is_not_chosen_by_speaking_against_it(spell):
     assert find_mentioned_option("ngày 1/2 tối", days) is None
 
 
+def test_an_option_is_named_by_any_part_that_is_only_its_own():
+    labels = {"tue": "Thứ ba 12/1", "fri": "Thứ sáu, ngày 15/1/2027", "none": "Không họp mặt"}
+    for text in ("thứ sáu", "thu 6 nhe", "15/1", "không, tôi chọn thứ sáu cơ mà"):
+        assert find_mentioned_option(text, labels) == "fri", text
+    assert find_mentioned_option("thứ 3 ngày 12/1", labels) == "tue"
+    for text in ("thứ", "5/1", "thứ ba 15/1", "thứ ba thì thôi", "thứ ba 19/1", "họp mặt"):
+        assert find_mentioned_option(text, labels) is None, text
+
+
+@pytest.mark.by_page_too
+async def test_an_unread_text_at_an_ended_vote_shows_the_one_that_is_open(stage):
+    phone, sitting, ended = await call_voter(stage)
+    await sitting.run_out(ended)
+    sitting.add(form=VotingForm.OPEN, title="Góp quỹ hai triệu")
+    sitting.open()
+    await stage.later(seconds=2)
+    await phone.tap_data(f"ballot.show:{ended}")
+
+    await phone.send("chưa nhất trí, cao quá")
+
+    assert "không được tính là phiếu" in phone.card
+    assert "Góp quỹ hai triệu" in phone.card
+    assert "Không đồng ý" in phone.buttons
+
+
 async def test_a_typed_confirmation_names_the_button_that_casts(stage):
     phone, _, motion = await call_voter(stage)
     await phone.tap_data(f"ballot.show:{motion}")
