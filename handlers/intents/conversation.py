@@ -69,7 +69,7 @@ from handlers.intents.typed_confirmations import (
     serve_disagreement,
     serve_yes_or_no,
 )
-from handlers.intents.typed_votes import serve_typed_vote
+from handlers.intents.typed_votes import find_called_ballot, serve_typed_vote
 from handlers.intents.unchanged_screens import warn_of_no_vote
 from handlers.route import pack, unpack
 from handlers.screen import Button, Screen
@@ -173,6 +173,8 @@ def _serve_request(turn: Turn, place: TypingPlace, words: Words, *, is_control: 
     requests = read_message(turn, turn.text, place.exchange)
     if place.is_ballot and _asks_to_send_ballot(requests[0]):
         raise NotUnderstood  # the ballot then names the button that casts it
+    if not requests[0].is_understood and "?" not in turn.text and find_called_ballot(turn, place):
+        raise NotUnderstood  # small talk in reply would sound as if the vote had been taken
     reply = _serve_read_message(turn, place, requests)
     may_be_vote = place.awaits_vote and not grammar.is_question(Sentence.read(turn.text[:LONGEST]))
     return warn_of_no_vote(turn, reply) if may_be_vote and isinstance(reply, Screen) else reply

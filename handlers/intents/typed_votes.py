@@ -56,7 +56,8 @@ def _answer_ballot(
     line = state.mine[0]
     is_called = letter in _CALLS and not line.voted
     is_shown = _shows_vote(place, state)
-    if choice is None and (is_called or (is_shown and place.is_ballot)):
+    awaits_option = state.method is not Method.APPROVE and not line.voted
+    if choice is None and (is_called or awaits_option or (is_shown and place.is_ballot)):
         choice = _find_mentioned_choice(turn, state)
     is_read_back = is_shown and place.route.startswith("ballot.sure")
     if choice is None and is_read_back and is_retraction(turn.text):
@@ -90,6 +91,17 @@ def _find_mentioned_choice(turn: Turn, state: BallotState) -> str | None:
     if state.method is Method.APPROVE:
         return find_mentioned_opinion(turn.text)
     return find_mentioned_option(turn.text, map_choice_labels(state, turn.t))
+
+
+def find_called_ballot(turn: Turn, place: TypingPlace) -> BallotState | None:
+    """Return the named vote whose call stands last in the chat, if it still awaits an answer."""
+    if turn.by_zalo or place.asks or place.holds_input:
+        return None
+    if find_unanswered_letter_kind(turn.session, turn.me, turn.chat_id, turn.now) not in _CALLS:
+        return None
+    asked = list_asked_votes(turn.session, turn.me, turn.now)
+    state = _choose_ballot(turn, place, asked, is_below_call=True)
+    return state if state and not state.mine[0].voted else None
 
 
 def list_running_ballots(turn: Turn, motion_ids: list[int]) -> list[BallotState]:

@@ -6,7 +6,7 @@ from handlers.intents.current_screen import TypingPlace
 from handlers.intents.parsing.grammar import ControlWord, match_control_phrase
 from handlers.intents.request import extract_meaningful_words
 from handlers.intents.typed_confirmations import say_nothing_done
-from handlers.intents.typed_votes import list_running_ballots
+from handlers.intents.typed_votes import find_called_ballot, list_running_ballots
 from handlers.screen import Screen, join_lines
 from handlers.turn import Turn
 from handlers.voting.casting.ballot import show_ballot
@@ -26,17 +26,22 @@ def warn_of_no_vote(turn: Turn, screen: Screen) -> Screen:
 def explain_unread_text(turn: Turn, place: TypingPlace) -> Screen | None:
     """Answer a text that was not understood, if it may have been meant as a vote."""
     if not place.is_ballot:
-        return None
+        called = find_called_ballot(turn, place)
+        return _ask_for_vote(turn, called.motion_id) if called else None
     screen = place.redraw()
     if _shows_ended_vote(screen):
         if running := list_running_ballots(turn, list_asked_votes(turn.session, turn.me, turn.now)):
-            return warn_of_no_vote(turn, show_ballot(replace(turn, kept={}), running[0].motion_id))
+            return _ask_for_vote(turn, running[0].motion_id)
         return screen.with_notice(
             turn.t("⚠️ Voting has ended. That message has neither cast nor changed a vote.")
         )
     if place.is_receipt:
         return screen
     return warn_of_no_vote(turn, screen) if place.awaits_vote or turn.by_zalo else None
+
+
+def _ask_for_vote(turn: Turn, motion_id: int) -> Screen:
+    return warn_of_no_vote(turn, show_ballot(replace(turn, kept={}), motion_id))
 
 
 def _shows_ended_vote(screen: Screen) -> bool:

@@ -125,13 +125,16 @@ async def test_neither_a_number_nor_an_objection_marks_an_option(stage):
     assert list_votes(stage) == {}
 
 
-@pytest.mark.parametrize(("day", "votes"), [("thứ sáu", [["friday"]]), ("hôm cuối tuần", [])])
-async def test_a_yes_after_a_correction_never_casts_the_rejected_option(stage, day, votes):
+@pytest.mark.parametrize(
+    ("correction", "votes"),
+    [("ấy nhầm, thứ sáu nhé", [["friday"]]), ("nhầm, hôm cuối tuần", []), ("phương án B", [])],
+)
+async def test_a_yes_after_a_correction_never_casts_the_rejected_option(stage, correction, votes):
     voter, sitting = await seat_voter(stage)
     days = [Option("tuesday", "Thứ ba 12/1"), Option("friday", "Thứ sáu 15/1")]
     await call_vote(sitting, kind=MotionKind.CHOICE, options=days)
 
-    for text in ("A", f"ấy nhầm, {day} nhé", "vâng"):
+    for text in ("A", correction, "vâng"):
         await voter.send(text)
 
     assert list(list_votes(stage).values()) == votes

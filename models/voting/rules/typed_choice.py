@@ -24,7 +24,7 @@ _NO_STATEMENT = re.compile(r"[?:=]|\b(?:bao nhieu|don vi nao|the nao|la gi|(?:ta
 _DOUBT = re.compile(r"\b(?:khong|ko|k|hong|chua|chang|cha|neu|huy|rut|not|don.t|if)\b")
 _FAVOUR = (
     "đồng ý|nhất trí|tán thành|chọn|bầu|bỏ phiếu|ủng hộ|đề nghị|thích|nên|theo|được"
-    "|hợp lý|phù hợp|tốt|hơn|sang|thành|cơ|choose|prefer|vote for"
+    "|hợp lý|phù hợp|tốt|hơn|sang|thành|cơ|mới đúng|choose|prefer|vote for"
 )
 _FILLER = (
     "nhất|đổi|sửa|nghĩ lại|nhầm|lại|rồi|phương án|đơn vị|chúng|tôi|em|mình|anh|chị|xin lỗi|xin"
@@ -35,7 +35,7 @@ _FILLER = (
 _BEFORE_ONLY = "^(?:dạ )?vâng|muốn"
 """Elsewhere, and without accents, these are rather “vắng” (absent) and “muộn” (late)."""
 _CLAUSE_END = re.compile("[,.;!]")
-_RETRACTION = "nhầm|sai rồi|không phải|khoan|đổi sang|đổi thành|thì thôi|bận"
+_RETRACTION = "nhầm|sai rồi|không phải|khoan|đổi sang|đổi thành|thì thôi|bận|chọn|phương án"
 _WEEKDAYS = {"2": "hai", "3": "ba", "4": "tư", "5": "năm", "6": "sáu", "7": "bảy"}
 
 

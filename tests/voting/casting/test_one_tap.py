@@ -112,6 +112,24 @@ async def test_an_unread_text_at_an_ended_vote_shows_the_one_that_is_open(stage)
     assert "Không đồng ý" in phone.buttons
 
 
+@pytest.mark.by_page_too
+@pytest.mark.parametrize("text", ["15/1 chị đi công tác em ạ", "ngày nào cũng được trừ thứ năm"])
+async def test_an_answer_to_a_call_is_not_taken_for_small_talk(stage, text):
+    phone, sitting = await ready(stage)
+    days = [Option("thursday", "Thứ năm 14/1"), Option("friday", "Thứ sáu 15/1")]
+    sitting.add(MotionKind.CHOICE, VotingForm.OPEN, options=days)
+    sitting.open()
+    await stage.later(seconds=2)
+
+    await phone.send(text)
+    assert "không được tính là phiếu" in phone.card
+
+    await phone.send("/start")
+    await phone.send("thứ năm em nhé")
+    assert "Xác nhận: Thứ năm 14/1" in phone.buttons
+    assert list_marks(stage) == []
+
+
 async def test_a_typed_confirmation_names_the_button_that_casts(stage):
     phone, _, motion = await call_voter(stage)
     await phone.tap_data(f"ballot.show:{motion}")
