@@ -169,11 +169,13 @@ async def test_a_visitor_who_strays_is_led_back_and_her_own_choices_count(url):
         await expect(head.locator("#card")).to_contain_text("By the sea")
         await send(head, "Meet again in March?")
         await clicks(head.get_by_role("button", name="Open a named vote"))
+        # The call leaves after `REPORTED_WITHIN`, and would cross whatever is typed meanwhile.
+        await expect(zalo).to_contain_text("Meet again in March?")
         await clicks(head.get_by_role("button", name=remind))
 
         await reach_step(page, "hand-in")
         await expect(zalo).to_contain_text("Reminder")
-        await send_in_zalo(page, "Tea or coffee?", "Send a letter")
+        await send_in_zalo(page, "Tea or coffee?", "does not count as a vote")
         await expect(page.locator("#jobs p")).to_contain_text("A no longer opens")
         await lead.click()
         await expect(zalo.locator(".bubble").last).to_contain_text("Annual plan completed")
