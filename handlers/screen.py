@@ -180,6 +180,8 @@ class Screen:
     duty: str = ""
     """The `Duty.thing` that a letter calls to, after its cluster's id and a slash unless it is
     unique. The reader's deadline is added to the letter."""
+    is_redrawn: bool = False
+    """The reader has this screen already, so a chat without edits sends only the notice."""
 
     def __post_init__(self) -> None:
         """Leave the style `primary` to the first button that has it."""
