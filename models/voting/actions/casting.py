@@ -80,6 +80,19 @@ def store_named_answer(
     _changed(session, me, motion, now)
 
 
+def flag_doubted_vote(
+    session: Session, me: Actor, motion_id: int, unit_id: int, now: datetime
+) -> None:
+    """Let the head see that a voter may have meant to change her named vote, which stands.
+
+    Who and when: as `cast_vote`, and casting again clears the flag. Refuses: as `cast_vote`.
+    """
+    motion, _ = check_casting(session, me, motion_id, unit_id, now)
+    if vote := session.get(OpenVote, (motion_id, unit_id)):
+        vote.is_doubted = True
+        _changed(session, me, motion, now)
+
+
 def acknowledge_secrecy(session: Session, me: Actor, now: datetime) -> None:
     """Note that the actor has read what a secret ballot does and does not hide.
 
@@ -121,6 +134,7 @@ def _put_open(
         written_name="",
         written_by="",
         hand=None,
+        is_doubted=False,
     )
 
 
