@@ -236,7 +236,6 @@ def _describe_place(turn: Turn, card: Card) -> TypingPlace:
         holds_input=bool(strip_return_route(turn).kept.keys() - CONVERSATION_KEYS - {"cast"}),
         redraw=partial(render_card_route, turn, card),
         actions=[button for button in buttons if button not in showing],
-        is_interrupted=card.screen.get("zalo", {}).get("was_interrupted", False),
     )
 
 

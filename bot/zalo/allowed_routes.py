@@ -1,8 +1,7 @@
 """What may be done in a Zalo chat: all but secret ballots and the routes that declare a need.
 
-If a sentence mentions a button, add a replacement to `handlers/home/zalo_wording.py`. Only choices
-may begin with a letter, and `A` must never cancel or go back. `python -m tests.page.crawl --zalo`
-prints each screen.
+If a sentence mentions a button, add a replacement to `handlers/home/zalo_wording.py`.
+`python -m tests.page.crawl --zalo` prints each screen.
 """
 
 import re
@@ -24,10 +23,7 @@ from models.voting.queries.secrecy import has_open_secret, is_open_secret, is_se
 HOME = "home.show"
 OFFERED = frozenset({*ROUTES, *ACTS, *IDEMPOTENT_ACTS} - NEEDS.keys())
 BINDING = frozenset(OFFERED - ROUTES.keys() - LIGHT_ACTS)
-"""An action binds unless it is declared light, so a new one is guarded against slips.
-
-`ballot.tap` is light because a letter never casts by it: the choice is read back first.
-"""
+"""An action binds unless it is declared light, so a new one needs a verb or a code."""
 
 _BALLOT = re.compile(r"ballot\.(\w+):([0-9]{1,9})(?::|$)")
 
@@ -35,6 +31,11 @@ _BALLOT = re.compile(r"ballot\.(\w+):([0-9]{1,9})(?::|$)")
 def is_offered(session: Session, route: str) -> bool:
     """Say whether a screen may be shown, or a button pressed, in Zalo."""
     return get_route_name(route) in OFFERED and not is_secret_ballot(session, route)
+
+
+def is_binding(route: str) -> bool:
+    """Say whether a button reaches others or is final."""
+    return get_route_name(route) in BINDING
 
 
 def is_secret_ballot(session: Session, route: str) -> bool:

@@ -32,7 +32,8 @@ from bot.sending.styled_text import split_message
 from bot.zalo import notification_text
 from bot.zalo.quota import Quota, find_pause, record_accepted
 from bot.zalo.repeated_questions import list_silent_chats, repeat_question
-from bot.zalo.text_menu import LONGEST, Prompt, strip_tags
+from bot.zalo.stored_prompt import Prompt
+from bot.zalo.text_menu import LONGEST, strip_tags
 from handlers.home.zalo_wording import load_zalo_translator
 from handlers.turn import Turn
 from models.people import access
@@ -182,7 +183,7 @@ class ZaloChats(TextOnlyChannel):
             notification_text.record_arrival, chat=chat, sent=message.prompt, taken_at=taken_at
         )
         try:
-            await run(partial(record, now=self._clock()))
+            await run(record)
         except TRANSIENT as error:  # the first answer then counts as late, and is asked again
             log_error("zalo", error)
 

@@ -16,8 +16,9 @@ from bot.turns.inbox import KEEP_DONE
 from bot.zalo.allowed_routes import invites_secret_choice
 from bot.zalo.group_messages import handle_group_message
 from bot.zalo.incoming_messages import ZaloMessage
+from bot.zalo.question_codes import find_codes
 from bot.zalo.quota import Quota, record_sent
-from bot.zalo.text_menu import Prompt
+from bot.zalo.stored_prompt import Prompt
 from bot.zalo.turns import WORDS
 from handlers.home import welcome_view, zalo_view
 from handlers.home.account.notifications_view import (
@@ -275,5 +276,5 @@ def _may_be_secret(session: Session, chat: int, text: str) -> bool:
     routes = [card.route, *(() if card.asks else prompt.ballots_linked)]
     if not any(invites_secret_choice(session, route) for route in routes):
         return False
-    is_offered = prompt.find_key(text) in prompt.options or bool(prompt.find_marks(text))
+    is_offered = prompt.find_key(text) in prompt.options or bool(find_codes(text, prompt.questions))
     return fold_text(text) not in WORDS and not is_offered

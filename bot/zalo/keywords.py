@@ -1,16 +1,16 @@
-"""The fixed words of Zalo: recurring actions, yes and no. Unlike a letter, a word never moves."""
+"""The fixed words of Zalo: verbs, recurring actions, yes and no. A word never moves."""
 
 import re
 import unicodedata
 from collections.abc import Sequence
 from enum import StrEnum
 
+from bot.zalo.allowed_routes import is_binding
 from handlers.home.zalo_view import Word
 from handlers.i18n import Translator
 from handlers.route import get_route_name
 from handlers.screen import Button, Screen, to_plain_text
 from models.shared.text import fold_text
-from models.voting.rules.motion import YES
 
 
 class PlainAnswer(StrEnum):
@@ -26,15 +26,15 @@ class PlainAnswer(StrEnum):
 # Without its accents “đúng” may be “đừng”, and “vâng” may be “vắng”: those two need them.
 _ANSWERS = {
     PlainAnswer.YES: "(đúng|phải|được|chuẩn|chính xác)( rồi| vậy| thế)?|dung (roi|vay)|chinh xac"
-    "|xác nhận|xac nhan|(ok|oke|okay|ừ)( anh| chị| (gửi|nộp) (đi|luôn))?|gửi đi|confirm|right",
+    "|xác nhận|xac nhan|(ok|oke|okay|ừ)( anh| chị)?|right",
     PlainAnswer.ASSENT: "có|co|đồng ý|dong y|nhất trí|nhat tri|tán thành|tan thanh|yes|agree",
     PlainAnswer.NO: "(không|khong|ko)( có| co| phải| phai| đúng| dung)?|chưa đúng|chua dung"
     "|sai( rồi| roi)?|no|none",
 }
 _COURTESIES = ("dạ", "vâng", "tôi", "ạ", "nhé", "em", "cháu")
 _REFUSING = re.compile(r"(khong|khong co|khong phai|chua dung|no|none|not right)(,|$)")
-_OPINION = re.compile(r"\b(khong|co|dong y|nhat tri|tan thanh|no|yes|agree|disagree)\b")
-_LETTER_SEPARATOR = re.compile(r"(?:[\s,;.>+-]|\bVÀ\b|\bAND\b)+")
+_KEY = re.compile(r"\(?([A-Z]|X ?[0-9]{2})[.)]?")
+"""A letter, or a code of a message of 0.6.0 or older."""
 _TYPED = {
     Word.CHANGE: "sua|sua lai|doi|doi lai|change",
     Word.SKIP: "bo qua|skip",
@@ -42,52 +42,46 @@ _TYPED = {
     Word.SUBMIT: "nop|submit",
     Word.EVIDENCE: "minh chung|evidence",
     Word.NOTE: "ghi chu|note",
-    Word.DETAILS: "chi tiet|details",
+    Word.MORE: "them|chi tiet|more|details",
     Word.BACK: "quay lai|back",
     Word.AGREE: "dong y|agree",
+    Word.OPEN: "mo|open",
+    Word.SEND: "gui|goi|send",
+    Word.CONFIRM: "chot|confirm",
+    Word.ALL_MET: "dat het|all met",
+    Word.SCORE: "cham|score",
 }
-_PARTICLES = ("dạ", "vâng", "vang", "tôi", "toi", "ạ", "nhé", "nhe")
+_PARTICLES = ("dạ", "vâng", "vang", "tôi", "toi", "ạ", "nhé", "nhe", "ok", "đi", "di", "luôn")
 _BY_ROUTE = {
     "sheet.check": Word.SUBMIT,
     "sheet.note": Word.NOTE,
+    "sheet.rest": Word.ALL_MET,
     "evidence.show": Word.EVIDENCE,
     "ask.edit": Word.CHANGE,
     "ballot.vote": Word.CHANGE,
 }
-BINDING_READ_BACK = (
-    "sheet.submit",
-    "workbook.apply",
-    "report.given",
-    "approval.hand",
-    "approval.submit",
-    "ballot.cast",
-    "hands.confirm",
-    "hands.deny",
-    "hands.dispute",
-    "quick.open",
-    "tellers.put",
-    "schedule.adopt",
-    "period.open",
-    "period.moved",
-    "agreeing.closed",
-    "agreeing.summed",
-    "meeting.call",
-    "explaining.send",
-    "objections.objected",
-    "voting.opened",
-)
-"""The binding actions that a plain yes confirms too. Elsewhere it may be a vote, or mere thanks."""
-_READ_BACK = (
-    "ask.run",
-    "ask.schedule",
-    "ask.append",
-    "sheet.meant",
-    "sheet.sure",
-    "join.accept",
-    "join.way",
-)
-"""Besides the binding actions, these confirm what their screen has read back."""
+VERBS = {
+    Word.SUBMIT: {"nộp", "submit"},
+    Word.OPEN: {"mở", "open"},
+    Word.SEND: {"gửi", "nhắc", "mời", "send", "remind", "invite"},
+    Word.CONFIRM: set[str](),
+}
+"""The words that carry out an act, each with the words by which a label calls for it."""
+_VERB_WITHIN = 4
+_JOINING = ("join.accept", "join.way")
 _SECOND_QUESTIONS = ("sheet.doubt", "sheet.faults")
+
+
+def choose_verb(label: str) -> Word:
+    """Return the verb with which a button's label begins; CHỐT if it has none."""
+    words = re.findall(r"\w+", label.lower())[:_VERB_WITHIN]
+    return next((verb for word in words for verb in VERBS if word in VERBS[verb]), Word.CONFIRM)
+
+
+def parse_option_key(text: str) -> str:
+    """Return the letter that a whole message is; empty for any other text."""
+    match = _KEY.fullmatch(strip_courtesies(text.strip()).upper())
+    return match[1].replace(" ", "") if match else ""
 
 
 def parse_control_word(text: str) -> Word | None:
@@ -116,17 +110,10 @@ def strip_courtesies(text: str) -> str:
     return re.sub(rf"^(?:{courtesy}\b\W*)+|(?:\W+{courtesy})+\W*$", "", text, flags=re.IGNORECASE)
 
 
-def split_letters(text: str) -> list[str]:
-    """Return the letters of a message that holds nothing else, each once and in their order."""
-    letters = [part for part in _LETTER_SEPARATOR.split(text.upper()) if part]
-    are_letters = all(re.fullmatch("[A-Z]", letter) for letter in letters)
-    return list(dict.fromkeys(letters)) if are_letters else []
-
-
 def find_word(button: Button, screen: Screen, t: Translator) -> Word | None:
-    """Return the word for what a button does; None if it needs a letter."""
+    """Return the word for what a button does; None if it has none."""
     route = get_route_name(button.to)
-    if button.role in ("entry", "choice", "option"):
+    if button.role in ("entry", "choice", "option") or is_binding(button.to):
         return None
     if button.role == "back":
         return Word.BACK
@@ -140,59 +127,19 @@ def find_word(button: Button, screen: Screen, t: Translator) -> Word | None:
     return _BY_ROUTE.get(route)
 
 
-def find_confirmation(buttons: Sequence[Button], binding: Sequence[Button]) -> Button | None:
-    """Return the button that confirms what was read back; None if there is no single one."""
-    if binding:
-        return binding[0] if len(binding) == 1 and binding[0].style == "primary" else None
-    confirming = [button for button in buttons if _confirms_read_back(button)]
-    return confirming[0] if len(confirming) == 1 else None
+def map_plain_answers(buttons: Sequence[Button]) -> dict[PlainAnswer, Button]:
+    """Map a plain yes to joining, and a plain no to the screen's only refusal."""
+    refusals = [button for button in buttons if _is_refusal(button)]
+    answers = {PlainAnswer.NO: refusals[0]} if len(refusals) == 1 else {}
+    for button in buttons:
+        if get_route_name(button.to) in _JOINING:
+            answers |= {PlainAnswer.YES: button, PlainAnswer.ASSENT: button}
+    return answers
 
 
-def map_answers(
-    buttons: Sequence[Button], confirming: Button | None, screen: Screen, t: Translator
-) -> dict[str, Button]:
-    """Map “đồng ý” and the plain answers to the buttons for which they can only be meant."""
-    options = {button.label: button for button in buttons if button.role == "option"}
-    present = [button for button in buttons if get_route_name(button.to) == "rollcall.here"]
-    refusals = [button for button in buttons if is_refusal(button)]
-    answers = {
-        PlainAnswer.ASSENT.value: present[0] if len(present) == 1 else options.get(t("Agree")),
-        PlainAnswer.NO.value: refusals[0] if len(refusals) == 1 else options.get(t("Disagree")),
-    }
-    if confirming:
-        keys = [Word.AGREE, PlainAnswer.ASSENT, PlainAnswer.YES]
-        if get_route_name(confirming.to) == "ballot.cast":
-            answers[PlainAnswer.NO.value] = next(
-                (b for b in buttons if "ballot.vote" in b.to), None
-            )
-            keys = [PlainAnswer.YES] if _could_be_other_choice(screen) else keys
-        elif get_route_name(confirming.to) == "voting.count":  # “đồng ý” is the head's vote again
-            keys = [PlainAnswer.YES]
-        elif screen.asks and confirming.to.startswith("sheet."):  # the item reads its own yes
-            keys = [Word.AGREE]
-        answers |= {key.value: confirming for key in keys}
-    return {key: button for key, button in answers.items() if button}
-
-
-def _could_be_other_choice(read_back: Screen) -> bool:
-    """Say whether “đồng ý” could mean another choice than the one that a ballot reads back."""
-    marks = read_back.kept.get("uncast", {}).get("marks")
-    choice = to_plain_text(read_back.layout.question, 1000) if read_back.layout else ""
-    return marks != [YES] and bool(_OPINION.search(fold_text(choice)))
-
-
-def is_refusal(button: Button) -> bool:
+def _is_refusal(button: Button) -> bool:
     """Say whether a button is the “no” to its screen's question."""
     if button.role in ("entry", "choice", "option") or button.style == "danger":
         return False
     label = re.sub(r"^\W+", "", fold_text(button.label))
     return bool(_REFUSING.match(label)) or (button.style == "primary" and label[:6] == "khong ")
-
-
-def _confirms_read_back(button: Button) -> bool:
-    return get_route_name(button.to) in _READ_BACK or is_proposal(button)
-
-
-def is_proposal(button: Button) -> bool:
-    """Say whether a button saves the answer or the text that its screen proposes."""
-    return get_route_name(button.to) in ("sheet.set", "ask.confirm") and button.style == "primary"

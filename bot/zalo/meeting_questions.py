@@ -11,6 +11,7 @@ from itertools import chain
 from markupsafe import Markup
 
 from bot.zalo.allowed_routes import drop_page_buttons
+from bot.zalo.option_keys import ANSWERS
 from bot.zalo.text_menu import write_unkeyed_text
 from handlers.home import zalo_view as view
 from handlers.meetings.rollcall_view import render_roll_letter
@@ -33,11 +34,10 @@ from models.voting.queries.ballot import (
 from models.voting.queries.conferences.vote_auto_open import list_followed_sessions
 from models.voting.queries.voters import find_opening_notes
 
-ANSWERS = ("rollcall.here", "ballot.cast", "ballot.tap", "hands.confirm")
-"""The actions that settle a question."""
 CHAIR = "chair.show"
 _ASKED_BY = {
     "rollcall.here": "rollcall.show",
+    "rollcall.show": "rollcall.show",
     "hands.check": "hands.check",
     "hands.confirm": "hands.check",
     "ballot.list": "ballot.list",
@@ -133,11 +133,15 @@ def ask_next_question(turn: Turn, answer: str, receipt: Screen, waiting: Iterabl
     if following is None:
         if secret:  # which is where the receipt's main button would lead
             rows = tuple(row for row in receipt.rows if row[0].style != "primary")
-            return replace(receipt, text=join_paragraphs(receipt.text, secret), rows=rows)
+            return _add_to_notice(replace(receipt, rows=rows), secret)
         return receipt
     # A changed list is asked about again, and has no receipt.
     if get_route_name(answer) == "hands.confirm" and following.route == receipt.route:
         return receipt
-    is_roll = receipt.route.startswith("rollcall.")
-    brief = receipt.notice if is_roll else write_unkeyed_text(receipt, is_brief=True)
+    brief = receipt.notice or write_unkeyed_text(receipt)
     return replace(following, unasked=True).with_notice(join_paragraphs(brief, secret))
+
+
+def _add_to_notice(screen: Screen, text: Markup) -> Screen:
+    bare = replace(screen, text=screen.text[len(screen.notice) :].lstrip(), notice=Markup())
+    return bare.with_notice(join_paragraphs(screen.notice, text))

@@ -5,7 +5,7 @@ It becomes the chat's card, so it is stored before it is sent and marked as sent
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta
 
 from markupsafe import Markup, escape
 from sqlmodel import Session
@@ -14,10 +14,10 @@ from bot.channel import BoldRuns, NothingToSend
 from bot.notifications.queue import render_alert
 from bot.sending.cards import is_drawn_today, lock_or_create_card
 from bot.sending.screen_json import serialize_screen
-from bot.sending.styled_text import drop_middle_lines, measure_markup, split_bold
+from bot.sending.styled_text import split_bold
 from bot.turns.routing import render_card_route
 from bot.zalo import allowed_routes
-from bot.zalo.keywords import PlainAnswer
+from bot.zalo.keywords import VERBS, PlainAnswer
 from bot.zalo.meeting_questions import (
     CHAIR,
     name_question,
@@ -25,21 +25,16 @@ from bot.zalo.meeting_questions import (
     render_question,
 )
 from bot.zalo.numbering_escape import reword_lines_resembling_options
-from bot.zalo.text_menu import (
-    LONGEST,
-    WAY_ON,
-    Prompt,
-    compose_prompt,
-    is_code,
-    strip_tags,
-    write_unkeyed_text,
-)
+from bot.zalo.question_codes import is_code, release_codes
+from bot.zalo.stored_prompt import Prompt
+from bot.zalo.text_menu import compose_prompt, strip_tags, write_unkeyed_text
 from handlers.home import zalo_view as view
+from handlers.home.zalo_view import Word
 from handlers.reminders.letters import find_letter_link, rewrite_sent_letter
 from handlers.reminders.notification_text import Alert
 from handlers.reminders.public_duties_view import format_link
 from handlers.route import unpack
-from handlers.screen import Rows, Screen, join_lines, join_paragraphs, to_plain_text
+from handlers.screen import Rows, Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
 from models.shared.messaging_tables import Card, Letter
 
@@ -47,8 +42,6 @@ AT_WORK = timedelta(minutes=10)
 """A reminder does not close the open question of a person who has written within this time."""
 FETCHING_PAPER = timedelta(hours=1)
 """For so long, a letter with a task of its own does not replace the request for a photo."""
-NEWS_ROOM, SHORTEST_NEWS = 800, 250
-"""The characters that a message's letters share, and the least that one of them gets."""
 _CALLS = (
     "opened",
     "reminder",
@@ -59,9 +52,6 @@ _CALLS = (
     "consultation",
 )
 """These letters only call to a duty. Their excerpt is enough, and “ok” to it opens the duty."""
-_OWN_WORDS = ("reminders.pending", "announce.show")
-"""News about these screens carry what somebody has typed, and do not share their room."""
-_BLANK = Screen(Markup())
 _RESTING = (allowed_routes.HOME, CHAIR, "ballot.", "hands.", "results.", "rollcall.", "voting.")
 """On these screens people wait for news, which may outdate their choices."""
 
@@ -153,25 +143,22 @@ def prepare_message(turn: Turn, card: Card, news: Sequence[News], *, can_reply: 
     postponed = view.postpone_news(turn.t) if questions and _list_receipts(news) else ""
     text = join_paragraphs(_join_news(turn, news), postponed, secret)
     if questions:
-        first, *later = questions.values()
-        titles = (view.announce_next_question(screen, turn.t) for screen in later)
-        notice = join_paragraphs(text, *titles)
-        return _ask(turn, card, before, first.with_notice(notice) if notice else first)
+        first = next(iter(questions.values()))
+        return _take_card(turn, card, before, first.with_notice(text) if text else first)
     if secret:
         route = next(iter(allowed_routes.list_linked_routes(secret, turn.page)), called[0])
         return _offer(turn, card, before, text, route, is_offered=False)
     if can_reply and (step := _render_chair_screen(turn, card, news)):
-        return _ask(turn, card, before, step.with_notice(text))
+        return _take_card(turn, card, before, step.with_notice(text))
     is_aside = all(map(_asks_nothing, news)) and _awaits_file_or_choice(card, before, turn.now)
     is_aside = is_aside or (_is_fetching_paper(card, turn.now) and not _list_disputes(news))
     if is_aside or _is_at_work(card, before, news[-1], turn.now):
-        card.screen = before.interrupt().store_in(card.screen)
         text = join_lines(
             text, _has_task(news[-1]) and not turn.page and view.postpone_news(turn.t)
         )
         return Outgoing(*split_bold(reword_lines_resembling_options(text, "", turn.t)))
     if can_reply and (screen := _offer_letter(turn, news)):
-        return _ask(turn, card, before, screen)
+        return _take_card(turn, card, before, screen)
     route = news[-1].route
     is_offered = (
         can_reply and not news[-1].letter and allowed_routes.is_offered(turn.session, route)
@@ -184,21 +171,15 @@ def _render_questions(
 ) -> dict[str, Screen]:
     """Return the open questions in the order in which they are asked.
 
-    A choice that was just read back stays first. Then comes the witness, for whom the hall waits,
-    then the newest call, and then what the chat had asked before.
+    The witness comes first, for whom the hall waits, then the newest call, and then what the chat
+    had asked before.
     """
     screens: dict[str, Screen] = {}
-    if card.route.startswith("ballot.sure") and _is_recent(card, turn.now):
-        read_back = render_card_route(turn, card)
-        if read_back.route == card.route:
-            screens[name_question(card.route)] = read_back
-    actions = [] if card.route.startswith(CHAIR) else before.list_actions()
-    asked = [name_question(route) for route in actions]
-    if card.asks.startswith("ballot."):
-        asked.append(name_question(card.asks))
-    questions = dict.fromkeys(filter(None, (*called, *asked, *before.waiting)))
+    is_asking = any(map(is_code, before.options)) or card.asks.startswith("ballot.")
+    asked = name_question(card.route) if is_asking else ""
+    questions = dict.fromkeys(filter(None, (*called, asked, *before.waiting)))
     for question in sorted(questions, key=lambda route: not route.startswith("hands.")):
-        screen = None if question in screens else render_question(turn, question)
+        screen = render_question(turn, question)
         if screen and all(_name_matter(screen) != _name_matter(x) for x in screens.values()):
             screens[question] = screen
     return screens
@@ -206,12 +187,16 @@ def _render_questions(
 
 def _is_running_vote(card: Card, before: Prompt, now: datetime) -> bool:
     """Say whether the chair is busy with a vote, so that her own call would only be in the way."""
-    main = before.options.get(WAY_ON, [""])[0]
+    main = _find_main_option(before)
     counts_hands = card.route.startswith(CHAIR) and main.startswith(
         ("chair.hands", "hands.show", "hands.all")
     )
     is_on_errand = "chair" in card.kept and card.route.startswith(("hands.show", "voting.voiding"))
     return _is_recent(card, now) and (counts_hands or is_on_errand)
+
+
+def _find_main_option(prompt: Prompt) -> str:
+    return next((prompt.options[key][0] for key in (*VERBS, "A") if key in prompt.options), "")
 
 
 def _render_chair_screen(turn: Turn, card: Card, news: Sequence[News]) -> Screen | None:
@@ -233,12 +218,11 @@ def _is_recent(card: Card, now: datetime) -> bool:
 
 def _is_at_work(card: Card, before: Prompt, last: News, now: datetime) -> bool:
     """Say whether the open question stays: it is a typed proposal, or was just worked on."""
-    was_typed = bool(card.asks) or card.route.startswith("ask.command")
-    if was_typed and before.awaits_confirmation:
+    is_confirming = allowed_routes.is_binding(_find_main_option(before))
+    if is_confirming and (card.asks or card.route.startswith("ask.command")):
         return True
     # A letter's own choices matter more than a menu.
-    is_confirming = before.awaits_confirmation or any(map(is_code, before.options))
-    is_open = is_confirming if last.letter else bool(before.options)
+    is_open = is_confirming if last.letter else bool(_find_main_option(before))
     return _is_recent(card, now) and (bool(card.asks) or is_open)
 
 
@@ -258,38 +242,18 @@ def _is_fetching_paper(card: Card, now: datetime) -> bool:
 def _awaits_file_or_choice(card: Card, before: Prompt, now: datetime) -> bool:
     if card.takes:  # fetching a paper takes longer than choosing
         return is_drawn_today(card, now)
-    return bool(before.options) and _is_recent(card, now) and not card.route.startswith(_RESTING)
+    is_choosing = bool(_find_main_option(before)) and not card.route.startswith(_RESTING)
+    return is_choosing and _is_recent(card, now)
 
 
 def _join_news(turn: Turn, news: Sequence[News]) -> Markup:
-    """Join the news, each cut to its share and with its link. Only the last checkpoint stays."""
-    room = max(NEWS_ROOM // max(len(news), 1), SHORTEST_NEWS)
-    sharing = [item for item in news if item.letter and not item.route.startswith(_OWN_WORDS)]
-    earlier, texts = sharing[: -(NEWS_ROOM // SHORTEST_NEWS + 1)], list[Markup]()
-    for item in reversed([item for item in news if item not in earlier]):
-        told = {line for text in texts for line in text.split("\n")}
-        lines = [x for x in item.text.split("\n") if x not in told or not view.is_checkpoint(x)]
-        text = Markup("\n").join(lines).strip()
-        if item.letter:
-            text = join_lines(text, format_link(turn.page, item.route, turn.t))
-            share = room if item in sharing else NEWS_ROOM
-            text = Markup(drop_middle_lines(text, share))  # noqa: S704 - lines of formatted text
-            text = join_lines(text, *(x for x in lines if view.is_checkpoint(x) and x not in text))
-        texts.insert(0, text)
-    if earlier:
-        texts.insert(0, _mention_earlier_news(turn, earlier))
-    return join_paragraphs(*texts)
-
-
-def _mention_earlier_news(turn: Turn, news: Sequence[News]) -> Markup:
-    """Link to the news that do not fit; without a page, give their titles."""
-    if turn.page:
-        return view.point_to_earlier_news(turn.page, turn.t)
-    titles = (
-        item.letter.layout.title if item.letter and item.letter.layout else item.text
-        for item in news
+    """Join the news, each letter with its link."""
+    return join_paragraphs(
+        *(
+            join_lines(item.text, item.letter and format_link(turn.page, item.route, turn.t))
+            for item in news
+        )
     )
-    return escape(to_plain_text(Markup("; ").join(dict.fromkeys(titles)), SHORTEST_NEWS))
 
 
 def _offer_letter(turn: Turn, news: Sequence[News]) -> Screen | None:
@@ -301,13 +265,8 @@ def _offer_letter(turn: Turn, news: Sequence[News]) -> Screen | None:
         tuple(b for b in row if allowed_routes.is_offered(turn.session, b.to))
         for row in (*last.letter.rows, *_list_disputes(earlier), *_list_receipts(earlier))
     )
-    screen = replace(last.letter, rows=tuple(filter(None, rows)), route=last.route)
-    if measure_markup(last.text) > NEWS_ROOM:
-        screen = replace(screen, text=_join_news(turn, [last]), layout=None)
-    else:
-        screen = replace(
-            screen, text=join_lines(screen.text, format_link(turn.page, last.route, turn.t))
-        )
+    text = join_lines(last.letter.text, format_link(turn.page, last.route, turn.t))
+    screen = replace(last.letter, text=text, rows=tuple(filter(None, rows)), route=last.route)
     return screen.with_notice(_join_news(turn, earlier)) if earlier else screen
 
 
@@ -327,47 +286,34 @@ def _list_receipts(news: Sequence[News]) -> Rows:
     )
 
 
-def _ask(turn: Turn, card: Card, before: Prompt, screen: Screen) -> Outgoing:
-    """Make a screen the chat's question."""
-    unsent = before.warnings if card.made < card.wanted else ""
-    before = replace(before, is_doubted=before.is_doubted and screen.route == card.route)
-    # With a page a long text would be cut; without one it goes on in a second message.
-    page = turn.page if measure_markup(screen.notice) <= LONGEST // 2 else ""
-    prompt = compose_prompt(screen, before, page, turn.t, unsent)
-    return _take_card(turn, card, screen, prompt)
-
-
 def _offer(
     turn: Turn, card: Card, before: Prompt, text: Markup, route: str, *, is_offered: bool
 ) -> Outgoing:
     """Close the chat's question, so that “ok” to a reminder answers nothing; offer the task."""
-    is_secret = allowed_routes.invites_secret_choice(turn.session, route)
-    options: dict[str, list[str]] = {}
-    if is_offered and not is_secret:
-        options = {
-            key: [route, ""] for key in (WAY_ON, PlainAnswer.YES.value, PlainAnswer.ASSENT.value)
-        }
-        text = join_lines(text, view.offer_task(WAY_ON, turn.t))
-    message, bold = split_bold(reword_lines_resembling_options(text, "", turn.t))
-    prompt = replace(
-        before, text=message, bold=bold, options=options, is_doubted=False, ballots_linked=()
-    )
-    screen = replace(_BLANK, route=route if is_offered or is_secret else allowed_routes.HOME)
-    return _take_card(turn, card, screen, prompt)
+    if allowed_routes.invites_secret_choice(turn.session, route):
+        return _take_card(turn, card, before, Screen(text, route=route))
+    if not is_offered:
+        return _take_card(turn, card, before, Screen(text, route=allowed_routes.HOME))
+    keys = ["A", PlainAnswer.YES.value, PlainAnswer.ASSENT.value]
+    if route.startswith("sheet.next"):
+        keys, closing = [Word.SCORE.value, *keys], view.offer_scoring(turn.t)
+    else:
+        closing = escape(view.offer_task("A", turn.t))
+    return _take_card(turn, card, before, Screen(join_lines(text, closing), route=route), keys)
 
 
-def _take_card(turn: Turn, card: Card, screen: Screen, prompt: Prompt) -> Outgoing:
-    """Put a message on the card. What it replaces may still be answered by a crossing reply."""
-    before = Prompt.from_stored(card.screen)
-    is_shown = card.message_id and card.made >= card.wanted and not before.is_unsent
-    shown_at = datetime.fromtimestamp((card.message_id or 0) / 1000, UTC) if is_shown else turn.now
-    is_new = prompt.options != before.options or screen.asks != card.asks
-    prompt = replace(
-        prompt.add_rival(before, card.asks, shown_at) if is_new else prompt,
-        is_unsent=is_new or before.is_unsent or card.made < card.wanted,
-        after_photo=False,
-        was_interrupted=False,
-    )
+def _take_card(
+    turn: Turn, card: Card, before: Prompt, screen: Screen, opening_keys: Sequence[str] = ()
+) -> Outgoing:
+    """Make a screen the chat's question. The `opening_keys` lead to its route."""
+    is_pending = card.made < card.wanted
+    before = replace(before, questions=release_codes(turn, before.questions))
+    unsent = before.warnings if is_pending or before.is_unsent else ""
+    prompt = compose_prompt(screen, before, turn.page, turn.t, unsent)
+    options = {**prompt.options, **{key: [screen.route, ""] for key in opening_keys}}
+    is_new = options != before.options or screen.asks != card.asks
+    is_unsent = is_new or before.is_unsent or is_pending
+    prompt = replace(prompt, options=options, is_unsent=is_unsent, after_photo=False)
     card.screen, card.person_id = prompt.store_in(serialize_screen(screen)), turn.me.person_id
     card.route, card.topic, card.kept = screen.route, screen.topic, dict(screen.kept)
     card.asks, card.takes = screen.asks, ""
@@ -375,12 +321,10 @@ def _take_card(turn: Turn, card: Card, screen: Screen, prompt: Prompt) -> Outgoi
     return Outgoing(prompt.text, tuple((run[0], run[1]) for run in prompt.bold), prompt)
 
 
-def record_arrival(session: Session, chat: int, sent: Prompt, taken_at: int, now: datetime) -> None:
+def record_arrival(session: Session, chat: int, sent: Prompt, taken_at: int) -> None:
     """Note when Zalo took a notification: only later messages can be answers to it."""
     card = lock_or_create_card(session, chat)
     prompt = Prompt.from_stored(card.screen)
-    if prompt.text != sent.text:  # a reply was written meanwhile, and either may stand last
-        card.screen = prompt.add_rival(sent, "", now).store_in(card.screen)
-    elif prompt.is_unsent:
+    if prompt.is_unsent and prompt.text == sent.text:  # or else a reply has replaced it
         card.screen = replace(prompt, is_unsent=False).store_in(card.screen)
         card.message_id = max(taken_at, card.message_id or 0)

@@ -8,19 +8,14 @@ from handlers.home import zalo_view as view
 from handlers.i18n import Translator
 from handlers.route import get_route_name
 
-CHOICE = Markup("<key>")
-"""Begins the line of a real choice. Like any other tag, it is not sent."""
 _SIGNS = r"(?:<[^>]*>|&#?\w+;|[^\w\n<&“])*"
 _LETTERED = re.compile(rf"({_SIGNS})(?:[A-Za-z][.)](?=\s|<|$)|([A-HJ-Z]\.\d))")
 _ABOUT_CRITERIA = ("sheet", "evidence.", "filing.", "approval.", "workbook.", "appraisal.")
 
 
 def reword_lines_resembling_options(text: Markup, route: str, t: Translator) -> Markup:
-    """Reword the start of each line that has a letter in front and is no choice."""
-    return Markup("\n").join(
-        line if line.startswith(CHOICE) else reword_line_resembling_option(line, route, t)
-        for line in text.split("\n")
-    )
+    """Reword the start of each line that has a letter in front."""
+    return Markup("\n").join(reword_line_resembling_option(x, route, t) for x in text.split("\n"))
 
 
 def reword_line_resembling_option(line: Markup, route: str, t: Translator) -> Markup:

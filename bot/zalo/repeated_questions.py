@@ -11,8 +11,9 @@ from sqlmodel import Session, col, select
 from bot.sending.cards import CardDelivery
 from bot.turns.routing import render_card_route
 from bot.zalo.meeting_questions import CHAIR, name_question, render_question
+from bot.zalo.question_codes import is_code
 from bot.zalo.quota import Quota
-from bot.zalo.text_menu import Prompt
+from bot.zalo.stored_prompt import Prompt
 from bot.zalo.turns import replace_unsent_reply
 from handlers.home import zalo_view as view
 from handlers.screen import Screen
@@ -66,14 +67,9 @@ def repeat_question(turn: Turn, card: Card, holder: str) -> CardDelivery | None:
     screen = _render_changed_step(turn, card) if is_chair else _render_owed_question(turn, card)
     if screen is None:
         return None
-    before = Prompt.from_stored(card.screen)
+    repeats = Prompt.from_stored(card.screen).repeats + 1
     delivery = replace_unsent_reply(turn, card, screen, holder)
-    prompt = replace(
-        Prompt.from_stored(card.screen), rivals=before.rivals, repeats=before.repeats + 1
-    )
-    if prompt.options != before.options:  # a reply to the old message may be on its way
-        prompt = prompt.add_rival(before, "", turn.now)
-    card.screen = prompt.store_in(card.screen)
+    card.screen = replace(Prompt.from_stored(card.screen), repeats=repeats).store_in(card.screen)
     return delivery and replace(delivery, stored=card.screen)
 
 
@@ -84,7 +80,7 @@ def _is_overdue(card: Card, now: datetime) -> bool:
     waited = now - datetime.fromtimestamp(card.message_id / 1000, UTC)
     if card.route.startswith(CHAIR):
         return prompt.repeats < CHAIR_REPEATS and CHAIR_PATIENCE <= waited < GIVE_UP_AFTER
-    is_asking = any(map(name_question, prompt.list_actions()))
+    is_asking = any(map(is_code, prompt.options)) and bool(name_question(card.route))
     return is_asking and prompt.repeats < REPEATS and PATIENCE <= waited < GIVE_UP_AFTER
 
 
@@ -95,10 +91,5 @@ def _render_changed_step(turn: Turn, card: Card) -> Screen | None:
 
 
 def _render_owed_question(turn: Turn, card: Card) -> Screen | None:
-    if card.route.startswith("ballot.sure"):
-        read_back = render_card_route(turn, card)
-        screen = read_back if read_back.route == card.route else None
-    else:
-        actions = Prompt.from_stored(card.screen).list_actions()
-        screen = render_question(turn, next(filter(None, map(name_question, actions))))
+    screen = render_question(turn, name_question(card.route))
     return screen and screen.with_notice(view.say_answer_missing(turn.t))

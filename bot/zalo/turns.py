@@ -2,44 +2,59 @@
 
 Zalo has no buttons and no edits, and nothing says which message a reply is for. So each drawing of
 the card is a new message, and the card's `message_id` is the time at which Zalo took that message.
-A reply written before that time was meant for an older question. One written after a notification
-may have been, too: if it fits both, it is read back, and only a code confirms it.
+A reply written before that time was meant for an older question; only a code is taken then.
 """
 
 import re
 from dataclasses import replace
 from datetime import datetime, timedelta
 
+from markupsafe import Markup
+
 from bot.sending.cards import CardDelivery, store_and_claim_card
+from bot.sending.screen_json import checksum_screen, serialize_screen
 from bot.turns.events import Event
 from bot.turns.outcome import Effects
 from bot.turns.routing import handle_event, render_card_route
 from bot.zalo import allowed_routes
-from bot.zalo.ballot_replies import mark_options, read_back_unless_certain
-from bot.zalo.keywords import PlainAnswer, parse_control_word, read_answer
-from bot.zalo.meeting_questions import ANSWERS, CHAIR, ask_next_question, render_question
-from bot.zalo.text_menu import WAY_ON, Prompt, compose_prompt, is_code, parse_option_key
+from bot.zalo.ballot_replies import BallotReply
+from bot.zalo.keywords import (
+    VERBS,
+    PlainAnswer,
+    choose_verb,
+    parse_control_word,
+    read_answer,
+    strip_courtesies,
+)
+from bot.zalo.meeting_questions import CHAIR, ask_next_question, name_question, render_question
+from bot.zalo.option_keys import MORE, MOST_LETTERS
+from bot.zalo.question_codes import find_codes, is_code, release_codes
+from bot.zalo.stored_prompt import Prompt
+from bot.zalo.text_menu import compose_prompt
+from handlers.formatting import bold
 from handlers.home import zalo_view as view
 from handlers.home.zalo_view import Word
+from handlers.layout import Entry, Layout
 from handlers.route import get_route_name, pack
 from handlers.routing_tables import ROUTES
 from handlers.scoring.sheets.attachments import unassigned_files
 from handlers.scoring.sheets.attachments.evidence import pack_removal
 from handlers.scoring.sheets.typed_lines import MAX_TYPED_LENGTH
-from handlers.screen import Screen
+from handlers.screen import Button, Screen, compose
 from handlers.turn import Turn
 from models.people.queries.zalo_consent import find_reply_address
 from models.people.refusals import LateReply, NoSuchChoice, PhotosOnly
 from models.scoring.queries.sheets.sheet import my_sheet
 from models.scoring.refusals import UnknownItem
 from models.shared.messaging_tables import Card
+from models.shared.refusals import NotUnderstood
 from models.shared.text import fold_text
 from models.shared.topic_names import read_topic_id, sheet_topic
 
 ALBUM_PAUSE = timedelta(seconds=3)
 """An album comes photo by photo; the reply waits this long for the next one."""
-REPEAT_READINGS = 4
-"""A key that comes again within so many reading times was sent before its reply was read."""
+READINGS = 3
+"""A reply within so many reading times may have been on its way before the message was seen."""
 WORDS = {
     "menu": allowed_routes.HOME,
     "trang chinh": allowed_routes.HOME,
@@ -49,7 +64,6 @@ WORDS = {
 }
 """Whole messages that mean the same on every screen."""
 SHEET = "sheet.typed"
-_READ_BACKS = ("sheet.propose", "sheet.again")
 _TAKE_LINES = (SHEET, "evidence.typed", "filing.typed")
 """Questions at which `3=95` can only be meant for the sheet."""
 _ITEM = r"[\w.]{0,9}\d[\w.]{0,9} ?="
@@ -74,38 +88,49 @@ def handle_message(
 ) -> Screen:
     """Return the screen that a message leads to. Raises what `handle_event` raises."""
     prompt = Prompt.from_stored(card.screen)
-    if screen := _decline_message(turn, event, card, reading):
+    if screen := _decline_message(turn, event, card):
         return screen
     if event.kind == "file":
         event = _route_photo(turn, event, card, prompt)
     elif route := event.kind == "text" and WORDS.get(fold_text(event.text)):
         return _press_button(turn, event, card, route, "")
     elif event.kind == "text" and not event.from_group:
-        if screen := _serve_choice(turn, event, card, prompt) or _serve_word(
-            turn, event, card, prompt
-        ):
-            return screen
-        if not card.asks or card.asks.startswith(SHEET):
-            event = replace(event, text=split_answers(event.text))
-        _route_text(turn, event, card, prompt)
+        return _serve_text(turn, event, card, prompt, reading * READINGS)
     return handle_event(turn, event, card).screen
 
 
-def _decline_message(turn: Turn, event: Event, card: Card, reading: timedelta) -> Screen | None:
-    """Answer a message that is withheld, unreadable or a repetition; None for any other."""
+def _decline_message(turn: Turn, event: Event, card: Card) -> Screen | None:
+    """Answer a message that is withheld or unreadable; None for any other."""
     if event.withheld:
         if allowed_routes.invites_secret_choice(turn.session, card.route):
             return allowed_routes.refer_to_secret_ballot(turn, card.route)
         return render_card_route(turn, card)
     if event.kind == "file" and event.file is None and not turn.page:
         return render_card_route(turn, card).with_notice(view.say_message_unreadable(turn.t))
-    prompt = Prompt.from_stored(card.screen)
-    if event.kind == "text" and _repeats_key(event, card, prompt, reading):
-        card.screen = replace(prompt, is_doubted=True).store_in(card.screen)
-        return render_card_route(turn, card).with_notice(view.warn_of_repeated_letter(turn.t))
-    if event.kind == "text" and prompt.after_saving and parse_option_key(event.text) == WAY_ON:
-        return render_card_route(turn, card).with_notice(view.say_saved_already(turn.t))
     return None
+
+
+def _serve_text(turn: Turn, event: Event, card: Card, prompt: Prompt, reading: timedelta) -> Screen:
+    """Serve a text as a vote, an option, a fixed word, or else as an answer or a request."""
+    was_read = not _is_late(event, card, reading)
+    vote = BallotReply(turn, event, card, prompt) if turn.person else None
+    if screen := (
+        (vote and vote.serve(was_read=was_read and event.is_timed))
+        or _serve_code(turn, event, card, prompt)
+        or _serve_option(turn, event, card, prompt, was_read=was_read)
+        or _serve_word(turn, event, card, prompt)
+    ):
+        return screen
+    if not card.asks or card.asks.startswith(SHEET):
+        event = replace(event, text=split_answers(event.text))
+    _route_text(turn, event, card, prompt)
+    try:
+        screen = handle_event(turn, event, card).screen
+    except NotUnderstood:
+        if advice := vote and vote.explain_no_vote(None):
+            return advice
+        raise
+    return (vote and vote.explain_no_vote(screen)) or screen
 
 
 def split_answers(text: str) -> str:
@@ -113,104 +138,100 @@ def split_answers(text: str) -> str:
     return _BEFORE_ITEM.sub("\n", text) if _STARTS_WITH_ITEM.match(text) else text
 
 
-def _is_late(event: Event, card: Card) -> bool:
-    """Say whether a message was written before the card's present question had arrived."""
+def _is_late(event: Event, card: Card, reading: timedelta = timedelta()) -> bool:
+    """Say whether a message was written before the card's present question could be read."""
     is_unsent = card.made < card.wanted or Prompt.from_stored(card.screen).is_unsent
-    return is_unsent or event.sent_at < (card.message_id or 0)
+    return is_unsent or event.sent_at < (card.message_id or 0) + reading.total_seconds() * 1000
 
 
-def _repeats_key(event: Event, card: Card, prompt: Prompt, reading: timedelta) -> bool:
-    """Say whether a key would act on the screen that it has just led to.
-
-    Items and ballots are answered in quick succession, and read back before they bind.
-    """
-    key = parse_option_key(event.text)
-    if key != prompt.chosen or key not in prompt.options or _is_late(event, card):
-        return False
-    waited = timedelta(milliseconds=event.sent_at - (card.message_id or 0))
-    name = get_route_name(prompt.options[key][0])
-    is_free = name in ROUTES or name.startswith(("sheet.", "ballot."))
-    return (name in allowed_routes.BINDING or not is_free) and waited < reading * REPEAT_READINGS
-
-
-def _serve_choice(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen | None:
-    """Serve a text that chooses among the options; None if it is meant as something else."""
-    if marks := prompt.find_marks(event.text):
-        if _is_late(event, card):
-            raise LateReply
-    elif not (key := _find_key(event, card, prompt)):
+def _serve_code(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen | None:
+    """Serve the code that answers a witness's question, a roll call or a request for consent."""
+    text = strip_courtesies(event.text).strip(" .")
+    codes = [code for code in find_codes(text, prompt.questions) if code[0] == text]
+    if not codes:
         return None
-    key = marks[0] if marks else key
-    route, label = prompt.options[key]
-    is_contested = not is_code(key) and prompt.is_contested(event.text, route, turn.now)
-    if is_contested or is_code(key):
-        card.screen = replace(prompt, is_doubted=is_contested).store_in(card.screen)
-    if _is_ballot_option(card, route) and marks:
-        screen = mark_options(turn, event, card, [prompt.options[mark][0] for mark in marks])
-    elif is_contested and not _is_ballot_option(card, route):
-        screen = render_card_route(turn, card)
-    else:
-        screen = _follow_option(turn, event, card, route, label, is_way_on=key == WAY_ON)
-    return screen.with_notice(view.warn_of_ambiguous_answer(turn.t)) if is_contested else screen
+    answers, place = prompt.questions[codes[0][1].upper()].answers, int(codes[0][2])
+    if not 0 < place <= len(answers):
+        raise NoSuchChoice
+    return _follow_option(turn, event, card, answers[place - 1], "")
 
 
-def _is_ballot_option(card: Card, route: str) -> bool:
-    """Say whether a button only marks a ballot, which is then read back."""
-    buttons = (button for row in card.screen.get("rows", ()) for button in row)
-    return any(button.get("to") == route and button.get("role") == "option" for button in buttons)
-
-
-def _follow_option(
-    turn: Turn, event: Event, card: Card, route: str, label: str, *, is_way_on: bool
-) -> Screen:
-    """Press an option's button, and skip the screens that would only cost a message."""
-    route = read_back_unless_certain(turn, event, card, route)
-    name = get_route_name(route)
-    if name == "ballot.list" and is_way_on and (ballot := render_question(turn, route)):
-        return ballot
-    if name == "ballot.vote":  # the next letters are the whole choice
-        turn = replace(turn, kept={})
-    screen = _press_button(turn, event, card, route, label)
-    if name in ANSWERS and allowed_routes.is_offered(turn.session, route):
-        return ask_next_question(turn, route, screen, Prompt.from_stored(card.screen).waiting)
-    if label and name not in ROUTES and screen.route.startswith(CHAIR) and not screen.notice:
-        return screen.with_notice(view.acknowledge_choice(label, turn.t))
-    return screen
-
-
-def _find_key(event: Event, card: Card, prompt: Prompt) -> str:
-    """Return the option that a text chooses; empty if it is meant as something else."""
-    key = prompt.find_key(event.text)
-    if not key:
-        return ""
-    if is_code(key):  # it belongs to one question, whenever it comes
-        if key not in prompt.options:
-            raise NoSuchChoice
-    elif _is_late(event, card):
+def _serve_option(
+    turn: Turn, event: Event, card: Card, prompt: Prompt, *, was_read: bool
+) -> Screen | None:
+    """Serve a text that chooses among the last message's options; None if it does not."""
+    if not (key := prompt.find_key(event.text)):
+        return None
+    is_held_code = is_code(key) and not prompt.version
+    if not is_held_code and _is_late(event, card):
         raise LateReply
-    elif key not in prompt.options:
-        # At an item a letter may be a grade; where a code is wanted, the reply says so.
-        if get_route_name(card.asks) != SHEET and not prompt.is_doubted:
-            raise NoSuchChoice
-        return ""
-    return key
+    if key not in prompt.options:
+        if get_route_name(card.asks) == SHEET and len(key) == 1:  # it may be a grade
+            return None
+        raise NoSuchChoice
+    route, label = prompt.options[key]
+    if route == MORE:
+        return _show_more(turn, card, prompt)
+    if prompt.version and allowed_routes.is_binding(route):
+        if key not in VERBS:
+            return _read_act_back(turn, card, route, label)
+        if not was_read:
+            raise LateReply
+    return _follow_option(turn, event, card, route, label)
+
+
+def _show_more(turn: Turn, card: Card, prompt: Prompt) -> Screen:
+    """Show what the last message has left out. A long list takes the figures from the field."""
+    if not (prompt.more or prompt.details):
+        return render_card_route(turn, card)
+    body = Markup(prompt.details)  # noqa: S704 - stored as HTML
+    if len(prompt.more) > MOST_LETTERS:
+        entries = tuple(Entry(label, to=route) for route, label in prompt.more)
+        return _stay_at_card(turn, card, compose(Layout("", body=body, entries=entries)))
+    buttons = tuple(Button(label, route) for route, label in prompt.more)
+    return replace(_stay_at_card(turn, card, Screen(body, (buttons,))), asks=card.asks)
+
+
+def _read_act_back(turn: Turn, card: Card, route: str, label: str) -> Screen:
+    """Name a binding act that was chosen by a letter, and ask for its verb."""
+    title = Markup(card.screen.get("layout", {}).get("title", ""))  # noqa: S704 - stored as HTML
+    act = Button(view.name_act(choose_verb(label), turn.t), route, style="primary")
+    screen = compose(Layout("", context=title, body=bold(label)), ((act,),))
+    return _stay_at_card(turn, card, screen)
+
+
+def _stay_at_card(turn: Turn, card: Card, screen: Screen) -> Screen:
+    """Show a screen in place of the card's, which keeps its input and is one step back."""
+    rows = (*screen.rows, (Button(turn.t("Go back"), card.route, role="back"),))
+    return replace(
+        screen, rows=rows, route=card.route, topic=card.topic, takes=card.takes, kept=card.kept
+    )
+
+
+def _follow_option(turn: Turn, event: Event, card: Card, route: str, label: str) -> Screen:
+    """Press an option's button, and skip the screens that would only cost a message."""
+    name = get_route_name(route)
+    if name == "ballot.list" and label and (ballot := render_question(turn, route)):
+        return ballot
+    screen = _press_button(turn, event, card, route, label)
+    if name not in ROUTES and name_question(route):
+        return ask_next_question(turn, route, screen, Prompt.from_stored(card.screen).waiting)
+    return screen
 
 
 def _serve_word(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen | None:
     """Serve a word that works without a button of its own; None for any other text."""
     word, is_at_item = parse_control_word(event.text), card.asks.startswith(SHEET)
-    goes_on = card.route.startswith(CHAIR) and fold_text(event.text) in _GO_ON
-    if goes_on or (word is Word.DETAILS and is_at_item):
+    if word is Word.MORE or (card.route.startswith(CHAIR) and fold_text(event.text) in _GO_ON):
         return render_card_route(turn, card)
-    if _agrees_in_vain(event.text, card, prompt):
-        return render_card_route(turn, card).with_notice(view.ask_to_confirm_anew(turn.t))
     if route := _find_removal(turn, event, card, prompt):
         return _press_button(turn, event, card, route, "")
-    is_yes = read_answer(event.text) in (PlainAnswer.YES, PlainAnswer.ASSENT)
+    answer = read_answer(event.text)
+    if answer and any(map(is_code, prompt.options)):
+        return render_card_route(turn, card).with_notice(view.say_nothing_done(turn.t))
     none = prompt.options.get(PlainAnswer.NO, [""])[0]
-    if is_yes and none and none == prompt.options.get(WAY_ON, [""])[0]:
-        ask = view.ask_for_number if is_at_item else view.ask_for_letter
-        return render_card_route(turn, card).with_notice(ask(turn.t))
+    if answer and none and none == prompt.options.get("A", [""])[0]:
+        return render_card_route(turn, card).with_notice(view.ask_for_number(turn.t))
     shows_sheet = read_topic_id(card.topic, sheet_topic) is not None
     is_at_sheet = shows_sheet and (is_at_item or not card.asks)
     if (
@@ -235,17 +256,6 @@ def _find_removal(turn: Turn, event: Event, card: Card, prompt: Prompt) -> str:
         raise LateReply
     sheet_id = unassigned_files.find_open_sheet(turn, card.topic)
     return pack_removal(turn, sheet_id, card.route) if sheet_id else ""
-
-
-def _agrees_in_vain(text: str, card: Card, prompt: Prompt) -> bool:
-    """Say whether a text is a yes at a read-back that takes another answer."""
-    is_yes = read_answer(text) in (PlainAnswer.YES, PlainAnswer.ASSENT)
-    if prompt.is_doubted:
-        return is_yes or bool(parse_option_key(text))
-    wants_code = any(map(is_code, prompt.options)) and not prompt.field_keys
-    if card.route.startswith("ballot.sure") or wants_code:
-        return is_yes
-    return prompt.was_interrupted and parse_control_word(text) is Word.AGREE
 
 
 def _press_button(turn: Turn, event: Event, card: Card, route: str, label: str) -> Screen:
@@ -306,35 +316,19 @@ def store_reply(
         return Effects(kind=event.kind)  # the consent has ended since the message came
     if screen.secrets and screen.route == "ways.show":  # a sign-in code leaves the question open
         return Effects(kind=event.kind, chat_id=card.chat_id, secrets=screen.secrets)
-    screen, before = (
-        allowed_routes.restrict_to_zalo(turn, screen, card.route),
-        Prompt.from_stored(card.screen),
-    )
+    screen = allowed_routes.restrict_to_zalo(turn, screen, card.route)
     if event.withheld:
         screen = screen.with_notice(view.say_message_discarded(turn.t))
-    in_full = parse_control_word(event.text) is Word.DETAILS
+    before = Prompt.from_stored(card.screen)
+    screen = replace(screen, is_redrawn=_is_notice_enough(event, card, screen))
     unsent = before.warnings if card.made < card.wanted else ""
-    is_doubted = before.is_doubted and _is_same_matter(screen.route, card.route)
-    before = replace(before, is_doubted=is_doubted, rivals=())
-    # One message confirms or enters a list of hands, so a repeated answer must not do that.
-    has_voted = card.route.startswith("ballot.") and bool(parse_option_key(event.text))
-    is_back_in_chair = has_voted and screen.route.startswith(CHAIR)
-    if screen.unasked and (screen.route.startswith("hands.") or is_back_in_chair):
-        before = before.add_rival(before, "", turn.now)
+    before = replace(before, questions=release_codes(turn, before.questions))
     prompt = replace(
-        compose_prompt(screen, before, turn.page, turn.t, unsent, in_full=in_full),
-        was_interrupted=False,
+        compose_prompt(screen, before, turn.page, turn.t, unsent),
         is_unsent=False,
         heard=max(before.heard, event.sent_at),
         after_photo=event.upload is not None,
-        chosen=parse_option_key(event.text),
-        has_read_back=before.has_read_back or screen.route.startswith(_READ_BACKS),
     )
-    if prompt.has_read_back and _is_saved_at_once(event, card, screen):
-        way_on = get_route_name(prompt.options.get(WAY_ON, [""])[0])
-        # From item to item “A” is the usual answer, unless a read-back has just asked for it.
-        was_asked = card.route.startswith("sheet.propose") and way_on == "sheet.set"
-        prompt = replace(prompt, after_saving=was_asked or way_on == "sheet.rest")
     card.dead, card.used_at = False, turn.now
     if event.file:
         card.not_before = now + ALBUM_PAUSE
@@ -348,17 +342,16 @@ def store_reply(
     )
 
 
-def _is_saved_at_once(event: Event, card: Card, screen: Screen) -> bool:
-    """Say whether a screen acknowledges an item's typed answer that was not read back."""
-    is_typed = event.kind == "text" and not Prompt.from_stored(card.screen).find_key(event.text)
-    is_at_item = card.asks.startswith(SHEET) and not card.route.startswith("sheet.part")
-    return is_typed and is_at_item and screen.notice.striptags().startswith("✓")
-
-
-def _is_same_matter(route: str, other: str) -> bool:
-    """Say whether two routes are of the same feature, and about the same row."""
-    first, second = (re.sub(r"\.\w+", "", payload).split(":")[:2] for payload in (route, other))
-    return first == second
+def _is_notice_enough(event: Event, card: Card, screen: Screen) -> bool:
+    """Say whether the writer has a reply's screen before her, so that only its notice is new."""
+    prompt = Prompt.from_stored(card.screen)
+    key = prompt.find_key(event.text)
+    is_lost = _is_late(event, card) or (key and key not in prompt.options)
+    if not (screen.notice and prompt.version) or is_lost:
+        return False
+    return screen.is_redrawn or checksum_screen(serialize_screen(screen)) == checksum_screen(
+        card.screen
+    )
 
 
 def replace_unsent_reply(

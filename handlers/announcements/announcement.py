@@ -255,7 +255,7 @@ def confirm_receipt(turn: Turn, announcement_id: int) -> Screen:
     return show_announcement(turn, announcement_id).with_notice(notice)
 
 
-@on.act("announce.remind", light=True)
+@on.act("announce.remind")
 def remind_unconfirmed(turn: Turn, announcement_id: int) -> Screen:
     """Remind the units that have not confirmed."""
     count = act.remind_units(turn.session, turn.me, announcement_id, turn.now)

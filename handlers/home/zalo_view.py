@@ -32,24 +32,68 @@ class Word(StrEnum):
     SUBMIT = "submit"
     EVIDENCE = "evidence"
     NOTE = "note"
-    DETAILS = "details"
+    MORE = "more"
     BACK = "back"
     AGREE = "agree"
+    """Only messages of 0.6.0 or older offer it."""
+    OPEN = "open"
+    SEND = "send"
+    CONFIRM = "confirm"
+    ALL_MET = "all met"
+    SCORE = "score"
 
 
-def name_word(word: Word, t: Translator) -> Markup:
-    """Return a word as it is to be typed."""
-    return {
-        Word.CHANGE: t("<b>change</b>"),
-        Word.SKIP: t("<b>skip</b>"),
-        Word.NEXT: t("<b>next</b>"),
-        Word.SUBMIT: t("<b>submit</b>"),
-        Word.EVIDENCE: t("<b>evidence</b>"),
-        Word.NOTE: t("<b>note</b>"),
-        Word.DETAILS: t("<b>details</b>"),
-        Word.BACK: t("<b>back</b>"),
-        Word.AGREE: t("<b>agree</b>"),
-    }[word]
+def name_act(verb: Word, t: Translator) -> str:
+    """Return a verb as the label of a button."""
+    names = {Word.SUBMIT: t("Submit"), Word.OPEN: t("Open"), Word.SEND: t("Send")}
+    return to_plain_text(names.get(verb) or t("Confirm"))
+
+
+def ask_for_verb(verb: Word, label: str, t: Translator) -> Markup:
+    """Say which verb does what a button's label says."""
+    name = t("CONFIRM") if verb is Word.CONFIRM else name_act(verb, t).upper()
+    act = re.sub(r"^\W+|[.\s]+$", "", label)
+    return t("Send <b>%(verb)s</b> to %(act)s.", verb=name, act=act[:1].lower() + act[1:])
+
+
+def offer_all_met(label: str, t: Translator) -> Markup:
+    """Say how a part's remaining items get their full points."""
+    return t("%(label)s: send <b>ALL MET</b>.", label=label)
+
+
+def offer_skipping(t: Translator) -> Markup:
+    """End an item's question."""
+    return t("You can also send <b>SKIP</b> or <b>MORE</b>.")
+
+
+def name_more(t: Translator) -> str:
+    """Return the label of the option that shows what a message has left out."""
+    return to_plain_text(t("More options"))
+
+
+def ask_for_key(t: Translator, *, has_letters: bool, has_numbers: bool) -> Markup:
+    """Say how one of a message's options is chosen; nothing if it has none."""
+    if has_letters and has_numbers:
+        return t("Send a number or a letter to choose.")
+    if has_numbers:
+        return t("Send a number to choose, or <b>MENU</b>.")
+    return t("Send a letter to choose, or <b>MENU</b>.") if has_letters else Markup()
+
+
+def ask_for_codes(codes: Sequence[str], route_name: str, t: Translator) -> Markup:
+    """Say how a question is answered whose first answer has this route."""
+    if route_name == "ballot.rank":
+        return t("Send all codes in one message, the best first.")
+    if route_name == "ballot.toggle":
+        return t("Send the codes in one message, such as %(codes)s.", codes=" ".join(codes[:2]))
+    if len(codes) == 1:
+        return t("Please send <b>%(code)s</b>.", code=codes[0])
+    return t("Please send a code, such as %(code)s.", code=codes[0])
+
+
+def says_what_to_send(text: str) -> bool:
+    """Say whether a text has a sentence that tells its reader what to send."""
+    return re.search(r"\b(?:[Nn]hắn|[Ss]end) ", text) is not None
 
 
 def build_screen_url(page: str, route: str) -> str:
@@ -133,29 +177,6 @@ def render_witness_request_heading(t: Translator) -> Markup:
     return Markup("✋ {}").format(t("Please confirm the results of the show of hands"))
 
 
-def announce_next_question(question: Screen, t: Translator) -> Markup:
-    """Name a question that is asked once the present one is answered."""
-    title = to_plain_text(question.layout.title if question.layout else "", _TITLE)
-    return t("⏭ After the question below comes: %(title)s", title=title)
-
-
-def warn_of_ambiguous_answer(t: Translator) -> Markup:
-    """Say why an answer is read back, and needs its code."""
-    return t(
-        "⚠️ Nothing is recorded yet: an earlier message also awaited an answer. Is this the one?"
-    )
-
-
-def say_saved_already(t: Translator) -> Markup:
-    """Say why an “A” after an answer that needed no confirmation has done nothing."""
-    return t("Your answer is saved already. If you do mean choice A below, send A again.")
-
-
-def warn_of_repeated_letter(t: Translator) -> Markup:
-    """Say why the second of two equal letters has done nothing."""
-    return t("⚠️ The same letter came twice in a row, so the step below has not been taken yet.")
-
-
 def say_answer_missing(t: Translator) -> Markup:
     """Head a question that is asked again."""
     return t("⏳ Your answer has not arrived. If you have sent it, please send it again.")
@@ -166,28 +187,14 @@ def postpone_news(t: Translator) -> Markup:
     return t("When you have finished what you are doing, send <b>MENU</b> to see to this.")
 
 
-def acknowledge_choice(label: str, t: Translator) -> Markup:
-    """Name the choice that was taken, above a screen that does not speak of it."""
-    return t("You chose: %(label)s", label=label)
-
-
-def ask_for_letter(t: Translator) -> Markup:
-    """Answer a yes to “is there any of these?”."""
-    return t("Which one? Please send its letter.")
+def say_nothing_done(t: Translator) -> Markup:
+    """Answer a plain yes or no to a question that takes a code."""
+    return t("Nothing is done yet.")
 
 
 def ask_for_number(t: Translator) -> Markup:
-    """Answer a yes to “is there any of these?” on a sheet, whose rows have numbers."""
+    """Answer a yes to “is there any of these?” above a numbered list."""
     return t("To open an item, reply with its number.")
-
-
-def explain_marking(letters: Sequence[str], t: Translator, *, is_ranking: bool) -> Markup:
-    """Say how a ballot with several marks is filled in, with two of its letters as the example."""
-    if is_ranking:
-        return t("Send all letters in one message, the best first, with spaces between them.")
-    return t(
-        "Send the chosen letters in one message, such as: %(letters)s", letters=" ".join(letters)
-    )
 
 
 def name_arrow(button: Button, t: Translator) -> Button:
@@ -204,16 +211,6 @@ def introduce_part(line: Markup, t: Translator) -> Markup:
 def introduce_item(line: Markup, t: Translator) -> Markup:
     """Put a word before a line that begins with the code of an item."""
     return t("Item %(line)s", line=line)
-
-
-def is_checkpoint(line: str) -> bool:
-    """Say whether a line ends with a checkpoint of the record."""
-    return re.search(r"\d+:[0-9a-f]{16}$", line) is not None
-
-
-def point_to_earlier_news(page: str, t: Translator) -> Markup:
-    """Stand in for the letters that do not fit into a notification."""
-    return t("Earlier messages are on the page: %(page)s", page=page)
 
 
 def say_message_unreadable(t: Translator) -> Markup:
@@ -234,9 +231,10 @@ def render_zalo_help(page: str, t: Translator, seat: Seat | None = None) -> Scre
     text = join_paragraphs(
         explain_main_jobs(seat, t),
         join_lines(
-            t("• Choose by sending the letter before a line. Numbers are answers to items."),
-            t("• A always leads on. A question also takes “yes” or “no”."),
-            t("• Answer several items at once, a line each: 3=95"),
+            t("• A letter or a number opens its line. MENU leads home, BACK one step back."),
+            t("• A code such as P1 casts a vote, whenever you send it."),
+            t("• Only SUBMIT, OPEN, SEND or CONFIRM does what reaches others."),
+            t("• Answer several items at once, a line each: I.3=95"),
             t("• Send a photo as evidence, captioned with its item: item 3"),
             t("• Send the signed sheet as photos, captioned: signed sheet"),
             t("• At any item: “change” the last answer, “skip”, “details”, “submit”."),
@@ -249,61 +247,14 @@ def render_zalo_help(page: str, t: Translator, seat: Seat | None = None) -> Scre
     return Screen(text, route="help.show")
 
 
-def format_reply_hint(
-    t: Translator,
-    *,
-    has_letters: bool,
-    has_code: bool,
-    words: Sequence[Word] = (),
-    can_agree: bool = False,
-    key: str = "",
-) -> Markup:
-    """Return the end of a message, which says how to reply; `key` is the one that confirms."""
-    listed = Markup(" · ").join([*(name_word(word, t) for word in words), Markup("<b>MENU</b>")])
-    if has_code and not (can_agree or key):
-        return t("Send the letter or code before a line, or: %(words)s", words=listed)
-    return join_lines(
-        (can_agree or key)
-        and t("To confirm, send %(word)s.", word=bold(key) if key else name_word(Word.AGREE, t)),
-        t("Send a letter, or: %(words)s", words=listed)
-        if has_letters
-        else t("Or send: %(words)s", words=listed),
-    )
-
-
-def explain_voting(t: Translator, *, is_yes_or_no: bool) -> Markup:
-    """Say how one message casts a named vote."""
-    if is_yes_or_no:
-        return t("Send <b>agree</b> or <b>disagree</b>.")
-    return t("Send the name of your choice, or its letter.")
-
-
-def explain_choosing_again(t: Translator) -> Markup:
-    """Say how to correct a read-back, at which the first option's letter would confirm it."""
-    return t(
-        "To choose something else, send %(word)s first, not the option's letter.",
-        word=name_word(Word.CHANGE, t),
-    )
-
-
-def ask_to_confirm_anew(t: Translator) -> Markup:
-    """Say that an “agree” has confirmed nothing, above the screen that it may have meant."""
-    return t("⚠️ Nothing is confirmed yet. Please read this, and answer as its last lines say.")
-
-
-def write_truncation_notice(url: str, t: Translator) -> Markup:
-    """End a text that is too long for one message."""
-    return t("… The rest is on the page: %(page)s", page=url)
-
-
-def mention_page_only_buttons(url: str, t: Translator) -> Markup:
-    """Stand in for the buttons that work on the page only."""
-    return t("More on the page: %(page)s", page=url)
-
-
 def offer_task(letter: str, t: Translator) -> str:
     """Return the line below a reminder by which its task is begun in the chat."""
     return t("Send %(letter)s to do it right here.", letter=letter).unescape()
+
+
+def offer_scoring(t: Translator) -> Markup:
+    """Return the line below a reminder of the unit's sheet."""
+    return t("Send <b>SCORE</b> to begin.")
 
 
 def warn_of_secrecy(t: Translator) -> str:

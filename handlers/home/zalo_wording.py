@@ -16,9 +16,14 @@ REWORDED = {
         "%(unit)s left at %(when)s. If it is back, please check in again."
     ),
     "Not sent yet. Press “Confirm” to send it.": N_("The vote is not sent yet."),
-    "⚠️ At most %(most)s may be chosen. Please take one back before choosing another.": N_(
-        "⚠️ At most %(most)s may be chosen. Please choose again."
+    "A named vote: the choice is recorded with the unit's name.": N_(
+        "The vote carries the unit's name."
     ),
+    "Choose at most %(most)s of %(all)s; %(count)s chosen.": N_(
+        "Choose at most %(most)s of %(all)s."
+    ),
+    "Please choose place %(place)s of %(all)s.": N_("Please put all %(all)s in order."),
+    "More sections": N_("Other sections"),
     "If one is wrong, choose it before the minutes are issued.": N_(
         "If one is wrong, send its letter before the minutes are issued."
     ),
@@ -27,11 +32,9 @@ REWORDED = {
     ),
     "Nothing is saved yet. If this is right, press the button.": N_("Nothing is saved yet."),
     "To confirm, please press “%(label)s”.": N_("To confirm, please choose “%(label)s”."),
-    "Nothing is done yet. To go ahead, press “%(label)s”.": N_(
-        "Nothing is done yet. To go ahead, send the letter or code before “%(label)s”."
-    ),
+    "Nothing is done yet. To go ahead, press “%(label)s”.": N_("Nothing is done yet."),
     "⚠️ That message has not changed your vote. To change it, press “Vote again”.": N_(
-        "⚠️ That message has not changed your vote. To change it, send <b>change</b>."
+        "Your vote stands. To change it, send another code."
     ),
     "That is under “%(place)s”.": N_("Please choose “%(place)s” below."),
     "Nothing was changed. To change it, press “Change”.": N_(

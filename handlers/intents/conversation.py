@@ -253,7 +253,7 @@ def take_up_command(turn: Turn, intent: str = "") -> Screen:
     return serve_without_opening(replace(turn, text=text), chosen)
 
 
-@on.act("ask.run", light=True)
+@on.act("ask.run")
 def run_confirmed_command(turn: Turn, digest: str) -> Screen:
     """Run the command on the card, and go on to the message's second request."""
     command, receipt, link = confirmation.run_command(turn, digest)

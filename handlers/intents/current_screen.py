@@ -47,8 +47,6 @@ class TypingPlace:
     redraw: Callable[[], Screen]
     actions: Sequence[Button] = ()
     """The buttons whose labels are the `choices`."""
-    is_interrupted: bool = False
-    """A reminder has come below the screen, so a word of assent may be meant for that."""
 
     @property
     def is_ballot(self) -> bool:

@@ -81,7 +81,7 @@ def preview_question(turn: Turn, cluster_id: int) -> Screen:
     return _render_question(turn, cluster_id, many_lines(turn.text))
 
 
-@on.act("ask.send", light=True)
+@on.act("ask.send")
 def send_question(turn: Turn, cluster_id: int, digest: str) -> Screen:
     """Send the question that was read back."""
     text = _find_unsent(turn, "")
@@ -146,7 +146,7 @@ def preview_reply(turn: Turn, inquiry_id: int) -> Screen:
     return _render_inquiry(turn, inquiry_id, many_lines(turn.text))
 
 
-@on.act("ask.reply", light=True)
+@on.act("ask.reply")
 def send_reply(turn: Turn, inquiry_id: int, digest: str) -> Screen:
     """Send the reply that was read back."""
     text = _find_unsent(turn, pack("ask.drafted", inquiry_id))

@@ -31,7 +31,7 @@ def add_reply(screen: Screen, sentence: Markup, ways: Sequence[Button]) -> Scree
         if (link.to, split_words(link.label)) not in existing
     )
     rows = (*screen.rows[:-1], *added, *screen.rows[-1:])
-    return replace(screen, rows=rows).with_notice(sentence)
+    return replace(screen, rows=rows, is_redrawn=True).with_notice(sentence)
 
 
 def list_examples(t: Translator) -> Markup:

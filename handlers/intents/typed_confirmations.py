@@ -1,7 +1,7 @@
 """Serve a typed “yes”, “no” or label on a screen that asks for a press.
 
 A word presses a button only if that saves the writer's own value or changes her draft. For
-anything else it points to the button, or in Zalo to the one word that confirms.
+anything else it points to the button, or in Zalo to its verb.
 """
 
 import re
@@ -74,9 +74,7 @@ def serve_yes_or_no(turn: Turn, place: TypingPlace) -> TypedPress | Screen | Non
         return place.redraw().with_notice(turn.t("All right, nothing has been done."))
     if main is None or has_other_words or not (rest.tokens or sentence.find(_MILD)):
         return None
-    # After a reminder the “ok” may be meant for that.
-    is_doubtful = place.is_interrupted and not sentence.find("đúng|chuẩn|chính xác|lưu|ghi")
-    return (point_to_button if is_doubtful else _press_or_point)(turn, place, main)
+    return _press_or_point(turn, place, main)
 
 
 def _find_agreement(turn: Turn, place: TypingPlace) -> Button | None:

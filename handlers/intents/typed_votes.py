@@ -1,6 +1,7 @@
 """Serve a choice that is typed in answer to a named vote.
 
-It is cast at once only if it can mean nothing else, and is otherwise read back.
+It is cast at once only if it can mean nothing else, and is otherwise read back. Zalo has codes
+instead (`bot.zalo.ballot_replies`).
 """
 
 from handlers.intents.current_screen import TypingPlace
@@ -27,7 +28,7 @@ _VOTE_SCREENS = ("ballot.show", "ballot.vote", "ballot.sure", "voting.show")
 
 def serve_typed_vote(turn: Turn, place: TypingPlace) -> TypedPress | None:
     """Return the press that a typed choice stands for; None for any other text."""
-    if len(turn.text) > _LONGEST or (place.holds_input and not place.is_ballot):
+    if turn.by_zalo or len(turn.text) > _LONGEST or (place.holds_input and not place.is_ballot):
         return None
     opinion = read_opinion(turn.text)
     if place.asks and not (opinion or (place.is_at_sheet and find_mentioned_opinion(turn.text))):
@@ -35,12 +36,7 @@ def serve_typed_vote(turn: Turn, place: TypingPlace) -> TypedPress | None:
     asked = list_asked_votes(turn.session, turn.me, turn.now)
     if not asked:
         return None
-    # In Zalo a call becomes the screen, and its answers are timed before they get here.
-    letter = (
-        ""
-        if turn.by_zalo
-        else find_unanswered_letter_kind(turn.session, turn.me, turn.chat_id, turn.now)
-    )
+    letter = find_unanswered_letter_kind(turn.session, turn.me, turn.chat_id, turn.now)
     state = _choose_ballot(turn, place, asked, is_below_call=letter in _CALLS)
     if state is None:
         return None
@@ -71,7 +67,7 @@ def _answer_ballot(
         return None
     is_last = is_called or (is_shown and not letter and not line.voted)
     is_certain = is_last and named is not None and is_only_vote
-    route = "ballot.tap" if is_certain and not (is_busy or turn.by_zalo) else "ballot.pick"
+    route = "ballot.tap" if is_certain and not is_busy else "ballot.pick"
     token = BallotPaper(turn, state, line).words("pick", [choice])[choice]
     return TypedPress(pack(route, state.motion_id, line.unit_id, token))
 
@@ -80,8 +76,7 @@ def _guess_choice(turn: Turn, state: BallotState) -> str | None:
     """Return the choice that other words than its own, or an option's number, stand for."""
     if state.method is Method.APPROVE:
         return read_opinion(turn.text)
-    numbered = () if turn.by_zalo else state.keys  # Zalo's options have letters
-    by_number = {str(number): key for number, key in enumerate(numbered, 1)}
+    by_number = {str(number): key for number, key in enumerate(state.keys, 1)}
     return by_number.get(turn.text.strip()) or guess_option(
         turn.text, map_choice_labels(state, turn.t)
     )

@@ -17,7 +17,7 @@ _STEP_SCREENS = ("chair.show", "voting.show")
 
 def warn_of_no_vote(turn: Turn, screen: Screen) -> Screen:
     """Say that a text typed on a ballot has cast nothing, and name the button that does."""
-    buttons = () if turn.by_zalo else (button for row in screen.rows for button in row)
+    buttons = (button for row in screen.rows for button in row)
     hints = (say_nothing_done(turn, x) for x in buttons if x.to.startswith("ballot.cast"))
     warning = turn.t("⚠️ That message does not count as a vote.")
     return screen.with_notice(join_lines(warning, *hints))
@@ -35,9 +35,11 @@ def explain_unread_text(turn: Turn, place: TypingPlace) -> Screen | None:
         return screen.with_notice(
             turn.t("⚠️ Voting has ended. That message has neither cast nor changed a vote.")
         )
+    if turn.by_zalo:  # which answers with the ballot's codes
+        return None
     if place.is_receipt:
         return screen
-    return warn_of_no_vote(turn, screen) if place.awaits_vote or turn.by_zalo else None
+    return warn_of_no_vote(turn, screen) if place.awaits_vote else None
 
 
 def _ask_for_vote(turn: Turn, motion_id: int) -> Screen:

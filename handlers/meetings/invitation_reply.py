@@ -312,7 +312,7 @@ def confirm_invitation_answer(
     return view.confirm_invitation_answer(state, own, _read_draft(turn, meeting_id), turn.t)
 
 
-@on.act("invited.send", light=True)
+@on.act("invited.send")
 def send_invitation_answer(
     turn: Turn, meeting_id: int, version: int, unit_id: int | None = None
 ) -> Screen:

@@ -269,7 +269,7 @@ def send_authorisation(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
     return screen.with_files(invitation_reply_view.make_proof_file(invitee))
 
 
-@on.act("meeting.remind", light=True)
+@on.act("meeting.remind")
 def remind_units(turn: Turn, meeting_id: int) -> Screen:
     """Remind the units that have not answered."""
     reminded = act.remind_units(turn.session, turn.me, meeting_id, turn.now)

@@ -160,7 +160,7 @@ def show_goal_by_unit(
     return view.render_goal_by_unit(_load_goals(turn, cluster_id, year), page, turn.t)
 
 
-@on.act("goal.remind", light=True)
+@on.act("goal.remind")
 def remind_of_goals(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Remind the units that have not reported on all their targets."""
     count = act.remind_units(turn.session, turn.me, cluster_id, year, turn.now)

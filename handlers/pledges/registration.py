@@ -388,7 +388,7 @@ def _can_remind(turn: Turn, state: RegistrationState) -> bool:
     return any(duty.thing == _name_duty(state) for duty in book.duties)
 
 
-@on.act("registration.remind", light=True)
+@on.act("registration.remind")
 def remind_unregistered(turn: Turn, cluster_id: int, year: int | None = None) -> Screen:
     """Remind everybody who has not registered, at most once a day."""
     mark = hash_duty_subject(_name_duty(_load_board(turn, cluster_id, year)))

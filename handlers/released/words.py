@@ -7,6 +7,7 @@ from babel.messages.pofile import read_po
 from markupsafe import Markup
 
 from handlers.formatting import bold, period_of
+from handlers.home.zalo_view import ask_for_key
 from handlers.i18n import Translator
 from handlers.screen import join_lines
 from models.scoring.queries.period import PeriodState
@@ -55,3 +56,13 @@ def sheet_title(status: SheetStatus, t: Translator) -> Markup:
         bold(t("📋 Self-score sheet · %(period)s", period=period_of(status.period, t))),
         Markup("{}").format(status.unit_name),
     )
+
+
+def format_reply_hint(t: Translator, *, has_letters: bool, has_code: bool) -> Markup:
+    """Return the end of a Zalo message, which says how to reply."""
+    return ask_for_key(t, has_letters=has_letters or has_code, has_numbers=False)
+
+
+def write_truncation_notice(url: str, t: Translator) -> Markup:
+    """Point to the page for what a Zalo message leaves out."""
+    return t("More on the page: %(page)s", page=url)

@@ -90,7 +90,7 @@ def _count_remindable(turn: Turn, half: Half) -> int:
     return sum(duty.thing == subject for duty in book.duties)
 
 
-@on.act("report.remind", light=True)
+@on.act("report.remind")
 def remind_of_reports(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> Screen:
     """Remind everybody whose report is missing, at most once a day."""
     _check_half(turn, cluster_id, year, code)

@@ -4,6 +4,7 @@ import re
 from datetime import timedelta
 
 from tests.newcomer.browser import Browser, read_text
+from tests.zalo import reading_helpers
 
 READING = timedelta(seconds=5)
 PATIENCE = 5
@@ -11,7 +12,7 @@ PATIENCE = 5
 
 
 class ZaloUser:
-    """Sends the letter, number or code before a label, and writes again if no reply comes."""
+    """Sends what a message names for a label, and writes again if no reply comes."""
 
     def __init__(self, installation, name):
         self.installation, self.name = installation, name
@@ -37,24 +38,15 @@ class ZaloUser:
                 return
         raise AssertionError(f"no reply to {text!r} after:\n{self.screen}")
 
-    def find_key(self, label):
-        line = rf"(?:^|· )([A-Z]|X\d\d|\d+)\. [^·\n]*{re.escape(label)}"
-        match = re.search(line, self.screen, re.MULTILINE)
-        return match and match[1]
-
     def is_offered(self, label):
-        return bool(self.find_key(label))
+        return bool(reading_helpers.find_key(self.screen, label))
 
     async def choose(self, *labels):
         for label in labels:
-            assert self.is_offered(label), f"{self.name} finds no {label!r} in:\n{self.screen}"
-            await self.send(self.find_key(label))
-            if "Chưa ghi nhận" in self.screen:  # two messages awaited an answer
-                named = re.search(r"Nhắn (X\d\d)", self.screen)
-                await self.send(named[1] if named else self.find_key(label))
+            await reading_helpers.choose(label, lambda: self.screen, self.send)
 
     async def follow_reminder(self):
-        await self.send(re.search(r"Nhắn (\w) để mở ngay", self.screen)[1])
+        await self.send(re.search(r"Nhắn (\w+) để bắt đầu", self.screen)[1])
 
     async def go_home(self):
         await self.send("menu")

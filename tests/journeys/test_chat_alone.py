@@ -107,7 +107,7 @@ async def submit_sheet(person, lost_points):
     for item, points in (("nhiệm vụ số 1", 50 - lost_points), ("phong trào số 1", 48)):
         await person.choose(item)
         await person.send(str(points))
-        await person.choose("còn lại đạt")
+        await person.send("đạt hết")
     await person.choose(f"Nộp, tổng {998 - lost_points}")
     assert "Mã tiếp nhận" in person.screen
 
@@ -161,7 +161,7 @@ async def vote_without_awaiting_receipts(installation, people):
     assert [unit for unit in UNITS[1:] if unit in head.screen] == list(UNITS[8:])
     assert [x for x in people if "chưa nhận được trả lời" in x.screen] == list(lost)
     for voter, choice in lost.items():
-        await voter.choose(choice, "Xác nhận")
+        await voter.choose(choice)
 
 
 async def vote_on_honours_on_paper(stage, people):

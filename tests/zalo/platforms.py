@@ -16,6 +16,7 @@ from models.people.tables import AddressKind
 from models.shared.dates import to_local_time
 from tests.notifications.mail_helpers import PAGE
 from tests.page.visitor import Visitor, served
+from tests.zalo import reading_helpers
 
 FILE_EVENTS = ("image.received", "send_image", "send_file")
 TOKEN = "1783:very-secret"
@@ -128,14 +129,14 @@ class Chat:
         return await self.deliver(self.write(text, photo))
 
     def key(self, label):
-        """Return the letter, word or code before a label in the last message."""
-        key = r"([A-Z](?=\.)|X\d\d|(?:nộp|tiếp|bỏ qua|minh chứng)(?=:))"
-        match = re.search(rf"(?:^|· ){key}[.:] [^·\n]*{re.escape(label)}", self.last, re.MULTILINE)
-        assert match, f"no choice {label!r} in:\n{self.last}"
-        return match[1]
+        """Return the verb, letter, number or code for a label in the last message."""
+        key = reading_helpers.find_key(self.last, label)
+        assert key, f"no choice {label!r} in:\n{self.last}"
+        return key
 
     async def choose(self, label):
-        return await self.send(self.key(label))
+        await reading_helpers.choose(label, lambda: self.last, self.send)
+        return self.last
 
     def transcript(self, start=0):
         signs = {True: "> ", False: ""}

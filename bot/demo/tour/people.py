@@ -14,9 +14,9 @@ from bot.demo.tour.background import notify_at_once
 from bot.demo.tour.installation import ZALO_ADDRESS, Installation
 from bot.playground.page_api.other_channels import Window
 from bot.playground.telegram import user_actions
-from bot.zalo.allowed_routes import BINDING
-from bot.zalo.text_menu import Prompt
-from bot.zalo.turns import REPEAT_READINGS
+from bot.zalo.keywords import VERBS
+from bot.zalo.stored_prompt import Prompt
+from bot.zalo.turns import READINGS
 from handlers.route import get_route_name, url_of
 from models.people.queries.zalo_consent import number_chat
 from models.people.tables import AddressKind
@@ -121,14 +121,15 @@ class ZaloUser:
         self._window, self._app = installation.zalo, installation.app
 
     async def choose_or_ask_for_menu(self, *names: str, words: Mapping[str, str]) -> None:
-        """Send the letter of the choice with the first of these routes, or its `words`."""
+        """Send the key of the choice with the first of these routes, or its `words`."""
         keys: dict[str, str] = {}
         for key, (route, _) in (await self._read_options()).items():
-            keys.setdefault(route, key)  # the printed letter comes before its synonyms
+            keys.setdefault(route, key)  # the printed key comes before its synonyms
         route = choose_route(keys, names)
-        text = words.get(get_route_name(route)) or keys.get(route, "menu")
-        if get_route_name(route) in BINDING and text == (await self.glance()).chosen:
-            await asyncio.sleep(REPEAT_READINGS * self._app.dispatcher.reading.total_seconds())
+        key = keys.get(route, "menu")
+        if key in VERBS:
+            await asyncio.sleep(READINGS * self._app.dispatcher.reading.total_seconds())
+        text = words.get(get_route_name(route)) or key
         await self._type(text)
 
     async def is_offered(self, *names: str) -> bool:

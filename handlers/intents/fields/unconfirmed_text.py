@@ -229,7 +229,7 @@ def load_proposal(turn: Turn, key: str, digest: str) -> TextProposal:
     return proposal
 
 
-@on.act(view.CONFIRM, light=True)
+@on.act(view.CONFIRM)
 def confirm_proposal(turn: Turn, digest: str) -> Screen:
     """Give the proposed text to its field, in place of any draft."""
     proposal = load_proposal(turn, PROPOSAL, digest)

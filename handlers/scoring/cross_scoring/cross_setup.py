@@ -220,7 +220,7 @@ def show_progress(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
     return view.render_progress(state, page, turn.now, turn.t)
 
 
-@on.act("cross.remind", light=True)
+@on.act("cross.remind")
 def remind_raters(turn: Turn, period_id: int) -> Screen:
     """Remind the units that have not submitted their cross-scores."""
     count = cross_round.remind_raters(turn.session, turn.me, period_id, turn.now)

@@ -251,7 +251,7 @@ def _load_paper_of_method(turn: Turn, motion_id: int, unit_id: int, method: Meth
     return paper
 
 
-@on.act("ballot.tap", idempotent=True, light=True)
+@on.act("ballot.tap", idempotent=True)
 def cast_tapped_choice(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
     """Cast a named vote's one choice from any message. The head goes on to the turnout."""
     states = list_ballots_beside(turn.session, turn.me, motion_id, turn.now)
@@ -267,11 +267,10 @@ def cast_tapped_choice(turn: Turn, motion_id: int, unit_id: int, token: str) -> 
         chair = find_chair_screen(turn, state.session_id)
         if chair is None:
             return show_vote(turn, motion_id)
-        if not turn.by_zalo:  # there the meeting's next question follows the receipt
-            line = _get_ballot(states, motion_id).line(unit_id)
-            receipt, change = acknowledge_choice(state, line, turn.t)
-            rows = (*chair.rows, (replace(change, role="notice"),))
-            return replace(chair, rows=rows).with_notice(receipt)
+        line = _get_ballot(states, motion_id).line(unit_id)
+        receipt, change = acknowledge_choice(state, line, turn.t)
+        rows = (*chair.rows, (replace(change, role="notice"),))
+        return replace(chair, rows=rows).with_notice(receipt)
     return _render_receipt(turn, states, motion_id, unit_id)
 
 

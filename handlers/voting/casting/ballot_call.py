@@ -55,8 +55,7 @@ def add_own_ballot(turn: Turn, board: Screen, state: BallotState) -> Screen:
     """Add the reader's ballot to a vote's turnout, or her choice once she has voted."""
     t, layout, rows = turn.t, board.layout or Layout(""), board.rows
     has_voted = all(line.voted for line in state.mine)
-    # In Zalo the main action is `A`, which the news that all have voted will need for the count.
-    if turn.by_zalo or not has_voted:
+    if not has_voted:
         rows = tuple(map(_demote_reminder, rows))
     if not has_voted and fits_other_message(state):
         layout = replace(layout, question=ask_for_own_choice(turn, state))

@@ -30,8 +30,6 @@ from models.voting.rules.motion import Method, is_single_choice
 TOKEN_LENGTH = 16
 """Characters of a button's token, as many as the key store's 96 bits have in base64."""
 NONCE_BITS = 64
-OPTIONS_IN_ZALO = 14
-"""So many options fit one message, where turning a page would cost the voter another."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -174,8 +172,7 @@ class BallotPaper:
         state, line, t = self.state, self.line, self.turn.t
         if state.method is Method.COMMENT:
             return view.ask_opinion(state, line, t)
-        is_whole = self.turn.by_zalo and len(state.keys) <= OPTIONS_IN_ZALO
-        pages = {} if is_whole else self.words("page", view.list_page_choices(state))
+        pages = {} if self.turn.by_zalo else self.words("page", view.list_page_choices(state))
         if state.method is Method.RANK:
             words = {**self.words("rank", list_rank_choices(state, marks)), **pages}
             return view.render_ranking(state, line, words, marks, page, t)
@@ -199,8 +196,7 @@ class BallotPaper:
             uncast = replace(uncast, nonce=nonce)
         word = self.words(*self._describe_cast_step(uncast))[_serialise_choice(uncast)]
         state, line, t = self.state, self.line, self.turn.t
-        # In Zalo the options would stand behind other letters than a moment ago.
-        if is_single(state) and view.fits_one_screen(state) and not self.turn.by_zalo:
+        if is_single(state) and view.fits_one_screen(state):
             words = self.words("pick", list_pick_choices(state))
             screen = view.mark_choice(state, line, words, uncast.marks, word, t)
         else:

@@ -138,7 +138,7 @@ def _show_changed(turn: Turn, session_id: int) -> Screen:
     return replace(show_hands_to_witness(turn, session_id), unasked=True).with_notice(notice)
 
 
-@on.act("hands.object", idempotent=True, light=True)
+@on.act("hands.object", idempotent=True)
 def object_to_lists(turn: Turn, session_id: int, checksum: str, motion_id: int = 0) -> Screen:
     """Tell the chair that a list is wrong; of several, first ask which.
 

@@ -382,7 +382,7 @@ def _find_open_board(turn: Turn, motion_id: int) -> VoteBoard | None:
     return state if state.progress.is_open else None
 
 
-@on.act("voting.remind", light=True)
+@on.act("voting.remind")
 def remind_voters(turn: Turn, motion_id: int) -> Screen:
     """Remind the units that have not voted on this motion or on one opened with it."""
     open_vote_actions.remind_voters(turn.session, turn.me, motion_id, turn.now)

@@ -14,6 +14,8 @@ _CHANGE_OF_MIND = re.compile(
     r"(?:chon|nham(?: roi)?|(?:doi|sua)(?: y| lai)?)"
     r"(?: sang| thanh| la)?[ ,:]+(?:toi )?"
 )
+_CHANGE = re.compile(r"\b(?:nham|doi|sua)\b")
+_CONDITION = re.compile(r"\b(?:neu|nhung|mien la|dieu kien|thi|if|but)\b")
 _AGREE = "(?:dong y|nhat tri|tan thanh)"
 _OPINIONS = {
     YES: f"{_AGREE}|agree",
@@ -64,6 +66,42 @@ def read_opinion(text: str) -> str | None:
 def guess_option(text: str, labels: Mapping[str, str]) -> str | None:
     """Return the key of the option that a message such as “tôi chọn Huế” probably means."""
     return find_named_choice(_strip_lead_in(text), labels)
+
+
+def read_whole_choice(text: str, labels: Mapping[str, str]) -> str | None:
+    """Return the key of the choice that a message names and says nothing else about.
+
+    The message may begin with “tôi chọn” or “đổi sang”, and shorten an option's name.
+    """
+    if (key := find_named_choice(text, labels)) is not None:
+        return key
+    if labels.keys() == _OPINIONS.keys():
+        return read_opinion(text)
+    words = _strip_lead_in(text)
+    names = {key: fold_text(label) for key, label in labels.items()}
+    keys = [key for key, name in names.items() if name == words]
+    if not keys and " " in words:  # a part of “Không tổ chức” may say the opposite
+        keys = _list_names_containing(words, names)
+        keys = [] if any(_DOUBT.search(names[key]) for key in keys) else keys
+    return keys[0] if len(keys) == 1 else None
+
+
+def announces_change(text: str) -> bool:
+    """Say whether a message begins with “đổi sang”, “nhầm” or the like."""
+    lead_in = _CHANGE_OF_MIND.match(fold_text(_COURTESIES.sub("", _normalize(text))))
+    return lead_in is not None and _CHANGE.search(lead_in[0]) is not None
+
+
+def states_condition(text: str) -> bool:
+    """Say whether a message has an “if” or a “but”."""
+    return _CONDITION.search(fold_text(text)) is not None
+
+
+def only_introduces_choice(before: str, after: str) -> bool:
+    """Say whether the words around a ballot's code add nothing to it."""
+    lead_in = _drop_words(f"{_FAVOUR}|{_FILLER}|vâng|ok|biểu quyết|mã|và|chỉ", _normalize(before))
+    ending = _drop_words("ạ|nhé|em|cháu|cảm ơn|mới đúng|cơ", _normalize(after))
+    return not any(sign.isalnum() or sign == "?" for sign in lead_in + ending)
 
 
 def find_mentioned_opinion(text: str) -> str | None:

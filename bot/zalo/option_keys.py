@@ -1,0 +1,139 @@
+"""Decides by which of the four kinds of reply each button of a screen is reached.
+
+A code answers a question that the bot has put. A verb does what was read back. A figure picks a
+line of a list. A letter opens something, or changes what one message changes back.
+"""
+
+import re
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from bot.zalo.allowed_routes import HOME, is_binding
+from bot.zalo.keywords import choose_verb, find_word
+from handlers.home import zalo_view as view
+from handlers.home.zalo_view import Word
+from handlers.i18n import Translator
+from handlers.route import get_route_name
+from handlers.routing_tables import NEEDS
+from handlers.screen import Button, Screen
+
+LETTERS = "ABCDEGHLMNPQRSTUVY"
+"""The options' letters, without those that Telex changes or that mean something (K: “không”)."""
+MOST_LETTERS = 5
+MORE = "zalo.more"
+"""Stands for the route of “Thêm”, which shows what a message has left out."""
+ANSWERS = (
+    "agreeing.confirm",
+    "consent.give",
+    "consult.agree",
+    "hands.confirm",
+    "lots.confirm",
+    "rollcall.here",
+)
+"""Besides a ballot's options, these answer a question that the bot puts unasked."""
+FIELD_ANSWERS = ("entry", "choice", "option")
+_MINOR = ("link", "menu", "earlier", "tool")
+_FIGURE = re.compile(r"\W*[0-9][0-9.,]* ?(?:điểm|points?|%)?")
+_OWN_NUMBER = re.compile(r"(\W*)([0-9]+)(?:\. |$)")
+_NUMBERED_LINE = re.compile(r"^[^\w\n]*([A-Z])\.[ \d]", re.MULTILINE)
+
+
+@dataclass(frozen=True, slots=True)
+class Menu:
+    """A screen's buttons, by the kind of reply that reaches them."""
+
+    answers: list[Button]
+    """They get the codes of one question."""
+    verb: Word | None
+    words: dict[Word, Button]
+    """The verb's button, and those that a fixed word reaches too."""
+    numbered: dict[str, Button]
+    lettered: dict[str, Button]
+    more: list[Button]
+
+
+def build_menu(screen: Screen, text: str, t: Translator, *, has_details: bool) -> Menu:
+    """Sort a screen's buttons. `text` is what it says, whose own letters are not given out."""
+    buttons = _list_buttons(screen, t)
+    words = {word: b for b in reversed(buttons) if (word := find_word(b, screen, t))}
+    buttons = [b for b in buttons if b.role != "back" and b is not words.get(Word.ALL_MET)]
+    answers = _list_answers(buttons)
+    buttons = [button for button in buttons if button not in answers]
+    verb = None
+    if act := _find_read_back_act(buttons):
+        verb = choose_verb(act.label)
+        words[verb] = act
+        buttons.remove(act)
+    listed = [] if screen.asks else _find_list(buttons)
+    buttons = [button for button in buttons if button not in listed]
+    is_item = screen.layout is not None and screen.layout.kind == "question" and bool(screen.asks)
+    main = [b for b in buttons if b.role not in _MINOR and not (is_item and b in words.values())]
+    is_menu = screen.route == HOME or all(button.role == "menu" for button in buttons)
+    is_last_one = len(buttons) == len(main) + 1 and not (has_details or is_item)
+    if is_menu or is_last_one:
+        main = buttons
+    if len(buttons) + has_details > MOST_LETTERS:
+        main = [button for button in main if button.role != "entry"][: MOST_LETTERS - 1]
+    more = [button for button in buttons if button not in main]
+    if (more or has_details) and (main or not is_item):
+        main = [*main, Button(view.name_more(t), MORE)]
+    letters = (letter for letter in LETTERS if letter not in _list_taken_letters(main, text))
+    lettered = dict(zip(letters, main, strict=False))
+    return Menu(answers, verb, words, _number_lines(listed), lettered, more)
+
+
+def _list_buttons(screen: Screen, t: Translator) -> list[Button]:
+    """Return the buttons that are worth a key, the main action first. Home is the word MENU."""
+    buttons: dict[str, Button] = {}
+    for button in (button for row in screen.rows for button in row):
+        is_typed = screen.asks and button.role == "choice" and _FIGURE.fullmatch(button.label)
+        is_refresh = button.to == screen.route and button.role == "link"
+        if not button.to or is_typed or is_refresh or get_route_name(button.to) in NEEDS:
+            continue
+        if button.style == "primary":
+            buttons[button.to] = button
+        elif button.to != HOME:
+            buttons.setdefault(button.to, view.name_arrow(button, t))
+    ranks = {"notice": 1, "entry": 2, "menu": 3, "link": 4, "earlier": 5, "tool": 5}
+    return sorted(buttons.values(), key=lambda b: (b.style != "primary", ranks.get(b.role, 0)))
+
+
+def _list_answers(buttons: Sequence[Button]) -> list[Button]:
+    """Return a ballot's options, or the answers to another question of the bot."""
+    if options := [b for b in buttons if b.role == "option" and b.to.startswith("ballot.")]:
+        return options
+    main = [button for button in buttons if button.role in ("", "choice")]
+    return main if main and get_route_name(main[0].to) in ANSWERS else []
+
+
+def _find_read_back_act(buttons: Sequence[Button]) -> Button | None:
+    """Return the binding act that a screen is about: its main one, or its only, dangerous one."""
+    main = [b for b in buttons if b.style == "primary"] or [b for b in buttons if not b.role]
+    return main[0] if len(main) == 1 and main[0].style and is_binding(main[0].to) else None
+
+
+def _find_list(buttons: Sequence[Button]) -> list[Button]:
+    """Return the lines of the screen's list, or else a long menu or run of like buttons."""
+    others = [button for button in buttons if button.style != "primary"]
+    if len(buttons) > MOST_LETTERS and all(button.role == "menu" for button in buttons):
+        return others
+    kinds = Counter(get_route_name(button.to) for button in others)
+    entries = [button for button in others if button.role == "entry"]
+    return entries or [b for b in others if kinds[get_route_name(b.to)] >= MOST_LETTERS]
+
+
+def _number_lines(buttons: Sequence[Button]) -> dict[str, Button]:
+    """Number a list. It keeps its own numbers if each line has another."""
+    matches = (_OWN_NUMBER.match(button.full_label or button.label) for button in buttons)
+    own = [match[2] for match in matches if match]
+    numbers = own if len({*own}) == len(buttons) else map(str, range(1, len(buttons) + 1))
+    return dict(zip(numbers, buttons, strict=True))
+
+
+def _list_taken_letters(buttons: Sequence[Button], text: str) -> set[str]:
+    """Return the letters that are answers (“Loại B”) or number a line (“B. Điểm thưởng”, “T.1”)."""
+    answers = " ".join(button.label for button in buttons if button.role in ("choice", "option"))
+    lines = "\n".join([text, *(button.label for button in buttons)])
+    parts = re.findall(r"(?:Phần|Part) ([A-Z])\b", lines)
+    return {*re.findall(r"\b[A-Z]\b", answers), *_NUMBERED_LINE.findall(lines), *parts}

@@ -1,0 +1,74 @@
+"""Codes such as `P2`: the letter names a question that the bot has put, the number its answer.
+
+A code outlives its message, so it is understood whatever is on screen.
+"""
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import timedelta
+from itertools import chain, count, product
+
+from handlers.route import unpack
+from handlers.turn import Turn
+from models.voting.queries.asked_votes import list_asked_votes
+
+CODE_LETTERS = "PQRSVLMNGH"
+"""No vowel and no D, which the VNI keyboard would join with the digit; no T, as T2 is Monday."""
+RESERVED_FOR = timedelta(days=7)
+"""How long a question keeps its letter after its vote has ended, or else after it was put."""
+_CODE = re.compile(rf"\b([{CODE_LETTERS}]+)[ .]?([0-9]{{1,2}})\b(?![/:]|[.,][0-9])", re.IGNORECASE)
+
+
+@dataclass(frozen=True, slots=True)
+class Question:
+    """A question that has a code for each answer."""
+
+    answers: Sequence[str]
+    """The routes of the answers' buttons, in the order of their numbers."""
+    answered_at: int = 0
+    """When the last code that was taken was written, in milliseconds of Zalo's clock."""
+    ended_at: float = 0
+
+    @property
+    def vote(self) -> tuple[int, int] | None:
+        """The motion and the unit, if the question is a ballot."""
+        name, args = unpack(self.answers[0])
+        return (int(args[0]), int(args[1])) if name.startswith("ballot.") else None
+
+
+def is_code(key: str) -> bool:
+    """Say whether an option's key is a code rather than a letter, a figure or a word."""
+    return key[:1].isalpha() and key[-1:].isdecimal()
+
+
+def find_codes(text: str, questions: Mapping[str, Question]) -> list[re.Match[str]]:
+    """Find the codes of these questions in a text; the groups are the letter and the number."""
+    return [code for code in _CODE.finditer(text) if code[1].upper() in questions]
+
+
+def choose_code_letter(
+    answers: Sequence[str], questions: Mapping[str, Question], asked: int
+) -> str:
+    """Return the letter that a question has, or else the next free one after `asked` questions."""
+    for letter, question in questions.items():
+        if question.answers == answers:
+            return letter
+    start = asked % len(CODE_LETTERS)
+    longer = ("".join(x) for length in count(2) for x in product(CODE_LETTERS, repeat=length))
+    letters = chain(CODE_LETTERS[start:], CODE_LETTERS[:start], longer)
+    return next(letter for letter in letters if letter not in questions)
+
+
+def release_codes(turn: Turn, questions: Mapping[str, Question]) -> dict[str, Question]:
+    """Note which questions have ended, and drop those that can no longer be meant."""
+    is_voting = turn.person and any(x.vote and not x.ended_at for x in questions.values())
+    running = list_asked_votes(turn.session, turn.me, turn.now) if is_voting else []
+    kept = {}
+    for letter, question in questions.items():
+        ended_at = question.ended_at or turn.now.timestamp()
+        if question.vote and question.vote[0] in running:
+            kept[letter] = question
+        elif ended_at > (turn.now - RESERVED_FOR).timestamp():
+            kept[letter] = replace(question, ended_at=ended_at)
+    return kept

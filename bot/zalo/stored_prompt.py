@@ -1,0 +1,95 @@
+"""The last message of a Zalo chat, and what each reply to it means."""
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict, dataclass, field, fields
+from typing import Any, Self
+
+from bot.zalo.allowed_routes import is_binding
+from bot.zalo.keywords import parse_control_word, parse_option_key, read_answer, strip_courtesies
+from bot.zalo.question_codes import Question
+from handlers.home.zalo_view import Word
+from models.shared.stored_screen import StoredScreen
+from models.shared.text import fold_text
+
+
+@dataclass(frozen=True, slots=True, repr=False)
+class Prompt:
+    """A message as it was sent, and its options. It is stored with the card."""
+
+    text: str = ""
+    options: Mapping[str, list[str]] = field(default_factory=dict)
+    """Maps each letter, figure, word or code to its button's route and label."""
+    codes: int = 0
+    """How many questions the chat has been asked."""
+    warnings: str = ""
+    """The receipts and warnings that must be repeated if the message is replaced unsent."""
+    heard: int = 0
+    """When the person's newest message was written, in milliseconds of Zalo's clock."""
+    after_photo: bool = False
+    """It answers a photo that was filed, so the rest of an album goes to the same place."""
+    bold: Sequence[Sequence[int]] = ()
+    """The start and length of each bold part of the text."""
+    field_keys: Sequence[str] = ()
+    """The options whose typed labels the open field reads itself."""
+    is_unsent: bool = False
+    """It is a notification that Zalo has not taken yet."""
+    waiting: Sequence[str] = ()
+    """The routes of the meeting's questions that are asked after this one."""
+    ballots_linked: Sequence[str] = ()
+    """The routes of the ballots to which the text links."""
+    repeats: int = 0
+    """How often the bot has written again, because no answer came."""
+    questions: Mapping[str, Question] = field(default_factory=dict)
+    """The questions whose codes could still be meant, by their codes' letters."""
+    more: Sequence[list[str]] = ()
+    """The route and label of each option that stands behind “Thêm”."""
+    details: str = ""
+    """The formatted text that stands there."""
+    version: int = 0
+    """0 for a message of 0.6.0 or older, whose letters were said to act at once."""
+
+    @classmethod
+    def from_stored(cls, stored: StoredScreen) -> Self:
+        """Load the prompt from a card's stored screen, without what only older versions knew."""
+        saved = stored.get("zalo", {})
+        known: dict[str, Any] = {x.name: saved[x.name] for x in fields(cls) if x.name in saved}
+        questions = {key: Question(**x) for key, x in saved.get("questions", {}).items()}
+        return cls(**known | {"questions": questions})
+
+    def store_in(self, stored: StoredScreen) -> StoredScreen:
+        """Return a card's stored screen with this prompt added."""
+        return {**stored, "zalo": asdict(self)}
+
+    def find_key(self, text: str) -> str:
+        """Return any letter that a text is, or else the option that it names."""
+        word, answer = parse_control_word(text), read_answer(text)
+        if word is Word.SKIP and word not in self.options:  # an optional item has only “next”
+            word = Word.NEXT
+        bare = strip_courtesies(text).strip(" .")
+        named = (word, bare.isdecimal() and bare, self.find_label(text), self.find_label(bare))
+        offered = [str(key) for key in (*named, answer) if key and key in self.options]
+        if answer and self.version:  # not even where it is a button's label
+            offered = [key for key in offered if not is_binding(self.options[key][0])]
+        return parse_option_key(bare) or next(iter(offered), "")
+
+    def find_label(self, text: str) -> str:
+        """Return the key whose label, or its first clause, was typed; empty unless there is one."""
+        normalize = fold_text if text.isascii() else str.casefold
+        typed = _strip_signs(normalize(text))
+        if not any(map(str.isalpha, typed)) or ("?" in text and read_answer(text.strip("?"))):
+            return ""
+        labels = {
+            key: normalize(label)
+            for key, (_, label) in self.options.items()
+            if key not in self.field_keys
+        }
+        keys = [key for key, label in labels.items() if _strip_signs(label) == typed]
+        if not keys and read_answer(text) is None and "?" not in text:
+            clauses = {key: re.split("[,:(]", label)[0] for key, label in labels.items()}
+            keys = [key for key, clause in clauses.items() if _strip_signs(clause) == typed]
+        return keys[0] if len({self.options[key][0] for key in keys}) == 1 else ""
+
+
+def _strip_signs(text: str) -> str:
+    return " ".join(re.findall(r"\w+", text))

@@ -1,0 +1,34 @@
+"""How somebody finds what to send in a Zalo message, knowing only what it says."""
+
+import re
+
+KEY = r"[A-Z]+\d*|\d+"
+
+
+def find_verb(message):
+    """Return the verb for which a message asks; None if it asks for none."""
+    match = re.search("Nhắn (NỘP|MỞ|GỬI|CHỐT) để", message)
+    return match and match[1]
+
+
+def find_key(message, label):
+    """Return the verb, letter, number or code that a message names for a label; else None."""
+    verb = re.search(rf"Nhắn (NỘP|MỞ|GỬI|CHỐT) để .*(?i:{re.escape(label)})", message)
+    line = re.search(rf"^({KEY})\. .*{re.escape(label)}", message, re.MULTILINE)
+    return (verb and verb[1]) or (line and line[1])
+
+
+def find_more(message):
+    match = re.search(r"^([A-Z])\. Thêm$", message, re.MULTILINE)
+    return match[1] if match else "THÊM" if "THÊM" in message else None
+
+
+async def choose(label, read, send):
+    """Choose a label, also behind “Thêm”, and give the verb if the act is only read back."""
+    if not find_key(read(), label) and (more := find_more(read())):
+        await send(more)
+    key = find_key(read(), label)
+    assert key, f"no choice {label!r} in:\n{read()}"
+    await send(key)
+    if label in read() and (verb := re.search(r"Nhắn (\w+) để (nộp|mở|gửi|xác nhận)\.$", read())):
+        await send(verb[1])
