@@ -37,10 +37,10 @@ from handlers.intents.interpretation import Request
 from handlers.intents.open_command import (
     cancel_open_command,
     change_command,
-    choose_duration,
     may_replace_confirmation,
     serve_beside_slot,
     serve_on_card,
+    serve_on_quick_vote,
 )
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.normalization import Words
@@ -55,10 +55,7 @@ from handlers.intents.replies import (
     serve_requests,
     serve_without_opening,
 )
-from handlers.intents.reply_view import (
-    list_examples,
-    render_reply,
-)
+from handlers.intents.reply_view import list_examples, render_reply
 from handlers.intents.request import LONGEST, extract_meaningful_words, match_text_to_intent
 from handlers.intents.score_changes import serve_score_change
 from handlers.intents.screen_requests import serve_screen_request
@@ -89,8 +86,9 @@ def interpret_text(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
         or serve_sheet_order(turn, place)
         or serve_yes_or_no(turn, place)
         or edit_draft(turn, place)
+        or serve_on_quick_vote(turn, place)
     )
-    if confirmed := confirmed or choose_duration(turn, place) or propose_named_cuts(turn, place):
+    if confirmed := confirmed or propose_named_cuts(turn, place):
         return confirmed
     words = extract_meaningful_words(turn.text)
     control = grammar.match_control_phrase(words)

@@ -6,25 +6,19 @@ from handlers.intents.answering.small_talk import Remark
 from handlers.intents.commands import confirmation
 from handlers.intents.commands.command import Command, CommandSlot, Verb
 from handlers.intents.commands.corrections import WRITTEN, correct_command, fill_slot
-from handlers.intents.commands.slot_filling import read_duration
+from handlers.intents.commands.slot_filling import DEADLINE_HOURS, read_duration
 from handlers.intents.conversation_keys import COMMAND, DONE
-from handlers.intents.current_screen import (
-    Reply,
-    TypingPlace,
-    reply_aside,
-)
+from handlers.intents.current_screen import Reply, TypingPlace, reply_aside
 from handlers.intents.definitions import UNIT
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import FILLERS, LastQuestion
 from handlers.intents.interpretation import Request
 from handlers.intents.parsing import grammar
-from handlers.intents.parsing.dates_and_times import MINUTES, SPAN
+from handlers.intents.parsing.dates_and_times import DAY, HOUR, MINUTES, SPAN, read_moment
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.parsing.splitting import read_message
-from handlers.intents.replies import (
-    serve_requests,
-)
+from handlers.intents.replies import serve_requests
 from handlers.intents.reply_view import render_reply
 from handlers.intents.request import CLEAR, LONGEST, SURE, extract_meaningful_words
 from handlers.route import pack, unpack
@@ -32,20 +26,31 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 
 _FOR_GOOD = r"^(?:\S+ ){0,2}thôi(?: ,)? (?:không|khỏi|đừng|hủy)|(?:không|khỏi|đừng) .+ nữa"
+_GIVING_UP = "^(?:(?:bỏ|hủy|xóa) ?)+(?:câu hỏi)?$|^(?:không|khỏi) (?:cần|hỏi|mở|biểu quyết)$"
+_TIME = f"{DAY}|{HOUR}|{SPAN}|{MINUTES}"
+_ABOUT_TIME = (
+    f"{_TIME}|(?:thời |gia )?hạn(?: chót| cuối)?|biểu quyết|bỏ phiếu|là|:|đổi|sửa|lùi|sang|thành"
+    "|trong|vòng|đến|tới|hết|trước|lúc|vào|buổi|sáng|trưa|chiều|tối"
+)
 _LONGEST_NAMED = 300
 """The most characters in a text that names an item, units or a time."""
 _LONGEST_VALUE = 6
 """The most words in a text that fills one slot, though it resembles the whole command."""
 
 
-def choose_duration(turn: Turn, place: TypingPlace) -> str:
-    """Take “1 ngày” on a quick vote's preview for its duration, and not for a new question."""
+def serve_on_quick_vote(turn: Turn, place: TypingPlace) -> Reply:
+    """Take a time on a quick vote's preview for its deadline, and drop it for “thôi bỏ đi”."""
     if not (place.asks.startswith("quick.typed") and place.holds_input) or len(turn.text) > LONGEST:
         return ""
     sentence = mark_slots(Facts(turn), turn.text)
+    rest = sentence.drop(f"để|thôi|đi|luôn|này|{FILLERS}")
+    if rest.find(_GIVING_UP):
+        return _render_dropped(turn)
+    if rest.drop(_ABOUT_TIME).tokens or not rest.find(_TIME):
+        return ""
     minutes = read_duration(sentence)
-    is_alone = not sentence.drop(f"{SPAN}|{MINUTES}|trong|vòng|để|cho|thôi|đi|{FILLERS}").tokens
-    return pack("quick.new", unpack(place.asks)[1][0], minutes) if minutes and is_alone else ""
+    until = "" if minutes else read_moment(sentence, turn.now, DEADLINE_HOURS)
+    return pack("quick.new", unpack(place.asks)[1][0], minutes, "", until)
 
 
 def change_command(turn: Turn, asked: str = "") -> Screen | None:
@@ -154,6 +159,10 @@ def cancel_open_command(turn: Turn, request: Request) -> Screen | None:
     sentence = mark_slots(Facts(turn), turn.text[:LONGEST])
     if not sentence.find("^thôi" if is_put_off else _FOR_GOOD) or sentence.find(UNIT):
         return None
+    return _render_dropped(turn)
+
+
+def _render_dropped(turn: Turn) -> Screen:
     dropped = turn.t("All right, the draft is dropped. Nothing was sent.")
     return render_reply(dropped, [], turn.t, route="ask.offer")
 

@@ -249,13 +249,11 @@ async def test_a_quick_vote_keeps_its_question_options_and_time(stage):
     ("said", "minutes", "remark"),
     [
         ("trong 2 ngày", 2 * 24 * 60, ""),
-        ("trong 20 ngày", 24 * 60, "20 ngày"),
-        ("đến 17h chiều mai", 24 * 60, "Không hẹn được giờ đóng"),
+        ("trong 20 ngày", 0, "Hạn 23:59 Chủ nhật 29/11"),
+        ("đến 17h chiều mai", 0, "Hạn 17:00 thứ Ba 10/11"),
     ],
 )
-async def test_a_quick_vote_uses_the_time_that_was_said_or_says_why_not(
-    stage, said, minutes, remark
-):
+async def test_a_quick_vote_uses_the_time_that_was_said(stage, said, minutes, remark):
     head = await stage.head()
     await head.send(f"mở biểu quyết {said}: có tổ chức giao lưu thể thao không?")
 

@@ -20,7 +20,7 @@ from handlers.route import decode_moment, pack
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines, split_into_rows
 from handlers.turn import Turn
 from handlers.voting.preparing.quick_vote import preview_question
-from handlers.voting.words import describe_voting_duration
+from handlers.voting.preparing.quick_vote_view import QuickQuestion
 from models.meetings.rules import suggest_start_times
 from models.people.refusals import NotForYou
 from models.shared.dates import end_of_working_day
@@ -127,16 +127,12 @@ def _find_missing(kind: CommandKind, command: Command) -> CommandSlot | None:
 
 
 def _preview_quick_vote(turn: Turn, command: Command) -> Screen:
-    screen = preview_question(
-        turn, command.cluster, command.text, command.minutes, is_secret=bool(command.title)
-    )
-    t, remarks = turn.t, [*command.remarks]
-    if command.minutes and not screen.route.endswith(f":{command.minutes}"):
-        span = describe_voting_duration(command.minutes, t)
-        remarks.append(t("%(span)s is not on offer: please choose a time below.", span=span))
-    if command.then:
-        remarks.append(t("Please type “%(text)s” again afterwards.", text=command.then))
-    return screen.with_notice(join_lines(*remarks)) if remarks else screen
+    question = QuickQuestion(command.cluster, command.text, "", is_secret=bool(command.title))
+    until = command.moment if command.at else None
+    screen = preview_question(turn, question, command.minutes, until)
+    later = command.then and turn.t("Please type “%(text)s” again afterwards.", text=command.then)
+    notice = join_lines(*command.remarks, later)
+    return screen.with_notice(notice) if notice else screen
 
 
 def _ask_for_slot(facts: Facts, command: Command, slot: CommandSlot) -> Markup:

@@ -33,7 +33,7 @@ from models.shared.refusals import Refusal
 from models.shared.text import fold_text
 from models.shared.time_parsing import Hour
 
-_DEADLINE_HOURS = {"sang": time(11, 30), "trua": time(12), "chieu": time(17)}
+DEADLINE_HOURS = {"sang": time(11, 30), "trua": time(12), "chieu": time(17)}
 _MEETING_HOURS = {"": time(8), "chieu": time(14), "toi": time(19)}
 _WHO = rf"{UNIT}|{THEM}|{STRANGER}"
 _BETWEEN_CLAUSES = (
@@ -83,7 +83,7 @@ def _list_wanted_units(sentence: Sentence) -> list[int]:
 
 def fill_time(facts: Facts, command: Command, sentence: Sentence) -> Command:
     """Add the moment or the number of days that a sentence names, or say why that is not used."""
-    t, hours, day = facts.turn.t, _DEADLINE_HOURS, _find_present_day(facts, command)
+    t, hours, day = facts.turn.t, DEADLINE_HOURS, _find_present_day(facts, command)
     sentence = sentence.drop(rf"(?:thay (?:vì|cho)|chứ không phải)(?: \S+)?(?: (?:{DAY}|{HOUR}))+")
     if command.verb in (Verb.CALL_MEETING, Verb.MOVE_MEETING):
         hours = dict(_MEETING_HOURS)
@@ -254,19 +254,13 @@ def _read_quick_vote(facts: Facts, wording: Wording, _last: LastQuestion) -> Com
     frame, question = wording.frame, wording.get_words(FreeTextKind.TEXT)
     if not question.tokens:
         return None
-    minutes = read_duration(frame)
     command = Command(
         Verb.QUICK_VOTE,
         text=free_text.write_motion(question),
-        minutes=minutes,
+        minutes=read_duration(frame),
         title="secret" if frame.find("kín|ẩn danh") else "",
     )
-    if not minutes and (closing := " ".join(frame.list_typed(*TIMES))):
-        remark = facts.turn.t(
-            "A vote cannot close at “%(words)s”: please choose how long it lasts.", words=closing
-        )
-        return command.remark(remark)
-    return command
+    return command if command.minutes else fill_time(facts, command, frame)
 
 
 def _read_meeting(facts: Facts, wording: Wording, last: LastQuestion, verb: Verb) -> Command | None:

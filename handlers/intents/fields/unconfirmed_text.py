@@ -170,25 +170,28 @@ def render_question(turn: Turn, route: str) -> Screen:
 
 
 def _show_proposal(turn: Turn, question: Screen, proposal: TextProposal) -> Screen:
+    text, digest = proposal.text, proposal.digest
     if proposal.meets_draft:
-        screen = view.offer_replace_or_append(
-            question, proposal.text, proposal.digest, turn.t, is_rewrite=_is_rewrite(turn, proposal)
-        )
+        main = _choose_main_route(turn, proposal)
+        screen = view.offer_replace_or_append(question, text, digest, main, turn.t)
     else:
         is_own = not isinstance(get_kind(proposal.asks), ForOthers)
-        screen = view.propose_text(question, proposal.text, proposal.digest, turn.t, is_own=is_own)
+        screen = view.propose_text(question, text, digest, turn.t, is_own=is_own)
     # The proposal takes the place of a guess, and of a text that was set aside.
     kept = {key: value for key, value in turn.kept.items() if key not in (GUESSED, SET_ASIDE)}
     kept |= {**question.kept, PROPOSAL: list(proposal)}
     return replace(screen, asks=proposal.asks, kept=kept)
 
 
-def _is_rewrite(turn: Turn, proposal: TextProposal) -> bool:
-    """Say whether a text is likelier to correct the draft than to continue it."""
+def _choose_main_route(turn: Turn, proposal: TextProposal) -> str:
+    """Choose what a plain yes does with a further text: replace the draft, or continue it."""
     kind = get_kind(proposal.asks)
+    if proposal.asks.startswith("quick."):
+        return ""  # there a yes may be meant to open the vote
     if not isinstance(kind, OwnDraft) or kind.takes_questions:
-        return True  # the screens of a reason and of a question say to type it anew
-    return _repeats_most(proposal.text, read_draft(turn, proposal.asks))
+        return view.CONFIRM  # the screens of a reason and of a question say to type it anew
+    is_rewrite = _repeats_most(proposal.text, read_draft(turn, proposal.asks))
+    return view.CONFIRM if is_rewrite else view.APPEND
 
 
 def _repeats_most(text: str, earlier: str) -> bool:

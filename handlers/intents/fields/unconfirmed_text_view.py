@@ -26,12 +26,12 @@ def propose_text(
 
 
 def offer_replace_or_append(
-    question: Screen, text: str, digest: str, t: Translator, *, is_rewrite: bool = False
+    question: Screen, text: str, digest: str, main: str, t: Translator
 ) -> Screen:
     """Ask what a further text is to do to the draft, which the question's screen shows."""
     choices = (
-        button(t("Add to it"), APPEND, digest, style="" if is_rewrite else "primary"),
-        button(t("Replace"), CONFIRM, digest, style="primary" if is_rewrite else ""),
+        button(t("Add to it"), APPEND, digest, style="primary" if main == APPEND else ""),
+        button(t("Replace"), CONFIRM, digest, style="primary" if main == CONFIRM else ""),
         button(t("No"), DROP, digest),
     )
     prompt = t("Add this to what you wrote before, or replace that?")

@@ -216,6 +216,7 @@ def open_or_warn(
     minutes: int = MEETING_MINUTES,
     *,
     by_hands: bool = False,
+    until: datetime | None = None,
 ) -> Screen | None:
     """Open those of these motions that are drafts; or return the warning, and open none."""
     state = _load_opening(turn, session_id)
@@ -223,6 +224,8 @@ def open_or_warn(
         draft.motion_id: draft.version for draft in state.drafts if draft.motion_id in motion_ids
     }
     plan = OpeningPlan(session_id, versions, minutes)
+    if until and versions:
+        plan = _close_plan_at(plan, until, turn.now)
     if any(draft.is_moved_to_paper for draft in plan.list_chosen(state)):
         return _render_preview(turn, state, plan)
     return open_selected_motions(turn, state, plan, by_hands=by_hands) if versions else None

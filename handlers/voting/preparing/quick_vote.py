@@ -1,10 +1,12 @@
 """Quick vote (*biểu quyết nhanh*): type a question, read it back, open it."""
 
 from dataclasses import replace
+from datetime import datetime, timedelta
 
 from handlers import on
 from handlers.documents.stored_editions import in_cluster_language
 from handlers.field_kinds import OwnDraft
+from handlers.route import encode_moment
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.casting.ballot import show_ballot
@@ -15,7 +17,8 @@ from handlers.voting.preparing import quick_vote_view as view
 from handlers.voting.preparing.quick_vote_view import QuickQuestion
 from models.people import access
 from models.people.access import Right
-from models.people.queries.members import name_head_unit
+from models.people.queries.members import member_units, name_head_unit
+from models.shared.dates import end_of_day
 from models.shared.refusals import StaleCard, UnknownButton
 from models.voting.actions.quick_vote import add_quick_vote
 from models.voting.queries.agenda import find_running_meeting
@@ -27,7 +30,7 @@ from models.voting.queries.secret_ballot_access import must_use_paper
 from models.voting.refusals import HeadOpensVotes, NothingToVoteOn
 from models.voting.rules.motion import VotingForm
 from models.voting.rules.motion_edits import MotionContent, MotionPart, edit_content
-from models.voting.rules.quick_vote import amend_question
+from models.voting.rules.quick_vote import amend_question, split_off_deadline
 from models.year.rules.steps import review_year
 
 
@@ -53,18 +56,33 @@ def _find_own_ballot(turn: Turn, *, also_cast: bool) -> int | None:
 
 
 @on.show("quick.new")
-def ask_question(turn: Turn, cluster_id: int, minutes: int = 0, quorum: str = "") -> Screen:
+def ask_question(
+    turn: Turn, cluster_id: int, minutes: int = 0, quorum: str = "", until: str = ""
+) -> Screen:
     """Ask for the question, or read back the one that was typed."""
     access.require(turn.me, cluster_id, Right.RUN, review_year(turn.today))
     question = _find_question(turn, cluster_id)
     if question is None:
         return view.render_question_prompt(cluster_id, turn.t)
-    return _render_preview(turn, question._replace(quorum=quorum or question.quorum), minutes)
+    question = question._replace(quorum=quorum or question.quorum, until=until or question.until)
+    return _render_preview(turn, question, minutes)
 
 
-def _read_question(turn: Turn, cluster_id: int) -> str:
+@on.show("quick.edit")
+def ask_change(turn: Turn, cluster_id: int, minutes: int, is_wording: bool) -> Screen:
+    """Ask for another wording of the typed question, or else for another deadline."""
+    access.require(turn.me, cluster_id, Right.RUN, review_year(turn.today))
     question = _find_question(turn, cluster_id)
-    return question.text if question else ""
+    if question is None:
+        return ask_question(turn, cluster_id)
+    meeting = find_running_meeting(turn.session, cluster_id, turn.now)
+    spans = view.AT_MEETING if meeting else view.REMOTE
+    return view.ask_change(question, minutes, () if is_wording else spans, turn.t)
+
+
+def _read_question(turn: Turn, cluster_id: int, _minutes: int = 0, is_new: bool = False) -> str:
+    question = _find_question(turn, cluster_id)
+    return question.text if question and not is_new else ""
 
 
 @on.text("quick.typed", kind=OwnDraft(_read_question, takes_questions=True))
@@ -73,26 +91,21 @@ def preview_typed_question(turn: Turn, cluster_id: int, minutes: int = 0) -> Scr
     earlier = _find_question(turn, cluster_id) or QuickQuestion(cluster_id, "", "")
     text = amend_question(earlier.text, turn.text)
     if text is None:
-        notice = turn.t("Nothing was changed. Please send the whole question again.")
+        notice = turn.t("The question is unchanged. To change it, send the whole question.")
         return ask_question(turn, cluster_id, minutes).with_notice(notice)
-    return preview_question(
-        turn, cluster_id, text, minutes, earlier.quorum, is_secret=earlier.is_secret
-    )
+    return preview_question(turn, earlier._replace(text=text), minutes)
 
 
 def preview_question(
-    turn: Turn,
-    cluster_id: int,
-    text: str,
-    minutes: int,
-    quorum: str = "",
-    *,
-    is_secret: bool = False,
+    turn: Turn, question: QuickQuestion, minutes: int, until: datetime | None = None
 ) -> Screen:
-    """Read back a question, with the buttons that open its vote."""
-    access.require(turn.me, cluster_id, Right.RUN, review_year(turn.today))
-    stamp = f"{turn.rng.getrandbits(48):x}"
-    return _render_preview(turn, QuickQuestion(cluster_id, text, stamp, quorum, is_secret), minutes)
+    """Read back a question under a new stamp; a deadline at its end is taken out of it."""
+    access.require(turn.me, question.cluster_id, Right.RUN, review_year(turn.today))
+    text, deadline = split_off_deadline(question.text, turn.now)
+    question = question._replace(text=text, stamp=f"{turn.rng.getrandbits(48):x}")
+    if until := deadline or until:
+        question, minutes = question._replace(until=encode_moment(until)), 0
+    return _render_preview(turn, question, minutes)
 
 
 def _find_question(turn: Turn, cluster_id: int) -> QuickQuestion | None:
@@ -118,6 +131,9 @@ def ask_quorum(turn: Turn, cluster_id: int, minutes: int) -> Screen:
 
 
 def _render_preview(turn: Turn, question: QuickQuestion, minutes: int) -> Screen:
+    if minutes > view.DURATIONS[-1]:
+        until = end_of_day(turn.today + timedelta(minutes=minutes))
+        question, minutes = question._replace(until=encode_moment(until)), 0
     content = _read_content(turn, question, VotingForm.OPEN)
     meeting = find_running_meeting(turn.session, question.cluster_id, turn.now)
     conference = load_conference(turn.session, meeting, turn.now) if meeting else None
@@ -131,19 +147,21 @@ def _render_preview(turn: Turn, question: QuickQuestion, minutes: int) -> Screen
         needs_paper=must_use_paper(
             turn.session, question.cluster_id, turn.now, has_page=bool(turn.page)
         ),
+        units=len(member_units(turn.session, question.cluster_id, turn.today)),
     )
 
 
 @on.act("quick.open")
 def open_vote(turn: Turn, cluster_id: int, stamp: str, minutes: int, is_secret: bool) -> Screen:
-    """Open the question on screen; a second press shows the same vote."""
+    """Open the question on screen for some minutes, or else until its deadline; only once."""
     access.require(turn.me, cluster_id, Right.RUN, review_year(turn.today))
-    if minutes not in view.DURATIONS:
+    if minutes and minutes not in view.DURATIONS:
         raise UnknownButton
+    question = _find_question(turn, cluster_id)
+    until = question.closes_at if question and not minutes else None
     motion = find_quick_vote(turn.session, turn.me, cluster_id, stamp)
     if motion is None:
-        question = _find_question(turn, cluster_id)
-        if question is None or question.stamp != stamp:
+        if question is None or question.stamp != stamp or not (minutes or until):
             raise StaleCard
         form = VotingForm.SECRET if is_secret else VotingForm.OPEN
         content = _read_content(turn, question, form)
@@ -152,5 +170,5 @@ def open_vote(turn: Turn, cluster_id: int, stamp: str, minutes: int, is_secret: 
         motion = add_quick_vote(
             turn.session, turn.me, cluster_id, content, title, stamp, turn.now, minutes
         )
-    warning = open_or_warn(turn, motion.session_id, [motion.id], minutes)
+    warning = open_or_warn(turn, motion.session_id, [motion.id], minutes, until=until)
     return warning or follow_vote(turn, motion.id)

@@ -1,21 +1,17 @@
-"""The two screens of a quick vote."""
+"""The screens of a quick vote."""
 
 from collections.abc import Sequence
 from dataclasses import replace
+from datetime import datetime
 from typing import NamedTuple
 
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout
-from handlers.route import pack
-from handlers.screen import Screen, button, compose, join_lines, shorten_names
-from handlers.voting.majority_words import describe_threshold, format_share
+from handlers.route import decode_moment, pack
+from handlers.screen import Screen, button, compose, join_lines, shorten_names, split_into_rows
+from handlers.voting.majority_words import format_share
 from handlers.voting.preparing.motion_rules_view import QUORUMS
-from handlers.voting.words import (
-    as_links,
-    describe_voting_duration,
-    make_choice_button,
-    name_absent_rule,
-)
+from handlers.voting.words import as_links, describe_voting_duration, name_absent_rule
 from models.voting.rules.motion_edits import MotionContent
 
 AT_MEETING: tuple[int, ...] = (5, 10, 30)
@@ -35,6 +31,13 @@ class QuickQuestion(NamedTuple):
     """A share such as `1-2` in place of the cluster's usual one."""
     is_secret: bool = False
     """A secret ballot was asked for, so the main button opens one."""
+    until: str = ""
+    """The typed deadline, encoded as in a payload. It holds while no minutes are chosen."""
+
+    @property
+    def closes_at(self) -> datetime | None:
+        """The typed deadline."""
+        return decode_moment(self.until)
 
 
 def render_question_prompt(cluster_id: int, t: Translator) -> Screen:
@@ -61,25 +64,35 @@ def render_question_preview(
     warnings: Sequence[Entry] = (),
     *,
     needs_paper: bool = False,
+    units: int = 0,
 ) -> Screen:
     """Read the question back; one press opens it, by name or in secret."""
-    spans, cluster_id, terms = AT_MEETING if meeting else REMOTE, question.cluster_id, content.terms
-    minutes = minutes if minutes in DURATIONS else spans[1]
-    spans = tuple(sorted({*spans, minutes}))
+    cluster_id, terms = question.cluster_id, content.terms
+    if not minutes and (until := question.closes_at):
+        deadline = t("Open until %(time)s %(day)s.", time=t.time(until), day=t.day(until))
+    else:
+        minutes = max(minutes or (AT_MEETING if meeting else REMOTE)[1], DURATIONS[0])
+        deadline = t("Open for %(span)s.", span=describe_voting_duration(minutes, t))
     labels = shorten_names([option.label for option in content.options])
     rules = join_lines(
-        t("Passes with %(majority)s", majority=describe_threshold(terms.thresholds[0], t)),
         t("At least %(share)s of the units must vote", share=format_share(*terms.quorum)),
         name_absent_rule(terms.absent, t) if meeting else "",
     )
+    needed = {"votes": terms.thresholds[0].needed(units), "units": units}
+    majority = (
+        t("One option is chosen; it needs %(votes)s/%(units)s votes.", **needed)
+        if labels
+        else t("It passes if %(votes)s/%(units)s units agree.", **needed)
+    )
+    answers = [f"{number}. {label}" for number, label in enumerate(labels, 1)]
     layout = Layout(
         content.title,
         context=meeting,
-        body="" if labels else " · ".join([t("Agree"), t("Disagree"), t("No opinion")]),
-        entries=(
-            *warnings,
-            *(Entry(f"{number}. {label}") for number, label in enumerate(labels, 1)),
+        body=join_lines(
+            *(answers or [" · ".join([t("Agree"), t("Disagree"), t("No opinion")])]),
+            deadline + " " + majority if units else deadline,
         ),
+        entries=tuple(warnings),
         footnote=t("To vote among options, send the question again with them: Where? Huế / Vinh")
         if " hay " in content.title and not labels
         else "",
@@ -88,36 +101,49 @@ def render_question_preview(
         placeholder=t("Type again to correct it"),
     )
     args = (cluster_id, question.stamp, minutes)
-    in_secret = t("Hold a secret ballot on paper") if needs_paper else t("Open a secret ballot")
+    in_secret = t("Open a secret ballot on paper") if needs_paper else t("Open a secret ballot")
     by_name = button(t("Open a named vote"), "quick.open", *args, 0)
     secretly = button(in_secret, "quick.open", *args, 1)
     main, other = (secretly, by_name) if question.is_secret else (by_name, secretly)
+    quorum = t("Quorum: %(share)s", share=format_share(*terms.quorum))
     rows = (
-        tuple(
-            make_choice_button(
-                describe_voting_duration(span, t),
-                "quick.new",
-                cluster_id,
-                span,
-                selected=span == minutes,
-            )
-            for span in spans
-        ),
         (replace(main, style="primary"),),
-        (other,),
-        *as_links(
-            button(
-                t("Quorum: %(share)s", share=format_share(*terms.quorum)),
-                "quick.quorum",
-                cluster_id,
-                minutes,
-            )
+        (
+            button(t("Change the question"), "quick.edit", cluster_id, minutes, 1),
+            button(t("Change the closing time"), "quick.edit", cluster_id, minutes, 0),
         ),
+        *as_links(other, button(quorum, "quick.quorum", cluster_id, minutes)),
         (button(t("🏠 Home"), "home.show", role="back"),),
     )
     route, asks = pack("quick.new", cluster_id, minutes), pack("quick.typed", cluster_id, minutes)
     kept = {"quick": list(question), "quick_minutes": minutes}
     return compose(layout, rows, route=route, asks=asks, kept=kept)
+
+
+def ask_change(
+    question: QuickQuestion, minutes: int, spans: Sequence[int], t: Translator
+) -> Screen:
+    """Ask for the deadline and offer these minutes; without any, ask for the question again."""
+    cluster_id = question.cluster_id
+    prompt = (
+        t("Until when? Type a time or a duration: 17:00 Friday, 2 days.")
+        if spans
+        else t("Type the question. For a choice, add each option on a line of its own.")
+    )
+    choices = [
+        button(describe_voting_duration(span, t), "quick.new", cluster_id, span, role="choice")
+        for span in spans
+    ]
+    back = button(t("◀️ Back"), "quick.new", cluster_id, minutes, role="back")
+    args = (cluster_id, minutes, int(not spans))
+    return compose(
+        Layout(question.text.partition("\n")[0], question=prompt, section=t("Quick vote")),
+        (*split_into_rows(choices, 3), (back,)),
+        route=pack("quick.edit", *args),
+        asks=pack("quick.typed", *args),
+        expects="" if spans else "text",
+        kept={"quick": list(question)},
+    )
 
 
 def ask_quorum(

@@ -1,13 +1,19 @@
 """Quick votes (*biểu quyết nhanh*): the typed question and the rules it is voted by."""
 
 import re
+from contextlib import suppress
 from dataclasses import replace
+from datetime import datetime
 
 from models.criteria.rules.settings import BallotRules
+from models.scoring.rules.appraiser_replies import is_confirmation
+from models.shared.dates import parse_moment
+from models.shared.refusals import Refusal
 from models.shared.text import fold_text
 from models.voting.refusals import SingleOption
 from models.voting.rules.motion import PRESETS, Absent, MotionKind, TieStep, VotingForm, usual_terms
 from models.voting.rules.motion_edits import MotionContent, MotionPart, edit_content, with_lines
+from models.voting.rules.typed_choice import read_opinion
 
 _BULLET = re.compile(r"^\s*(?:[-–+*•]|[0-9]{1,2}[.)])\s+(?=\S)")
 _BETWEEN_OPTIONS = re.compile(r"[;|]| / ")
@@ -23,6 +29,11 @@ _USUAL_ANSWER = re.compile(
     r"|khong (?:co )?y kien|phieu trang|no opinion|abstain)\W*"
 )
 """What the ballot of a vote of approval says anyway, without diacritics."""
+_DEADLINE = re.compile(
+    r"(?<=[,;.?\n])\s*(?:th[ờo]i )?h[ạa]n(?! n[ộo]p)(?: bi[ểe]u quy[ếe]t)?(?P<words>[ :][^?\n]+)$",
+    re.IGNORECASE,
+)
+"""“Hạn nộp …” says when something is due, and so belongs to the question."""
 _MAJORITY = PRESETS["more_than_half"]
 
 
@@ -56,8 +67,11 @@ def parse_question(
 def amend_question(earlier: str, text: str) -> str | None:
     """Return the question after a further text, which replaces it or corrects one of its figures.
 
-    None is for a correction, as in “à nhầm, 3 triệu chứ”, that fits no single place.
+    None is for a plain yes or no, and for a correction, as in “à nhầm, 3 triệu chứ”, that fits no
+    single place.
     """
+    if is_confirmation(text) or read_opinion(text):
+        return None
     correction = _CORRECTION.fullmatch(text.strip())
     if correction is None or not earlier:
         return text
@@ -67,6 +81,14 @@ def amend_question(earlier: str, text: str) -> str | None:
     with_any_figure = _FIGURE.join(map(re.escape, re.split(_FIGURE, words)))
     amended, places = re.subn(with_any_figure, lambda _: words, earlier)
     return amended if places == 1 else None
+
+
+def split_off_deadline(text: str, now: datetime) -> tuple[str, datetime | None]:
+    """Split “Góp 2 triệu, hạn 17h thứ sáu” into question and deadline, if that can still be met."""
+    if clause := _DEADLINE.search(text.rstrip()):
+        with suppress(Refusal):
+            return text[: clause.start()].rstrip(",;\n"), parse_moment(f"hạn{clause['words']}", now)
+    return text, None
 
 
 def split_vote_lines(text: str) -> list[str]:

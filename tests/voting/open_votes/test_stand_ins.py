@@ -131,7 +131,7 @@ async def test_a_guest_on_the_roll_call_is_invited_from_the_warning_of_a_quick_v
     assert "chưa có mặt" not in hall.text
 
     hall.meeting.by(rollcall.name_guest, hall.meeting.id, get_stay(hall, UNIT).id, f"{GUEST}, Phó")
-    await hall.tap("5 phút")
+    await hall.tap("Đổi hạn", "5 phút")
     assert f"{LEADER} chưa có mặt" in hall.text
     await hall.tap("Cách xử lý")
     await hall.follow(f"Đưa mã cho {GUEST}")

@@ -1,14 +1,15 @@
 """Quick votes: from a typed question to the record."""
 
-from datetime import timedelta
+from datetime import datetime, timedelta
 from random import Random
 
 import pytest
 
+from models.shared.dates import ZONE
 from models.shared.refusals import NothingTyped, Refusal, TextTooLong
 from models.voting.refusals import OptionsNeeded, OptionTwice, SingleOption
 from models.voting.rules.motion import USUAL_BALLOT, MotionKind, VotingForm, check_motion
-from models.voting.rules.quick_vote import amend_question, parse_question
+from models.voting.rules.quick_vote import amend_question, parse_question, split_off_deadline
 from models.voting.tables import Motion, MotionState, ReviewSession
 from tests.documents.minutes.count_minutes_helpers import numbered, said_in
 from tests.meetings.meetings import living
@@ -157,7 +158,7 @@ async def test_its_quorum_is_chosen_beside_the_question_and_keeps_the_duration(s
     head, room = await stage.head(), Room(stage)
     await head.tap_data(f"quick.new:{room.cluster_id}")
     await head.send("Nghỉ giải lao?")
-    for label in ("5 phút", "Số cần tham gia: 2/3", "1/2", "công khai"):
+    for label in ("Đổi hạn", "5 phút", "Số cần tham gia: 2/3", "1/2", "công khai"):
         await head.tap(label)
 
     [motion] = stage.rows(Motion)
@@ -216,7 +217,12 @@ async def test_who_asks_for_a_secret_ballot_gets_it_as_the_main_button(stage):
     await head.send("bỏ phiếu kín: Họp ở đâu?\nHuế\nVinh")
 
     assert head.card.startswith("Họp ở đâu?\n\n1. Huế\n2. Vinh")
-    assert head.buttons[3:5] == ["Mở bỏ phiếu kín", "Mở biểu quyết công khai"]
+    assert head.buttons[:4] == [
+        "Mở bỏ phiếu kín",
+        "Sửa câu hỏi",
+        "Đổi hạn",
+        "Mở biểu quyết công khai",
+    ]
 
 
 async def test_one_is_counted_and_has_its_minutes_while_another_is_open(stage):
@@ -258,3 +264,96 @@ async def test_a_correction_never_becomes_the_question(stage):
 
     assert "cả câu hỏi" in head.card
     assert "Góp 3 triệu?" in head.card
+
+
+FRIDAY = datetime(2026, 11, 13, 17, tzinfo=ZONE)
+
+
+@pytest.mark.parametrize(
+    "texts",
+    [
+        ["lấy ý kiến việc góp quỹ cụm 2 triệu, hạn 17h thứ sáu"],
+        ["/bieuquyet Góp quỹ cụm 2 triệu, hạn 17h thứ sáu"],
+        ["lấy ý kiến các trường về việc góp quỹ cụm 2 triệu", "hạn đến 17h thứ sáu", "ok"],
+        ["/bieuquyet Góp quỹ cụm 2 triệu", "2 ngày", "sáng mai", "đổi hạn sang chiều thứ sáu nhé"],
+    ],
+)
+async def test_a_time_sets_the_deadline_and_is_no_part_of_the_question(stage, texts):
+    head, _ = await stage.head(), SessionDriver(stage)
+    for text in texts:
+        await head.send(text)
+
+    assert "Hạn 17:00 thứ Sáu 13/11. Thông qua khi có 5/8 đơn vị đồng ý." in head.card
+
+    await stage.later(minutes=7)
+    await head.tap("công khai")
+
+    assert [(x.title, x.closes_at) for x in stage.rows(Motion)] == [("Góp quỹ cụm 2 triệu", FRIDAY)]
+
+
+@pytest.mark.parametrize(
+    "question",
+    ["Lùi hạn đến 30/11", "Góp 2 triệu, hạn nộp 30/11", "Góp quỹ, hạn 30/11?", "Vay, hạn mức 2 tỷ"],
+)
+def test_a_deadline_that_is_voted_on_stays_in_the_question(question):
+    assert split_off_deadline(question, FRIDAY) == (question, None)
+
+
+async def test_a_choice_states_its_seat_and_the_votes_that_it_needs(stage):
+    head = await stage.head()
+    await head.send("biểu quyết họp ở Huế hay Vinh, hạn 17h thứ sáu")
+
+    assert head.card.startswith(
+        "Họp ở Huế hay Vinh\n\n1. Huế\n2. Vinh\n"
+        "Hạn 17:00 thứ Sáu 13/11. Chỉ chọn 1 phương án, cần 5/8 phiếu."
+    )
+
+
+async def test_a_deadline_that_has_passed_is_neither_taken_nor_opened(stage):
+    head, _ = await stage.head(), SessionDriver(stage)
+    await head.send("/bieuquyet Góp quỹ? Hạn 17h hôm nay")
+    await head.send("1h sáng hôm nay")
+
+    assert "đã qua" in head.card
+    assert "Hạn 17:00 thứ Hai 09/11" in head.card
+
+    await stage.later(hours=12)
+    await head.tap("công khai")
+
+    assert "đã qua" in head.card
+    assert not stage.rows(Motion)
+
+
+async def test_the_question_is_typed_anew_and_keeps_its_deadline(stage):
+    head = await stage.head()
+    await head.send("/bieuquyet Góp quỹ?")
+    for label, text in (("Đổi hạn", "17h thứ sáu"), ("Sửa câu hỏi", "Góp 3 triệu?")):
+        await head.tap(label)
+        await head.send(text)
+
+    assert head.card.startswith("Góp 3 triệu?\n\nĐồng ý")
+    assert "Hạn 17:00 thứ Sáu 13/11" in head.card
+
+
+async def test_a_plain_yes_never_replaces_the_question(stage):
+    head = await stage.head()
+    await head.send("/bieuquyet Góp quỹ?")
+    for yes in ("ok", "đúng rồi", "nhất trí ạ", "vâng"):
+        await head.send("các trường nhớ nộp sớm")
+        await head.send(yes)
+
+        assert "Câu hỏi vẫn như cũ" in head.card, yes
+        assert "\n\nGóp quỹ?\n\n" in head.card, yes
+
+
+@pytest.mark.parametrize("text", ["thôi bỏ đi", "thoi bo di", "thôi không hỏi nữa", "hủy"])
+async def test_giving_up_drops_the_draft(stage, text):
+    head = await stage.head()
+    await head.send("/bieuquyet Góp quỹ?")
+    await head.send(text)
+
+    assert "đã bỏ bản nháp" in head.card
+
+    await head.tap_data("quick.new:1")
+
+    assert head.card.startswith("Cần biểu quyết việc gì?")
