@@ -20,7 +20,7 @@ from handlers.intents.reply_view import (
 )
 from handlers.intents.request import extract_meaningful_words
 from handlers.route import unpack
-from handlers.scoring.sheets.part import postpone_item
+from handlers.scoring.sheets.part import postpone_item, read_field_numbers
 from handlers.screen import Button, Screen
 from handlers.turn import Turn
 
@@ -84,11 +84,9 @@ class TypingPlace:
     def exchange(self) -> LastQuestion:
         """What the screen is about; its open field counts as the last question."""
         last = recall_exchange(self.route)
-        if self.is_at_item:
-            number = unpack(self.asks)[1][1]
-            return replace(last, question="item", item=int(number) if number.isdecimal() else 0)
         if self.is_at_sheet:
-            return replace(last, question="item")
+            item, listed = read_field_numbers(self.asks)
+            return replace(last, question="item", item=item or last.item, beside=item or listed)
         return replace(last, question="field") if self.asks else last
 
 

@@ -176,14 +176,12 @@ class Facts:
         """Return the item with this number, counted from 1."""
         return next(iter(self._items[number - 1 : number]), None) if number > 0 else None
 
-    def find_item(self, code: str) -> int:
+    def find_item(self, code: str, beside: int = 0) -> int:
         """Return the number of the item with this code, or 0; “2.1” does if one code ends so."""
         if (loaded := self.criteria) is None:
             return 0
-        item = loaded.find(code)
-        codes = (
-            [item.code] if item else [full for full in loaded.items if full.endswith(f".{code}")]
-        )
+        codes = [item.code for item in loaded.list_meant(code, beside)]
+        codes = codes or [full for full in loaded.items if full.endswith(f".{code}")]
         return loaded.number_of[codes[0]] if len(codes) == 1 else 0
 
     @property

@@ -72,6 +72,8 @@ class LastQuestion:
     """The id of another unit's sheet that is being appraised on the screen."""
     dispute: int = 0
     """The id of the explanation or the objection on the screen."""
+    beside: int = 0
+    """The number of an item of the own sheet's part that is in view."""
 
     @property
     def corrected(self) -> int:

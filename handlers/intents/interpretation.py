@@ -211,7 +211,7 @@ def _note_slots(facts: Facts, sentence: Sentence, last: LastQuestion, intent: st
     # In a supposed result, “hồi tháng 6” tells when it happened, and names no period.
     facts.focus(tuple(dict.fromkeys(units)), "" if intent == "what_if" else key)
     if codes := sentence.list_values(ITEM):
-        facts.named_item = facts.find_item(codes[0])
+        facts.named_item = facts.find_item(codes[0], last.beside)
     elif intent in _OF_ITEM and not facts.named_item:
         is_short = intent == "item" and not sentence.tokens[_SHORT:]
         points_back = sentence.find("(?:mục|tiêu chí|vào|cái|chỗ) (?:này|đó|đấy|ấy)")

@@ -9,6 +9,7 @@ from handlers.formatting import period_of
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, warn
 from handlers.screen import Screen, to_plain_text
+from models.criteria.queries import Loaded
 from models.criteria.rules.table import Item
 from models.scoring.queries.period import PeriodState
 from models.scoring.queries.sheets.sheet import SheetStatus
@@ -22,6 +23,12 @@ def join_with_dots(*parts: object) -> Markup:
 def name_item(item: Item, t: Translator, limit: int = 80) -> str:
     """Return an item's code and name, cut to fit a row of a list."""
     return to_plain_text(f"{item.code} {t.pick(item.name_vi, item.name_en)}", limit)
+
+
+def name_row(table: Loaded, item: Item, t: Translator) -> str:
+    """Return an item's number and name as they stand in the list of its part."""
+    name = t.pick(item.name_vi, item.name_en)
+    return to_plain_text(f"{table.write_row_number(item.code)}. {name}", 80)
 
 
 def lay_out_period(title: str, period: PeriodState, t: Translator, **parts: Any) -> Layout:

@@ -7,6 +7,7 @@ from functools import partial
 from typing import NamedTuple
 
 from handlers.field_kinds import ForOthers
+from handlers.scoring.sheets.loading import find_meant_item
 from handlers.turn import Turn
 from models.criteria.queries import Loaded
 from models.criteria.rules.item_names import list_rival_items
@@ -92,28 +93,34 @@ def list_subjects(
     shown: int | None,
     just_saved: int | None,
     judge: Callable[[int], JudgedItem],
+    listed: int = 0,
 ) -> list[Subject]:
     """Find the items that the text names or corrects, else the `shown` one.
 
+    `listed` is the running number of an item of the part whose list is on screen.
     Raises UnknownItem, ItemUnclear, TextTooLong.
     """
+    if listed and (row := find_meant_item(loaded, turn.text.strip(" ."), listed)):
+        return [Subject(loaded.number_of[row.code], "")]
     lines = turn.text.splitlines() if turn.parse_pairs(TYPED_AT_MOST) else [turn.text]
-    name_item = partial(_name_keyed_item, loaded)
+    name_item = partial(_name_keyed_item, loaded, shown or listed)
     texts = (_KEY.sub(name_item, line) for line in lines if line.strip() or not lines[1:])
+    beside = 0 if _KEY.search(turn.text) else shown or listed  # the keys become running numbers
     return [
         subject
         for text in texts
-        for subject in _read_subjects(replace(turn, text=text), loaded, shown, just_saved, judge)
+        for subject in _read_subjects(
+            replace(turn, text=text), loaded, shown, just_saved, judge, beside
+        )
     ]
 
 
-def _name_keyed_item(loaded: Loaded, match: re.Match[str]) -> str:
+def _name_keyed_item(loaded: Loaded, beside: int, match: re.Match[str]) -> str:
     """Reword `3=` as a clause's beginning, and also a code that no sentence would hold: `II=`."""
     key = match[1]
-    if key[0].isdigit():
-        return f"mục {key} "
-    item = None if "." in key else loaded.find(key)
-    return f"mục {loaded.number_of[item.code]} " if item else match[0]
+    if item := find_meant_item(loaded, key, beside, may_be_running=True):
+        return f"mục {loaded.number_of[item.code]} "
+    return f"mục {key} " if key[0].isdigit() else match[0]
 
 
 def _read_subjects(
@@ -122,6 +129,7 @@ def _read_subjects(
     shown: int | None,
     just_saved: int | None,
     judge: Callable[[int], JudgedItem],
+    beside: int,
 ) -> list[Subject]:
     address, is_proposing = split_off_address(turn.text), bool(load_ruling(turn).value)
 
@@ -137,7 +145,7 @@ def _read_subjects(
     is_returned = shown and not is_proposing and returns_points(turn.text)
     shown = None if shown and is_returned and judge(shown).is_as_declared else shown
     on_screen = loaded.item_by_number(shown or 0)
-    clauses = read_clauses(turn.text, loaded, shown=on_screen, has_value=has_points)
+    clauses = read_clauses(turn.text, loaded, shown=on_screen, has_value=has_points, beside=beside)
     clauses = [piece for clause in clauses for piece in _split_off_other_points(loaded, clause)]
     if clauses[1:] and not (clauses[0].items or clauses[0].code or decides_points(clauses[0])):
         del clauses[0]  # a remark on the whole sheet

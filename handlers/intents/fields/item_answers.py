@@ -88,7 +88,7 @@ def link_proposal(
 
 def _find_item(facts: Facts, sentence: Sentence, last: LastQuestion, intent: str) -> int:
     if codes := sentence.list_values(ITEM):
-        return facts.find_item(codes[0])
+        return facts.find_item(codes[0], last.beside)
     if intent == "what_if" or (intent == "answer" and last.item):
         return 0
     if subject := find_item_subject(facts, sentence):

@@ -160,6 +160,7 @@ def _cut_message(
         sheet.loaded,
         nearby=[x.item.code for x in list_part_items(sheet, page.part_index)] if page else (),
         has_value=has_value,
+        beside=0 if "=" in text else place.exchange.beside,
     )
     clauses = read() if is_list else []
     if not (clauses and clauses[0].items):

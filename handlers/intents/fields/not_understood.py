@@ -41,7 +41,7 @@ def reply_to_unread(turn: Turn, place: TypingPlace, *, is_asked: bool) -> Screen
     if is_asked:
         return _offer_to_ask_head(turn, screen)
     name, args = unpack(place.asks)
-    if name == "appraisal.typed" and args[1:]:
+    if name == "appraisal.typed" and args[1:2] not in ((), ("0",)):
         return offer_as_reason(screen, turn.text, t)
     sentence = t("I am not sure of a result in that, so nothing was saved.")
     if not place.is_at_item:

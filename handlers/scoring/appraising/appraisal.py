@@ -146,7 +146,11 @@ def agree_with_item(turn: Turn, sheet_id: int, key: str, version: int) -> Screen
 
 @on.text("appraisal.typed", "appraisal.because", kind=SCORING_FIELD)
 def read_typed_points(
-    turn: Turn, sheet_id: int, number: int | None = None, version: int | None = None
+    turn: Turn,
+    sheet_id: int,
+    number: int | None = None,
+    version: int | None = None,
+    listed: int = 0,
 ) -> Screen:
     """Propose the points of a sentence, or of lines such as `3=90 vì …` for any items.
 
@@ -154,7 +158,7 @@ def read_typed_points(
     """
     appraisal = _load_appraisal(turn, sheet_id)
     # An outside body's whole sheet asks for points itself.
-    if number is None and (appraisal.from_outside or turn.parse_pairs(TYPED_AT_MOST)):
+    if not number and (appraisal.from_outside or turn.parse_pairs(TYPED_AT_MOST)):
         origin = "appraisal.whole" if appraisal.from_outside else "appraisal.sheet"
         turn = replace(turn, kept={**turn.kept, RETURN_ROUTE: origin})
     if not load_ruling(turn).value and (order := parse_appraisal_command(turn.text)):
@@ -163,7 +167,7 @@ def read_typed_points(
     pending = replace(pending, accepts_rest=pending.accepts_rest or text != turn.text)
     sheet, just_saved = _describe_sheet(appraisal), _find_just_saved(turn, appraisal, number)
     subjects = list_subjects(
-        replace(turn, text=text), appraisal.sheet.loaded, number, just_saved, sheet.judge
+        replace(turn, text=text), appraisal.sheet.loaded, number, just_saved, sheet.judge, listed
     )
     if view.can_appraise(appraisal) and (screen := join_rulings(turn, sheet, pending, subjects)):
         return _keep_origin(turn, screen)

@@ -16,7 +16,7 @@ from handlers.layout import Details, Entry, Figure, Layout, ProgressBar, Status
 from handlers.paging import list_neighbour_buttons, select_page
 from handlers.route import pack
 from handlers.scoring.buttons import make_back_row, make_sheet_part_button, set_button_role
-from handlers.scoring.layouts import join_with_dots, name_item
+from handlers.scoring.layouts import join_with_dots, name_item, name_row
 from handlers.scoring.sheets.item_view import (
     format_answer,
     mark_confirmed_together,
@@ -317,15 +317,11 @@ def render_appraisal_part(view: AppraisalView, number: int, page: int, t: Transl
     layout = Layout(
         format_with_code(part, t),
         context=status.unit_name,
-        entries=tuple(
-            replace(
-                _list_item(item, t), to=pack("appraisal.item", *make_item_route_args(view, item))
-            )
-            for item in items.rows
-        ),
+        entries=tuple(_list_item(view, item, t) for item in items.rows),
         details=Details(t("Quick entry"), explain_quick_entry(t)) if can_appraise(view) else None,
         section=t("Appraising"),
     )
+    first = part_items[0].state.number if part_items else 0
     rest = (offer_agreeing_with_rest(status.sheet_id, number + 1, waiting, t),)
     return compose(
         layout,
@@ -336,7 +332,7 @@ def render_appraisal_part(view: AppraisalView, number: int, page: int, t: Transl
         ),
         route=items.route,
         topic=sheet_topic(status.sheet_id),
-        asks=pack("appraisal.typed", status.sheet_id) if can_appraise(view) else "",
+        asks=pack("appraisal.typed", status.sheet_id, 0, 0, first) if can_appraise(view) else "",
     )
 
 
@@ -356,13 +352,13 @@ def make_mark_status(item: AppraisedItem, t: Translator) -> Status | None:
     )
 
 
-def _list_item(item: AppraisedItem, t: Translator) -> Entry:
+def _list_item(view: AppraisalView, item: AppraisedItem, t: Translator) -> Entry:
     """Return an item's row in its part, under the number by which it is typed."""
     left_out = item.computed or item.working.not_assigned
     highest = "" if left_out else f"/{format_standard_points(item.state.item, t)}"
     pieces = item.state.proof.pieces
     return Entry(
-        f"{item.state.number}) {name_item(item.state.item, t, SAID)}",
+        name_row(view.sheet.loaded, item.state.item, t),
         to_plain_text(format_points(item, t), SAID) + highest,
         status=make_mark_status(item, t),
         note=join_with_dots(
@@ -371,6 +367,7 @@ def _list_item(item: AppraisedItem, t: Translator) -> Entry:
             pieces and t("Evidence: %(count)s", count=pieces),
             any(exchange.waits for exchange in item.exchanges) and t("waiting"),
         ),
+        to=pack("appraisal.item", *make_item_route_args(view, item)),
         short=f"{MARKS[item.mark]} {item.code}",
     )
 

@@ -93,7 +93,7 @@ def agree_with_item(turn: Turn, task_id: int, key: str, version: int) -> Screen:
 
 @on.text("cross.typed", "cross.because", kind=SCORING_FIELD)
 def read_typed_points(
-    turn: Turn, task_id: int, number: int | None = None, version: int | None = None
+    turn: Turn, task_id: int, number: int | None = None, version: int | None = None, listed: int = 0
 ) -> Screen:
     """Propose the points of a sentence, or of lines such as `3=80 vì …` for any items.
 
@@ -107,7 +107,9 @@ def read_typed_points(
     pending, text = load_rulings(turn, number, version), drop_agreement_with_rest(turn.text)
     pending = replace(pending, accepts_rest=pending.accepts_rest or text != turn.text)
     sheet, just_saved = _describe_sheet(task), _find_just_saved(turn, task, number)
-    subjects = list_subjects(replace(turn, text=text), task.loaded, number, just_saved, sheet.judge)
+    subjects = list_subjects(
+        replace(turn, text=text), task.loaded, number, just_saved, sheet.judge, listed
+    )
     if screen := join_rulings(turn, sheet, pending, subjects):
         return screen
     subject = subjects[-1]

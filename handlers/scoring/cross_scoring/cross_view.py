@@ -25,7 +25,7 @@ from handlers.scoring.buttons import (
     make_secondary_button,
     set_button_role,
 )
-from handlers.scoring.layouts import join_with_dots, list_warnings, name_item
+from handlers.scoring.layouts import join_with_dots, list_warnings, name_row
 from handlers.scoring.sheets.item_view import (
     describe_declaration,
 )
@@ -48,8 +48,6 @@ from models.shared.topic_names import cross_task_topic
 
 NAMED = 12
 """At most this many unscored items are named in the confirmation."""
-SAID = 80
-"""Characters of a name in a list."""
 
 
 def _lay_out_task(task: TaskView, t: Translator) -> Layout:
@@ -211,7 +209,9 @@ def render_cross_scoring_part(task: TaskView, number: int, page: int, t: Transla
         (*links, make_back_row(t("🔎 The whole"), "cross.task", task.task_id)),
         route=items.route,
         topic=cross_task_topic(task.task_id),
-        asks=pack("cross.typed", task.task_id) if task.editable else "",
+        asks=pack("cross.typed", task.task_id, 0, 0, items.rows[0].state.number)
+        if task.editable
+        else "",
     )
 
 
@@ -219,7 +219,7 @@ def _list_item(task: TaskView, item: CrossItem, t: Translator) -> Entry:
     """Return an item's row, under the number by which it is typed."""
     state, pieces = item.state, item.state.proof.pieces
     return Entry(
-        f"{state.number}) {name_item(state.item, t, SAID)}",
+        name_row(task.loaded, state.item, t),
         f"{format_points(item, t).striptags()}/{format_standard_points(state.item, t)}",
         status=Status(t("cross-scored already"), "good") if item.done else None,
         note=t("Evidence: %(count)s", count=pieces) if pieces else "",

@@ -1,8 +1,10 @@
 """Load the sheet and the item that a route names."""
 
 from handlers.turn import Turn
+from models.criteria.queries import Loaded
+from models.criteria.rules.table import Item
 from models.scoring.queries.sheets.sheet import ItemState, SheetView, my_sheet
-from models.scoring.refusals import UnknownItem
+from models.scoring.refusals import ItemUnclear, UnknownItem
 from models.shared.refusals import UnknownButton
 
 
@@ -17,6 +19,28 @@ def get_item_code(sheet: SheetView, number: int) -> str:
     if item is None:
         raise UnknownButton
     return item.code
+
+
+def find_meant_item(
+    table: Loaded, key: str, *beside: int, may_be_running: bool = False
+) -> Item | None:
+    """Return the one item of `Loaded.list_meant`, if there is any. Raises ItemUnclear."""
+    items = table.list_meant(key, *beside, may_be_running=may_be_running)
+    if items[1:]:
+        raise ItemUnclear(key, ", ".join(item.code for item in items))
+    return items[0] if items else None
+
+
+def find_named_item(table: Loaded, text: str, listed: int = 0) -> Item:
+    """Return the item that a text names in the part of item `listed`, or else in any part.
+
+    Raises UnknownItem, ItemUnclear.
+    """
+    beside = [listed] if listed else table.number_of.values()
+    item = find_meant_item(table, text.strip(), *beside, may_be_running=not listed)
+    if item is None:
+        raise UnknownItem(text)
+    return item
 
 
 def find_state(sheet: SheetView, key: str) -> ItemState:

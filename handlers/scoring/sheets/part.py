@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from handlers import on
 from handlers.arguments import PageNumber
-from handlers.route import pack
+from handlers.route import pack, unpack
 from handlers.scoring.sheets import part_view as view
 from handlers.scoring.sheets.item import render_item
 from handlers.scoring.sheets.loading import get_item_code, load_sheet
@@ -35,6 +35,12 @@ def render_step(turn: Turn, sheet: SheetView, step: Step, answered: int = 0) -> 
     if step is None:
         return render_checklist(turn, sheet)
     return render_item(turn, sheet, step.item.code, answered)
+
+
+def read_field_numbers(asks: str) -> tuple[int, int]:
+    """Return the arguments `key` and `listed` of a `sheet.typed` field; 0 for a missing one."""
+    _, key, _, _, _, _, listed, *_ = *unpack(asks)[1], *[""] * 7
+    return int(key) if key.isdecimal() else 0, int(listed or 0)
 
 
 def add_follow_ups(screen: Screen, follow_ups: Rows) -> Screen:

@@ -78,26 +78,22 @@ def render_part(
         layout = _lay_out_part(view, number, claims, t, by_zalo=by_zalo)
         rows = _offer_part_steps(view, place, listed, claims, t)
     pages = listed.last and t("page %(page)s/%(all)s", page=listed.number + 1, all=listed.last + 1)
-    later = _list_asked_later(view, listed.rows, claims)
-    later_numbers = {state.number for state in later}
-    shown = [state for state in listed.rows if state.number not in later_numbers]
     layout = replace(
         layout,
         context=join_with_dots(layout.context, pages),
-        entries=(
-            *_list_rows(view, shown, claims, t, by_zalo=by_zalo),
-            *_sum_up_later(view, later, t, by_zalo=by_zalo),
-        ),
+        entries=_list_rows(view, listed.rows, claims, t, by_zalo=by_zalo),
         section=t("Self-assessment"),
     )
     # With the batch in it, a text that was typed below other claims counts as an old answer.
-    batch = ("", identify_batch(claims)) if claims else ()
+    batch, first = identify_batch(claims) if claims else 0, listed.rows[0].number if items else 0
     return compose(
         layout,
         (*rows, make_back_row(t("📋 Sheet"), "sheet.show", status.sheet_id)),
         route=listed.route,
         topic=sheet_topic(status.sheet_id),
-        asks=pack("sheet.typed", status.sheet_id, *batch) if status.editable else "",
+        asks=pack("sheet.typed", status.sheet_id, "", batch, 0, "", 0, first)
+        if status.editable
+        else "",
         takes=pack_file_route(view, number, None) if status.editable else "",
     )
 
@@ -236,30 +232,6 @@ def _ask_for_extras(
     return layout, ((replace(main, style="primary"),), *set_button_role("link", [listed.back]))
 
 
-def _list_asked_later(
-    view: SheetView, states: Sequence[ItemState], claims: Sequence[Claim]
-) -> list[ItemState]:
-    """Return the items that follow the confirmation. One row for all keeps the list short."""
-    if not (claims and view.goes_by_parts):
-        return []
-    listed = {claim.code for claim in claims} | view.postponed
-    return [s for s in states if s.item.code in view.totals.missing and s.item.code not in listed]
-
-
-def _sum_up_later(
-    view: SheetView, later: Sequence[ItemState], t: Translator, *, by_zalo: bool
-) -> tuple[Entry, ...]:
-    if not later:
-        return ()
-    row = Entry(
-        t.n("%(count)s item is asked next", "%(count)s items are asked next", len(later)),
-        note=", ".join(state.item.code for state in later),
-        to="" if by_zalo else pack("sheet.item", view.status.sheet_id, later[0].number),
-        heading=t("In need of a figure or evidence"),
-    )
-    return (row,)
-
-
 def _list_rows(
     view: SheetView,
     states: Sequence[ItemState],
@@ -272,15 +244,18 @@ def _list_rows(
     names = [t.pick(state.item.name_vi, state.item.name_en) for state in states]
     cut = shorten_names([*names, *headings.values()], NAMES_IN_ZALO if by_zalo else NAMES_SHOWN)
     headings = dict(zip(headings, cut[len(names) :], strict=True))
+    asked_next = {*view.totals.missing} - view.postponed - by_code.keys()
     rows, is_begun = [], any(state.complete for state in states)
     for state, name in zip(states, cut, strict=False):
         code, tick = state.item.code, "✓ " if state.complete else ""
         value, note = _describe_row(view, state, by_code.get(code), t)
+        if claims and view.goes_by_parts and code in asked_next:
+            note = t("asked next")
         brief = to_plain_text(note, NOTE_IN_ZALO if by_zalo else NOTE_LENGTH)
         # Among saved rows, one that only shows what it would claim must not pass for saved.
         waiting = to_plain_text(t("Not saved yet")).lower() if is_begun and code in by_code else ""
         row = Entry(
-            f"{state.number}. {tick}{name}" if by_zalo else f"{tick}{code} {name}",
+            f"{view.loaded.write_row_number(code)}. {tick}{name}",
             value,
             note=" · ".join(filter(None, (brief, waiting))),
             to="" if by_zalo else pack("sheet.item", view.status.sheet_id, state.number),

@@ -12,7 +12,8 @@ from handlers.scoring.sheets.answer_confirmation import (
 )
 from handlers.scoring.sheets.item import find_known_target_of, render_item
 from handlers.scoring.sheets.item_fields import read_item_fields
-from handlers.scoring.sheets.loading import find_state, get_item_code, load_sheet
+from handlers.scoring.sheets.loading import find_meant_item, find_state, get_item_code, load_sheet
+from handlers.scoring.sheets.next_step import find_page
 from handlers.scoring.sheets.saving import (
     confirm_and_advance,
     save_count,
@@ -46,7 +47,11 @@ def _is_bare_answer(turn: Turn, sheet_id: int, key: str = "") -> bool:
         return True
     opened = own_sheet(turn.session, turn.me, sheet_id, turn.today)
     table = load_sheet_table(turn.session, opened, draft=True)
-    items = [(table.find(code), text) for code, text in worded]
+    items = [
+        (table.find(code) or item, text)
+        for code, text in worded
+        for item in table.list_meant(code, *table.number_of.values()) or [None]
+    ]
     if lines:  # one that cannot be read is refused, and must not hold up the others
         items = [
             (item, text)
@@ -65,21 +70,20 @@ def save_typed_answer(
     fault: int = 0,
     result: str = "",
     is_guarded: bool = False,
+    listed: int = 0,
 ) -> Screen:
     """Save a typed answer to the item with this number or code, or lines such as `3=8` to any.
 
     After a second question, the text is the count of deduction `fault` or the target of `result`.
     A sentence is only proposed. So is any answer with `is_guarded`: the item has one already,
-    which nobody chose to edit.
+    which nobody chose to edit. `listed` is the running number of the first item in the list that
+    the writer has read; a list of version 0.6.0 has none, as it showed the running numbers.
     """
     if pairs := turn.parse_pairs(MAX_TYPED_LENGTH):
-        return save_typed_lines(turn, sheet_id, pairs)
-    if not key:  # the overview or a part is on screen, where a number opens its item
-        sheet = load_sheet(turn, sheet_id)
-        item = sheet.loaded.find(_ITEM_WORD.sub("", turn.text).strip(" ."))
-        if item is None:
-            raise UnknownItem(turn.text)
-        return render_item(turn, sheet, item.code, is_edit=True)
+        beside = int(key) if key and key.isdecimal() else listed
+        return save_typed_lines(turn, sheet_id, pairs, beside)
+    if not key:
+        return _open_item(turn, sheet_id, listed)
     if expected_version is None:
         raise UnknownButton
     if fault:
@@ -95,6 +99,19 @@ def save_typed_answer(
         if target := partial_answers.read_lone_amount(state.item, text, None):
             text = f"{result}/{target}"
     return _save_or_ask(turn, sheet_id, key, text, expected_version, fills_target=not needs_press)
+
+
+def _open_item(turn: Turn, sheet_id: int, listed: int) -> Screen:
+    """Ask for the item whose number or code was typed at the overview or at a list."""
+    sheet = load_sheet(turn, sheet_id)
+    item = find_meant_item(sheet.loaded, _ITEM_WORD.sub("", turn.text).strip(" ."), listed)
+    if item is None:
+        raise UnknownItem(turn.text)
+    # A number that is not in the list may be a slip, which must not replace an answer unasked.
+    is_listed = not listed or find_page(sheet, item.code) == find_page(
+        sheet, get_item_code(sheet, listed)
+    )
+    return render_item(turn, sheet, item.code, is_edit=is_listed)
 
 
 @on.form("sheet.entered")

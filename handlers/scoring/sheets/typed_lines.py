@@ -12,7 +12,7 @@ from handlers.scoring.sheets import (
 from handlers.scoring.sheets import sheet_view as view
 from handlers.scoring.sheets.answer_confirmation import ask_for_rest, find_doubts
 from handlers.scoring.sheets.answer_confirmation_view import OR, confirm_answer
-from handlers.scoring.sheets.loading import find_state, load_sheet
+from handlers.scoring.sheets.loading import find_meant_item, find_state, load_sheet
 from handlers.scoring.sheets.next_step import find_page, has_items_to_confirm_together
 from handlers.scoring.sheets.part import confirm_rest, render_step
 from handlers.scoring.sheets.proposed_answers import ProposedAnswers, propose_answers
@@ -45,15 +45,24 @@ def save_form(turn: Turn, sheet_id: int) -> Screen:
     return _read_and_save(turn, sheet_id, lines, is_form=True)
 
 
-def save_typed_lines(turn: Turn, sheet_id: int, pairs: list[tuple[str, str]]) -> Screen:
-    """Save lines such as `3=8`; ask first if they are ambiguous, implausible or cost points."""
+def save_typed_lines(
+    turn: Turn, sheet_id: int, pairs: list[tuple[str, str]], beside: int = 0
+) -> Screen:
+    """Save lines such as `3=8`; ask first if they are ambiguous, implausible or cost points.
+
+    They were typed in the part of the item with the running number `beside`.
+    """
     if len(pairs) == 1:  # the usual one needs no view of the sheet before it is saved
         with suppress(Refusal):  # raised before anything is written, and explained below
             if saved := act.answer_if_clear(
-                turn.session, turn.me, sheet_id, *pairs[0], None, turn.now
+                turn.session, turn.me, sheet_id, *pairs[0], None, turn.now, beside
             ):
                 return confirm_and_advance(turn, sheet_id, saved)
-    return _read_and_save(turn, sheet_id, turn.text)
+    table, lines = load_sheet(turn, sheet_id).loaded, []
+    for key, text in pairs:
+        item = find_meant_item(table, key, beside, may_be_running=True)
+        lines.append(f"{item.code if item and not table.find(key) else key}={text}")
+    return _read_and_save(turn, sheet_id, "\n".join(lines))
 
 
 def _read_lines(turn: Turn, sheet: SheetView, lines: str, *, is_form: bool) -> dict[str, list[str]]:

@@ -89,6 +89,9 @@ class ItemIndex(Protocol):
     def find(self, key: str) -> Item | None:
         """Return the item with this number or code."""
 
+    def list_meant(self, key: str, *beside: int) -> tuple[Item, ...]:
+        """Return the items that a number or code can mean beside these running numbers."""
+
 
 @dataclass(frozen=True, slots=True)
 class Clause:
@@ -154,15 +157,17 @@ def read_clauses(
     shown: Item | None = None,
     nearby: Collection[str] = (),
     has_value: Callable[[Clause], bool] = decides_points,
+    beside: int = 0,
 ) -> list[Clause]:
     """Return a message's clauses in their order; at least one.
 
     Words that name no item are about the `shown` one. A name that fits several items means the one
     whose code is `nearby`. A further item begins a clause only if that `has_value`, so a reason may
-    speak of any item.
+    speak of any item. Numbers are those of the part of the item with the running number `beside`.
     """
     text = _IN_PART.sub(partial(_write_code, table), normalize("NFC", message).strip())
-    mentions = _list_mentions(text, table, shown, nearby) if len(text) <= WORDS_AT_MOST else []
+    is_too_long = len(text) > WORDS_AT_MOST
+    mentions = [] if is_too_long else _list_mentions(text, table, shown, nearby, beside)
     first = next((mention for mention in mentions if not mention.is_short), None)
     clauses, stop, may_share = list[Clause](), len(text), False
     for mention in reversed(mentions):
@@ -178,7 +183,7 @@ def read_clauses(
             may_share = not any(map(str.isdigit, text[stop : mention.name.start]))
     opening = text[:stop].strip(_EDGE) if clauses else text
     unnamed = Clause((shown,) if shown else (), opening, opening)
-    is_scattered = not (clauses or shown or text[WORDS_AT_MOST:]) and any(map(str.isdigit, text))
+    is_scattered = not (clauses or shown or is_too_long) and any(map(str.isdigit, text))
     if is_scattered and (item := guess_item(unnamed.value, [*table.items.values()])):
         guessed = replace(unnamed, items=(item,), name=text)
         return [guessed if has_value(guessed) else unnamed]
@@ -221,10 +226,10 @@ def _join_repeated(clauses: list[Clause]) -> list[Clause]:
 
 
 def _list_mentions(
-    text: str, table: ItemIndex, shown: Item | None, nearby: Collection[str]
+    text: str, table: ItemIndex, shown: Item | None, nearby: Collection[str], beside: int
 ) -> list[_Mention]:
     """Return all codes, and the names that stand where a clause has its topic."""
-    codes = [*_list_codes(text, table, shown, nearby)]
+    codes = [*_list_codes(text, table, shown, nearby, beside)]
     blanked = text
     for (start, stop, *_), _code in codes:
         blanked = blanked[:start] + "0" * (stop - start) + blanked[stop:]
@@ -296,12 +301,12 @@ def _add_short_names(
 
 
 def _list_codes(
-    text: str, table: ItemIndex, shown: Item | None, nearby: Collection[str]
+    text: str, table: ItemIndex, shown: Item | None, nearby: Collection[str], beside: int
 ) -> Iterator[tuple[ItemName, str]]:
-    rows = _list_rows(text, table, nearby) if nearby and not shown else ()
+    rows = _list_rows(text, table, nearby, beside) if (nearby or beside) and not shown else ()
     for match in (*list_item_codes(text), *rows):
         code = match[match.lastindex or 0]
-        items = _find_by_code(table, code, nearby)
+        items = _find_by_code(table, code, nearby, beside)
         yield ItemName(match.start(), match.end(), items, is_clear=True), code
     for match in _SHORT_CODE.finditer(text):
         code = f"{match[1]}.{match[2]}" if match[1] else match[0]
@@ -309,16 +314,18 @@ def _list_codes(
         value = BECAUSE.split(_JOINT.split(text[match.end() :])[0])[0]
         is_led = lead.strip() and not _NEW_VALUE.match(value)
         is_figure = is_led or (shown and not any(map(str.isdigit, value)))
-        if (match[1] or not is_figure) and (items := _find_by_code(table, code, nearby)):
+        if (match[1] or not is_figure) and (items := _find_by_code(table, code, nearby, beside)):
             yield ItemName(*match.span(), items, is_clear=True), code
 
 
-def _list_rows(text: str, table: ItemIndex, nearby: Collection[str]) -> list[re.Match[str]]:
+def _list_rows(
+    text: str, table: ItemIndex, nearby: Collection[str], beside: int
+) -> list[re.Match[str]]:
     """Find the numbers of rows on screen. They rise, unlike the counts among them."""
     rows, last = {row.end(): row for row in _ROW.finditer(text)}, 0
     for row in _LISTED_ROW.finditer(text) if _FIRST_ROW.match(fold_text(text)) else ():
-        item = table.find(row[0])
-        if item and item.code in nearby and int(row[0]) > last:
+        is_listed = any(x.code in nearby or not nearby for x in table.list_meant(row[0], beside))
+        if is_listed and int(row[0]) > last:
             rows.setdefault(row.end(), row)
             last = int(row[0])
         elif not row.start():
@@ -326,8 +333,12 @@ def _list_rows(text: str, table: ItemIndex, nearby: Collection[str]) -> list[re.
     return [*rows.values()]
 
 
-def _find_by_code(table: ItemIndex, code: str, nearby: Collection[str]) -> tuple[Item, ...]:
+def _find_by_code(
+    table: ItemIndex, code: str, nearby: Collection[str], beside: int
+) -> tuple[Item, ...]:
     """Return the item with this code or number, or those whose codes end so."""
+    if beside and (meant := table.list_meant(code, beside)):
+        return meant
     item = table.find(code)
     ending = tuple(x for x in table.items.values() if x.code.partition(".")[2] == code)
     close = tuple(x for x in ending if x.code in nearby)

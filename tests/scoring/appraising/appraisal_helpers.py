@@ -33,8 +33,10 @@ async def to_sheet(phone, unit=UNIT):
 async def to_item(phone, code="I.1.1", unit=UNIT):
     """From home to an item of a unit's sheet."""
     await to_sheet(phone, unit)
-    await phone.tap(f"Phần {code.partition('.')[0]}")
-    await phone.tap(code)
+    part, _, number = code.partition(".")
+    await phone.tap(f"Phần {part}")
+    rows = (label for label in phone.buttons if label.startswith(f"{number}. "))
+    await phone.tap(next(rows, code))
 
 
 async def agrees_to_the_rest(phone):

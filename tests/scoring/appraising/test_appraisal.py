@@ -452,9 +452,9 @@ async def test_a_returned_sheet_is_not_appraised_and_what_changed_waits_again(st
 
     await head.tap("Phần I")
 
-    assert "✅" not in line(head, "I.1.1")
+    assert "✅" not in line(head, "1.1. ")
     assert "⬜ I.1.1" in head.buttons
-    assert "✅ đồng ý" in line(head, "I.1.2")
+    assert "✅ đồng ý" in line(head, "1.2. ")
 
     await head.tap("I.1.1")
 

@@ -85,6 +85,15 @@ async def test_item_by_item_it_takes_one_tap_each_and_two_more(stage):
     assert crossing.task(2, 3).submitted_at is not None
 
 
+async def test_a_part_lists_and_takes_the_numbers_of_the_table(stage):
+    phone, crossing = await given(stage)
+    await phone.tap_data(f"cross.task:{crossing.task(2, 3).id}:1")
+    number = next(row for row in phone.card.splitlines() if row[:1].isdigit()).split()[0]
+    await phone.send(number)
+
+    assert phone.card.startswith(f"II.{number} ")
+
+
 async def test_an_item_shows_what_was_declared_and_the_home_card_how_far_it_is(stage):
     phone, _ = await at_item(stage, answers={3: {ITEM: Answer(Decimal(95), Decimal(100))}})
 

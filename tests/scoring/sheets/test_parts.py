@@ -24,7 +24,7 @@ async def test_the_list_shows_each_claim_and_saves_nothing_before_the_press(stag
     phone = await at_first_part(stage)
 
     assert "Hoàn thành xuất sắc nhiệm vụ" in phone.card
-    assert "I.1.1, I.1.2, I.1.3, I.1.4, I.2.2, I.3.1, I.3.3" in phone.card
+    assert phone.card.count("sẽ hỏi sau") == 7
     assert read_answers(stage) == {}
 
     await phone.tap(FIRST_PART)
@@ -45,7 +45,7 @@ async def test_an_item_that_falls_short_leads_back_to_its_list(either_stage):
     await phone.tap("I.2.1")
     await phone.tap("Hoàn thành tốt")
 
-    assert "✓ I.2.1 Cơ quan cấp trên trong ngành xếp loại: 50/60" in phone.card
+    assert "2.1. ✓ Cơ quan cấp trên trong ngành xếp loại: 50/60" in phone.card
     assert phone.card.count("chưa lưu") == len(PLAIN_IN_FIRST_PART) - 1
 
     await phone.send("Dạ, các mục còn lại đều đạt tối đa ạ")
@@ -172,7 +172,7 @@ async def test_undo_takes_back_the_correction_and_not_the_earlier_confirmation(s
     await phone.send("đạt hết")
     confirmed, listed = read_answers(stage), f"sheet.part:{sheet_of(phone)}:0"
     await phone.tap_data(listed)
-    await phone.tap("P1.2")
+    await phone.tap("Nội dung thi đua 2")
     await phone.tap("7,5 điểm")
 
     assert [label for label in phone.buttons if "Hoàn tác" in label] == [
@@ -241,7 +241,7 @@ async def test_none_is_remembered_and_a_correction_returns_to_where_it_began(sta
     assert "chưa khai" not in phone.card
 
     await phone.tap_data(f"sheet.part:{sheet_of(phone)}:0")
-    await phone.tap("P1.2")
+    await phone.tap("Nội dung thi đua 2")
     await phone.tap("7,5 điểm")
 
     assert "✓ P1.2: 7,5/10" in phone.card

@@ -12,6 +12,7 @@ from handlers.scoring.sheets.answer_confirmation import confirm_doubtful_answer
 from handlers.scoring.sheets.attachments import evidence_view as view
 from handlers.scoring.sheets.attachments import evidence_words
 from handlers.scoring.sheets.follow_up_question import ask_target
+from handlers.scoring.sheets.loading import find_named_item, find_state
 from handlers.screen import Button, Screen, button, join_lines
 from handlers.turn import Turn, Upload
 from models.criteria.queries import get_cached_table
@@ -42,7 +43,6 @@ from models.scoring.refusals import (
     NoDocumentDetails,
     NotAsked,
     NothingToDescribe,
-    UnknownItem,
 )
 from models.scoring.rules.evidence import parse_decision, reads_as_link
 from models.scoring.rules.stages import Stage
@@ -340,11 +340,9 @@ def ask_item_to_move_evidence_to(turn: Turn, evidence_id: int, first_id: int = 0
 @on.text("evidence.moved", kind=OwnValue())
 def move_evidence(turn: Turn, evidence_id: int, pressed: str = "", first_id: int = 0) -> Screen:
     """Move a piece, or all from `first_id` on, to the item that was pressed or typed."""
-    piece, key = _load_piece(turn, evidence_id), pressed or turn.text.strip()
+    piece = _load_piece(turn, evidence_id)
     sheet = _load_sheet_of(turn, piece)[1]
-    item = sheet.loaded.find(key)
-    if item is None:
-        raise UnknownItem(key)
+    item = find_state(sheet, pressed).item if pressed else find_named_item(sheet.loaded, turn.text)
     for piece_id in act.list_sent_together(turn.session, turn.me, first_id, evidence_id):
         act.move_evidence(turn.session, turn.me, piece_id, item.code, turn.now)
     notice = turn.t("✓ The evidence is now with %(code)s.", code=item.code)

@@ -10,6 +10,7 @@ from handlers.field_kinds import OwnValue
 from handlers.scoring.appraising import explanations
 from handlers.scoring.sheets.attachments import evidence, sheet_files, unassigned_files_view
 from handlers.scoring.sheets.attachments.unassigned_files_view import NOWHERE, FileOrigin
+from handlers.scoring.sheets.loading import find_named_item
 from handlers.scoring.sheets.submitting.submission import show_checklist
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -195,11 +196,9 @@ def list_parts(turn: Turn, sheet_id: int) -> Screen:
 
 
 @on.text("filing.typed", kind=OwnValue())
-def attach_to_typed_item(turn: Turn, sheet_id: int) -> Screen:
+def attach_to_typed_item(turn: Turn, sheet_id: int, listed: int = 0) -> Screen:
     """Attach the waiting files to the item whose number or code was typed."""
-    item = _load_sheet(turn, sheet_id).loaded.find(turn.text.strip())
-    if item is None:
-        raise UnknownItem(turn.text)
+    item = find_named_item(_load_sheet(turn, sheet_id).loaded, turn.text, listed)
     return _attach_files(turn, sheet_id, item.code)
 
 

@@ -70,10 +70,12 @@ def ask_item(
     args = (sheet_id, *origin) if any(origin) else (sheet_id,)
     offered = takers[: ITEMS_OFFERED // 2 if papers_lead else ITEMS_OFFERED]
     turning: Rows = ()
+    first = 0
     for part in view.loaded.table.parts[origin.part - 1 : origin.part]:
         near = [s for s in takers if s.part == part.code or s.number == origin.answered]
         listed = select_page(near, page, PART_ITEMS_OFFERED, "filing.where", *args)
         offered, turning = listed.rows or offered, listed.turning
+        first = next((state.number for state in view.in_part(part.code)), 0)
     if len(offered) < len(takers):
         turning = (*turning, (button(t("Another item"), "filing.parts", sheet_id),))
     names = [file["name"] for file in files[:FILES_SHOWN]]
@@ -113,7 +115,7 @@ def ask_item(
         if page
         else pack("filing.where", *args),
         topic=sheet_topic(sheet_id),
-        asks=pack("filing.typed", sheet_id),
+        asks=pack("filing.typed", sheet_id, first),
         takes=pack("filing.take", *args),
         kept={"filing": sheet_id, "files": [dict(file) for file in files]},
     )

@@ -229,17 +229,20 @@ def answer_if_clear(
     text: str,
     expected_version: int | None,
     now: datetime,
+    beside: int = 0,
 ) -> Saved | None:
     """Record a typed answer as `record_answer` does; return None if it needs a question first.
 
     It does if it has two readings or looks like a typo. Without `expected_version` the item is not
-    on screen, so it also does if it lowers the points.
+    on screen, so it also does if it lowers the points, or if `key` also fits an item in the part of
+    the one numbered `beside`.
     """
     desk = lock_sheet_for_editing(session, me, sheet_id, now)
     item = _find_item(desk, key)
     target, is_asked = desk.targets.get(item.code), expected_version is not None
     reading, *others = list_readings(item, text, target, is_asked=is_asked)
-    if others or find_doubt(item, reading, target):
+    rivals = desk.loaded.list_meant(key, beside, may_be_running=True)[1:]
+    if others or rivals or find_doubt(item, reading, target):
         return None
     given = parse_answer(item, reading, target)
     # The question asked for a result, so a bare number that cannot be one may be a slip.
