@@ -56,6 +56,19 @@ def list_warnings(*sentences: object, action: str = "", to: str = "") -> tuple[E
     )
 
 
+def keep_to_notice(screen: Screen) -> Screen:
+    """Have Zalo send only what has just happened and the way on, of a screen that was read."""
+    if not (screen.notice and screen.layout):
+        return screen
+    buttons = [button for row in screen.rows for button in row]
+    minor = [replace(b, role="link") if b.role == "notice" else b for b in buttons]
+    if any(button.to.startswith("sheet.rest") for button in buttons):  # its word is in the question
+        notice = Markup(" ").join((screen.notice + ".", screen.layout.question))
+        return replace(screen, rows=(tuple(minor),), notice=notice, is_redrawn=True)
+    row = tuple(replace(b, role="notice") if b.style == "primary" else b for b in minor)
+    return replace(screen, rows=(row,), is_redrawn=True)
+
+
 def add_entries(screen: Screen, entries: tuple[Entry, ...]) -> Screen:
     """Return a structured screen with these rows, which lead nowhere, above its own."""
     if screen.layout is None or not entries:

@@ -73,6 +73,15 @@ def ask_for_points(item: Item, t: Translator) -> Markup:
     )
 
 
+def explain_quick_entry(t: Translator, code: str = "I.1", points: str = "8") -> Markup:
+    """Explain how to change an item without opening it, by this example."""
+    return t(
+        "To change points, type for example: %(code)s=%(points)s vì chưa đủ minh chứng",
+        code=code,
+        points=points,
+    )
+
+
 def write_fewer_points(item: Item, declared: Decimal | None, t: Translator) -> str:
     """Return points for an example of a cut, which fit the item."""
     return t.points(max((declared or item.max) - 1, Decimal(0)))

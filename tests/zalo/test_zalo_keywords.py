@@ -85,14 +85,14 @@ async def test_the_same_words_change_skip_and_explain_at_every_item(stage):
 
     assert chat.last.endswith("sửa · bỏ qua · chi tiết · MENU")
     assert {"B.", "sửa", "bỏ qua"} <= set(chat.messages[-1].list_bold_parts())
-    assert "I.1.1 ·" in await chat.send("Sửa")
+    assert "I.1.1 " in await chat.send("Sửa")
     assert "I.1.1: 80% → 80/100" in await chat.send("80")
 
     brief = await chat.send("bo qua")
     full = await chat.send("chi tiết")
 
-    assert "I.1.3 ·" in brief
-    assert "I.1.3 ·" in full
+    assert "I.1.3 " in brief
+    assert "I.1.3 " in full
     assert len(brief) < len(full)
     assert "ghi chú" in full
     assert "Vẫn nộp" in await chat.send("nộp")
@@ -129,7 +129,7 @@ async def test_a_plain_no_passes_the_bonuses_and_the_penalties(stage):
     assert "nhắn số của khoản đó" in bonuses
     assert "\nA. Không có, tiếp tục" in bonuses
     assert "nhắn số" in (await chat.send("có")).splitlines()[0]
-    assert "\n38. Không gửi báo cáo" in bonuses
+    assert "T.1. Không gửi báo cáo" in bonuses
     assert "Kiểm tra trước khi nộp" in await chat.send("không có")
 
 

@@ -9,7 +9,8 @@ from handlers.layout import Entry, Layout
 from handlers.route import pack
 from handlers.scoring.appraising.appraisal import send_result
 from handlers.scoring.appraising.appraisal_overview import read_overview, show_overview
-from handlers.screen import Screen, button, compose
+from handlers.scoring.layouts import keep_to_notice
+from handlers.screen import Screen, button, compose, join_lines
 from handlers.turn import Turn
 from models.record.rules import hash_value
 from models.scoring.actions.appraisal import agree_rest
@@ -89,13 +90,16 @@ def accept_listed_sheets(turn: Turn, period_id: int, fingerprint: str) -> Screen
     for sheet in sheets:
         agree_rest(turn.session, turn.me, sheet.unit.sheet_id, "", turn.now)
         send_result(turn, sheet.unit.sheet_id)
-    screen = show_overview(turn, period_id)
-    if names := [sheet.unit.short_name for sheet in sheets if sheet.unit.unreachable]:
-        t = turn.t
-        return screen.with_notice(
-            t("Please tell these units their result yourself: %(units)s.", units=t.joined(names))
-        )
-    return screen
+    t, screen = turn.t, show_overview(turn, period_id)
+    if not sheets:
+        return screen
+    names = t.joined([sheet.unit.short_name for sheet in sheets if sheet.unit.unreachable])
+    notice = join_lines(
+        t.n("✅ %(count)s sheet is accepted.", "✅ %(count)s sheets are accepted.", len(sheets)),
+        names and t("Please tell these units their result yourself: %(units)s.", units=names),
+    )
+    screen = screen.with_notice(notice)
+    return keep_to_notice(screen) if turn.by_zalo else screen
 
 
 @on.act("appraisal.begin")

@@ -15,6 +15,7 @@ from handlers.scoring.appraising import appraisal_view as view
 from handlers.scoring.appraising import appraised_item_view as item_view
 from handlers.scoring.appraising import explanations_view
 from handlers.scoring.appraising.appraisal_overview import read_overview, show_overview
+from handlers.scoring.layouts import keep_to_notice
 from handlers.scoring.period_changes.common import cap_deadlines_to_schedule
 from handlers.scoring.proposed_rulings import (
     ScoredSheet,
@@ -340,6 +341,8 @@ def _show_next_item(turn: Turn, sheet_id: int, *saved_codes: str) -> Screen:
         screen = show_whole_sheet(turn, sheet_id)
     elif origin == "appraisal.sheet" or item is None:
         screen = _render_sheet(turn, appraisal)
+        if turn.by_zalo and appraisal.to_agree():  # all changes are listed before they are sent
+            return replace(keep_to_notice(screen.with_notice(notice)), unasked=True)
     else:
         screen = _render_item(turn, appraisal, item)
     return replace(screen.with_notice(notice), unasked=True)
@@ -448,7 +451,8 @@ def notify_unit(turn: Turn, sheet_id: int) -> Screen:
         return screen.with_notice(turn.t("✅ The result is recorded."))
     if not is_new:
         return screen.with_notice(turn.t("The unit has received this result already."))
-    return screen.with_notice(turn.t("📨 The result is being sent to the unit."))
+    screen = screen.with_notice(turn.t("📨 The result is being sent to the unit."))
+    return keep_to_notice(screen) if turn.by_zalo else screen
 
 
 @on.show("appraisal.history")

@@ -1,5 +1,6 @@
 """One sheet as its appraiser sees it: the overview, the parts, and agreeing with the rest."""
 
+from collections.abc import Iterable
 from dataclasses import replace
 
 from markupsafe import Markup
@@ -12,7 +13,7 @@ from handlers.formatting import (
     period_of,
 )
 from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Figure, Layout, ProgressBar, Status
+from handlers.layout import Entry, Figure, Layout, ProgressBar, Status
 from handlers.paging import list_neighbour_buttons, select_page
 from handlers.route import pack
 from handlers.scoring.buttons import make_back_row, make_sheet_part_button, set_button_role
@@ -24,7 +25,7 @@ from handlers.scoring.sheets.item_view import (
 )
 from handlers.scoring.sheets.on_behalf.proxy_words import describe_entry_on_behalf, offer_files
 from handlers.scoring.sheets.submitting.submission_view import describe_lateness
-from handlers.scoring.typed_points_view import write_fewer_points
+from handlers.scoring.typed_points_view import explain_quick_entry, write_fewer_points
 from handlers.screen import (
     Button,
     Rows,
@@ -61,7 +62,7 @@ def render_sheet(view: AppraisalView, *, may_run: bool, t: Translator) -> Screen
         entries=_list_changed_items(view, t),
         figure=Figure(str(view.count(view.marked(AppraisalMark.WAITING))), t("left to appraise")),
         progress=ProgressBar(*view.progress),
-        details=Details(t("Quick entry"), _explain_typing(view, t)) if can_appraise(view) else None,
+        footnote=explain_typing(view.items.values(), t) if can_appraise(view) else "",
     )
     return compose(
         layout,
@@ -146,20 +147,12 @@ def list_appraised_item(item: AppraisedItem, t: Translator, reason_limit: int = 
     )
 
 
-def _explain_typing(view: AppraisalView, t: Translator) -> Markup:
-    if len(view.items) == 1:
-        [item] = view.items.values()
-        points = write_fewer_points(item.state.item, item.declared, t)
-        return t(
-            "Other points may be typed here with the reason: %(points)s vì chưa đủ minh chứng",
-            points=points,
-        )
-    return explain_quick_entry(t)
-
-
-def explain_quick_entry(t: Translator) -> Markup:
-    """Explain how to change several items in one message."""
-    return t("Items may be typed here, a line each: number=points vì reason")
+def explain_typing(items: Iterable[AppraisedItem], t: Translator) -> str:
+    """Explain how to change points, with one of these items as the example."""
+    item = next((item for item in items if not item.computed), None)
+    if item is None:
+        return ""
+    return explain_quick_entry(t, item.code, write_fewer_points(item.state.item, item.declared, t))
 
 
 def describe_acceptance(view: AppraisalView, t: Translator) -> Markup:
@@ -318,7 +311,7 @@ def render_appraisal_part(view: AppraisalView, number: int, page: int, t: Transl
         format_with_code(part, t),
         context=status.unit_name,
         entries=tuple(_list_item(view, item, t) for item in items.rows),
-        details=Details(t("Quick entry"), explain_quick_entry(t)) if can_appraise(view) else None,
+        footnote=explain_typing(items.rows, t) if can_appraise(view) else "",
         section=t("Appraising"),
     )
     first = part_items[0].state.number if part_items else 0

@@ -30,7 +30,7 @@ from handlers.scoring.sheets.item_view import (
     describe_declaration,
 )
 from handlers.scoring.sheets.on_behalf.proxy_words import format_who_entered_sheet
-from handlers.scoring.typed_points_view import lay_out_proposal, store_ruling
+from handlers.scoring.typed_points_view import explain_quick_entry, lay_out_proposal, store_ruling
 from handlers.screen import (
     NO_WORDS,
     Button,
@@ -84,7 +84,8 @@ def render_cross_scoring_task(task: TaskView, t: Translator) -> Screen:
 
 
 def _offer_quick_entry(task: TaskView, t: Translator) -> Details | None:
-    return Details(t("Quick entry"), explain_quick_entry(t)) if task.editable else None
+    hint = explain_quick_entry(t, next(iter(task.items), ""), "0")
+    return Details(t("Quick entry"), hint) if task.editable else None
 
 
 def _list_part(task: TaskView, part: Group, t: Translator) -> Entry:
@@ -141,11 +142,6 @@ def format_receipt(task: TaskView, t: Translator) -> Markup:
             when=t.moment(task.submitted_at),
         ),
     )
-
-
-def explain_quick_entry(t: Translator) -> Markup:
-    """Explain how to score several items in one message."""
-    return t("Items may be typed here, a line each: number=points vì reason")
 
 
 def _list_parts(task: TaskView) -> list[Group]:

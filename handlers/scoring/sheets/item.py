@@ -21,20 +21,41 @@ from models.scoring.queries.sheets.sheet import ItemState, SheetView, list_item_
 
 @on.show("sheet.item")
 def show_item(
-    turn: Turn, sheet_id: int, number: int, answered: int = 0, is_edit: bool = False
+    turn: Turn,
+    sheet_id: int,
+    number: int,
+    answered: int = 0,
+    is_edit: bool = False,
+    listed: int = 0,
 ) -> Screen:
     """Ask for an item; `answered` is the number of the item that was answered just before."""
     sheet = load_sheet(turn, sheet_id)
-    return render_item(turn, sheet, get_item_code(sheet, number), answered, is_edit=is_edit)
+    return render_item(
+        turn, sheet, get_item_code(sheet, number), answered, is_edit=is_edit, listed=listed
+    )
 
 
 def render_item(
-    turn: Turn, sheet: SheetView, code: str, answered: int = 0, *, is_edit: bool = False
+    turn: Turn,
+    sheet: SheetView,
+    code: str,
+    answered: int = 0,
+    *,
+    is_edit: bool = False,
+    listed: int = 0,
 ) -> Screen:
     """Render an item's question, with the result that can be copied from the year's goals."""
     goal = find_goal_offer(turn, sheet, code)
     screen = question_view.ask_item(
-        sheet, code, turn.t, answered, goal, by_page=turn.by_page, is_edit=is_edit
+        sheet,
+        code,
+        turn.t,
+        answered,
+        goal,
+        by_page=turn.by_page,
+        is_edit=is_edit,
+        by_zalo=turn.by_zalo,
+        listed=listed,
     )
     return add_rule_repair(screen, turn, sheet, sheet.items[code])
 

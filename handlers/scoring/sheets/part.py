@@ -5,6 +5,7 @@ from dataclasses import replace
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.route import pack, unpack
+from handlers.scoring.layouts import keep_to_notice
 from handlers.scoring.sheets import part_view as view
 from handlers.scoring.sheets.item import render_item
 from handlers.scoring.sheets.loading import get_item_code, load_sheet
@@ -41,6 +42,15 @@ def read_field_numbers(asks: str) -> tuple[int, int]:
     """Return the arguments `key` and `listed` of a `sheet.typed` field; 0 for a missing one."""
     _, key, _, _, _, _, listed, *_ = *unpack(asks)[1], *[""] * 7
     return int(key) if key.isdecimal() else 0, int(listed or 0)
+
+
+def omit_known_list(turn: Turn, screen: Screen, listed: int) -> Screen:
+    """Keep Zalo from sending the list again that begins with item `listed`, which was just read."""
+    is_known = screen.route.startswith("sheet.part") and read_field_numbers(screen.asks) == (
+        0,
+        listed,
+    )
+    return keep_to_notice(screen) if turn.by_zalo and listed and is_known else screen
 
 
 def add_follow_ups(screen: Screen, follow_ups: Rows) -> Screen:
@@ -104,7 +114,10 @@ def confirm_rest(
         count,
         code=code,
     )
-    undo = replace(view.offer_undoing_batch(sheet, batch, t), role="notice")
+    # As Zalo's first letter, it would be sent by those who only want to go on.
+    undo = replace(
+        view.offer_undoing_batch(sheet, batch, t), role="link" if turn.by_zalo else "notice"
+    )
     screen = render_step(turn, sheet, find_step_after_page(sheet, place))
     return add_follow_ups(screen, ((undo,),)).with_notice(notice)
 

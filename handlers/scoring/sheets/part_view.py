@@ -75,7 +75,12 @@ def render_part(
         layout, rows = _ask_for_extras(view, listed, t, by_zalo=by_zalo)
     else:
         place = PartPage(number, listed.number)
-        layout = _lay_out_part(view, number, claims, t, by_zalo=by_zalo)
+        part, has_claims = view.loaded.table.parts[number], bool(claims)
+        layout = (
+            _lay_out_part_in_zalo(part, listed.rows, t, has_claims=has_claims)
+            if by_zalo
+            else _lay_out_part(view, number, t, has_claims=has_claims)
+        )
         rows = _offer_part_steps(view, place, listed, claims, t)
     pages = listed.last and t("page %(page)s/%(all)s", page=listed.number + 1, all=listed.last + 1)
     layout = replace(
@@ -98,35 +103,41 @@ def render_part(
     )
 
 
-def _lay_out_part(
-    view: SheetView, number: int, claims: Sequence[Claim], t: Translator, *, by_zalo: bool
-) -> Layout:
-    sections = view.loaded.table.sections
-    part, title = sections[number], format_with_code(sections[number], t)
-    layout = Layout(
-        to_plain_text(t("Part %(code)s", code=title), TITLE_IN_ZALO) if by_zalo else title,
+def _lay_out_part(view: SheetView, number: int, t: Translator, *, has_claims: bool) -> Layout:
+    sections, is_blank = (
+        view.loaded.table.sections,
+        view.status.editable and not view.status.answered,
+    )
+    hint = t("A Word or Excel table with the column “Tự chấm” filled in can be sent here.")
+    return Layout(
+        format_with_code(sections[number], t),
         context=t(
             "Part %(number)s of %(all)s · at most %(max)s points",
             number=number + 1,
             all=len(sections),
-            max=format_standard_points(part, t),
+            max=format_standard_points(sections[number], t),
         ),
-        confirms_list=bool(claims),
+        body=t("Open any item that falls short, then confirm at the end.") if has_claims else "",
+        footnote=hint if is_blank else "",
+        confirms_list=has_claims,
         placeholder=t("Ask or write…"),
     )
-    if by_zalo and claims:
-        question = t("Reply <b>all achieved</b>, or the number of an item that falls short.")
-        return replace(layout, question=question)
-    if by_zalo:
-        return replace(layout, question=t("To open an item, reply with its number."))
-    if view.status.editable and not view.status.answered:
-        hint = t("A Word or Excel table with the column “Tự chấm” filled in can be sent here.")
-        layout = replace(layout, footnote=hint)
-    return (
-        replace(layout, body=t("Open any item that falls short, then confirm at the end."))
-        if claims
-        else layout
-    )
+
+
+def _lay_out_part_in_zalo(
+    part: Group, states: Sequence[ItemState], t: Translator, *, has_claims: bool
+) -> Layout:
+    title = to_plain_text(t("Part %(code)s", code=format_with_code(part, t)), TITLE_IN_ZALO)
+    highest = t("%(points)s points", points=format_standard_points(part, t))
+    if not has_claims:
+        question = t("To open an item, reply with its number.")
+    elif any(state.complete for state in states):
+        question = t("If another item falls short, send its number; if not, send <b>ALL MET</b>.")
+    else:
+        question = t(
+            "If all have full marks, send <b>ALL MET</b>. If one falls short, send its number."
+        )
+    return Layout(f"{title} ({highest})", question=question, confirms_list=has_claims)
 
 
 def _offer_part_steps(
@@ -215,9 +226,9 @@ def _ask_for_extras(
     if not view.status.editable:
         return layout, set_button_role("link", listed.turning)
     if by_zalo:
-        layout = replace(
-            layout, question=t("Does any of these apply? Reply its number, or “none”.")
-        )
+        example = view.loaded.write_row_number(listed.rows[0].item.code) if listed.rows else ""
+        question = t("If one of these applies, send its number, such as %(code)s.", code=example)
+        layout = replace(layout, question=question)
     else:
         layout = replace(layout, body=t("Does any of these apply? Open it to state it."))
     if listed.on:

@@ -8,9 +8,9 @@ from markupsafe import Markup
 from handlers.criteria.kinds import get_kind_view
 from handlers.criteria.kinds.view import SuggestedAnswer, format_unit_suffix, get_target
 from handlers.criteria.scoring_words import explain_scoring
-from handlers.formatting import address_as_comrade
+from handlers.formatting import address_as_comrade, describe_highest_points
 from handlers.i18n import Translator
-from handlers.layout import Details, ProgressBar
+from handlers.layout import Details, Layout, ProgressBar
 from handlers.route import pack
 from handlers.scoring.buttons import make_back_row, set_button_role
 from handlers.scoring.sheets.item_fields import list_item_fields
@@ -60,6 +60,8 @@ from models.shared.topic_names import sheet_topic
 
 GUARDED = ("0", "", "1")
 """The last arguments of `sheet.typed` where a saved answer is not replaced unasked."""
+ONE_LINE = 120
+"""Characters of a heading that its question may still follow."""
 PRACTICES_LIMIT = 200
 """Characters of the good practices that an item names."""
 
@@ -73,12 +75,15 @@ def ask_item(
     *,
     by_page: bool,
     is_edit: bool = False,
+    by_zalo: bool = False,
+    listed: int = 0,
 ) -> Screen:
     """Show an item's question and choices, with its rules folded.
 
     `goal` is the target or the good practices from which an answer can be taken over. `answered`
     is the number of the item answered just before: a photo sent now proves that one. Unless
-    `is_edit`, a text that would replace the saved answer is read back first.
+    `is_edit`, a text that would replace the saved answer is read back first. `listed` is the
+    first number of the list from which the item was opened.
     """
     state, status = view.items[code], view.status
     kind, item_args = get_kind_view(state.item), (status.sheet_id, state.number)
@@ -111,20 +116,22 @@ def ask_item(
     )
     choices: Rows = ()
     if status.editable:
-        choices = _offer_choices(view, state, goal, t)
+        choices = _offer_choices(view, state, goal, listed, t)
         hint = kind.hint(state, t)
         layout = replace(
             layout,
             progress=ProgressBar(status.answered, status.countable),
-            question=join_lines(kind.question(state, t), not by_page and hint),
+            question=join_lines(kind.question(state, t), not (by_page or by_zalo) and hint),
             placeholder=t("Ask or write…") if fields else hint,
         )
     file_target = (status.sheet_id, answered) if previous else item_args
-    origin = (answered, 1) if is_edit else (answered,) if previous else ()
-    guard = GUARDED if state.complete and state.answer and not is_edit else ()
+    origin: tuple[int, ...] = (answered, 1) if is_edit else (answered,) if previous else ()
+    guard: tuple[object, ...] = GUARDED if state.complete and state.answer and not is_edit else ()
+    if listed:
+        origin, guard = (answered, 1, listed), (0, "", 0, listed)
     links = _offer_links(view, state, t)
     return compose(
-        layout,
+        _join_heading(layout, state.item, t) if by_zalo else layout,
         # The fields bring the main button with them.
         (
             *choices,
@@ -142,6 +149,17 @@ def ask_item(
     )
 
 
+def _join_heading(layout: Layout, item: Item, t: Translator) -> Layout:
+    """Put an item's code, name and maximum on one line, and the question too if it follows."""
+    heading = f"{item.code} {layout.title} ({describe_highest_points(item, t)})"
+    if layout.body or not layout.question or len(heading) > ONE_LINE:
+        return replace(layout, title=heading, context="")
+    question = layout.question[:1].lower() + layout.question[1:]
+    return replace(
+        layout, title="", context="", question=Markup("<b>{}</b>: {}").format(heading, question)
+    )
+
+
 def _name_target(
     state: ItemState, known: KnownTarget | None, t: Translator, *, has_fields: bool
 ) -> Markup:
@@ -154,11 +172,11 @@ def _name_target(
 
 
 def _offer_choices(
-    view: SheetView, state: ItemState, goal: GoalOffer | None, t: Translator
+    view: SheetView, state: ItemState, goal: GoalOffer | None, listed: int, t: Translator
 ) -> Rows:
     """Offer what is known and the likely answers. Alone, "not assigned" would look like the way."""
     offers = get_kind_view(state.item).offers(state, t)
-    answers = (tuple(_offer_answer(view, state, offer) for offer in row) for row in offers)
+    answers = (tuple(_offer_answer(view, state, offer, listed) for offer in row) for row in offers)
     rows = (
         *offer_midyear(view, state, t),
         *set_button_role("choice", (*_offer_goal(view, state, goal, t), *answers)),
@@ -166,7 +184,9 @@ def _offer_choices(
     if not state.item.na_allowed:
         return rows
     chosen = state.answer is not None and state.answer.not_assigned
-    unassigned = _offer_answer(view, state, SuggestedAnswer(t("Not assigned"), "na", chosen=chosen))
+    unassigned = _offer_answer(
+        view, state, SuggestedAnswer(t("Not assigned"), "na", chosen=chosen), listed
+    )
     return (*rows, *set_button_role("choice" if offers else "link", [[unassigned]]))
 
 
@@ -245,10 +265,14 @@ def _get_stated_number(answer: Answer | None) -> Decimal | int | None:
     return next((value for value in values if value is not None), None)
 
 
-def _offer_answer(view: SheetView, state: ItemState, offer: SuggestedAnswer) -> Button:
+def _offer_answer(view: SheetView, state: ItemState, offer: SuggestedAnswer, listed: int) -> Button:
     label = Markup("{}{}").format("● " if offer.chosen else "", offer.label)
     args = (view.status.sheet_id, state.number, offer.typed, state.version)
-    return button(label, "sheet.step" if offer.stays else "sheet.set", *args, selected=offer.chosen)
+    if offer.stays:
+        return button(label, "sheet.step", *args, selected=offer.chosen)
+    return button(
+        label, "sheet.set", *args, *((0, 0, listed) if listed else ()), selected=offer.chosen
+    )
 
 
 def _offer_links(view: SheetView, state: ItemState, t: Translator) -> Rows:

@@ -13,7 +13,7 @@ from handlers.scoring.sheets.next_step import (
     find_step_after_item,
     list_missing,
 )
-from handlers.scoring.sheets.part import add_follow_ups, render_step
+from handlers.scoring.sheets.part import add_follow_ups, omit_known_list, render_step
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.criteria.rules import partial_answers
@@ -34,6 +34,7 @@ def save_choice(
     expected_version: int,
     fault: int = 0,
     with_note: bool = False,
+    listed: int = 0,
 ) -> Screen:
     """Save the answer that a button carries, or the count of deduction `fault`, and go on.
 
@@ -45,7 +46,7 @@ def save_choice(
     if not (
         with_note and (remark := turn.kept_text(answer_confirmation_view.make_remark_key(key)))
     ):
-        return confirm_and_advance(turn, sheet_id, saved)
+        return omit_known_list(turn, confirm_and_advance(turn, sheet_id, saved), listed)
     note = f"{load_sheet(turn, sheet_id).items[saved.code].note} {remark}".strip()
     act.set_note(turn.session, turn.me, sheet_id, saved.code, note, turn.now)
     notice = turn.t("✅ The note has been saved.")

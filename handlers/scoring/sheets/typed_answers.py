@@ -14,6 +14,7 @@ from handlers.scoring.sheets.item import find_known_target_of, render_item
 from handlers.scoring.sheets.item_fields import read_item_fields
 from handlers.scoring.sheets.loading import find_meant_item, find_state, get_item_code, load_sheet
 from handlers.scoring.sheets.next_step import find_page
+from handlers.scoring.sheets.part import omit_known_list
 from handlers.scoring.sheets.saving import (
     confirm_and_advance,
     save_count,
@@ -81,7 +82,7 @@ def save_typed_answer(
     """
     if pairs := turn.parse_pairs(MAX_TYPED_LENGTH):
         beside = int(key) if key and key.isdecimal() else listed
-        return save_typed_lines(turn, sheet_id, pairs, beside)
+        return omit_known_list(turn, save_typed_lines(turn, sheet_id, pairs, beside), listed)
     if not key:
         return _open_item(turn, sheet_id, listed)
     if expected_version is None:
@@ -98,7 +99,8 @@ def save_typed_answer(
         state = find_state(load_sheet(turn, sheet_id), key)
         if target := partial_answers.read_lone_amount(state.item, text, None):
             text = f"{result}/{target}"
-    return _save_or_ask(turn, sheet_id, key, text, expected_version, fills_target=not needs_press)
+    screen = _save_or_ask(turn, sheet_id, key, text, expected_version, fills_target=not needs_press)
+    return omit_known_list(turn, screen, listed)
 
 
 def _open_item(turn: Turn, sheet_id: int, listed: int) -> Screen:
@@ -111,7 +113,13 @@ def _open_item(turn: Turn, sheet_id: int, listed: int) -> Screen:
     is_listed = not listed or find_page(sheet, item.code) == find_page(
         sheet, get_item_code(sheet, listed)
     )
-    return render_item(turn, sheet, item.code, is_edit=is_listed)
+    return render_item(
+        turn,
+        sheet,
+        item.code,
+        is_edit=is_listed,
+        listed=listed if is_listed and turn.by_zalo else 0,
+    )
 
 
 @on.form("sheet.entered")

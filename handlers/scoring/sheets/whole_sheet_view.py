@@ -10,12 +10,13 @@ from handlers.i18n import Translator
 from handlers.layout import Entry, Figure
 from handlers.route import pack
 from handlers.scoring.appraising.appraisal_view import (
+    explain_typing,
     lay_out_appraisal,
     list_changes,
     warn_unreachable,
 )
 from handlers.scoring.buttons import make_back_row, set_button_role
-from handlers.scoring.sheets.item_view import format_stated_answer
+from handlers.scoring.sheets.item_view import format_stated_answer, is_in_points
 from handlers.scoring.sheets.on_behalf.proxy_words import offer_files
 from handlers.scoring.sheets.sheet_view import render_collapsed_part_points
 from handlers.scoring.sheets.submitting.submission_view import describe_lateness, make_total_figure
@@ -48,12 +49,10 @@ def render_whole_sheet(
     waiting, outside = view.to_agree(), view.from_outside
     below = [item for item in view.items.values() if outside or _needs_attention(item)]
     together = sum(bool(item.state.batch) for item in view.items.values())
+    pieces = sum(state.proof.pieces for state in sheet.items.values())
     body = (
         together and t("Confirmed with their parts: %(count)s items", count=together),
-        t(
-            "📎 Evidence: %(count)s",
-            count=sum(state.proof.pieces for state in sheet.items.values()),
-        ),
+        pieces and t("📎 Evidence: %(count)s", count=pieces),
         not outside and describe_lateness(status, t),
         list_changes(view, t),
     )
@@ -62,10 +61,6 @@ def render_whole_sheet(
         entries[0] = replace(entries[0], heading=t("Below the most, or without evidence"))
     if below[ITEMS_SHOWN:]:
         entries.append(Entry(t("… and %(more)s more", more=len(below) - ITEMS_SHOWN)))
-    typing_hint = t(
-        "Other points may be typed here, a line each: %(code)s=0 vì chưa có minh chứng",
-        code=next(iter(view.items)),
-    )
     figure = make_total_figure(sheet, t)
     if total is not None:
         caption = t("points after appraisal (self-scored %(points)s)", points=figure.value)
@@ -75,7 +70,7 @@ def render_whole_sheet(
         figure=figure,
         entries=tuple(entries),
         details=render_collapsed_part_points(sheet, t),
-        footnote=typing_hint if outside else _describe_delivery(view, t),
+        footnote=explain_typing(view.items.values(), t) if outside else _describe_delivery(view, t),
     )
     args = (status.sheet_id, len(waiting), to_hundredths(sheet.points))
     label = (
@@ -132,7 +127,8 @@ def _needs_attention(item: AppraisedItem) -> bool:
 def _list_item(item: AppraisedItem, sheet_id: int, t: Translator) -> Entry:
     state, pieces = item.state, item.state.proof.pieces
     points = "–" if item.declared is None else t.points(item.declared or ZERO)
-    answer = format_stated_answer(state, t)
+    is_said = state.answer and is_in_points(state.item, state.answer)
+    answer = "" if is_said else format_stated_answer(state, t)
     files = pieces and t.n("%(count)s attachment", "%(count)s attachments", pieces)
     return Entry(
         to_plain_text(format_with_code(state.item, t), NAME_LENGTH),

@@ -195,10 +195,9 @@ async def test_the_check_names_the_greatest_losses_and_leads_to_all(stage):
     await phone.tap("Là kết quả")
     await phone.tap_data(f"sheet.check:{sheet_of(phone)}")
 
-    assert "1 mục đạt tối đa" in phone.card
-    assert "I.1.1 (0/100), II.2.1 (25/50), …" in phone.card
+    assert "I.1.1 (0/100), II.2.1 (25/50), I.2.1 (50/60), …" in phone.card
 
-    await phone.tap("4 mục dưới mức tối đa")
+    await phone.tap("Chưa đủ điểm")
 
     assert phone.buttons[:4] == ["I.1.1", "II.2.1", "I.2.1", "II.2.2"]
 
@@ -224,7 +223,7 @@ async def test_zalo_shows_every_row_of_the_longest_page(stage):
     listed = await chat.send("a")
 
     assert all(f"\n{number}. Thực hiện" in listed for number in range(1, 16))
-    assert "Nhắn đạt hết, hoặc số của mục chưa đạt." in listed
+    assert "Đủ điểm cả thì nhắn ĐẠT HẾT." in listed
 
 
 async def test_none_is_remembered_and_a_correction_returns_to_where_it_began(stage):
@@ -359,12 +358,11 @@ async def test_a_habitual_letter_after_a_saved_answer_gives_no_full_marks(stage)
     adopt_free_table(stage, [3])
     by_parts(stage)
     chat = await reminded(stage)
-    for text in ("a", "1", "6 điểm vì còn thiếu một báo cáo", "7"):
+    for text in ("a", "1", "6 điểm vì còn thiếu một báo cáo", "7", "A", "A"):
         await chat.send(text)
 
-    assert "đã lưu rồi" in await chat.send("A")
     assert len(read_answers(stage)) == 1
 
-    await chat.send("A")
+    await chat.send("đạt hết")
 
     assert len(read_answers(stage)) == 3

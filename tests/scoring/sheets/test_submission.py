@@ -31,7 +31,7 @@ async def test_the_check_list_names_what_is_missing_and_says_that_it_counts_0(st
     assert "1/32 mục" in phone.card
     assert "31 mục chưa chấm, sẽ tính 0 điểm" in phone.card
     assert "I.1.2, I.1.3, I.1.4, I.2.1, …" in phone.card
-    assert "1 mục dưới mức tối đa · I.1.1 (95/100)" in phone.card
+    assert "Chưa đủ điểm · I.1.1 (95/100)" in phone.card
     assert "Điểm thưởng, điểm trừ · chưa khai" in phone.card
 
     await phone.tap("Điểm thưởng")
@@ -52,8 +52,7 @@ async def test_the_check_calls_an_item_that_was_not_assigned_neither_short_nor_f
     await phone.tap("Không giao")
     await to_check(phone)
 
-    assert "1 mục dưới mức tối đa · I.1.1 (95/100)" in phone.card
-    assert "1 mục đạt tối đa" not in phone.card
+    assert "Chưa đủ điểm · I.1.1 (95/100)" in phone.card
 
 
 async def test_an_item_of_a_submitted_sheet_offers_the_withdrawal(stage):

@@ -14,8 +14,7 @@ from models.scoring.queries.sheets.sheet import ItemState, SheetView
 from models.shared.points import ZERO
 from models.shared.topic_names import sheet_topic
 
-ITEMS_NAMED = 2
-"""As many as fit on one line of a small phone."""
+ITEMS_NAMED = 3
 
 
 def list_scored(view: SheetView) -> list[ItemState]:
@@ -43,7 +42,7 @@ def sum_up_shortfalls(view: SheetView, t: Translator) -> tuple[Entry, ...]:
         return ()
     named = [f"{state.item.code} ({_format_points(state, t)})" for state in states[:ITEMS_NAMED]]
     row = Entry(
-        _count_shortfalls(len(states), t),
+        t("Short of full marks"),
         note=", ".join(named) + (", …" if states[ITEMS_NAMED:] else ""),
         to=pack("sheet.short", view.status.sheet_id),
     )
@@ -67,17 +66,13 @@ def render_shortfalls(view: SheetView, page: int, t: Translator) -> Screen:
         for state in listed.rows
     )
     layout = Layout(
-        _count_shortfalls(len(states), t),
+        t.n("%(count)s item below its maximum", "%(count)s items below their maximum", len(states)),
         context=period_of(view.status.period, t),
         entries=tuple(entries),
         section=t("Self-assessment"),
     )
     rows = (*listed.turning, go_back(t, "sheet.check", sheet_id))
     return compose(layout, rows, route=listed.route, topic=sheet_topic(sheet_id))
-
-
-def _count_shortfalls(count: int, t: Translator) -> str:
-    return t.n("%(count)s item below its maximum", "%(count)s items below their maximum", count)
 
 
 def _format_points(state: ItemState, t: Translator) -> str:

@@ -1,6 +1,7 @@
 """Check a sheet, submit it and withdraw it."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import Any
 
 from handlers import on
@@ -58,7 +59,11 @@ def submit_sheet(turn: Turn, sheet_id: int, hundredths: int | None = None) -> Sc
         notice = turn.t("⚠️ The total has changed meanwhile. Please check again before submitting.")
         return show_checklist(turn, sheet_id).with_notice(notice)
     submit_with_report(turn.session, turn.me, sheet, turn.now)
-    return show_sheet(turn, sheet_id)
+    receipt = show_sheet(turn, sheet_id)
+    if not (turn.by_zalo and receipt.layout):
+        return receipt
+    layout = replace(receipt.layout, title="")  # the check has just named the sheet
+    return replace(receipt, layout=layout, text=layout.to_text())
 
 
 @on.show("sheet.recall")

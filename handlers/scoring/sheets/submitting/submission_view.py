@@ -19,8 +19,6 @@ from handlers.scoring.sheets.item_view import format_answer
 from handlers.scoring.sheets.next_step import find_part_index, list_blank_extra_parts
 from handlers.scoring.sheets.on_behalf.proxy_words import describe_entry_on_behalf
 from handlers.scoring.sheets.submitting.shortfall_view import (
-    list_scored,
-    list_shortfalls,
     sum_up_shortfalls,
 )
 from handlers.screen import (
@@ -237,7 +235,7 @@ def render_checklist(
         context=period_of(status.period, t),
         due=t("%(done)s/%(all)s items", done=status.answered, all=status.countable),
         figure=make_total_figure(view, t),
-        body=join_lines(_count_full_marks(view, t), describe_approval(status, t)),
+        body=describe_approval(status, t),
         entries=(*list_lateness(view, t), *entries, *list_paper_rows(papers, status, t)),
         footnote=join_lines(
             explain_total(view, t),
@@ -257,13 +255,6 @@ def render_checklist(
         route=pack("sheet.check", status.sheet_id),
         topic=sheet_topic(status.sheet_id),
     )
-
-
-def _count_full_marks(view: SheetView, t: Translator) -> Markup:
-    full = len(list_scored(view)) - len(list_shortfalls(view))
-    if not full:
-        return NO_WORDS
-    return t.n("%(count)s item at its maximum", "%(count)s items at their maximum", full)
 
 
 def list_answer_warnings(view: SheetView, t: Translator) -> Iterator[Entry]:
