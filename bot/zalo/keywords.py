@@ -51,7 +51,7 @@ _TYPED = {
     Word.ALL_MET: "dat het|all met",
     Word.SCORE: "cham|score",
 }
-_PARTICLES = ("dạ", "vâng", "vang", "tôi", "toi", "ạ", "nhé", "nhe", "ok", "đi", "di", "luôn")
+_PARTICLES = ("dạ", "vâng", "vang", "tôi", "toi", "ạ", "nhé", "nhe", "ừ", "ok", "đi", "di", "luôn")
 _BY_ROUTE = {
     "sheet.check": Word.SUBMIT,
     "sheet.note": Word.NOTE,

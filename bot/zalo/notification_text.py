@@ -17,7 +17,7 @@ from bot.sending.screen_json import serialize_screen
 from bot.sending.styled_text import split_bold
 from bot.turns.routing import render_card_route
 from bot.zalo import allowed_routes
-from bot.zalo.keywords import VERBS, PlainAnswer
+from bot.zalo.keywords import PlainAnswer
 from bot.zalo.meeting_questions import (
     CHAIR,
     name_question,
@@ -196,7 +196,7 @@ def _is_running_vote(card: Card, before: Prompt, now: datetime) -> bool:
 
 
 def _find_main_option(prompt: Prompt) -> str:
-    return next((prompt.options[key][0] for key in (*VERBS, "A") if key in prompt.options), "")
+    return prompt.find_act() or prompt.options.get("A", [""])[0]
 
 
 def _render_chair_screen(turn: Turn, card: Card, news: Sequence[News]) -> Screen | None:
@@ -218,7 +218,7 @@ def _is_recent(card: Card, now: datetime) -> bool:
 
 def _is_at_work(card: Card, before: Prompt, last: News, now: datetime) -> bool:
     """Say whether the open question stays: it is a typed proposal, or was just worked on."""
-    is_confirming = allowed_routes.is_binding(_find_main_option(before))
+    is_confirming = bool(before.find_act())
     if is_confirming and (card.asks or card.route.startswith("ask.command")):
         return True
     # A letter's own choices matter more than a menu.

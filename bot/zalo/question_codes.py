@@ -9,7 +9,6 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 from itertools import chain, count, product
 
-from handlers.route import unpack
 from handlers.turn import Turn
 from models.voting.queries.asked_votes import list_asked_votes
 
@@ -17,7 +16,10 @@ CODE_LETTERS = "PQRSVLMNGH"
 """No vowel and no D, which the VNI keyboard would join with the digit; no T, as T2 is Monday."""
 RESERVED_FOR = timedelta(days=7)
 """How long a question keeps its letter after its vote has ended, or else after it was put."""
-_CODE = re.compile(rf"\b([{CODE_LETTERS}]+)[ .]?([0-9]{{1,2}})\b(?![/:]|[.,][0-9])", re.IGNORECASE)
+_BALLOT = re.compile(r"ballot\.(?!list)\w+:([0-9]+):([0-9]+)")
+_CODE = re.compile(
+    rf"(?<![^\W0-9])([{CODE_LETTERS}]+)[ .]?([0-9]{{1,2}})(?![0-9/:]|[.,][0-9])", re.IGNORECASE
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,8 +35,13 @@ class Question:
     @property
     def vote(self) -> tuple[int, int] | None:
         """The motion and the unit, if the question is a ballot."""
-        name, args = unpack(self.answers[0])
-        return (int(args[0]), int(args[1])) if name.startswith("ballot.") else None
+        return read_vote(self.answers[0])
+
+
+def read_vote(route: str) -> tuple[int, int] | None:
+    """Return the motion and the unit of a route that belongs to a unit's ballot; else None."""
+    match = _BALLOT.match(route)
+    return (int(match[1]), int(match[2])) if match else None
 
 
 def is_code(key: str) -> bool:

@@ -6,7 +6,13 @@ from dataclasses import asdict, dataclass, field, fields
 from typing import Any, Self
 
 from bot.zalo.allowed_routes import is_binding
-from bot.zalo.keywords import parse_control_word, parse_option_key, read_answer, strip_courtesies
+from bot.zalo.keywords import (
+    VERBS,
+    parse_control_word,
+    parse_option_key,
+    read_answer,
+    strip_courtesies,
+)
 from bot.zalo.question_codes import Question
 from handlers.home.zalo_view import Word
 from models.shared.stored_screen import StoredScreen
@@ -60,6 +66,11 @@ class Prompt:
     def store_in(self, stored: StoredScreen) -> StoredScreen:
         """Return a card's stored screen with this prompt added."""
         return {**stored, "zalo": asdict(self)}
+
+    def find_act(self) -> str:
+        """Return the route of the act that a verb would carry out; empty if there is none."""
+        routes = (self.options[verb][0] for verb in VERBS if verb in self.options)
+        return next(filter(is_binding, routes), "")
 
     def find_key(self, text: str) -> str:
         """Return any letter that a text is, or else the option that it names."""

@@ -113,7 +113,7 @@ def _decline_message(turn: Turn, event: Event, card: Card) -> Screen | None:
 def _serve_text(turn: Turn, event: Event, card: Card, prompt: Prompt, reading: timedelta) -> Screen:
     """Serve a text as a vote, an option, a fixed word, or else as an answer or a request."""
     was_read = not _is_late(event, card, reading)
-    vote = BallotReply(turn, event, card, prompt) if turn.person else None
+    vote = BallotReply(turn, event, card) if turn.person else None
     if screen := (
         (vote and vote.serve(was_read=was_read and event.is_timed))
         or _serve_code(turn, event, card, prompt)
@@ -187,7 +187,9 @@ def _show_more(turn: Turn, card: Card, prompt: Prompt) -> Screen:
     body = Markup(prompt.details)  # noqa: S704 - stored as HTML
     if len(prompt.more) > MOST_LETTERS:
         entries = tuple(Entry(label, to=route) for route, label in prompt.more)
-        return _stay_at_card(turn, card, compose(Layout("", body=body, entries=entries)))
+        return _stay_at_card(
+            turn, card, compose(Layout(view.name_more(turn.t), body=body, entries=entries))
+        )
     buttons = tuple(Button(label, route) for route, label in prompt.more)
     return replace(_stay_at_card(turn, card, Screen(body, (buttons,))), asks=card.asks)
 
@@ -200,9 +202,17 @@ def _read_act_back(turn: Turn, card: Card, route: str, label: str) -> Screen:
     return _stay_at_card(turn, card, screen)
 
 
+def _restore_screen(turn: Turn, card: Card) -> Screen:
+    """Return the card's screen as it was stored: its route would not draw a read-back again."""
+    text = card.screen["text"].removeprefix(card.screen.get("notice", "")).strip()
+    rows = tuple(tuple(Button(**{**x, "badge": None}) for x in row) for row in card.screen["rows"])
+    screen = Screen(Markup(text), rows, asks=card.asks, is_redrawn=True)  # noqa: S704 - stored as HTML
+    return _stay_at_card(turn, card, screen)
+
+
 def _stay_at_card(turn: Turn, card: Card, screen: Screen) -> Screen:
     """Show a screen in place of the card's, which keeps its input and is one step back."""
-    rows = (*screen.rows, (Button(turn.t("Go back"), card.route, role="back"),))
+    rows = ((Button(turn.t("Go back"), card.route, role="back"),), *screen.rows)
     return replace(
         screen, rows=rows, route=card.route, topic=card.topic, takes=card.takes, kept=card.kept
     )
@@ -227,8 +237,9 @@ def _serve_word(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen 
     if route := _find_removal(turn, event, card, prompt):
         return _press_button(turn, event, card, route, "")
     answer = read_answer(event.text)
-    if answer and any(map(is_code, prompt.options)):
-        return render_card_route(turn, card).with_notice(view.say_nothing_done(turn.t))
+    wants_verb = prompt.find_act() and answer is not PlainAnswer.NO and not card.asks
+    if answer and (wants_verb or any(map(is_code, prompt.options))):
+        return _restore_screen(turn, card).with_notice(view.say_nothing_done(turn.t))
     none = prompt.options.get(PlainAnswer.NO, [""])[0]
     if answer and none and none == prompt.options.get("A", [""])[0]:
         return render_card_route(turn, card).with_notice(view.ask_for_number(turn.t))
@@ -320,7 +331,7 @@ def store_reply(
     if event.withheld:
         screen = screen.with_notice(view.say_message_discarded(turn.t))
     before = Prompt.from_stored(card.screen)
-    screen = replace(screen, is_redrawn=_is_notice_enough(event, card, screen))
+    screen = replace(screen, is_redrawn=_is_notice_enough(turn, event, card, screen))
     unsent = before.warnings if card.made < card.wanted else ""
     before = replace(before, questions=release_codes(turn, before.questions))
     prompt = replace(
@@ -342,16 +353,17 @@ def store_reply(
     )
 
 
-def _is_notice_enough(event: Event, card: Card, screen: Screen) -> bool:
+def _is_notice_enough(turn: Turn, event: Event, card: Card, screen: Screen) -> bool:
     """Say whether the writer has a reply's screen before her, so that only its notice is new."""
-    prompt = Prompt.from_stored(card.screen)
-    key = prompt.find_key(event.text)
-    is_lost = _is_late(event, card) or (key and key not in prompt.options)
-    if not (screen.notice and prompt.version) or is_lost:
-        return False
-    return screen.is_redrawn or checksum_screen(serialize_screen(screen)) == checksum_screen(
-        card.screen
+    is_lost = (
+        event.withheld
+        or _is_late(event, card)
+        or any(refusal.said(turn.t) in screen.notice for refusal in (LateReply(), NoSuchChoice()))
     )
+    if is_lost or not (turn.person and screen.notice and Prompt.from_stored(card.screen).version):
+        return False
+    stored = serialize_screen(screen, with_layout=False)
+    return screen.is_redrawn or checksum_screen(stored) == checksum_screen(card.screen)
 
 
 def replace_unsent_reply(

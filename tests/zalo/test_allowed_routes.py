@@ -3,15 +3,10 @@
 from random import Random
 
 import pytest
-from markupsafe import Markup
 
 from bot.sending.styled_text import count_utf16_units, split_bold, split_message
 from bot.zalo.allowed_routes import BINDING, OFFERED
-from bot.zalo.keywords import BINDING_READ_BACK
-from bot.zalo.text_menu import Prompt, compose_prompt
-from handlers.i18n import translator
 from handlers.routing_tables import NEEDS
-from handlers.screen import Button, Screen
 from tests.authorization.matrix import list_downloads
 
 ON_THE_PAGE = {
@@ -43,11 +38,6 @@ ONLY_DESCRIBE_FILES = {
 """These share their code with a download, and send nothing."""
 
 
-def compose(*buttons, before=None):
-    screen = Screen(Markup("Họp ngày 10/12?"), (buttons,))
-    return compose_prompt(screen, before or Prompt(), "", translator("vi"), "")
-
-
 def test_these_routes_stay_on_the_page():
     listed = {route: need for need, routes in ON_THE_PAGE.items() for route in routes.split()}
 
@@ -65,30 +55,11 @@ def test_whatever_touches_sign_in_or_personal_data_is_decided_route_by_route():
 
 
 def test_an_action_binds_unless_it_is_light():
-    binding = {*BINDING_READ_BACK, "voting.end", "voting.void", "chair.close", "agreement.sign"}
+    final = {"sheet.submit", "ballot.tap", "hands.confirm", "voting.void", "agreement.sign"}
+    for_others = {"ask.run", "ask.send", "board.remind", "quick.open", "consent.give"}
 
-    assert binding | {"consent.give", "sheet.withdraw"} <= BINDING
-    assert not {"sheet.set", "ballot.pick", "board.remind", "voting.ending"} & BINDING
-
-
-def test_the_hint_names_no_secondary_choice():
-    prompt = compose(
-        Button("Mở", "quick.open:1", style="primary"), Button("Mở kín", "quick.open:2")
-    )
-
-    assert prompt.text.splitlines()[2:] == [
-        "A. Mở",
-        "X47. Mở kín",
-        "Nhắn chữ cái hay mã đầu dòng, hoặc: MENU",
-    ]
-
-
-@pytest.mark.parametrize("text", ["đồng ý", "ok", "vâng", "có"])
-def test_a_plain_yes_takes_no_step_of_the_chair(text):
-    prompt = compose(Button("Kiểm phiếu", "chair.count:1", style="primary"))
-
-    assert prompt.find_key(text) == ""
-    assert prompt.find_key("kiểm phiếu") == "A"
+    assert final | for_others <= BINDING
+    assert not {"sheet.set", "invited.comes", "reminders.snooze", "voting.ending"} & BINDING
 
 
 @pytest.mark.parametrize("seed", range(5))

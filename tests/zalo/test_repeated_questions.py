@@ -50,65 +50,64 @@ async def test_a_silent_delegate_is_asked_twice_more_and_the_chair_sees_her_come
     assert "Kho bạc" not in chair.last
 
 
-async def test_a_lost_confirmation_of_a_vote_is_asked_for_again(stage):
+async def open_quick_vote(stage):
     chair, delegate, _ = await enter_hall(stage)
-    await chair.choose("Có mặt đủ")
+    await chair.choose("có mặt đủ")
     await chair.send("/bieuquyet Họp ngày 10/12?")
-    await chair.send("A")
+    await chair.send("MỞ")
     await notified(stage)
-    await delegate.send("B")
+    return chair, delegate
+
+
+async def test_a_lost_vote_is_asked_for_again_under_the_same_codes(stage):
+    _, delegate = await open_quick_vote(stage)
+    code = delegate.key("Không đồng ý")
+    delegate.write(code)
     await stage.later(seconds=125)
 
     assert AGAIN in delegate.last
-    assert stage.rows(OpenVote) == []
+    assert delegate.key("Không đồng ý") == code
 
-    await delegate.choose("Xác nhận")
+    await delegate.send(code)
+    await stage.later(seconds=125)
 
     assert [vote.marks for vote in stage.rows(OpenVote)] == [["no"]]
-    assert "chưa làm đổi phiếu" in await delegate.send("khoan, cho tôi rút lại phiếu")
-    assert "Phiếu chưa được gửi" in await delegate.send("à thôi, tôi nghĩ lại rồi, tôi đồng ý")
-
-    await delegate.choose("Xác nhận: Đồng ý")
-
-    assert "Lựa chọn hiện tại:\nĐồng ý" in delegate.last
+    assert AGAIN not in delegate.last
 
 
-async def test_a_doubled_letter_takes_no_step_and_a_code_does(stage):
+async def test_a_verb_takes_a_step_only_once_there_was_time_to_read(stage):
     chair, _, meeting = await enter_hall(stage)
     stage.mind_reading()
 
-    assert "hai lần liền" in await chair.send("A")
-
-    await chair.send("A")
-
+    assert "câu hỏi trước" in await chair.send("CHỐT")
     assert meeting.row.roll_opened_at is None
 
-    await chair.choose("Có mặt đủ")
-
-    assert meeting.row.roll_opened_at is not None
-
-
-async def test_the_same_letter_takes_the_step_once_there_was_time_to_read(stage):
-    chair, _, meeting = await enter_hall(stage)
-    stage.mind_reading()
     await stage.later(seconds=5)
-    await chair.send("A")
+    await chair.send("CHỐT")
 
     assert meeting.row.roll_opened_at is not None
+
+
+async def test_a_letter_only_reads_an_act_back_and_a_yes_leaves_it_waiting(stage):
+    chair, _, meeting = await enter_hall(stage)
+    await chair.send("thêm")
+    await chair.send(chair.key("Điểm danh từng"))
+
+    assert await chair.send("ok") == "Bot chưa làm gì.\n\nNhắn CHỐT để xác nhận."
+    assert meeting.row.roll_opened_at is None
+
+    await chair.send("chốt")
+
+    assert meeting.row.roll_opened_at is not None
+    assert len(stage.rows(Presence)) < 8, "the step's own verb would have entered everybody"
 
 
 async def test_the_chairs_own_vote_sent_twice_raises_no_hands(stage):
-    chair, _, _ = await enter_hall(stage)
-    await chair.choose("Có mặt đủ")
-    await chair.send("/bieuquyet Họp ngày 10/12?")
-    await chair.send("A")
-    await notified(stage)
+    chair, _ = await open_quick_vote(stage)
+    await chair.send("menu")
+    await chair.choose("Bỏ phiếu")
+    code = chair.key("Đồng ý")
+    for text in (code, code, "đồng ý"):
+        await chair.send(text)
 
-    assert "Mời biểu quyết" not in chair.last
-
-    await chair.choose("đơn vị mình")
-    await chair.send("nhất trí")
-
-    assert "A. 7 đơn vị còn lại giơ tay" in await chair.send("A")
-    assert "Chưa ghi nhận" in await chair.send("A")
     assert len(stage.rows(OpenVote)) == 1

@@ -3,7 +3,6 @@
 import re
 from datetime import date, timedelta
 
-from bot.zalo.keywords import PlainAnswer, read_answer
 from models.people.tables import Office, OfficeTerm
 from models.pledges.tables import AgreementWord
 from models.voting.rules.motion import VotingForm
@@ -12,6 +11,7 @@ from tests.meetings.meetings import Gathering
 from tests.scoring.way import PeriodDriver
 from tests.voting.room import SparseSitting
 from tests.voting.sessions import SessionDriver
+from tests.zalo.reading_helpers import find_verb
 from tests.zalo.zalo_chat_helpers import join_without_page, notified
 
 
@@ -52,22 +52,24 @@ async def test_words_that_do_nothing_are_told_the_way(stage):
     head, member = await join_without_page(stage, "Cục Thuế", "Kho bạc")
     await head.send("/bieuquyet Họp ngày 10/12?")
 
-    assert "đứng trước “Mở biểu quyết công khai”" in await head.send("được rồi, mở đi")
+    assert "Nhắn MỞ để mở biểu quyết" in await head.send("được rồi, mở đi")
     assert "không gửi được biên bản" in await member.send("cho tôi xin biên bản")
 
 
-async def test_a_plain_yes_sets_the_dates_and_opens_the_review(stage):
+async def test_verbs_set_the_dates_and_open_the_review(stage):
     (head,) = await join_without_page(stage, "Cục Thuế")
     await head.choose("Chọn ngày hội nghị")
     await head.send("26/11/2026")
 
     assert "14:00 thứ Sáu 27/11" in await head.send("à nhầm, ngày 27/11 lúc 2 giờ chiều")
-    assert "Đã đặt các thời hạn" in await head.send("được rồi")
+    assert "Nhắn CHỐT" in await head.send("được rồi")
+    assert "Đã đặt các thời hạn" in await head.send("chốt")
 
     await head.send("mở đợt tự chấm")
     await choose_in_turn(head, "Tổng kết", "16/11")
 
-    assert "Đang báo cho các đơn vị" in await head.send("đồng ý")
+    assert "Nhắn MỞ" in await head.send("đồng ý")
+    assert "Đang báo cho các đơn vị" in await head.send("Ừ, mở đi")
 
 
 async def test_dictated_cuts_are_saved_together(stage):
@@ -160,7 +162,8 @@ async def test_the_chair_gives_a_code_cancels_a_vote_and_closes(stage):
 
     await chair.send("A")
 
-    assert "đã chọn: Có mặt đủ" in await chair.choose("Có mặt đủ")
+    await chair.choose("Có mặt đủ")
+
     assert "2. Bầu Cụm trưởng" in await chair.send("tiếp tục")
 
     await chair.send("/bieuquyet Họp ngày 10/12?")
@@ -176,16 +179,11 @@ async def test_the_chair_gives_a_code_cancels_a_vote_and_closes(stage):
     assert "A. Biên bản" in await chair.send("cho tôi xin biên bản")
 
 
-def test_an_order_to_submit_confirms_only_after_a_yes():
-    assert read_answer("Ừ, nộp đi") is PlainAnswer.YES
-    assert read_answer("nộp đi") is None
-
-
 async def test_naming_a_substitute_leads_to_her_code(stage):
     Gathering(stage)
     (leader,) = await join_without_page(stage, "Kho bạc")
     await leader.send("hôm đó tôi bận, cử chị Đỗ Thị Mai phó giám đốc đi thay")
-    await leader.send("A")
+    await leader.send(find_verb(leader.last))
 
     assert re.search(r"\w{5}-\w{5}", await leader.choose("Lấy mã"))
 

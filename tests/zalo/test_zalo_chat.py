@@ -47,32 +47,32 @@ async def test_from_the_reminder_to_the_receipt_without_leaving_zalo(stage, kind
     chat = await reminded(stage, kind)
     reminder = len(chat.messages) - 1
 
-    assert "Nhắn A để mở ngay tại đây" in chat.last
-    assert "Excel" not in await chat.send("a")
+    assert "Nhắn CHẤM để bắt đầu" in chat.last
+    assert "Excel" not in await chat.send("chấm")
 
     await chat.send("95")
     await chat.send("mục I.1.1: Báo cáo số 12", picture())
     assert "Chưa lưu" not in await chat.send(PARTS[0])
     assert "điểm hay kết quả" in await chat.send(PARTS[1])
     await chat.choose("Là kết quả")
-    await chat.choose("nộp")
+    await chat.send("nộp")
 
-    assert chat.key("ộp") == "A"
+    assert "Nhắn NỘP" in await chat.send("ok")
     assert not stage.rows(Submission)
 
-    receipt = await chat.send("a")
+    receipt = await chat.send("nộp")
     print(chat.transcript(reminder))
 
     (submission,) = stage.rows(Submission)
     assert submission.receipt in receipt
     assert len(answered(stage)) == 32
     assert [(x.code, x.caption) for x in stage.rows(Evidence)] == [("I.1.1", "Báo cáo số 12")]
-    assert [message.mine for message in chat.messages[reminder:]] == [False, *[True, False] * 8]
+    assert [message.mine for message in chat.messages[reminder:]] == [False, *[True, False] * 9]
     assert stage.do(lambda session: count_sent(session, kind, stage.clock())) == len(chat.received)
 
     await stage.later(minutes=1)
 
-    assert len(chat.messages) - reminder <= 20  # the receipt's copy on the page may ring once
+    assert len(chat.messages) - reminder <= 22  # the receipt's copy on the page may ring once
 
 
 async def test_a_letter_with_a_task_leaves_the_request_for_a_photo_open(stage):
@@ -90,20 +90,18 @@ async def test_a_letter_with_a_task_leaves_the_request_for_a_photo_open(stage):
     assert proven(stage) == ["I.1.1"]
 
 
-async def test_a_clear_request_opens_its_screen_but_handing_in_needs_the_code(stage):
+async def test_a_clear_request_opens_its_screen_but_handing_in_needs_the_verb(stage):
     chat = await at_first_item(stage)
     await chat.send("95")
 
-    assert "I.1.2 " in await chat.send("hạn nộp khi nào")
+    assert "Hạn nộp là" in await chat.send("hạn nộp khi nào")
 
-    await chat.send("nộp bài")
-    code = chat.key("Vẫn nộp")
-    for text in ("nộp bài", "vẫn nộp", "đồng ý ạ"):
+    for text in ("nộp bài", "nộp bài", "vẫn nộp", "đồng ý ạ"):
         await chat.send(text)
 
     assert not stage.rows(Submission)
 
-    await chat.send(code)
+    await chat.send("nộp")
 
     assert len(stage.rows(Submission)) == 1
 
@@ -167,7 +165,8 @@ async def test_one_receipt_despite_repeated_late_and_lost_events_and_a_restart(e
     await chat.send("menu")
     await chat.choose("Tiếp tục")
     await chat.send("nộp")
-    confirmation = chat.write(chat.key("Vẫn nộp"))
+    await chat.send(chat.key("Vẫn nộp"))
+    confirmation = chat.write("nộp")
     await stage.app.lanes.stop()  # the process dies after it has stored the message
     await chat.platform.post(confirmation)
 
@@ -183,9 +182,9 @@ async def test_one_receipt_despite_repeated_late_and_lost_events_and_a_restart(e
     assert len(chat.received) == sent
 
 
-async def test_a_letter_answers_only_a_question_that_its_sender_could_have_read(stage):
+async def test_a_reply_answers_only_a_question_that_its_sender_could_have_read(stage):
     chat = await at_first_item(stage)
-    first, second = chat.write("A"), chat.write("A")
+    first, second = chat.write("100"), chat.write("100")
 
     assert LATE in await chat.deliver(first, second)
     assert list(answered(stage)) == ["I.1.1"]
@@ -331,16 +330,13 @@ async def open_vote(stage, form):
     return head, voter
 
 
-async def test_the_head_opens_a_named_vote_and_an_unconfirmed_letter_is_not_cast(stage):
+async def test_the_head_opens_a_named_vote_which_no_letter_casts(stage):
     head, voter = await open_vote(stage, "công khai")
 
     assert "Họp ở đâu?" in head.last
-
-    await voter.choose("Sầm Sơn")
-
     assert NOT_ON_OFFER in await voter.send("X47")
+    assert NOT_ON_OFFER in await voter.send("A")
 
-    await voter.send("sửa")
     await voter.send("menu")
     await voter.send("A")
 

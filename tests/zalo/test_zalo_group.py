@@ -217,7 +217,7 @@ async def test_the_head_asks_for_a_vote_in_the_group_and_others_learn_who_can(st
     for day, request in enumerate(("/bieuquyet", "/poll", "biểu quyết:", "mở biểu quyết:"), 10):
         assert await group.ask(f"{request} Họp ngày {day}/12?", chat.address) == ""
         assert f"Họp ngày {day}/12?" in chat.last
-    await chat.send("A")
+    await chat.send("MỞ")
     call = await group.wait(seconds=1)
 
     assert call.startswith("🗳 Họp ngày 13/12?")

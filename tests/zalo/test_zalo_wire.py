@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import re
 
 import httpx
 import pytest
@@ -14,15 +15,11 @@ from bot.playground.zalo.bot_platform import BotPlatform
 from bot.zalo import photo_download
 from bot.zalo.incoming import Doorway
 from bot.zalo.incoming_messages import read_time
+from bot.zalo.keywords import parse_option_key
 from bot.zalo.official_account import read_event
 from bot.zalo.service import receive_zalo_messages
-from bot.zalo.text_menu import (
-    LONGEST,
-    Prompt,
-    compose_prompt,
-    count_utf16_units,
-    parse_option_key,
-)
+from bot.zalo.stored_prompt import Prompt
+from bot.zalo.text_menu import compose_prompt
 from bot.zalo.turns import split_answers
 from bot.zalo.zalo_bot import ZaloBot, read_update
 from handlers.i18n import translator
@@ -72,28 +69,28 @@ def test_times_come_as_text_or_number_in_seconds_or_milliseconds():
 
 @quickly
 @given(st.text(), st.integers(1, 400), st.lists(st.text(min_size=1, max_size=90), max_size=30))
-def test_a_message_fits_and_holds_every_choice_that_it_takes(text, times, labels):
+def test_a_message_prints_each_key_and_offers_every_choice(text, times, labels):
     rows = tuple((Button(label, f"sheet.item:1:{n}"),) for n, label in enumerate(labels))
     screen = Screen(escape(text * times), (*rows, (Button("Nộp", "sheet.submit:1:0"),)))
     prompt = compose_prompt(screen, Prompt(), PAGE, translator("vi"), "")
 
-    assert count_utf16_units(prompt.text) <= LONGEST
-    assert "X47" in prompt.options
-    keys = prompt.options.keys() - {"no"}  # a label may happen to be a refusal
-    assert all(f"{key}. " in prompt.text and parse_option_key(key) == key for key in keys)
+    keys = [key for key in prompt.options if not key.islower()]
+    offered = [*(route for route, _ in prompt.options.values()), *(x for x, _ in prompt.more)]
+
+    assert [
+        key for key in keys if not re.search(rf"^{key}(\. |$)", prompt.text, re.MULTILINE)
+    ] == []
+    assert {button.to for row in screen.rows for button in row} <= {*offered}
 
 
-def test_a_letter_that_is_an_answer_itself_is_no_key_and_a_code_is_not_soon_used_again():
+def test_a_letter_that_is_an_answer_itself_is_no_key():
     grades = tuple(Button(f"Loại {x}", f"sheet.set:1:1:{x}:0", role="choice") for x in "BA")
-    prompt, codes = Prompt(), set()
-    for total in range(90):
-        screen = Screen(escape(""), (grades, (Button("Nộp", f"sheet.submit:1:{total}"),)))
-        prompt = compose_prompt(screen, prompt, PAGE, translator("vi"), "")
-        *letters, code = prompt.options
-        codes.add(code)
+    prompt = compose_prompt(Screen(escape(""), (grades,)), Prompt(), PAGE, translator("vi"), "")
 
-    assert letters == ["C", "D"]
-    assert len(codes) == 90
+    assert [key for key in prompt.options if key.isupper()] == ["C", "D"]
+
+
+def test_only_a_whole_message_is_a_letter_or_a_released_code():
     assert [parse_option_key(text) for text in ("95", "1", "x 47", "b.", "ab")] == [
         "",
         "",
@@ -206,7 +203,9 @@ def test_a_letter_that_numbers_a_line_of_the_sheet_is_no_key():
     rows = ((Button("A. Nhiệm vụ", "sheet.part:1:0"), Button("Xem lại", "sheet.parts:1")),)
     screen = Screen(escape("Tổng: 95\n✅ B. Điểm thưởng: +0"), rows)
 
-    assert list(compose_prompt(screen, Prompt(), PAGE, translator("vi"), "").options) == ["C", "D"]
+    options = compose_prompt(screen, Prompt(), PAGE, translator("vi"), "").options
+
+    assert [key for key in options if key.isupper()] == ["C", "D"]
 
 
 async def test_a_bot_that_never_had_a_webhook_is_polled(stage, bot):

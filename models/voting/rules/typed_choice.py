@@ -2,7 +2,7 @@
 
 import re
 import unicodedata
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from itertools import combinations
 
 from models.shared.text import fold_text
@@ -34,6 +34,14 @@ _FILLER = (
     "|i|we|please"
 )
 """With `_FAVOUR`, all that may stand beside a chosen option; objections cannot be listed."""
+_ACKNOWLEDGING = (
+    "vâng|dạ|ừ|ok|oke|được|đúng|rồi|đã rõ|đã nhận|đồng ý|nhất trí|cảm ơn|cám ơn|thanks"
+    "|đồng chí|em|e|cháu|bot|ạ|nhé"
+)
+_CODE_LEAD_IN = "vâng|ok|biểu quyết|mã|và|chỉ"
+_CODE_ENDING = "ạ|nhé|nha|em|cháu|cảm ơn|mới đúng|cơ"
+"""All that may follow a code: “P1 nhầm” or “P1 thì thôi” would take it back."""
+_NUMBERS = re.compile(r"(?:so |phuong an )?[0-9]{1,2}(?:(?:[ ,]|va)+[0-9]{1,2})*")
 _BEFORE_ONLY = "^(?:dạ )?vâng|muốn"
 """Elsewhere, and without accents, these are rather “vắng” (absent) and “muộn” (late)."""
 _CLAUSE_END = re.compile("[,.;!]")
@@ -92,16 +100,54 @@ def announces_change(text: str) -> bool:
     return lead_in is not None and _CHANGE.search(lead_in[0]) is not None
 
 
+def is_acknowledgement(text: str) -> bool:
+    """Say whether a message only thanks or agrees, as one does after a receipt."""
+    return not any(map(str.isalnum, _drop_words(_ACKNOWLEDGING, _normalize(text))))
+
+
 def states_condition(text: str) -> bool:
     """Say whether a message has an “if” or a “but”."""
     return _CONDITION.search(fold_text(text)) is not None
 
 
-def only_introduces_choice(before: str, after: str) -> bool:
-    """Say whether the words around a ballot's code add nothing to it."""
-    lead_in = _drop_words(f"{_FAVOUR}|{_FILLER}|vâng|ok|biểu quyết|mã|và|chỉ", _normalize(before))
-    ending = _drop_words("ạ|nhé|em|cháu|cảm ơn|mới đúng|cơ", _normalize(after))
-    return not any(sign.isalnum() or sign == "?" for sign in lead_in + ending)
+def only_states_codes(
+    text: str, spans: Sequence[tuple[int, int]], labels: Mapping[str, str], choices: Sequence[str]
+) -> bool:
+    """Say whether a message adds nothing to the codes at `spans`, which stand for `choices`.
+
+    It may introduce them, and repeat the choices' own words.
+    """
+    ends = [0, *(end for _, end in spans)]
+    gaps = [
+        text[start:end] for start, end in zip(ends, (*(x for x, _ in spans), None), strict=True)
+    ]
+    *before, after = (
+        "" if read_whole_choice(gap.strip(" .,:;-()"), labels) in choices else _normalize(gap)
+        for gap in gaps
+    )
+    lead_in = " ".join(before)
+    if labels.keys() == _OPINIONS.keys() and find_mentioned_opinion(lead_in) not in (
+        None,
+        *choices,
+    ):
+        return False
+    rest = _drop_words(f"{_CODE_LEAD_IN}|{_FAVOUR}|{_FILLER}", lead_in) + _drop_words(
+        _CODE_ENDING, after
+    )
+    return not any(sign.isalnum() or sign == "?" for sign in rest)
+
+
+def guess_choices(text: str, labels: Mapping[str, str]) -> list[str]:
+    """Return the choices that a message probably means, by their numbers or a mention."""
+    keys = [*labels]
+    if _NUMBERS.fullmatch(words := _strip_lead_in(text)):
+        numbers = dict.fromkeys(map(int, re.findall("[0-9]+", words)))
+        return [keys[number - 1] for number in numbers if 0 < number <= len(keys)]
+    if labels.keys() == _OPINIONS.keys():
+        key = find_mentioned_opinion(text) or {"co": YES, "khong": NO}.get(words)
+    else:
+        key = find_mentioned_option(text, labels)
+    return [] if key is None else [key]
 
 
 def find_mentioned_opinion(text: str) -> str | None:

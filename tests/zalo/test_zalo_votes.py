@@ -1,0 +1,315 @@
+"""Named votes in Zalo: codes, a choice's own words, and whatever else is written to a ballot."""
+
+import re
+
+import pytest
+from sqlmodel import select
+
+from bot.zalo.question_codes import CODE_LETTERS, Question, choose_code_letter
+from models.people.tables import AddressKind
+from models.shared.messaging_tables import Card
+from models.voting.rules.motion import MotionKind, VotingForm
+from tests.voting.room import SparseSitting
+from tests.voting.sessions import SessionDriver
+from tests.zalo.vote_helpers import (
+    PLACES,
+    PLAN,
+    REPORT,
+    SCHOOLS,
+    call_vote,
+    choose_among,
+    list_doubted,
+    list_votes,
+    seat_voter,
+)
+from tests.zalo.zalo_chat_helpers import answered, at_first_item, notified
+
+LATE, NOT_COUNTED = "câu hỏi trước", "Chưa tính là phiếu"
+
+
+async def count_with_the_others(sitting, motion):
+    for _, name in sitting.units():
+        if "Kho bạc" not in name:
+            sitting.cast(motion, name, "yes")
+    sitting.close_early(motion)
+    await notified(sitting.stage)
+
+
+# -- codes ----------------------------------------------------------------------------------------
+
+
+async def test_a_code_casts_and_changes_a_vote_and_the_receipt_begins_with_the_choice(either_stage):
+    voter, sitting = await seat_voter(either_stage)
+    motion = await call_vote(sitting)
+
+    assert "\nP1. Đồng ý\nP2. Không đồng ý\nP3. Không có ý kiến\n" in voter.last
+    assert (await voter.send("p2")).splitlines() == [
+        "✅ Không đồng ý: đã ghi phiếu của Kho bạc Nhà nước tỉnh.",
+        PLAN,
+        "Muốn đổi, nhắn mã khác.",
+    ]
+    assert list_votes(either_stage) == {motion: ["no"]}
+
+    await voter.send("à mà 1 triệu thì đồng ý")
+
+    assert voter.last == (
+        "Phiếu vẫn là Không đồng ý. Phiếu không ghi được điều kiện. Nhắn P1 để chọn Đồng ý."
+    )
+    assert (list_votes(either_stage), list_doubted(either_stage)) == ({motion: ["no"]}, [motion])
+
+    await voter.send("nhầm, P1 ạ")
+
+    assert (list_votes(either_stage), list_doubted(either_stage)) == ({motion: ["yes"]}, [])
+
+
+async def test_a_code_with_a_doubt_or_without_a_choice_casts_nothing(stage):
+    voter, sitting = await seat_voter(stage)
+    await call_vote(sitting)
+
+    for text in ("P1?", "không phải P1", "P1 nếu 1 triệu", "đồng ý P2", "P2 đồng ý", "P1 P2"):
+        assert NOT_COUNTED in await voter.send(text), text
+    for text in ("P4", "P0", "A"):
+        assert "P3. Không có ý kiến" in await voter.send(text), text
+    assert list_votes(stage) == {}
+
+
+async def test_a_code_is_cast_from_the_sheet_which_stays_open(stage):
+    voter = await at_first_item(stage)
+    motion = await call_vote(SparseSitting(stage))
+
+    assert NOT_COUNTED in await voter.send("có")
+
+    await voter.send("menu")
+    await voter.send("mục I.1.1")
+    await voter.send("P3")
+    await voter.send("95")
+
+    assert list_votes(stage) == {motion: ["abstain"]}
+    assert list(answered(stage)) == ["I.1.1"]
+
+
+async def test_a_code_that_crosses_the_next_call_goes_to_its_own_question(stage):
+    voter, sitting = await seat_voter(stage, AddressKind.ZALO_OA)
+    first = await call_vote(sitting, REPORT)
+    answer = voter.write("P2")
+    second = await call_vote(sitting)
+
+    assert re.search(
+        f"^✅ Không đồng ý.*{REPORT}.*{PLAN}.*Q1", await voter.deliver(answer), re.DOTALL
+    )
+
+    await voter.send("Q1 P3")
+
+    assert list_votes(stage) == {first: ["abstain"], second: ["yes"]}
+
+
+async def test_votes_that_are_opened_together_follow_each_other(stage):
+    voter, sitting = await seat_voter(stage)
+    first = sitting.add(form=VotingForm.OPEN, title=REPORT)
+    second = await call_vote(sitting)
+
+    assert re.search(f"^✅ Đồng ý.*{REPORT}.*{PLAN}", await voter.send("P1"), re.DOTALL)
+
+    await voter.send("Q2")
+
+    assert list_votes(stage) == {first: ["yes"], second: ["no"]}
+
+
+async def test_a_code_that_its_correction_has_overtaken_is_not_cast(stage):
+    voter, sitting = await seat_voter(stage)
+    motion = await call_vote(sitting)
+    slip = voter.write("P1")
+    await stage.later(seconds=2)
+    await voter.send("P2")
+
+    assert LATE in await voter.deliver(slip)
+    assert list_votes(stage) == {motion: ["no"]}
+
+
+async def test_a_code_after_the_count_changes_nothing(stage):
+    voter, _ = await seat_voter(stage)
+    sitting = SessionDriver(stage)
+    motion = await call_vote(sitting)
+    await voter.send("P1")
+    await count_with_the_others(sitting, motion)
+
+    assert (await voter.send("P2")).startswith("⚠️")
+    assert list_votes(stage) == {motion: ["yes"]}
+
+
+async def test_a_receipt_that_never_left_comes_with_the_next_reply(stage):
+    voter, sitting = await seat_voter(stage)
+    await call_vote(sitting)
+    voter.platform.timeouts = 1
+    await voter.send("P2")
+    await voter.send("menu")
+    await stage.later(minutes=1)
+
+    assert voter.last.startswith("✅ Không đồng ý")
+
+
+def test_a_letter_is_not_given_again_while_its_question_could_be_meant():
+    questions = {}
+    for number in range(25):
+        answers = [f"ballot.tap:{number}:1:x"]
+        questions[choose_code_letter(answers, questions, number)] = Question(answers)
+
+    assert len(questions) == 25
+    assert [*questions][:11] == [*CODE_LETTERS, "PP"]
+    assert choose_code_letter(["ballot.tap:3:1:x"], questions, 25) == "S"
+
+
+async def test_a_letter_is_free_a_week_after_its_vote_has_ended(stage):
+    voter, sitting = await seat_voter(stage)
+    await call_vote(sitting)
+
+    def list_letters():
+        (card,) = (card for card in stage.rows(Card) if "zalo" in card.screen)
+        return [*card.screen["zalo"]["questions"]]
+
+    for days, letters in ((1, ["P"]), (1, ["P"]), (6, ["P"]), (2, [])):
+        await stage.later(days=days)
+        await voter.send("menu")
+
+        assert list_letters() == letters
+
+
+# -- several marks --------------------------------------------------------------------------------
+
+
+async def test_several_seats_take_their_codes_in_one_message(stage):
+    voter, sitting = await seat_voter(stage)
+    motion = await call_vote(sitting, **choose_among(SCHOOLS, seats=2))
+
+    assert "trong một tin" in voter.last
+    assert NOT_COUNTED in await voter.send("P1 P2 P3")
+    assert NOT_COUNTED in await voter.send("P1 P5")
+    assert "Mới chọn 1" in await voter.send("P1")
+    assert "Nhắn P1 P3 để chọn" in await voter.send("P3")
+    assert (list_votes(stage), list_doubted(stage)) == ({motion: ["o1"]}, [motion])
+
+    await voter.send("đổi sang P3")
+
+    assert list_votes(stage) == {motion: ["o3"]}
+
+    await voter.send("p2, p4")
+
+    assert list_votes(stage) == {motion: ["o2", "o4"]}
+
+    await voter.send("P5")
+
+    assert list_votes(stage) == {motion: []}
+
+
+async def test_a_ranking_takes_all_codes_in_their_order(stage):
+    voter, sitting = await seat_voter(stage)
+    motion = await call_vote(sitting, **choose_among(PLACES, kind=MotionKind.RANKING))
+
+    assert NOT_COUNTED in await voter.send("P3 P1")
+
+    await voter.send("P3 > P1 > P2")
+
+    assert list_votes(stage) == {motion: ["o3", "o1", "o2"]}
+
+
+# -- words ----------------------------------------------------------------------------------------
+
+
+async def test_own_words_cast_a_first_vote_and_only_a_plain_change_changes_it(stage):
+    voter, sitting = await seat_voter(stage)
+    motion = await call_vote(sitting, **choose_among(PLACES))
+
+    assert "Nhắn P2 để chọn Sầm Sơn" in await voter.send("2")
+    assert NOT_COUNTED in await voter.send("Sầm Sơn thì tôi bận")
+    assert NOT_COUNTED in await voter.send("khoan, để tôi xem lại đã")
+    assert list_votes(stage) == {}
+
+    await voter.send("Dạ, sầm sơn ạ")
+
+    assert "Nhắn P3 để chọn Cửa Lò" in await voter.send("Cửa Lò")
+    assert list_votes(stage) == {motion: ["o2"]}
+
+    await voter.send("đổi sang Hạ Long")
+
+    assert list_votes(stage) == {motion: ["o1"]}
+
+
+async def test_an_acknowledgement_changes_no_vote_and_only_a_contrary_one_leaves_doubt(stage):
+    voter, sitting = await seat_voter(stage)
+    motion = await call_vote(sitting)
+    await voter.send("P2")
+    for text in ("vâng", "ok", "cảm ơn em", "không đồng ý"):
+        await voter.send(text)
+
+    assert list_doubted(stage) == []
+    assert "Phiếu vẫn là Không đồng ý" in await voter.send("đồng ý")
+    assert (list_votes(stage), list_doubted(stage)) == ({motion: ["no"]}, [motion])
+
+
+async def test_own_words_that_are_not_timed_after_the_call_cast_nothing(stage):
+    voter, sitting = await seat_voter(stage)
+    early = voter.write("đồng ý")
+    await call_vote(sitting)
+    untimed = voter.write("đồng ý")
+    del untimed["message"]["date"]
+
+    assert NOT_COUNTED in await voter.deliver(early)
+    assert NOT_COUNTED in await voter.deliver(untimed)
+    assert list_votes(stage) == {}
+
+
+async def test_a_call_that_has_not_arrived_takes_no_words(stage):
+    voter, sitting = await seat_voter(stage)
+    await voter.send("menu")
+    voter.platform.timeouts = 2  # the call, and its first repetition
+    await call_vote(sitting)
+
+    assert PLAN not in voter.last
+    assert PLAN in await voter.send("đồng ý")
+    assert list_votes(stage) == {}
+
+
+@pytest.mark.parametrize(
+    ("has_voted", "is_counted", "marks"),
+    [(True, False, None), (False, True, None), (True, True, ["no"])],
+    ids=["still-open", "missed", "done"],
+)
+async def test_own_words_cast_nothing_if_an_earlier_vote_could_be_meant(
+    stage, has_voted, is_counted, marks
+):
+    voter, _ = await seat_voter(stage)
+    sitting = SessionDriver(stage)
+    first = await call_vote(sitting, REPORT)
+    if has_voted:
+        await voter.send("P1")
+    if is_counted and has_voted:
+        await count_with_the_others(sitting, first)
+    elif is_counted:
+        await stage.later(minutes=61)
+    second = await call_vote(sitting)
+    await voter.send("không đồng ý")
+
+    assert list_votes(stage).get(second) == marks
+
+
+# -- messages of 0.6.0 ----------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize(
+    ("seats", "reply", "marks"), [(1, "b", ["o2"]), (2, "A và C", ["o1", "o3"])]
+)
+async def test_the_letters_of_a_ballot_that_somebody_holds_keep_their_meaning(
+    stage, seats, reply, marks
+):
+    voter, sitting = await seat_voter(stage)
+    motion = await call_vote(sitting, **choose_among(SCHOOLS, seats))
+
+    def store_as_released(session):
+        card = next(x for x in session.exec(select(Card)) if "zalo" in x.screen)
+        options = dict(zip("ABCDE", card.screen["zalo"]["options"].values(), strict=False))
+        card.screen = {**card.screen, "zalo": {"options": options, "rivals": [], "chosen": ""}}
+
+    stage.do(store_as_released)
+    await voter.send(reply)
+
+    assert list_votes(stage) == {motion: marks}
