@@ -10,6 +10,7 @@ from handlers.voting.papers.attendance import _name_roll_attendees
 from models.meetings.actions import meeting as meeting_act
 from models.meetings.actions import rollcall
 from models.meetings.actions.invitation_reply import InvitationAnswer
+from models.meetings.actions.start_now import start_unplanned
 from models.meetings.queries.rollcall import Roll, RollUnit, load_roll_call, present_units
 from models.meetings.refusals import (
     MeetingCancelled,
@@ -30,10 +31,11 @@ from models.shared.audit import Audit
 from models.shared.duties import DutyKind
 from models.shared.messaging_tables import Alarm, Card, Letter
 from models.shared.refusals import DateInPast
-from tests.databases import OTHER_CLUSTER
+from tests.databases import CLUSTER, OTHER_CLUSTER
 from tests.documents.papers import text_of
 from tests.meetings.rollcall_helpers import EIGHT, TITLE, CalledMeeting, at
 from tests.scoring.one_moment_helpers import together
+from tests.statements import record_statements
 
 
 def go(stage, minutes):
@@ -397,6 +399,24 @@ def test_ticking_by_somebody_who_is_neither_head_nor_secretary(flat):
             meeting.doing(rollcall.mark_unit_present, unit, "Hải quan", 0, now=at(0))
     with pytest.raises(NotForYou):
         meeting.doing(rollcall.end_meeting, "Quản lý thị trường", now=at(0))
+
+
+def test_only_the_head_starts_an_unplanned_meeting_or_locks_the_cluster_for_it(flat):
+    meeting = CalledMeeting(flat)
+
+    def start(session, who, code=CLUSTER):
+        me, cluster_id = meeting.actor(session, who, code=code), meeting.cluster(session)
+        with record_statements(flat.database.engine) as statements:
+            try:
+                return start_unplanned(session, me, cluster_id, MeetingKind.YEAR_END, TITLE, at(0))
+            except (NotForYou, NotYourCluster) as refusal:
+                # The later steps refuse the same people, but only after the lock was taken.
+                return type(refusal), statements
+
+    assert flat.do(lambda s: start(s, "Kho bạc")) == (NotForYou, [])
+    assert flat.do(lambda s: start(s, "Liên minh", OTHER_CLUSTER)) == (NotYourCluster, [])
+    assert flat.do(lambda s: start(s, "Cục Thuế")) == meeting.id
+    assert meeting.row().roll_opened_at == at(0)
 
 
 def test_the_secretarys_unit_ticks_and_does_not_open_or_end(flat):

@@ -6,8 +6,10 @@ from decimal import Decimal
 
 import pytest
 
+from bot.files.import_export import import_criteria
 from models.criteria.rules.answers import Answer, to_json
 from models.criteria.rules.settings import Layer
+from models.scoring.access import own_sheet
 from models.scoring.actions import appraisal as appraisal_act
 from models.scoring.actions import explanations
 from models.scoring.actions import period as period_act
@@ -22,6 +24,8 @@ from models.scoring.refusals import LeftOut, NotAppraised, OtherOfficeNeeded, Sh
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Agreed, Appraisal, Entry, EvidenceKind, Period, Sheet
 from models.shared.dates import end_of_day, local_date
+from tests.authorization.cast import make_criteria
+from tests.databases import CLUSTER
 from tests.scoring.way import PeriodDriver
 
 WHY = "theo biên bản kiểm tra của khối"
@@ -202,6 +206,22 @@ async def test_a_result_agreed_alone_is_measured_by_the_target_that_the_unit_sta
     assert Decimal(row.answer["target"]) == 100
     assert standing[1] == Decimal("60.00")
     assert standing[2] == Decimal("40.00")
+
+
+def test_an_item_has_its_own_units_final_points_once_no_layer_is_missing(flat):
+    table = make_criteria()
+    table["final_score"] = {"method": "weighted", "weights": {"self": "0.5", "standing": "0.5"}}
+    flat.do(lambda s: import_criteria(s, CLUSTER, table, flat.clock(), adopted=True))
+    way = in_appraisal(flat, {1: {"I.3": Answer(Decimal(9))}})
+
+    def find_points(session):
+        me, sheet = actor_at(session, way, 1), sheet_at(session, way, 1)
+        opened = own_sheet(session, me, sheet.id, local_date(flat.clock()))
+        return review.find_item_points(session, opened, "I.3")
+
+    assert flat.do(find_points) == 9
+    way.appraise_all({1: {"I.3": ("7", WHY)}})
+    assert flat.do(find_points) == 8
 
 
 # -- who may, with two seats ---------------------------------------------------------------------

@@ -376,6 +376,24 @@ async def test_a_change_that_passes_but_cannot_be_made_says_so(stage):
     assert "không áp dụng được" in words(hall.phone.files[-2][1])
 
 
+def test_only_a_counted_change_of_points_is_called_unapplied(flat):
+    room = Sitting(flat)
+    other, change = room.add(), room.draft("99")
+
+    def is_unapplied(motion):
+        return flat.do(lambda session: load_group_result(session, motion)).is_unapplied
+
+    room.decide(other, "yes")
+    room.open(change)
+    assert (is_unapplied(other), is_unapplied(change)) == (False, False)
+
+    returned = update(Sheet).filter_by(id=room.sheet_id).values(state=SheetState.RETURNED)
+    flat.do(lambda session: session.execute(returned))
+    room.cast_all(change, *YES)
+    room.close_early(change)
+    assert is_unapplied(change) is True
+
+
 async def test_an_unknown_unit_is_not_taken_for_the_one_on_screen(stage):
     hall = await begin_session(stage)
     await hall.tap("Kho bạc")
