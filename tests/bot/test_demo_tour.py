@@ -60,7 +60,7 @@ async def send_in_zalo(page, text, answer):
         await expect(page.locator("#zalo .bubble").nth(shown + 1)).to_be_attached()
         if "came for an earlier question" not in await last.inner_text():
             break
-        await page.wait_for_timeout(1000)
+        await page.wait_for_timeout(3000)
     await expect(last).to_contain_text(answer)
 
 
@@ -91,7 +91,7 @@ async def test_an_english_reader_does_what_each_sentence_says_and_gets_the_minut
         begin, confirm, submit = await read_bold_words(page, "hand-in")
         await send_in_zalo(page, begin, "Annual plan completed")
         await send_in_zalo(page, confirm, "Campaign launched")
-        await send_in_zalo(page, confirm, "Submit 100 points")
+        await send_in_zalo(page, confirm, "SUBMIT to submit")
         await send_in_zalo(page, submit, "Submitted on time")
         await expect(head.locator("#card")).to_contain_text("5/6 units have submitted")
 
@@ -104,7 +104,7 @@ async def test_an_english_reader_does_what_each_sentence_says_and_gets_the_minut
         [agree] = await read_bold_words(page, "vote")
         for pane in (head.locator("#card"), hall, zalo, telegram):
             await expect(pane.get_by_text("Meet again in March?").last).to_be_in_viewport(ratio=1)
-        await send_in_zalo(page, agree, "has been recorded")
+        await send_in_zalo(page, agree, "is recorded")
         await press(telegram, "Disagree")
         await expect(hall.locator("li.good")).to_have_count(5)
         await clicks(head.locator("#card").get_by_role("button", name=re.compile("^Agree")))
@@ -138,7 +138,7 @@ async def test_on_a_phone_it_is_all_done_for_a_vietnamese_reader_who_then_starts
         await page.reload()
         await reach_step(page, "call")
         typed = page.locator("#zalo .own .words")
-        await expect(typed).to_have_text(["A", "đạt hết", "đạt hết", "A"])
+        await expect(typed).to_have_text(["CHẤM", "ĐẠT HẾT", "ĐẠT HẾT", "NỘP"])
         for step in ("call", "vote", "count", "minutes"):
             await reach_step(page, step)
             await help_me.click()
@@ -175,11 +175,11 @@ async def test_a_visitor_who_strays_is_led_back_and_her_own_choices_count(url):
 
         await reach_step(page, "hand-in")
         await expect(zalo).to_contain_text("Reminder")
-        await send_in_zalo(page, "Tea or coffee?", "does not count as a vote")
-        await expect(page.locator("#jobs p")).to_contain_text("A no longer opens")
+        await send_in_zalo(page, "Tea or coffee?", "Not counted yet")
+        await expect(page.locator("#jobs p")).to_contain_text("other than the score sheet")
         await lead.click()
         await expect(zalo.locator(".bubble").last).to_contain_text("Annual plan completed")
-        await expect(page.locator("#jobs p")).to_contain_text("all achieved")
+        await expect(page.locator("#jobs p")).to_contain_text("ALL MET")
         await page.click("#help")
 
         await reach_step(page, "vote")
@@ -208,7 +208,7 @@ async def test_steps_count_in_any_order_and_a_secret_ballot_is_cast_too():
         await helper.play(TourStep.HAND_IN)
         assert (await helper.read_progress()).done == {TourStep.HAND_IN}
         typed = [message.text for message in installation.zalo.arrived() if message.mine]
-        assert typed.count("all achieved") == 2
+        assert typed.count("ALL MET") == 2
 
         await helper.head.open(f"quick.new:{installation.cluster.head.seat.cluster.id}")
         await helper.head.type("Where do we meet?\nHue\nVinh")

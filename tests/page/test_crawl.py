@@ -6,7 +6,7 @@ import pytest
 from markupsafe import Markup
 
 from bot.sending.screen_json import serialize_screen
-from bot.zalo.text_menu import Prompt
+from bot.zalo.stored_prompt import Prompt
 from handlers.layout import Entry, Layout
 from handlers.screen import Screen, button, compose
 from tests.browser import need_chromium
@@ -48,7 +48,7 @@ async def test_no_screen_of_the_demo_breaks_a_rule(tmp_path):
         for message in walk.in_zalo
         for fault in zalo.list_broken_rules(message)
     ]
-    asked = {message.route for message in walk.in_zalo if "A" in message.prompt.options}
+    asked = {message.route for message in walk.in_zalo if "P1" in message.prompt.options}
     assert {"letter.roll-open", "letter.ballot-open", "letter.witness-asked"} <= asked
     reached = {sighting.route.partition(":")[0] for sighting in sightings}
     assert {"sheet.check", "ballot.sure", "appraisal.item", "letter.reminder"} <= reached
@@ -75,7 +75,7 @@ async def test_a_broken_rule_is_noticed(screen, fault):
     ("text", "first", "fault"),
     [
         ("Tổng: 95\nA. Nộp\nNhắn A", "a.do", ""),
-        ("Tổng: 95\nA. Nộp\nNhắn A", "a.undo", "A is not the main action"),
+        ("Tổng: 95\nA. Nộp\nNhắn A", "a.undo", "the first letter is not the main action"),
         (
             "✅ B. Điểm thưởng: +0\nA. Nộp\nNhắn A",
             "a.do",

@@ -8,10 +8,9 @@ from bot.demo.personas import Persona
 from bot.demo.tour.installation import Installation
 from bot.demo.tour.people import NoWayOnError, PageUser, TelegramUser, ZaloUser, choose_route
 from bot.demo.tour.progress import Progress, TourStep, read_progress
+from handlers.home.zalo_view import Word
 from handlers.route import pack
 
-ALL_ACHIEVED = {"vi": "đạt hết", "en": "all achieved"}
-AGREE = {"vi": "đồng ý", "en": "agree"}
 QUESTION = {
     "vi": "Tổ chức hội nghị tổng kết vào ngày 18/12?",
     "en": "Hold the year-end conference on 18 December?",
@@ -46,7 +45,7 @@ class Helper:
         self._installation, self._language = installation, language
         self._cluster = installation.cluster
         self.head = PageUser(installation, installation.head)
-        self._zalo, self._telegram = ZaloUser(installation), TelegramUser(installation)
+        self._zalo, self._telegram = ZaloUser(installation, language), TelegramUser(installation)
         self.acting = ""
         """Whose screen is being used: `head`, `zalo` or `telegram`."""
 
@@ -62,14 +61,13 @@ class Helper:
         return pack("chair.show", self._cluster.meeting_id)
 
     async def choose_sentence(self, step: TourStep) -> str:
-        """Name the guide's sentence for a step. In Zalo, what *A* means depends on the chat."""
+        """Name the guide's sentence for a step. In Zalo it depends on the last message."""
         if step is not TourStep.HAND_IN:
             return step
         prompt = await self._zalo.glance()
-        routes = {key.upper(): route for key, (route, _) in prompt.options.items()}
-        if choose_route(routes.values(), ON_SHEET):
+        if choose_route((route for route, _ in prompt.options.values()), ON_SHEET):
             return "on-sheet"
-        is_ready = not prompt.text or choose_route([routes.get("A", "")], TO_HAND_IN)
+        is_ready = not prompt.text or Word.SCORE in prompt.options
         return step if is_ready else "strayed"
 
     async def lead_to(self, step: TourStep) -> None:
@@ -91,7 +89,7 @@ class Helper:
             await _repeat_until(move, partial(self._telegram.is_offered, *ON_BALLOT))
 
     async def _lead_in_zalo(self, goal: Sequence[str], way: Sequence[str]) -> None:
-        move = partial(self._zalo.choose_or_ask_for_menu, *way[len(goal) :], words={})
+        move = partial(self._zalo.choose_or_ask_for_menu, *way[len(goal) :])
         await _repeat_until(move, partial(self._zalo.is_offered, *goal))
 
     async def play(self, step: TourStep) -> None:
@@ -121,8 +119,7 @@ class Helper:
         await self.head.press("board.remind")
 
     async def _hand_in(self) -> None:
-        words = {"sheet.rest": ALL_ACHIEVED[self._language]}
-        move = partial(self._zalo.choose_or_ask_for_menu, *TO_HAND_IN, words=words)
+        move = partial(self._zalo.choose_or_ask_for_menu, *TO_HAND_IN)
         await self._repeat(move, lambda progress: TourStep.HAND_IN in progress.done)
 
     async def _call_vote(self) -> None:
@@ -141,9 +138,7 @@ class Helper:
         if progress.is_secret or choose_route(page.routes, ["ballot.cast"]):
             await self._cast(cluster.in_zalo, partial(page.press, *TO_VOTE))
         else:
-            words = {} if progress.has_options else {"ballot.tap": AGREE[self._language]}
-            move = partial(self._zalo.choose_or_ask_for_menu, *TO_VOTE, words=words)
-            await self._cast(cluster.in_zalo, move)
+            await self._cast(cluster.in_zalo, partial(self._zalo.choose_or_ask_for_menu, *TO_VOTE))
         self.acting = "telegram"
         await self._cast(cluster.in_telegram, partial(self._telegram.press_or_start, *TO_VOTE))
         self.acting = "head"

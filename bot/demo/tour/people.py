@@ -17,6 +17,7 @@ from bot.playground.telegram import user_actions
 from bot.zalo.keywords import VERBS
 from bot.zalo.stored_prompt import Prompt
 from bot.zalo.turns import READINGS
+from handlers.home.zalo_view import Word
 from handlers.route import get_route_name, url_of
 from models.people.queries.zalo_consent import number_chat
 from models.people.tables import AddressKind
@@ -25,6 +26,7 @@ from models.shared.messaging_tables import Card
 READING_SECONDS = 0.9
 """Time for the visitor to see each screen. Under half a second a press would be a double tap."""
 LOOK_AGAIN_SECONDS = 0.05
+_VIETNAMESE: Mapping[str, str] = {Word.SCORE: "chấm", Word.ALL_MET: "đạt hết", Word.SUBMIT: "nộp"}
 
 
 class NoWayOnError(Exception):
@@ -117,11 +119,12 @@ def _load_prompt(session: Session) -> Prompt:
 class ZaloUser:
     """The leader who works in Zalo."""
 
-    def __init__(self, installation: Installation) -> None:
+    def __init__(self, installation: Installation, language: str = "vi") -> None:
         self._window, self._app = installation.zalo, installation.app
+        self._words = _VIETNAMESE if language == "vi" else {}
 
-    async def choose_or_ask_for_menu(self, *names: str, words: Mapping[str, str]) -> None:
-        """Send the key of the choice with the first of these routes, or its `words`."""
+    async def choose_or_ask_for_menu(self, *names: str) -> None:
+        """Send the key of the choice with the first of these routes."""
         keys: dict[str, str] = {}
         for key, (route, _) in (await self._read_options()).items():
             keys.setdefault(route, key)  # the printed key comes before its synonyms
@@ -129,8 +132,7 @@ class ZaloUser:
         key = keys.get(route, "menu")
         if key in VERBS:
             await asyncio.sleep(READINGS * self._app.dispatcher.reading.total_seconds())
-        text = words.get(get_route_name(route)) or key
-        await self._type(text)
+        await self._type(self._words.get(key, key).upper())
 
     async def is_offered(self, *names: str) -> bool:
         """Say whether a reply to the last message can choose one of these routes."""

@@ -36,7 +36,6 @@ class Progress:
     is_secret: bool = False
     voted: frozenset[int] = frozenset()
     """The units that have cast the open vote."""
-    has_options: bool = False
 
 
 def read_progress(session: Session, cluster: TourCluster) -> Progress:
@@ -60,7 +59,7 @@ def read_progress(session: Session, cluster: TourCluster) -> Progress:
     if motion is None:
         return Progress(done, minutes)
     is_secret = motion.form is VotingForm.SECRET
-    return Progress(done, minutes, motion.id, is_secret, voted, bool(motion.options))
+    return Progress(done, minutes, motion.id, is_secret, voted)
 
 
 def list_voted_units(session: Session, motion_id: int) -> frozenset[int]:

@@ -8,8 +8,12 @@ from bot.notifications.queue import render_alert
 from bot.sending.screen_json import serialize_screen
 from bot.turns.routing import render_card_route
 from bot.zalo import allowed_routes, notification_text
-from bot.zalo.keywords import parse_control_word
-from bot.zalo.text_menu import Prompt, compose_prompt, is_code
+from bot.zalo.keywords import VERBS, parse_control_word, read_answer
+from bot.zalo.option_keys import MORE, MOST_LETTERS
+from bot.zalo.question_codes import is_code
+from bot.zalo.stored_prompt import Prompt
+from bot.zalo.text_menu import compose_prompt
+from handlers.home.zalo_view import Word
 from handlers.home.zalo_wording import load_zalo_translator
 from models.people.queries.zalo_consent import number_chat
 from models.people.tables import AddressKind
@@ -76,12 +80,13 @@ def render_letter(turn, letter):
 def list_broken_rules(message):
     """Return what is wrong with a message."""
     text = message.prompt.text
-    faults = [*check_way_on(message), *check_letters(message.prompt, message.buttons)]
+    faults = [*check_main_action(message), *check_letters(message.prompt, message.buttons)]
     if len(text) > message.longest:
         faults.append(f"{len(text)} characters")
     if pressing := re.search(r".*\b(bấm|nút)\b.*", message.own_words, re.IGNORECASE):
         faults.append(f"speaks of buttons: {pressing[0]}")
-    if not re.search("https://|Nhắn", text):
+    is_asking = any(button.get("style") == "primary" for button in message.buttons)
+    if is_asking and not re.search("[Nn]hắn|[Nn]hập|gõ|[Gg]ửi|[?]", text):
         faults.append("does not say how to answer")
     if re.search("có tin mới", text, re.IGNORECASE):
         faults.append("does not say its matter")
@@ -90,22 +95,24 @@ def list_broken_rules(message):
     return faults
 
 
-def check_way_on(message):
-    first = message.prompt.options.get("A", [""])[0]
+def check_main_action(message):
+    """The main button has the verb if it binds, and otherwise the first key that is printed."""
     main = next((b["to"] for b in message.buttons if b.get("style") == "primary"), "")
-    if main:
-        return [] if first == main else ["A is not the main action"]
-    ways_out = [
-        button["to"]
-        for button in message.buttons
-        if button.get("role") in ("back", "link", "notice") or button.get("style") == "danger"
-    ]
-    usual = [button["to"] for button in message.buttons if button["to"] not in ways_out]
-    return ["A is a way out"] if first in ways_out and first not in usual else []
+    keys = [key for key, (route, _) in message.prompt.options.items() if route == main]
+    if not main or any(is_code(key) or key == Word.ALL_MET for key in keys):
+        return []
+    if allowed_routes.is_binding(main):
+        return [] if {*keys} & VERBS.keys() else ["the main act has no verb"]
+    letters = [key for key in message.prompt.options if re.fullmatch("[A-Z]", key)]
+    return [] if {*letters[:1]} & {*keys} else ["the first letter is not the main action"]
 
 
 def check_letters(prompt, buttons):
-    letters = {key: label for key, (_, label) in prompt.options.items() if len(key) == 1}
+    letters = {
+        key: label for key, (_, label) in prompt.options.items() if re.fullmatch("[A-Z]", key)
+    }
+    if len(letters) > MOST_LETTERS:
+        yield f"{len(letters)} letters"
     for line in prompt.text.splitlines():
         key, rest = line[:1], line[3:]
         route, label = prompt.options.get(key, ("", "")) if line[1:3] == ". " else ("", "")
@@ -114,7 +121,7 @@ def check_letters(prompt, buttons):
         if re.match(STARTS_WITH_LETTER, rest if is_choice else line):
             yield f"looks like a choice: {line}"
     for key, label in letters.items():
-        if label and not re.search(rf"(^|· ){key}\. ", prompt.text, re.MULTILINE):
+        if label and not re.search(rf"^{key}\. ", prompt.text, re.MULTILINE):
             yield f"{key} is not printed"
         rivals = [x for k, (_, x) in prompt.options.items() if x == label and not is_code(k)]
         is_typed = (
@@ -122,7 +129,8 @@ def check_letters(prompt, buttons):
         )
         if (
             is_typed
-            and not parse_control_word(label)
+            and prompt.options[key][0] != MORE
+            and not (parse_control_word(label) or read_answer(label))
             and prompt.options.get(prompt.find_key(label)) != prompt.options[key]
         ):
             yield f"its own words do not choose {label}"
