@@ -1,6 +1,7 @@
 """The table of all clusters, and the workbook of their results."""
 
 import asyncio
+from datetime import timedelta
 from functools import partial
 
 from sqlmodel import Session
@@ -10,13 +11,16 @@ from bot.admin.admin_request import Visit, redirect_to, respond_with_file
 from bot.backups.schedule import find_newest_backup
 from handlers.documents.file_names import build_file_name
 from handlers.formatting import office_name, period_name
-from handlers.home.silent_channel_view import describe_silence
+from handlers.home.silent_channel_view import describe_limit, describe_silence
 from handlers.voting.papers.all_clusters_workbook import build_results_workbook
 from models.admin.actions.sign_in import list_keys
 from models.admin.queries.cluster_overview import list_years, load_desk
 from models.admin.queries.results import list_results
+from models.people.actions.channels.zalo_plan import list_reported_limits
 from models.shared.channel_status import list_silent_channels
 from models.shared.dates import local_date
+
+LIMITS_SHOWN_FOR = timedelta(days=7)
 
 
 def _choose_year(visit: Visit, session: Session) -> tuple[list[int], int]:
@@ -33,9 +37,11 @@ async def show_desk(visit: Visit) -> Response:
         return redirect_to("/tao-cum")
     config, keys = visit.services.config, await visit.run(partial(list_keys, now=visit.now))
     silent = await visit.run(partial(list_silent_channels, channels=config.list_channels()))
+    limits = await visit.run(partial(list_reported_limits, since=visit.now - LIMITS_SHOWN_FOR))
     return visit.page(
         "desk",
         silences=[describe_silence(channel, proof, visit.t) for channel, proof in silent.items()],
+        limits=[describe_limit(limit, visit.t) for limit in limits],
         rows=[row for row in rows if not row.archived],
         archived=[row for row in rows if row.archived],
         years=years,

@@ -33,6 +33,7 @@ _STEP_NAMES = {
     TrialStep.LONG_TEXT: N_("A long message with bold type"),
     TrialStep.BURST: N_("Five quick messages"),
     TrialStep.PHOTO: N_("Receiving a photo"),
+    TrialStep.LINK: N_("Receiving a message with a link"),
     TrialStep.BUTTON: N_("Pressing a button"),
     TrialStep.GROUP: N_("A message in a group"),
     TrialStep.PAUSE: N_("Zalo keeps messages while the bot is not listening"),

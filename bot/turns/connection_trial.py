@@ -1,16 +1,18 @@
 """Runs the operator's connection trial on a channel, ahead of the inbox."""
 
 from abc import ABC, abstractmethod
+from asyncio import sleep
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 from functools import partial
 
 from sqlmodel import Session
 
-from bot.channel import ChannelError
+from bot.channel import ChannelError, RateLimited
 from bot.clock import Clock
 from bot.database import Database
 from bot.logs import log_error
+from bot.sending.paced_queue import LONGEST_WAIT
 from handlers.home.connection_trial_view import ask_trial_step, write_long_text
 from handlers.home.zalo_view import say_connection_works
 from handlers.i18n import translator
@@ -91,10 +93,15 @@ class TrialRunner(ABC):
     async def _try_sending(
         self, chat: str, text: str, bold_end: str = "", button: str = ""
     ) -> bool:
+        send = partial(self._send, chat, text, bold_end, button)
         try:
-            await self._send(chat, text, bold_end, button)
+            try:
+                await send()
+            except RateLimited as pause:  # the text is stored nowhere, so no job would retry it
+                await sleep(min(pause.seconds, LONGEST_WAIT))
+                await send()
         except ChannelError as error:  # the channel's client has counted it for the report
-            log_error("trial", error)
+            log_error(self._channel, error)
             return False
         return True
 

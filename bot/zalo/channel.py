@@ -3,7 +3,6 @@
 from collections.abc import Mapping
 from functools import partial
 from random import SystemRandom
-from typing import Protocol, runtime_checkable
 
 from markupsafe import Markup
 from sqlmodel import Session
@@ -15,25 +14,26 @@ from bot.channel import (
     ConversationClosed,
     MessageNotFound,
     MessageRejected,
+    Messenger,
     NotConfigured,
     NothingToSend,
     Notification,
     Notifier,
     QuotaExhausted,
-    RateLimited,
     TextOnlyChannel,
 )
 from bot.clock import Clock
 from bot.database import TRANSIENT, Database
 from bot.logs import LOG, log_error
 from bot.notifications.queue import load_letters
-from bot.sending.cards import CardDelivery, lock_or_create_card
-from bot.sending.styled_text import split_message
+from bot.sending.cards import CardDelivery, find_card_route, lock_or_create_card
+from bot.sending.paced_queue import Urgency
 from bot.zalo import notification_text
-from bot.zalo.quota import Quota, find_pause, record_accepted
+from bot.zalo.quota import Quota
 from bot.zalo.repeated_questions import list_silent_chats, repeat_question
+from bot.zalo.sender import ZaloSender
 from bot.zalo.stored_prompt import Prompt
-from bot.zalo.text_menu import LONGEST, strip_tags
+from bot.zalo.text_menu import strip_tags
 from handlers.home.zalo_wording import load_zalo_translator
 from handlers.turn import Turn
 from models.people import access
@@ -43,19 +43,8 @@ from models.shared.dates import local_date
 from models.shared.stored_screen import StoredScreen
 
 
-@runtime_checkable
-class Messenger(Notifier, Protocol):
-    """One of Zalo's two platforms."""
-
-    async def write(self, address: str, text: str, bold: BoldRuns = ()) -> int:
-        """Send a text; return when Zalo took it in milliseconds, or 0 if it does not say."""
-
-    async def fetch(self, url: str) -> bytes:
-        """Download a photo that somebody has sent."""
-
-
 class ZaloChats(TextOnlyChannel):
-    """The channel of all Zalo chats. Every message to Zalo is counted here."""
+    """The channel of all Zalo chats."""
 
     username = ""
     account = 0
@@ -69,13 +58,14 @@ class ZaloChats(TextOnlyChannel):
         quota: Quota,
     ) -> None:
         self._database, self._clock, self._page, self._quota = database, clock, page, quota
-        self._messengers = {kind: x for kind, x in notifiers.items() if isinstance(x, Messenger)}
+        self._senders = {
+            kind: ZaloSender(kind, notifier, database, clock, quota)
+            for kind, notifier in notifiers.items()
+            if isinstance(notifier, Messenger)
+        }
         self.notifiers: Mapping[AddressKind, Notifier] = {
             **notifiers,
-            **{
-                kind: _Reminders(self, kind, messenger)
-                for kind, messenger in self._messengers.items()
-            },
+            **{kind: _Reminders(self, kind, x.messenger) for kind, x in self._senders.items()},
         }
         """The notifiers for the app, with Zalo's wrapped so that they send through this channel."""
 
@@ -85,19 +75,23 @@ class ZaloChats(TextOnlyChannel):
         """Send a card, and return as its message id the time at which Zalo accepted it."""
         del silent, letter  # letters stay on the page; Zalo gets notifications
         prompt = Prompt.from_stored(shown)
-        return await self._reply(chat, prompt.text, tuple((run[0], run[1]) for run in prompt.bold))
+        route = await self._database.run(partial(find_card_route, chat_id=chat))
+        urgency = Urgency.RECEIPT if route.startswith("ballot.") else Urgency.REPLY
+        urgency = Urgency.UNASKED if prompt.repeats else urgency
+        bold = tuple((run[0], run[1]) for run in prompt.bold)
+        return await self._reply(chat, prompt.text, bold, urgency)
 
     async def send_secret(self, chat: int, words: Markup) -> None:
         """Send a text that must not be stored."""
-        await self._reply(chat, strip_tags(words))
+        await self._reply(chat, strip_tags(words), (), Urgency.REPLY)
 
     async def download_file(self, chat: int, file: str) -> bytes:
         """Download a photo or a document by its address."""
-        return await self._messengers[(await self._find(chat)).kind].fetch(file)
+        return await self._senders[(await self._find(chat)).kind].messenger.fetch(file)
 
     async def list_silent_chats(self) -> list[int]:
         """List the chats from which a meeting has waited too long for an answer."""
-        if not self._messengers:
+        if not self._senders:
             return []
         find = partial(list_silent_chats, quota=self._quota, now=self._clock())
         return await self._database.run(find)
@@ -124,14 +118,14 @@ class ZaloChats(TextOnlyChannel):
 
     async def _find(self, chat: int) -> ZaloLink:
         link = await self._database.run(partial(find_reply_address, chat=chat))
-        if link is None or link.kind not in self._messengers:
+        if link is None or link.kind not in self._senders:
             raise MessageRejected
         return link
 
-    async def _reply(self, chat: int, text: str, bold: BoldRuns = ()) -> int:
+    async def _reply(self, chat: int, text: str, bold: BoldRuns, urgency: Urgency) -> int:
         link = await self._find(chat)
         try:
-            return await self._write(link.kind, link.address, text, bold)
+            return await self._senders[link.kind].reply(link.address, text, bold, urgency)
         except (ConversationClosed, ChatUnreachable, QuotaExhausted):
             # Given up soon; the person's next message gets a new reply.
             raise MessageRejected from None
@@ -139,44 +133,20 @@ class ZaloChats(TextOnlyChannel):
             LOG.error("bells kind=%s: %s; see `thidua doctor`", link.kind.value, error.words)
             raise ChannelUnavailable from None
 
-    async def _write(self, kind: AddressKind, address: str, text: str, bold: BoldRuns = ()) -> int:
-        parts = split_message(text, bold, LONGEST)
-        return max([await self._write_part(kind, address, *part) for part in parts])
-
-    async def _write_part(self, kind: AddressKind, address: str, text: str, bold: BoldRuns) -> int:
-        write = partial(self._messengers[kind].write, address, text)
-        run = self._database.run
-        if pause := await run(partial(find_pause, kind=kind, now=self._clock())):
-            raise RateLimited(pause.total_seconds())
-        try:
-            taken_at = await (write(bold) if bold else write())  # a script's may take no styles
-        except QuotaExhausted:
-            # An Official Account's code names the quota, which concerns only some recipients.
-            back_off = partial(self._quota.back_off, kind=kind, now=self._clock())
-            if kind is AddressKind.ZALO_BOT and (pause := await run(back_off)):
-                raise RateLimited(pause.total_seconds()) from None
-            raise
-        now = self._clock()
-        try:
-            await run(partial(record_accepted, kind=kind, now=now))
-        except TRANSIENT as error:  # better one uncounted than one sent twice
-            log_error("zalo", error)
-        return taken_at or int(now.timestamp() * 1000)
-
     async def remind(self, kind: AddressKind, notification: Notification) -> None:
         """Send a notification. A person who works in Zalo gets the news itself, and can answer."""
+        # Preparing changes what the chat's keys mean, so no reply may overtake it afterwards.
+        await self._senders[kind].wait_for_turn(Urgency.UNASKED)
         chat, run = number_chat(kind, notification.address), self._database.run
         prepare = partial(self._prepare, kind=kind, chat=chat, notification=notification)
         try:
             message = await run(partial(prepare, letters=notification.letters))
-        except NothingToSend:
-            raise
-        except TRANSIENT:
+        except (NothingToSend, *TRANSIENT):
             raise
         except Exception as error:  # noqa: BLE001 - the person must still be notified
             log_error("zalo", error)
             message = await run(partial(prepare, letters=()))
-        taken_at = await self._write(kind, notification.address, message.text, message.bold)
+        taken_at = await self._senders[kind].write(notification.address, message.text, message.bold)
         if message.prompt is None:
             return
         record = partial(
@@ -221,7 +191,7 @@ class _Reminders:
 
     def __init__(self, chats: ZaloChats, kind: AddressKind, messenger: Messenger) -> None:
         self._chats, self._kind, self._messenger = chats, kind, messenger
-        self.pause, self.calls = messenger.pause, getattr(messenger, "calls", None)
+        self.pause, self.calls = 0.0, getattr(messenger, "calls", None)  # the queue paces
 
     @property
     def contact(self) -> str:

@@ -17,7 +17,7 @@ from bot.zalo.allowed_routes import invites_secret_choice
 from bot.zalo.group_messages import handle_group_message
 from bot.zalo.incoming_messages import ZaloMessage
 from bot.zalo.question_codes import find_codes
-from bot.zalo.quota import Quota, record_sent
+from bot.zalo.quota import FREE_PLAN, Quota
 from bot.zalo.stored_prompt import Prompt
 from bot.zalo.turns import WORDS
 from handlers.home import welcome_view, zalo_view
@@ -31,6 +31,7 @@ from models.people.actions.channels.notification_addresses import (
     unlink_zalo_address,
 )
 from models.people.actions.channels.zalo_guests import admit_guest, renew_guest
+from models.people.actions.channels.zalo_plan import count_writer
 from models.people.actions.signing_in.invitation_codes import count_wrong_code
 from models.people.queries.zalo_consent import find_link, is_bound, number_chat
 from models.people.refusals import WrongInvitation
@@ -63,7 +64,7 @@ class Doorway:
         quota: Quota | None = None,
     ) -> None:
         self.database, self.clock, self._page = database, clock, page
-        self._accept, self._quota = accept, quota or Quota()
+        self._accept, self.quota = accept, quota or Quota()
 
     async def heard(self, kind: AddressKind, address: str, text: str, number: str = "") -> str:
         """Receive a plain text, and return the direct reply, if any."""
@@ -79,11 +80,6 @@ class Doorway:
         if self._accept is not None:
             await self._accept([outcome])
         return ""
-
-    async def record_reply(self, kind: AddressKind) -> None:
-        """Record that Zalo has taken a direct reply."""
-        work = partial(record_traffic, channel=kind.value, direction="sent_at", now=self.clock())
-        await self.database.run(work)
 
     async def left(self, kind: AddressKind, address: str) -> None:
         """Unlink an address whose owner has unfollowed the account or withdrawn consent."""
@@ -102,6 +98,9 @@ class Doorway:
             session, message, now
         )
         session.flush()  # the channel's shared row is locked last
+        is_free_bot = message.kind is AddressKind.ZALO_BOT and self.quota.monthly <= FREE_PLAN
+        if is_free_bot and not message.group:
+            count_writer(session, message.address, now)
         record_traffic(session, message.kind.value, "heard_at", now)
         return outcome
 
@@ -112,14 +111,13 @@ class Doorway:
         group, number = number_chat(message.kind, message.group), message.number or now.isoformat()
         if not _is_first(session, _make_id(group, number), now):
             return ""
-        has_quota = self._quota.allows_reply(session, message.kind, now)
+        has_quota = self.quota.allows_reply(session, message.kind, now)
         heard = handle_group_message(session, message, now, may_reply=has_quota)
         if heard.is_private:
             return _to_update(session, message, _make_id(group, f"private {number}"), now)
         minute = _make_id(group, f"minute {now:%F %R}")
         if not heard.reply or (heard.is_rationed and not _is_first(session, minute, now)):
             return ""
-        record_sent(session, message.kind, now)
         return heard.reply
 
     def _sort(
@@ -148,7 +146,7 @@ class Doorway:
         self, session: Session, message: ZaloMessage, now: datetime
     ) -> Mapping[str, Any] | str:
         """Return the update for the inbox, or the reply that the month's messages are spent."""
-        if self._quota.allows_reply(session, message.kind, now):
+        if self.quota.allows_reply(session, message.kind, now):
             return _to_update(session, message, _identify_message(message, now), now)
         reply = zalo_view.say_quota_spent(self._page, translator("vi"))
         return _ration_reply(session, message, reply, f"week {now:%G-%V}", now)
@@ -188,31 +186,22 @@ class Doorway:
         kind = message.kind
         if kind is AddressKind.ZALO_OA and not is_bound(session, kind, message.address):
             return False  # a citizen, whom the public body's own staff answer
-        return self._quota.allows_reply(session, kind, now)
+        return self.quota.allows_reply(session, kind, now)
 
     def _answer_trial(self, session: Session, message: ZaloMessage, now: datetime) -> str:
-        chat = number_chat(message.kind, message.address)
-        if message.number and not _is_first(session, _make_id(chat, message.number), now):
+        if not self.quota.allows_reply(session, message.kind, now):
             return ""
-        if not self._quota.allows_reply(session, message.kind, now):
-            return ""
-        if not _is_first(session, _make_id(chat, f"trial {now:%F %R}"), now):
-            return ""
-        record_sent(session, message.kind, now)
-        return zalo_view.say_connection_works(translator("vi"))
+        reply = zalo_view.say_connection_works(translator("vi"))
+        return _ration_reply(session, message, reply, f"trial {now:%F %R}", now)
 
 
 def _ration_reply(
     session: Session, message: ZaloMessage, reply: str, period: str, now: datetime
 ) -> str:
-    """Count and return a direct reply; empty if the chat has had one in this period."""
+    """Return a direct reply; empty if the chat has had one in this period."""
     period_id = _make_id(number_chat(message.kind, message.address), period)
-    if not _is_first(session, _identify_message(message, now), now):
-        return ""
-    if not _is_first(session, period_id, now):
-        return ""
-    record_sent(session, message.kind, now)
-    return reply
+    is_new = _is_first(session, _identify_message(message, now), now)
+    return reply if is_new and _is_first(session, period_id, now) else ""
 
 
 def _identify_message(message: ZaloMessage, now: datetime) -> int:

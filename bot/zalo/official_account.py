@@ -28,6 +28,7 @@ from bot.database import TRANSIENT, Database
 from bot.logs import LOG, log_error
 from bot.notifications.channel_traffic import CallLog
 from bot.outbound_proxy import make_client, measure_clock_skew
+from bot.sending.paced_queue import PacedQueue
 from bot.zalo.access_tokens import OaApp, Tokens
 from bot.zalo.error_reports import describe_reply
 from bot.zalo.incoming import Doorway
@@ -79,7 +80,7 @@ ERRORS: dict[int, Callable[[], ChannelError]] = {
 class OfficialAccount:
     """The client of an Official Account. It reaches only people who have written within a week."""
 
-    pause = 0.7
+    pause = 0.25
     clock_skew: timedelta | None = None
     """How far this machine's clock was from Zalo's at the last answer."""
 
@@ -98,7 +99,7 @@ class OfficialAccount:
         self._send_path = NEW
         self._under_way = set[asyncio.Task[None]]()
         self.contact = ""
-        self.calls = CallLog()
+        self.calls, self.queue = CallLog(), PacedQueue()
 
     async def notify(self, notification: Notification) -> None:
         """Send a notification."""
@@ -241,8 +242,7 @@ class OfficialAccount:
         elif message := read_event(event):
             trial = ZaloTrial(message.kind, self, door)
             if reply := await trial.pass_on(message):
-                await self.write(message.address, reply)
-                await door.record_reply(message.kind)
+                await trial.send_reply(message, reply)
 
 
 def read_event(event: object) -> ZaloMessage | None:

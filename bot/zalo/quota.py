@@ -14,7 +14,7 @@ from models.shared.tables import insert_new
 
 FREE_PLAN = 3000
 RESERVE = 0.2
-PAUSES = tuple(timedelta(minutes=minutes) for minutes in (1, 2, 4, 8, 15))
+PAUSES = tuple(timedelta(seconds=seconds) for seconds in (5, 20, 60, 240, 900))
 """How long sending rests after the first refusal in a row, the second, and so on."""
 
 
@@ -36,7 +36,9 @@ class Quota:
         Zalo does not say whether it means the minute or the month. None means that it is the month,
         as far as one can tell: our own count agrees, or the refusals have lasted.
         """
-        usage = _lock_usage(session, kind, now)
+        usage = lock_usage(session, kind, now)
+        if pause := find_pause(session, kind, now):  # the call was under way when the pause began
+            return pause
         usage.refusals += 1
         if usage.sent >= self.monthly or usage.refusals > len(PAUSES):
             return None
@@ -55,11 +57,11 @@ def find_pause(session: Session, kind: AddressKind, now: datetime) -> timedelta 
 
 
 def record_accepted(session: Session, kind: AddressKind, now: datetime) -> None:
-    """Count a message that Zalo has taken, which ends whatever its refusals had suspended."""
-    usage = _lock_usage(session, kind, now)
+    """Count a message that Zalo has taken, which resumes the addresses that refusals suspended."""
+    usage = lock_usage(session, kind, now)
     usage.sent += 1
     if usage.refusals:
-        usage.refusals, usage.paused_until = 0, None
+        usage.refusals = 0
         resume_spent(session, kind)
     session.flush()  # the channel's shared row is locked last
     record_traffic(session, kind.value, "sent_at", now)
@@ -71,12 +73,8 @@ def count_sent(session: Session, kind: AddressKind, now: datetime) -> int:
     return usage.sent if usage else 0
 
 
-def record_sent(session: Session, kind: AddressKind, now: datetime) -> None:
-    """Count one more message."""
-    _lock_usage(session, kind, now).sent += 1
-
-
-def _lock_usage(session: Session, kind: AddressKind, now: datetime) -> ZaloUsage:
+def lock_usage(session: Session, kind: AddressKind, now: datetime) -> ZaloUsage:
+    """Return this month's row of a platform, locked; create it if there is none."""
     month = _name_month(now)
     insert_new(session, ZaloUsage, kind=kind.value, month=month, sent=0)
     return session.get_one(ZaloUsage, (kind.value, month), with_for_update=True)

@@ -2,16 +2,16 @@
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
-from functools import partial
 
 from sqlmodel import Session, select
 
+from bot.channel import Messenger
+from bot.sending.paced_queue import Urgency
 from bot.sending.styled_text import count_utf16_units
 from bot.turns.connection_trial import TrialRunner
-from bot.zalo.channel import Messenger
 from bot.zalo.incoming import Doorway
 from bot.zalo.incoming_messages import ZaloMessage
-from bot.zalo.quota import record_accepted
+from bot.zalo.sender import ZaloSender
 from models.people.tables import AddressKind
 from models.shared.channel_status import Receiving, load_proof
 from models.shared.connection_trial import DIGITS, TrialMessage, TrialMove, TrialStep
@@ -26,7 +26,8 @@ class ZaloTrial(TrialRunner):
 
     def __init__(self, kind: AddressKind, messenger: Messenger, door: Doorway) -> None:
         super().__init__(kind.value, door.database, door.clock)
-        self._kind, self._messenger, self._door = kind, messenger, door
+        self._messenger, self._door = messenger, door
+        self._sender = ZaloSender(kind, messenger, door.database, door.clock, door.quota)
         self._may_pause_until = dict[str, datetime]()
         self._paused_by: ZaloMessage | None = None
 
@@ -58,6 +59,10 @@ class ZaloTrial(TrialRunner):
         )
         return "" if is_taken else await self._door.receive(message)
 
+    async def send_reply(self, message: ZaloMessage, reply: str) -> None:
+        """Send a direct reply. Its failure is only logged, since the message has been taken."""
+        await self._try_sending(message.group or message.address, reply)
+
     async def _answer(self, message: TrialMessage, move: TrialMove) -> None:
         is_due = move.trial.step is TrialStep.BEFORE_PAUSE
         until = min(move.trial.ends_at, self._clock() + PAUSE_OFFERED_FOR)
@@ -65,7 +70,7 @@ class ZaloTrial(TrialRunner):
         await super()._answer(message, move)
 
     def _list_steps(self, session: Session) -> Sequence[TrialStep]:
-        steps = [TrialStep.LONG_TEXT, TrialStep.BURST, TrialStep.PHOTO]
+        steps = [TrialStep.LONG_TEXT, TrialStep.BURST, TrialStep.PHOTO, TrialStep.LINK]
         if getattr(self._messenger, "group_invitation", ""):
             steps.append(TrialStep.GROUP)
         is_polled = load_proof(session, self._channel).receiving == Receiving.POLLING
@@ -77,8 +82,7 @@ class ZaloTrial(TrialRunner):
     async def _send(self, chat: str, text: str, bold_end: str = "", button: str = "") -> None:
         del button  # Zalo has none
         bold = ((count_utf16_units(text), count_utf16_units(bold_end)),) if bold_end else ()
-        await self._messenger.write(chat, text + bold_end, bold)
-        await self._database.run(partial(record_accepted, kind=self._kind, now=self._clock()))
+        await self._sender.reply(chat, text + bold_end, bold, Urgency.REPLY)
 
     async def _download(self, message: TrialMessage) -> bytes:
         return await self._messenger.fetch(message.photo)

@@ -34,6 +34,7 @@ from bot.database import TRANSIENT
 from bot.logs import LOG, log_error
 from bot.notifications.channel_traffic import CallLog
 from bot.outbound_proxy import make_client, measure_clock_skew
+from bot.sending.paced_queue import PacedQueue
 from bot.system.signals import sleep_unless_stopped
 from bot.zalo.error_reports import describe_reply
 from bot.zalo.incoming import Doorway
@@ -99,7 +100,8 @@ ERRORS: dict[object, Callable[[], ChannelError]] = {
 class ZaloBot:
     """The client of a Zalo Bot. Its `contact` is empty until Zalo has answered."""
 
-    pause = 1.0
+    pause, poll_pause = 0.25, 1.0
+    """Seconds between two messages (Zalo publishes no rate), and between fruitless polls."""
     clock_skew: timedelta | None = None
     """How far this machine's clock was from Zalo's at the last answer."""
 
@@ -112,7 +114,7 @@ class ZaloBot:
     ) -> None:
         self._wire = make_client(ANSWERED_WITHIN, transport, f"{api}/bot{token}/")
         self.contact = self.name = ""
-        self.calls = CallLog()
+        self.calls, self.queue = CallLog(), PacedQueue()
         self._pause = FIRST_PAUSE
         self.group_invitation = ""
         """The link by which a group's leader adds the bot; empty if it may not join groups."""
@@ -226,7 +228,7 @@ class ZaloBot:
                 messages = self._read_messages(update)
                 must_pause = any(map(trial.claim_pause, messages))
                 for message in messages:
-                    await store_later(partial(self._take_polled, message, door, trial, reply_later))
+                    await store_later(partial(self._take_polled, message, trial, reply_later))
                 if must_pause:
                     await sleep_unless_stopped(stop, PAUSE_SECONDS)
 
@@ -253,7 +255,7 @@ class ZaloBot:
                 last = update
                 yield update
             elif fruitless >= FRUITLESS_POLLS:
-                await sleep_unless_stopped(stop, began + self.pause - now())
+                await sleep_unless_stopped(stop, began + self.poll_pause - now())
 
     async def _greet(self) -> None:
         if not self.contact:
@@ -269,7 +271,7 @@ class ZaloBot:
         self._pause = min(self._pause * 2, LONGEST_PAUSE)
 
     async def _take_polled(
-        self, message: ZaloMessage, door: Doorway, trial: ZaloTrial, reply_later: Submit
+        self, message: ZaloMessage, trial: ZaloTrial, reply_later: Submit
     ) -> None:
         """Store a message, retrying while the database is down: Zalo delivers it only once."""
         while True:
@@ -280,7 +282,7 @@ class ZaloBot:
                 log_error("zalo-bot", error)
                 await asyncio.sleep(STORE_AGAIN_AFTER)
         if reply:
-            await reply_later(partial(self._send_reply, message, reply, door))
+            await reply_later(partial(trial.send_reply, message, reply))
         await asyncio.sleep(CLOCK_TICK)  # the inbox orders by time, which is coarse on Windows
 
     async def receive(self, body: bytes, headers: Mapping[str, str], door: Doorway) -> int:
@@ -296,7 +298,7 @@ class ZaloBot:
         try:
             for message in self._read_messages(update):
                 if reply := await trial.pass_on(message):
-                    await self._send_reply(message, reply, door)
+                    await trial.send_reply(message, reply)
         except TRANSIENT as error:
             log_error("zalo-bot", error)
             return 503
@@ -312,14 +314,6 @@ class ZaloBot:
             if name not in IGNORED and not (message and name in DOCUMENTED):
                 self.calls.note_error(describe_reply("update", event))
         return messages
-
-    async def _send_reply(self, message: ZaloMessage, reply: str, door: Doorway) -> None:
-        try:
-            await self.write(message.group or message.address, reply)
-        except ChannelError as error:  # the message was taken, and only our reply has failed
-            log_error("zalo-bot", error)
-        else:
-            await door.record_reply(message.kind)
 
 
 def _read_error_code(reply: object) -> int:

@@ -1,17 +1,21 @@
-"""The warnings that a channel sends and nothing comes back."""
+"""The warnings that a channel sends and nothing comes back, or that it has too many people."""
 
 from handlers.formatting import home_button
 from handlers.home.zalo_view import TRIAL_WORDS
 from handlers.i18n import N_, Translator
 from handlers.layout import Layout
 from handlers.screen import Screen, compose, join_lines
-from models.shared.channel_status import TrafficProof
+from models.shared.channel_status import NEARLY_FULL, PLAN_PEOPLE, REPLY_REFUSED, TrafficProof
 
 CHANNEL_NAMES = {
     "telegram": N_("Telegram bot"),
     "zalo-bot": N_("Bot in Zalo"),
     "zalo-oa": N_("Zalo Official Account"),
     "push": N_("Notifications in browsers"),
+}
+_LIMITS = {
+    REPLY_REFUSED: N_("Zalo has refused the bot's reply to somebody who had just written."),
+    NEARLY_FULL: N_("The Zalo bot has nearly as many people as its plan allows."),
 }
 
 
@@ -40,8 +44,24 @@ def render_head_warning(channel: str, proof: TrafficProof, t: Translator) -> Scr
     return compose(layout, ((home_button(t),),))
 
 
-def write_operator_mail(channel: str, proof: TrafficProof, t: Translator) -> tuple[str, str]:
+def describe_limit(limit: str, t: Translator) -> str:
+    """Say that the Zalo bot's plan is nearly full or has refused a reply, and what helps."""
+    remedy = t(
+        "Zalo's free plan serves %(most)s people, counting strangers who write to the bot. The "
+        "administrator can upgrade it in Zalo Bot Manager.",
+        most=PLAN_PEOPLE,
+    )
+    return f"{t(_LIMITS[limit]).unescape()} {remedy.unescape()}"
+
+
+def render_limit_warning(limit: str, t: Translator) -> Screen:
+    """Tell the head that people may get no answer from the Zalo bot."""
+    layout = Layout(t("Some people may get no answer in Zalo"), body=describe_limit(limit, t))
+    return compose(layout, ((home_button(t),),))
+
+
+def write_operator_mail(warning: str, t: Translator) -> tuple[str, str]:
     """Return the subject and text of the operator's warning."""
     subject = t("Thi Đua Bot: please check a connection")
     step = t("The page Connections and `thidua doctor` say how to test and mend it.")
-    return subject.unescape(), f"{describe_silence(channel, proof, t)} {step.unescape()}"
+    return subject.unescape(), f"{warning} {step.unescape()}"

@@ -53,8 +53,8 @@ def confirm_joining(state: InvitationState, t: Translator) -> Screen:
 def ask_for_invitation_in_zalo(t: Translator) -> str:
     """Tell a stranger who has written in Zalo how to join."""
     return t(
-        "This is the emulation cluster's bot. To join, send your invitation here, or only its "
-        "code. If you have none, ask the head of the cluster."
+        "This is the emulation cluster's bot. To join, send only the code from your invitation. "
+        "If you have none, ask the head of the cluster."
     ).unescape()
 
 

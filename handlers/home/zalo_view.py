@@ -214,10 +214,11 @@ def introduce_item(line: Markup, t: Translator) -> Markup:
 
 
 def say_message_unreadable(t: Translator) -> Markup:
-    """Answer a file, a sticker or a quoted reply where there is no page to link to."""
+    """Answer a link, a file or a quoted reply where there is no page to link to."""
     return t(
-        "⚠️ This message cannot be read. If you used “Reply”, please send it again without. Send a "
-        "paper as photos; Word and Excel files go in at the computer that runs the program."
+        "⚠️ This message cannot be read. Send it again without “Reply”; if it has a link, close "
+        "the preview with ✕ first. Send a paper as photos; Word and Excel files go in at the "
+        "computer that runs the program."
     )
 
 

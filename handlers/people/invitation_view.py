@@ -47,22 +47,20 @@ def _format_addressee(speaker: Speaker, place: str, t: Translator) -> Markup:
     return t("Invitation for %(who)s – %(role)s, %(place)s", who=name, role=role, place=place)
 
 
-def _explain_code(code: str, links: Sequence[str], t: Translator) -> Markup:
-    """Give a code, and say what to do with it at the first of its links."""
+def _explain_code(links: Sequence[str], t: Translator) -> Markup:
+    """Say what to do with a code at the first of its links."""
     if not links:
-        return t("The code is <code>%(code)s</code>", code=code)
+        return t("The code is:")
     if links[0].startswith(_ZALO):
-        return t(
-            "Open the link in Zalo, and send the bot this code: <code>%(code)s</code>", code=code
-        )
+        return t("Open the link in Zalo, and send the bot only this code, not the whole message:")
     if links[0].startswith(_TELEGRAM):
-        return t("Press the link, or send this code to the bot: <code>%(code)s</code>", code=code)
-    return t("Open the link in any browser. The code is <code>%(code)s</code>", code=code)
+        return t("Press the link, or send this code to the bot:")
+    return t("Open the link in any browser. The code is:")
 
 
 def _offer_other_link(link: str, t: Translator) -> Markup:
     if link.startswith(_ZALO):
-        return join_lines(t("Or send the code to this bot in Zalo:"), escape(link))
+        return join_lines(t("Or send only the code to this bot in Zalo:"), escape(link))
     return join_lines(t("Who uses Telegram can press this link instead:"), escape(link))
 
 
@@ -72,7 +70,7 @@ def format_invitation(
     """Format an invitation: the person, the unit, the code, its links and its expiry."""
     return join_paragraphs(
         _format_addressee(who, place, t),
-        _explain_code(code, links, t),
+        join_lines(_explain_code(links, t), Markup("<code>{}</code>").format(code)),
         *map(escape, links[:1]),
         *(_offer_other_link(link, t) for link in links[1:]),
         (

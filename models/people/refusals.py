@@ -279,8 +279,8 @@ class NoSuchChoice(Refusal):
 class PhotosOnly(Refusal):
     page: str
     words = (
-        "This message cannot be read. If you used “Reply”, please send it again without. Files "
-        "are sent on the page: %(page)s"
+        "This message cannot be read. Send it again without “Reply”; if it has a link, close the "
+        "preview with ✕ first. Files are sent on the page: %(page)s"
     )
 
 

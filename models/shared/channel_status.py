@@ -31,6 +31,10 @@ REPLY_WITHIN = timedelta(hours=1)
 """What goes out this soon after a message has come in is taken for its reply, and awaits none."""
 ONE_WAY = "mail"
 """Nobody answers a mail, so its silence says nothing."""
+PLAN_PEOPLE = 50
+"""How many people a Zalo bot reportedly serves on the free plan."""
+REPLY_REFUSED, NEARLY_FULL = "reply refused", "nearly full"
+"""The signs that a Zalo bot is at the limit of its plan."""
 
 
 class Receiving(StrEnum):

@@ -34,6 +34,7 @@ class TrialStep(StrEnum):
     LONG_TEXT = "long text"
     BURST = "burst"
     PHOTO = "photo"
+    LINK = "link"
     BUTTON = "button"
     GROUP = "group"
     BEFORE_PAUSE = "before pause"
@@ -166,6 +167,8 @@ def _judge_answer(row: ChannelTrial, message: TrialMessage) -> str:
             result = "not downloaded"
         case TrialStep.PHOTO if not word:
             result = "came without a file"
+        case TrialStep.LINK if "zalo.me" in word or not word:
+            result = PASSED if word else "came empty"
         case TrialStep.BUTTON if word == BUTTON:
             result = PASSED
         case TrialStep.GROUP if message.group:

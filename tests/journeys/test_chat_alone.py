@@ -69,7 +69,7 @@ async def set_up(installation, bot, token):
 
 async def join(people, invitations):
     for person, invitation in zip(people, invitations, strict=True):
-        await person.send(invitation)
+        await person.send(re.search(r"^\w{5}-\w{5}$", invitation, re.MULTILINE)[0])
         await person.choose("Đúng")
         await person.send(person.name)
 

@@ -76,7 +76,7 @@ async def test_zalo_is_proven_by_the_operators_message_and_its_answer(stage, kin
 
 async def test_an_answer_that_zalo_refuses_proves_one_direction_only(stage):
     chat = Chat(await start(stage), "operator")
-    chat.platform.busy = 1
+    chat.platform.failures = 1
     await chat.send("kiểm tra kết nối")
     proof = read_proof(stage, "zalo-bot")
 

@@ -58,6 +58,7 @@ def open_vote(stage):
 async def polled(stage):
     platform = BotPlatform(stage.clock, TOKEN)
     bot = ZaloBot(TOKEN, "http://zalo", httpx.ASGITransport(platform.app))
+    bot.pause = 0.0
     stage.notifiers = {AddressKind.ZALO_BOT: bot}
     await stage.restart()
     async with receive_zalo_messages(stage.notifiers, Doorway(stage.database, stage.clock, "")):
@@ -98,7 +99,8 @@ async def test_the_trial_finds_out_whether_zalo_keeps_messages(
         for digit in "12345":
             zalo.write("Lan-77", digit)
         await write("xong", "ảnh")
-        await write("", f"@{BOT_NAME} {code}", b"photo")
+        await write("", "liên kết", b"photo")
+        await write("https://zalo.me/pc", f"@{BOT_NAME} {code}")
         zalo.write_in_group("group-10", "Lan-77", f"@{BOT_NAME} {code}")
         await sees(lambda: "mười giây" in zalo.arrivals[-1].text)
         await write("1", "nhắn số 2 ngay")
@@ -119,6 +121,7 @@ async def test_the_trial_finds_out_whether_zalo_keeps_messages(
         "long text: ok",
         f"burst: {burst}",
         "photo: not downloaded (MessageRejected)",
+        "link: came empty",
         "group: ok",
         f"pause: {pause}",
     ]
@@ -142,6 +145,8 @@ async def test_a_trials_digits_are_no_scores_after_a_restart_or_when_repeated(st
     await chat.deliver(two, one, one)
     await chat.send("Xong")
     await chat.send(photo=b"photo")
+    chat.platform.previews_links = False
+    await chat.send("https://zalo.me/pc")
     if kind is AddressKind.ZALO_BOT:
         await chat.send("dung")
 
@@ -151,6 +156,7 @@ async def test_a_trials_digits_are_no_scores_after_a_restart_or_when_repeated(st
         "long text": "whole, but not bold",
         "burst": "received 2 1",
         "photo": "ok",
+        "link": "ok",
     }
     assert "Đã thử xong" not in await chat.send("menu")
 
@@ -164,7 +170,7 @@ async def test_polling_is_not_paused_during_a_vote(stage, is_voting, last):
     if is_voting:
         open_vote(stage)
     begin(stage)
-    for text in (WORDS, "xong", "xong", "xong", "xong"):
+    for text in (WORDS, *["xong"] * 5):
         await chat.send(text)
 
     assert last in chat.last

@@ -11,18 +11,22 @@ from bot.monitor import monitor_app
 from bot.notifications.mail import Mail, MailServer
 from bot.playground import mail_server
 from bot.serve import schedule_silence_alarm
+from bot.zalo.quota import Quota
+from models.people.actions.channels.zalo_plan import WARN_FROM
 from models.people.outbox import enqueue_letters
-from models.people.tables import Account, AddressKind, NotificationAddress
+from models.people.tables import Account, AddressKind, AddressProblem, NotificationAddress
 from models.reminders.actions.notifications import GATHERED
 from models.shared.channel_status import load_proof, record_traffic
 from models.shared.messaging_tables import Letter
 from tests.admin.clerk import Clerk, served
-from tests.zalo.platforms import TOKEN, Group
-from tests.zalo.zalo_chat_helpers import start
+from tests.notifications.mail_helpers import opens_a_period
+from tests.zalo.platforms import TOKEN, Chat, Group
+from tests.zalo.zalo_chat_helpers import notified, start
 
 pytestmark = pytest.mark.telegram
 OPERATOR, HEAD = "it@tinh.gov.vn", "head@tinh.gov.vn"
 WARNING = "có thể không đến nơi"
+REFUSED = "không cho bot trả lời"
 SETTINGS = {"zalo_bot_token": TOKEN, "telegram_token": "1:a", "push_contact": OPERATOR}
 
 
@@ -122,6 +126,64 @@ async def test_when_zalo_falls_silent_head_and_operator_hear_of_it_by_mail(eithe
 
         assert "Đã thông hai chiều" in admin.words
         assert "channels_silent 0\n" in (await monitor.get("http://here/metrics")).text
+
+
+@pytest.mark.parametrize("is_member", [False, True])
+async def test_a_refused_reply_is_told_to_head_and_operator_once_a_day(stage, tmp_path, is_member):
+    zalo, server = await start(stage), mail_server.LocalMailServer(stage.clock)
+    await zalo.join("Cục Thuế")
+    lan = await zalo.join("Kho bạc") if is_member else Chat(zalo, "lan")
+    await lan.send("menu")
+
+    assert stage.rows(Letter, kind="channel-silent") == []
+
+    async with server.listening() as port:
+        await add_mail(stage, port, stage.rows(Account)[0].person_id)
+        for _ in range(2):
+            await stage.later(minutes=61)
+            event = lan.write("menu")
+            zalo.platform.inactive.add(lan.address)
+            await lan.deliver(event)
+            await notified(stage)
+            await warn(stage)
+    async with served(stage, tmp_path, **SETTINGS) as url:
+        admin = await Clerk(stage, url).sign_in()
+
+    (to_head,), (to_operator,) = server.arrivals.of(HEAD), server.arrivals.of(OPERATOR)
+    assert REFUSED in to_operator.text
+    assert REFUSED in admin.words
+    assert REFUSED in to_head.text
+
+
+async def test_a_refused_reminder_alarms_nobody(stage):
+    chat = await (await start(stage)).join("Kho bạc")
+    await stage.head()
+    chat.platform.inactive.add(chat.address)
+    await opens_a_period(stage)
+
+    assert stage.rows(NotificationAddress)[0].trouble is AddressProblem.CLOSED
+    assert stage.rows(Letter, kind="channel-silent") == []
+
+
+@pytest.mark.parametrize(("monthly", "warnings"), [(3000, 1), (20_000, 0)], ids=["free", "paid"])
+async def test_the_head_is_warned_once_near_the_plans_people(either_stage, monthly, warnings):
+    stage, stage.quota = either_stage, Quota(monthly)
+    zalo = await start(stage)
+    head = await zalo.accept_invitation(stage.code_for("Cục Thuế"), "head")
+    for stranger in (*range(WARN_FROM - 2), 0):
+        await Chat(zalo, f"stranger {stranger}").send("chào")
+
+    assert stage.rows(Letter, kind="channel-silent") == []
+
+    await Chat(zalo, "the 45th").send("chào")
+
+    assert len(stage.rows(Letter, kind="channel-silent")) == warnings
+
+    await stage.later(days=1)
+    await Chat(zalo, "the 46th").send("chào")
+    await notified(stage)
+
+    assert sum("sắp hết chỗ" in text for text in head.received) == warnings
 
 
 async def test_when_telegram_falls_silent_its_head_is_told_there_and_by_mail(stage):

@@ -4,6 +4,7 @@ import asyncio
 from contextlib import asynccontextmanager
 from dataclasses import replace
 from datetime import timedelta
+from functools import partial
 
 import httpx
 import pytest
@@ -19,6 +20,7 @@ from bot.telegram.interface import WebhookEndpoint
 from bot.telegram.service import Connection
 from bot.web_server import bind_socket
 from bot.zalo.incoming import Doorway
+from bot.zalo.quota import record_accepted
 from bot.zalo.service import receive_zalo_messages
 from bot.zalo.zalo_bot import ZaloBot
 from models.people.tables import AddressKind, NotificationAddress
@@ -137,14 +139,14 @@ async def test_single_failures_at_the_start_and_later_keep_the_webhook(stage, za
 
 @pytest.mark.parametrize("reason", ["an unused code", "a reminder"])
 async def test_a_reason_for_doubt_costs_one_test_and_not_the_webhook(stage, zalo, rounds, reason):
-    async with watched(stage, zalo, rounds) as door:
+    async with watched(stage, zalo, rounds):
         await rounds.later(hours=1)
 
         assert zalo.webhook_tests == 10
 
         stage.clock.advance(timedelta(seconds=1))
         if reason == "a reminder":
-            await door.record_reply(AddressKind.ZALO_BOT)
+            stage.do(partial(record_accepted, kind=AddressKind.ZALO_BOT, now=stage.clock()))
         else:
             bell = NotificationAddress(
                 person_id=1, kind=AddressKind.ZALO_BOT, code_until=stage.clock()

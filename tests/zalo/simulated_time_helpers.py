@@ -51,7 +51,7 @@ class SlowDoorway:
 
     def __init__(self, seconds):
         self.seconds, self.stored, self.errors = seconds, [], []
-        self.database, self.clock = self, system_clock
+        self.database, self.clock, self.quota = self, system_clock, None
 
     async def run(self, _work):
         return None

@@ -22,7 +22,7 @@ TOKEN = "1783:very-secret"
 async def zalo(stage):
     platform = BotPlatform(stage.clock, TOKEN, idle=0.05)
     bot = ZaloBot(TOKEN, "http://zalo", httpx.ASGITransport(platform.app))
-    bot.pause = 0.0
+    bot.pause = bot.poll_pause = 0.0
     stage.notifiers, stage.address = {AddressKind.ZALO_BOT: bot}, PAGE
     await stage.restart()
     async with receive_zalo_messages(stage.notifiers, Doorway(stage.database, stage.clock, PAGE)):

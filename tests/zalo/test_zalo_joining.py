@@ -2,21 +2,33 @@
 
 import re
 from random import Random
+from types import SimpleNamespace
 
 import pytest
 
+from handlers.i18n import translator
+from handlers.people.invitation_view import format_invitation
 from models.people import access
 from models.people.actions.mandates import add_speaker, create_invitation
 from models.people.actions.person_moves import name_successor
 from models.people.actions.signing_in.invitation_codes import CODE_LETTERS, extract_invitation_code
 from models.people.queries.zalo_consent import number_chat
-from models.people.tables import Account, AddressKind, ConsentRequest, NotificationAddress, Role
+from models.people.tables import (
+    Account,
+    AddressKind,
+    ConsentRequest,
+    Mandate,
+    NotificationAddress,
+    Person,
+    Role,
+)
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Card, ZaloGuest
 from tests.notifications.mail_helpers import opens_a_period
 from tests.page.visitor import Visitor, served
+from tests.stage import CLUSTER
 from tests.zalo.platforms import Chat
-from tests.zalo.zalo_chat_helpers import answered, start
+from tests.zalo.zalo_chat_helpers import answered, join_without_page, start
 
 AGREE = "Đúng, tôi đồng ý"
 WRONG_CODE = "K7M29-QXA4D"
@@ -79,10 +91,55 @@ async def test_an_invitation_and_one_letter_give_seat_reminders_and_page(either_
         assert "Kho bạc" in (await sign_in_from_zalo(chat, url)).answer.text
 
 
+async def test_a_forwarded_invitation_comes_empty_and_its_code_alone_lets_in(stage):
+    chat, code = Chat(await start(stage), "lan"), stage.code_for("Kho bạc")
+    invited = SimpleNamespace(name="Vũ Lan", role=Role.LEADER)
+    invitation = format_invitation(
+        invited, "Kho bạc", code, ["https://zalo.me/1"], stage.clock(), translator("vi")
+    )
+
+    assert f"\n<code>{code}</code>\n" in invitation
+    assert (await chat.send(invitation.striptags())).startswith("Đồng chí chỉ gõ mã")
+    assert AGREE in await chat.send(code)
+
+
+@pytest.mark.parametrize("has_page", [False, True])
+async def test_a_member_is_told_how_to_send_a_link(stage, has_page):
+    if has_page:
+        chat = await (await start(stage)).join("Kho bạc")
+    else:
+        (chat,) = await join_without_page(stage, "Kho bạc")
+
+    assert "tắt ô xem trước" in await chat.send("Ảnh ở https://example.vn/anh")
+
+    chat.platform.previews_links = False
+
+    assert "tắt ô xem trước" not in await chat.send("Ảnh ở https://example.vn/anh")
+
+
+async def test_joining_takes_a_code_a_plain_yes_and_a_name(stage):
+    chat, code = Chat(await start(stage), "lan"), stage.code_for("Kho bạc")
+    seat = stage.do(lambda session: stage._mandate(session, "Kho bạc", Role.LEADER, CLUSTER))
+
+    def forget_name(session):
+        session.get(Person, session.get(Mandate, seat).person_id).name = "Đại diện Kho bạc Nhà nước"
+
+    stage.do(forget_name)
+    for text in (code, "đúng", "Vũ Thị Lan"):
+        await chat.send(text)
+
+    assert find_member(chat).name == "Vũ Thị Lan"
+    assert chat.received[1].split("\n\n") == [
+        "✅ Đã xác nhận người đại diện.",
+        "Mời nhập họ và tên của đồng chí.",
+        "Họ tên được dùng trong danh sách và biên bản của cụm, khối.",
+    ]
+
+
 async def test_a_slip_or_a_no_does_not_cost_the_invitation(stage):
     chat, code = Chat(await start(stage), "lan"), stage.code_for("Kho bạc")
 
-    assert "gửi lời mời" in await chat.send("xin chào")
+    assert "nhắn riêng mã" in await chat.send("xin chào")
     assert not stage.rows(Card)
 
     await chat.send(code.lower())

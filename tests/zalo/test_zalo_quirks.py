@@ -23,7 +23,7 @@ from tests.zalo.zalo_chat_helpers import start
 async def bot(stage):
     platform = BotPlatform(stage.clock, TOKEN, idle=0.05)
     ours = ZaloBot(TOKEN, "http://zalo", httpx.ASGITransport(platform.app))
-    ours.pause = 0.0
+    ours.pause = ours.poll_pause = 0.0
     yield platform, ours
     await ours.stop()
 
@@ -83,8 +83,8 @@ async def test_somebody_whose_texts_zalo_withholds_is_pointed_to_other_ways(stag
     chat = await zalo.join("Kho bạc", agrees=False)
 
     assert stage.rows(NotificationAddress)[0].address == ""
-    assert all(way in chat.last for way in ("thư điện tử", "trình duyệt", "nhóm", PAGE))
-    assert "thư điện tử" not in await Chat(zalo, "another").send("xin chào")
+    assert all(way in chat.last for way in ("không cho bot đọc", "báo Cụm trưởng", PAGE))
+    assert "không cho bot đọc" not in await Chat(zalo, "another").send("xin chào")
 
 
 async def test_an_unknown_chat_is_gone_and_an_inactive_one_closed(bot):

@@ -167,7 +167,7 @@ async def test_a_message_that_timed_out_does_not_count_as_delivered(bot):
 async def test_a_refused_webhook_means_polling_which_pauses_on_a_repeated_update(stage, bot):
     platform, ours = bot
     platform.reaches_webhooks, platform.stuck = False, platform.compose("a", "chào")
-    ours.pause = 3600.0
+    ours.poll_pause = 3600.0
     door = Doorway(stage.database, stage.clock, PAGE)
     polling = asyncio.create_task(ours.listen(door, f"{PAGE}/zalo/bot"))
     await sees(lambda: platform.polls >= 4 and len(platform.arrivals) == 2)

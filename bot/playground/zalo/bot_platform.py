@@ -3,6 +3,7 @@
 import asyncio
 import itertools
 import json
+import re
 from collections import Counter, deque
 from collections.abc import Awaitable, Callable
 from email.utils import formatdate
@@ -25,6 +26,7 @@ SECRET_LENGTHS = range(8, 257)
 BOT_ID = "1783045120994512345"
 BOT_NAME = "Bot Thi đua"
 WEBHOOK_OK = "webhook.ok"
+_LINK = re.compile(r"https?://\S")
 _Method = Callable[[dict[str, Any]], Awaitable[Any]]
 
 
@@ -67,6 +69,8 @@ class BotPlatform:
         """Zalo's price list names a monthly limit, and its FAQ a daily one."""
         self.protected: set[str] = set()
         """The people whose texts Zalo withholds from bots."""
+        self.previews_links = True
+        """Whether a text with a link becomes a preview card, which reaches the bot empty."""
         self.inactive: set[str] = set()
         """The people who must write again before the bot may write to them."""
         self.reaches_webhooks = True
@@ -114,7 +118,7 @@ class BotPlatform:
         name, content = ("text", {"text": text}) if text else ("unsupported", {})
         if photo:
             name, content = "image", {"photo_url": self.pictures.put(photo), "caption": text}
-        if person in self.protected:
+        if person in self.protected or (self.previews_links and not photo and _LINK.search(text)):
             name, content = "unsupported", {}
         message = {
             "message_id": number,

@@ -334,11 +334,11 @@ def write_zalo_reply(page: str, t: Translator, *, bound: bool) -> str:
 
 
 def write_reply_to_unreadable_message(page: str, t: Translator) -> str:
-    """Reply to a message without text, as Zalo passes on all those of a protected account."""
+    """Reply to a stranger's empty message: one with a link, or any of a protected account."""
     reply = t(
-        "Zalo has passed on no text of this message. If you did type a code, Zalo does not let the "
-        "bot read your account. Please choose reminders by e-mail or in the browser, or follow the "
-        "cluster's group."
+        "Please type only the code from your invitation: the bot cannot read a message with a "
+        "link.\nIf you did, Zalo does not let the bot read your account. Ask the head of the "
+        "cluster for another way."
     )
     opens = t("Open: %(page)s", page=page).striptags() if page else ""
-    return f"{reply.striptags()} {opens}".strip()
+    return f"{reply.unescape()} {opens}".strip()

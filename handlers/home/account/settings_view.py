@@ -22,6 +22,7 @@ from models.people.access import Actor
 from models.people.queries.delivery_settings import Rest
 from models.people.rules.quiet_hours import QUIET_HOURS
 from models.shared.dates import ZONE
+from models.shared.text import is_placeholder_name
 
 
 def render_settings(
@@ -90,7 +91,7 @@ def render_name_prompt(present: str, t: Translator) -> Screen:
     """Ask for the name that boards, minutes and the bot use for the person."""
     layout = Layout(
         t("Please type your full name."),
-        context=t("So far it is: %(name)s", name=present),
+        context="" if is_placeholder_name(present) else t("So far it is: %(name)s", name=present),
         body=t("It stands in lists and minutes of the cluster."),
         placeholder=t("Name"),
     )

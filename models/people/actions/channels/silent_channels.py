@@ -1,4 +1,4 @@
-"""Tell the heads that a channel which their clusters work in has fallen silent."""
+"""Tell the heads that a channel which their clusters work in has fallen silent or is full."""
 
 from datetime import date, datetime
 
@@ -14,15 +14,22 @@ from models.shared.messaging_tables import ZaloGroup
 
 
 def warn_heads(session: Session, channel: str, proof: TrafficProof, now: datetime) -> None:
-    """Write to each head whose people answer in a silent channel, once for each silence.
+    """Write to each head whose people answer in a silent channel, once for each silence."""
+    enqueue_channel_warning(session, channel, f"{channel}:{proof.unanswered_since:%y%m%d%H%M}", now)
+
+
+def enqueue_channel_warning(
+    session: Session, channel: str, key: str, now: datetime, limit: str = ""
+) -> None:
+    """Warn each head whose people answer in a channel of its silence, or else of a `limit`.
 
     A cluster that is only reminded there loses nothing, so its head is left alone.
     """
-    today, key = local_date(now), f"{channel}:{proof.unanswered_since:%y%m%d%H%M}"
+    today, params = local_date(now), {"doubts": channel, "limit": limit}
     for cluster_id in _list_dependent_clusters(session, channel, today):
         heads = office_people(session, cluster_id, today)
         enqueue_daytime_letters(
-            session, now, "channel-silent", key, heads, cluster=cluster_id, doubts=channel
+            session, now, "channel-silent", key, heads, cluster=cluster_id, **params
         )
 
 

@@ -1,0 +1,60 @@
+"""Notice that the Zalo bot has more people than its plan allows, or nearly so."""
+
+from datetime import datetime, timedelta
+
+from sqlmodel import Session, col, select
+
+from models.people.actions.channels.silent_channels import enqueue_channel_warning
+from models.people.queries.zalo_consent import number_chat
+from models.people.tables import ZALO_NUMBERS, AddressKind, NotificationAddress
+from models.shared.channel_status import (
+    NEARLY_FULL,
+    PLAN_PEOPLE,
+    REPLY_REFUSED,
+    CallError,
+    count_error,
+    list_errors,
+)
+from models.shared.messaging_tables import Inbox
+from models.shared.tables import insert_new
+
+WARN_FROM = PLAN_PEOPLE - 5
+_REPORTED_EVERY = {REPLY_REFUSED: timedelta(days=1), NEARLY_FULL: timedelta(days=30)}
+_BOT, _CALL = AddressKind.ZALO_BOT, "plan"
+
+
+def count_writer(session: Session, address: str, now: datetime) -> None:
+    """Count somebody who has written to the bot, and warn if the free plan is nearly full.
+
+    Of a stranger only the chat's number is kept, in the inbox, which forgets it after some days.
+    """
+    done = {"lane": 0, "body": "", "received_at": now, "done_at": now}
+    if not insert_new(session, Inbox, update_id=number_chat(_BOT, address), **done):
+        return
+    writers = select(Inbox.update_id).where(
+        col(Inbox.update_id).between(ZALO_NUMBERS, 2 * ZALO_NUMBERS)
+    )
+    linked = select(NotificationAddress.address).where(
+        NotificationAddress.kind == _BOT, NotificationAddress.address != ""
+    )
+    chats = {*session.exec(writers), *(number_chat(_BOT, known) for known in session.exec(linked))}
+    if len(chats) >= WARN_FROM:
+        _report_limit(session, NEARLY_FULL, now)
+
+
+def report_refused_reply(session: Session, now: datetime) -> None:
+    """Report that Zalo has refused the reply to somebody who had just written."""
+    _report_limit(session, REPLY_REFUSED, now)
+
+
+def _report_limit(session: Session, limit: str, now: datetime) -> None:
+    """Tell the heads of a limit and record it for the operator, unless that was done lately."""
+    if limit not in list_reported_limits(session, now - _REPORTED_EVERY[limit]):
+        enqueue_channel_warning(session, _BOT.value, f"{limit}:{now:%y%m%d}", now, limit)
+        count_error(session, _BOT.value, CallError(_CALL, limit), now)
+
+
+def list_reported_limits(session: Session, since: datetime) -> list[str]:
+    """List the limits that have been reported after a moment."""
+    errors = list_errors(session, _BOT.value)
+    return [error.code for error, _, last_at in errors if error.call == _CALL and last_at > since]
