@@ -74,7 +74,7 @@ def render_help(
         t("Numbers may be written with a comma or a point: 92,5 or 92.5."),
         t(
             "In the list of a section several answers may be typed at once, a line for each: "
-            "the item's number, an equals sign, the result."
+            "the item's code, an equals sign, the result."
         ),
         seat is not None
         and Office.HEAD in seat.offices

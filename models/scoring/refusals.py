@@ -174,10 +174,7 @@ class TargetFieldEmpty(Refusal):
 @dataclass(eq=False)
 class UnknownItem(Refusal):
     text: str
-    words = (
-        "There is no item “%(text)s”. Please type the item's number or code, for example 3=8 or "
-        "I.1.1=8."
-    )
+    words = "There is no item “%(text)s”. Please type the item's code, for example I.3=8."
 
     def _values(self, _t: Language) -> dict[str, object]:
         return {"text": self.text[:30]}
