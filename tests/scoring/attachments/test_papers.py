@@ -252,7 +252,7 @@ async def test_in_zalo_the_check_and_the_receipt_name_each_paper_once(stage):
 
     assert [text.count(name) for text in (check, receipt) for name in (REPORT, SIGNED)] == [1] * 4
     assert "31 mục tính 0 điểm" in receipt
-    assert len(chat.received) == count + 1
+    assert len(chat.received) == count + 2  # the letter is read back first
 
     await chat.send("", picture())
     await chat.choose(SIGNED)
