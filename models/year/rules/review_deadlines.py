@@ -9,7 +9,7 @@ from itertools import accumulate
 
 from markupsafe import Markup
 
-from models.shared.dates import days_between, end_of_day, is_working, local_date
+from models.shared.dates import days_between, end_of_day, end_of_working_day, is_working, local_date
 from models.shared.language import Language
 from models.year.rules.steps import at_hour
 
@@ -138,18 +138,23 @@ class Schedule:
         """Choose the deadline of a stage that begins at `since`, never after a coming meeting.
 
         It is the adopted deadline if that can still be met. A review that has fallen behind, or
-        whose `usual` deadline is too late, shares out the time that is left.
+        whose `usual` deadline is too late, shares out the time that is left. Objections get a
+        full working day, if the meeting leaves one.
         """
         meeting_at = self.find_next_meeting(since)
         if meeting_at is None:
             return usual
         planned = self.get_planned(milestone, since + SHORTEST_STAGE)
         if planned and planned < meeting_at:
-            return planned
-        if not self.deadlines and usual < meeting_at:
-            return usual
-        shared = propose_deadlines(meeting_at, since, milestone)
-        return min(usual, shared.get(milestone, meeting_at))
+            at = planned
+        elif not self.deadlines and usual < meeting_at:
+            at = usual
+        else:
+            shared = propose_deadlines(meeting_at, since, milestone)
+            at = min(usual, shared.get(milestone, meeting_at))
+        full_day = end_of_working_day(since, 1)
+        is_short = at < at_hour(local_date(full_day), time(_EVENING[0])) and full_day < meeting_at
+        return full_day if milestone is Milestone.OBJECTIONS and is_short else at
 
     def fit_grace_days(self, due_at: datetime, usual: int) -> int:
         """Count the late days that fit after a self-scoring deadline."""

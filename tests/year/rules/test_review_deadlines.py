@@ -81,3 +81,19 @@ def test_a_deadline_ends_before_a_coming_preparatory_meeting(adopted):
         "31/12 17:00"
     )
     assert schedule.fit_deadline(Milestone.OBJECTIONS, usual, at("04/01 14:00")) == usual
+
+
+@pytest.mark.parametrize(
+    ("planned", "opened", "expected"),
+    [
+        ("28/12 17:00", "28/12 14:04", "29/12 23:59"),
+        ("29/12 17:00", "28/12 14:04", "29/12 17:00"),
+        ("06/01 17:00", "06/01 14:04", "06/01 17:00"),
+    ],
+)
+def test_objections_get_a_full_working_day_if_the_conference_leaves_one(planned, opened, expected):
+    schedule = Schedule(CONFERENCE, {Milestone.OBJECTIONS: at(planned)})
+
+    end = schedule.fit_deadline(Milestone.OBJECTIONS, at("31/12 23:59"), at(opened))
+
+    assert f"{to_local_time(end):%d/%m %H:%M}" == expected
