@@ -351,8 +351,9 @@ def confirm_ending_meeting(state: Roll, t: Translator) -> Screen:
 
 
 def render_roll_letter(state: Roll, now: datetime, t: Translator) -> Screen | None:
-    """Render the letter that opens the roll call; None if it is closed or my units are there."""
-    waiting = [unit for unit in _list_own_units(state) if unit.here is None]
+    """Render the letter that opens the roll call; None if closed, or none of my units is due."""
+    absent = (unit for unit in _list_own_units(state) if unit.here is None)
+    waiting = [unit for unit in absent if unit.reply is not Reply.EXCUSED]
     if not state.open_at(now) or state.until is None or not waiting:
         return None
     several = len(state.mine) > 1
