@@ -82,6 +82,14 @@ def describe_overdue(due_at: datetime, now: datetime, t: Translator) -> Markup:
     return t.n("overdue by %(count)s day", "overdue by %(count)s days", days)
 
 
+def describe_time_left(due_at: datetime, now: datetime, t: Translator) -> Markup:
+    """Say how many days are left, or by how many the deadline has passed."""
+    days = days_between(now, due_at)
+    if now > due_at:
+        return describe_overdue(due_at, now, t)
+    return t.n("%(count)s day to go", "%(count)s days to go", days) if days else t("today")
+
+
 def format_deadline(
     due_at: datetime, now: datetime, t: Translator, *, is_suggested: bool = False
 ) -> Markup:

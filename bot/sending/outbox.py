@@ -443,6 +443,7 @@ def _list_letters_to_notify_later(posted: Sequence[tuple[LetterResult, Letter]])
         and result.on_page
         and (result.silent or result.is_edit)
         and "notify_within" in letter.params
+        and letter.params.get("author") != letter.person_id
     ]
 
 

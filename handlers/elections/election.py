@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Mapping
+from dataclasses import replace
 from datetime import date, datetime, timedelta
 from typing import Any
 
@@ -125,5 +126,6 @@ def write_election_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
         return None
     if "thread" in params and (result := write_counted_hands(turn, params)):
         days = view.format_term(term.from_on, term.to_on, t)
-        return extend_letter(result, footnote=t("Term: %(days)s", days=days))
+        letter = extend_letter(result, footnote=t("Term: %(days)s", days=days))
+        return replace(letter, silent=True)  # the result has been told
     return view.render_election_letter(state, term, t)

@@ -34,7 +34,6 @@ from models.reminders.requested import (
 from models.shared.refusals import Refusal, StaleCard
 
 QUESTION_ROUTE = "ask.reminder"
-_DUTIES_NAMED = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -93,12 +92,9 @@ def advance_draft(turn: Turn, draft: Draft) -> Screen:
     else:
         letter_id = snooze_duties_until(session, turn.me, at, turn.now)
     promise, links = requested.promise_reminder(turn, at)
-    if draft.text:
-        matter = join_lines(quote(draft.text), requested.say_where_words_are(turn))
-    else:
-        names = dict.fromkeys(name_shared_duty(duty, turn.t) for duty in duties[:_DUTIES_NAMED])
-        matter = join_lines(*names, _warn_of_deadline(turn, at))
-    sentence = join_lines(promise, matter, replaced)
+    receipt = Markup("{} “{}”").format(promise, draft.text) if draft.text else promise
+    caveat = requested.say_where_words_are(turn) if draft.text else _warn_of_deadline(turn, at)
+    sentence = join_lines(receipt, caveat, replaced)
     return reply_at_origin(turn, replace(draft, letter_id=letter_id), sentence, links)
 
 

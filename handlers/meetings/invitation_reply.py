@@ -169,7 +169,8 @@ def _record_answer(
         unit=own.name,
         answer=letters.format_reply(own, turn.t),
     )
-    return screen.with_notice(notice)
+    # With a substitute the invitation offers new steps, such as her code.
+    return replace(screen.with_notice(notice), is_redrawn=answer.reply is not Reply.SUBSTITUTE)
 
 
 @on.act("invited.vote", idempotent=True, light=True)

@@ -1,6 +1,7 @@
 """The head adds, invites and removes the representatives of the cluster's units."""
 
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
@@ -36,12 +37,13 @@ from models.people.queries.members import (
     member_units,
     unit_names,
 )
+from models.people.queries.pending_letters import gather_params
 from models.people.queries.unit_changes import find_former_unit, list_changes
 from models.people.refusals import ConsentNeeded, MandateOver, NotYourCluster
 from models.people.rules.consent import ConsentKind, SeatChange
 from models.people.rules.invitation_expiry import VALID_FOR
 from models.people.tables import Cluster, Role
-from models.shared.refusals import UnknownButton
+from models.shared.refusals import Refusal, UnknownButton
 from models.year.rules.steps import review_year
 
 
@@ -272,11 +274,17 @@ def describe_sent_dossier(turn: Turn, cluster_id: int) -> Markup:
 # -- letters -------------------------------------------------------------------------------------
 
 
-@on.letter("joined")
+@on.letter("joined", daytime=True)
 def write_joined_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
-    """Tell the inviter that the person has joined."""
-    cluster_id, speaker, place = load_managed_seat(turn, params["mandate"])
-    return view.render_joined_letter(speaker.name, place, cluster_id, turn.t)
+    """Tell the inviter who has joined."""
+    joined = []
+    for facts in gather_params(turn.session, turn.me.person_id, "joined", params):
+        with suppress(Refusal):  # that seat has ended meanwhile
+            cluster_id, speaker, place = load_managed_seat(turn, facts["mandate"])
+            joined.append((speaker.name, place))
+    if not joined:
+        return None
+    return replace(view.render_joined_letter(*joined[0], cluster_id, turn.t, joined), silent=True)
 
 
 @on.letter("unreachable")

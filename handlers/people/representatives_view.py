@@ -444,8 +444,14 @@ def add_invitation(screen: Screen, message: Markup, t: Translator) -> Screen:
     return replace(with_notice, secrets=(message,))
 
 
-def render_joined_letter(name: str, place: str, cluster_id: int, t: Translator) -> Screen:
-    """Render the letter that tells the inviter who has joined."""
+def render_joined_letter(
+    name: str, place: str, cluster_id: int, t: Translator, everybody: Sequence[tuple[str, str]] = ()
+) -> Screen:
+    """Tell the inviter who has joined; `everybody` has the names and units, if several have."""
+    if len(everybody) > 1:
+        title = t("%(count)s people have joined with your invitation", count=len(everybody))
+        entries = tuple(Entry(unit, note=person) for person, unit in everybody[:MAX_NAMED])
+        return _compose_letter(Layout(title, entries=entries), cluster_id, t)
     title = t("%(who)s (%(place)s) has joined.", who=address_as_comrade(name, t), place=place)
     return _compose_letter(Layout(title), cluster_id, t)
 

@@ -77,14 +77,10 @@ def describe_checkpoint(head: ChainHead | None, t: Translator) -> str:
 
 
 def explain_checkpoint(head: ChainHead | None, t: Translator) -> Markup:
-    """Word a checkpoint with the reason for keeping it; nothing while the record is empty."""
+    """Word a checkpoint with the request to keep it; nothing while the record is empty."""
     if head is None:
         return Markup()
-    checkpoint = describe_checkpoint(head, t)
-    return t(
-        "Keep this to check the result later; minutes may cite another entry. %(checkpoint)s",
-        checkpoint=checkpoint,
-    )
+    return t("Please keep this message. %(checkpoint)s", checkpoint=describe_checkpoint(head, t))
 
 
 def name_export(cluster: str, year: int) -> str:

@@ -9,7 +9,7 @@ from markupsafe import Markup
 from handlers.consultation.words import name_document
 from handlers.formatting import (
     describe_late_cost,
-    describe_overdue,
+    describe_time_left,
     format_deadline,
     name_report,
     period_name,
@@ -238,19 +238,14 @@ def lay_out_duty(duty: Duty, names: Names, now: datetime, t: Translator) -> Layo
         due=t("due today") if layout.due == t("today") else layout.due,
         figure=Figure(str(done), t("/%(all)s items", all=countable)),
         progress=ProgressBar(done, countable),
-        body=join_lines(
-            0 < countable <= done and t("<b>Everything is scored, but NOT SUBMITTED yet.</b>"),
-            layout.body,
-        ),
+        body=join_lines(warn_of_unsubmitted_sheet(duty, t), layout.body),
     )
 
 
-def describe_time_left(due_at: datetime, now: datetime, t: Translator) -> Markup:
-    """Say how many days are left, or by how many the deadline has passed."""
-    days = days_between(now, due_at)
-    if now > due_at:
-        return describe_overdue(due_at, now, t)
-    return t.n("%(count)s day to go", "%(count)s days to go", days) if days else t("today")
+def warn_of_unsubmitted_sheet(duty: Duty, t: Translator) -> str:
+    """Warn that a fully scored sheet still has to be submitted; empty for any other duty."""
+    is_scored = "done" in duty.about and 0 < duty.about["all"] <= duty.about["done"]
+    return t("<b>Everything is scored, but NOT SUBMITTED yet.</b>") if is_scored else ""
 
 
 def describe_cutoff(duty: Duty, now: datetime, t: Translator) -> Markup | str:

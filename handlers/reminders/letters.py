@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from markupsafe import Markup
+from markupsafe import Markup, escape
 
 from handlers.i18n import N_
 from handlers.layout import Layout
@@ -56,10 +56,23 @@ def write_letter(turn: Turn, kind: str, params: Mapping[str, Any]) -> Screen | N
         return None
     if letter and turn.person and params.get("author") == turn.person.person_id:
         letter = replace(letter, silent=True)  # she has just done it herself
-    if letter is None or letter.layout is None or not letter.duty:
+    if letter is None or letter.layout is None:
         return letter
-    layout = _add_deadline(turn, letter.layout, letter.duty)
-    return replace(letter, layout=layout, text=layout.to_text())
+    layout = _add_deadline(turn, letter.layout, letter.duty) if letter.duty else letter.layout
+    if cluster := find_implied_cluster(turn):
+        parts = (part for part in escape(layout.context).split(" · ") if part != escape(cluster))
+        layout = replace(layout, context=Markup(" · ").join(parts))
+    if layout == letter.layout:
+        return letter
+    text = letter.text.replace(letter.layout.to_text(), layout.to_text())
+    return replace(letter, layout=layout, text=text)
+
+
+def find_implied_cluster(turn: Turn) -> str:
+    """Return the name of a Zalo reader's only cluster, which a message need not say."""
+    seats = turn.person.everywhere if turn.person and turn.by_zalo else ()
+    names = {seat.cluster_name for seat in seats}
+    return names.pop() if len(names) == 1 else ""
 
 
 def _add_deadline(turn: Turn, layout: Layout, thing: str) -> Layout:

@@ -15,10 +15,15 @@ from handlers.i18n import Translator
 from handlers.layout import Layout
 from handlers.meetings.meeting_letters_view import format_meeting_kind
 from handlers.record.record_view import explain_checkpoint
-from handlers.reminders.letters import find_letter_link, find_letter_subject, rewrite_sent_letter
+from handlers.reminders.letters import (
+    find_implied_cluster,
+    find_letter_link,
+    find_letter_subject,
+    rewrite_sent_letter,
+)
 from handlers.reminders.public_wording import PublicTranslator
 from handlers.route import url_of
-from handlers.screen import Screen, to_plain_text
+from handlers.screen import Screen, join_lines, to_plain_text
 from handlers.turn import Turn
 from models.meetings.tables import Meeting
 from models.people.queries.members import unit_names
@@ -140,15 +145,17 @@ def _cut_letter(
     turn: Turn, kind: str, params: Mapping[str, Any], meetings: Mapping[int, Meeting]
 ) -> _Excerpt | None:
     names = {row.title: format_meeting_kind(row.kind, turn.t) for row in meetings.values()}
-    t = PublicTranslator.wrap(
-        turn.t, names | dict.fromkeys(_list_own_units(turn), turn.t("Your unit"))
-    )
+    # Somebody who works in Zalo reads her unit's name there anyway.
+    units = {name: name if turn.by_zalo else turn.t("Your unit") for name in _list_own_units(turn)}
+    t = PublicTranslator.wrap(turn.t, names | units)
     letter = rewrite_sent_letter(replace(turn, t=t), kind, params)
     if letter is None:
         return None
     layout = letter.layout or Layout("", body=letter.text)
     if letter.matter:
         layout = replace(layout, body="", entries=())
+    if layout.details and not turn.by_zalo:  # a mail has no further message to hold them
+        layout = replace(layout, footnote=join_lines(layout.details.text, layout.footnote))
     lines = [line for line in dict.fromkeys(_list_lines(layout, t)) if not t.mentions_person(line)]
     dates = list(filter(t.has_date, lines))
     matter = _strip(letter.matter) or _keep_public(layout.title, t) or next(iter(lines), "")
@@ -243,7 +250,7 @@ def _list_clusters(turn: Turn, letter: Screen, params: Mapping[str, Any]) -> lis
 
 
 def _name_cluster(turn: Turn, clusters: Collection[int]) -> str:
-    """Name the cluster concerned; empty if the reader has several and it is unclear which."""
+    """Name the cluster concerned; empty if that is implied, or unclear among several."""
     seats = turn.person.everywhere if turn.person else ()
     names = {seat.cluster_name for seat in seats if not clusters or seat.cluster_id in clusters}
-    return names.pop() if len(names) == 1 else ""
+    return names.pop() if len(names) == 1 and not find_implied_cluster(turn) else ""

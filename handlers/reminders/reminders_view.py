@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 
 from markupsafe import Markup
 
-from handlers.formatting import home_button, make_home_row
+from handlers.formatting import home_button, make_home_row, period_name
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
 from handlers.paging import select_page
@@ -18,6 +18,7 @@ from handlers.reminders.duty_view import (
     make_duty_button,
     name_duty,
     name_shared_duty,
+    warn_of_unsubmitted_sheet,
 )
 from handlers.reminders.public_duties_view import PublicDuties, describe_public_duties
 from handlers.screen import (
@@ -32,7 +33,7 @@ from models.reminders.rules.group_reminders import is_public
 from models.reminders.rules.plan import ReminderItem, find_most_urgent_tone, sort_by_urgency
 from models.reminders.rules.schedule import SNOOZE_HOURS, Tone, find_next_morning
 from models.shared.dates import ZONE
-from models.shared.duties import Duty
+from models.shared.duties import Duty, DutyKind
 from models.year.rules.steps import YearStep
 
 MAX_BUTTONS = 4
@@ -73,12 +74,12 @@ def render_reminder(state: Reminder, now: datetime, t: Translator) -> Screen:
     """Draw the most urgent duty as a card and list the others. A calm reminder makes no sound."""
     state = replace(state, items=sort_by_urgency(state.items, now))
     own, late = state.own, state.late
+    if late and not any(late < duty.due_at < now for duty in own):
+        late = None  # the delay has cost her no deadline
     entries = [_make_entry(duty, state.names, now, t) for duty in own[:MAX_BUTTONS]]
     behind = [_lay_out_behind(duties, state, now, t) for duties in state.behind.values()]
     if state.items[0].own:
-        card = lay_out_duty(own[0], state.names, now, t)
-        card, entries = replace(card, title=t("Reminder: %(what)s", what=card.title)), entries[1:]
-        card = replace(card, body=join_lines(card.body, _explain_duty(own[0], t)))
+        card, entries = _lay_out_own(own[0], state.names, now, t), entries[1:]
     else:
         card = behind.pop(0)
     entries += [Entry(row.title, note=_join(row.context, *row.body.splitlines())) for row in behind]
@@ -106,6 +107,30 @@ def render_reminder(state: Reminder, now: datetime, t: Translator) -> Screen:
         link=_link_to_all_duties(own, t),
         tells=tuple(_list_mentioned_duties(state, t)),
     )
+
+
+def _lay_out_own(duty: Duty, names: Names, now: datetime, t: Translator) -> Layout:
+    """Say in a line what the unit has to do, and in another by when."""
+    card = lay_out_duty(duty, names, now, t)
+    what = card.title
+    if "done" in duty.about and "items" not in duty.about:
+        what = t(
+            "%(unit)s has not submitted its self-score sheet, %(period)s",
+            unit=names.units.get(duty.unit_id, ""),
+            period=period_name(duty.about["code"], duty.about["year"], t),
+        )
+    is_meeting = duty.kind is DutyKind.MEETING  # its start does not say how many days are left
+    if not (duty.is_expected or (duty.kind is DutyKind.INVITATION and duty.is_overdue(now))):
+        card = replace(
+            card,
+            status=None,
+            due=_join(format_duty_deadline(duty, now, t), card.due if is_meeting else ""),
+            figure=card.figure if duty.about.get("done") else None,
+            progress=card.progress if duty.about.get("done") else None,
+            body=join_lines(warn_of_unsubmitted_sheet(duty, t), describe_cutoff(duty, now, t)),
+        )
+    body = join_lines(card.body, _explain_duty(duty, t))
+    return replace(card, title=t("Reminder: %(what)s", what=what), body=body)
 
 
 def _link_to_all_duties(own: Sequence[Duty], t: Translator) -> Button | None:

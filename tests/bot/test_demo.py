@@ -23,7 +23,7 @@ from tests.playground.judge import judge_calls
 from tests.stage import Phone, Stage
 
 DIGEST = "Công việc trong tuần"
-D_3 = "Kính nhắc: Bảng tự chấm điểm Tổng kết năm 2026"
+D_3 = "chưa nộp bảng tự chấm điểm Tổng kết năm 2026"
 BY_HAND = "📣 3 đơn vị cần được nhắc trực tiếp"
 """One unit has not joined. Two officers have a page alone, and here no mailbox or Zalo rings."""
 WORKBOOK = "a[download$='.xlsx']"

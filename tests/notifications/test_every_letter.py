@@ -50,7 +50,7 @@ UNDATED = """
     stage:agreed stage:closed stage:published standing-notice table-changed table-corrected
     table-swapped tellers-called unit-changed unit-respelled units-changed unreachable
     voter-admitted voter-named voter-registered voter-released witness-asked wrong-pins
-    year-to-begin
+    year-to-begin meeting-checkpoint
 """
 """The letters that need not name a date."""
 
@@ -88,7 +88,7 @@ UNQUEUED = {
         (2, "meeting-changed-soon", {**MEETING, "was": "", "changed": ["place"]}),
     ],
     "agenda": [(2, "voter-released", {"about": 1, "unit": 2})],
-    "tellers": [(1, "counts-agreed paper-opened voter-admitted", VOTE)],
+    "tellers": [(1, "counts-agreed meeting-checkpoint paper-opened voter-admitted", VOTE)],
     "hands": [
         (2, "hand-entered hands-entered", {**VOTE, "marks": ["no"], "at": "2027-01-01T00:00+00:00"})
     ],
@@ -253,5 +253,4 @@ def test_a_checkpoint_comes_with_results_only_and_is_explained(wordings):
 
     assert {"ballot-results", "stage:agreed", "stage:published"} <= mails.keys()
     assert not mails.keys() & {"stage:closed", *DATED.split()}
-    assert all("không cần làm gì, chỉ giữ tin này" in mail for mail in mails.values())
-    assert all("mã trên biên bản có thể khác" in mail for mail in mails.values())
+    assert all("Xin giữ tin này để đối chiếu kết quả" in mail for mail in mails.values())

@@ -178,7 +178,7 @@ async def test_an_overdue_sheet_is_called_so_to_its_unit_and_to_the_head(stage, 
     await stage.later(seconds=GATHERED.seconds)
     to_unit, to_head = (post.arrivals.of(address)[-1].text for address in (ADDRESS, head_address))
 
-    assert re.search("Kính nhắc: Bảng.* Chưa nộp. Đã quá hạn từ 23:59 ngày 23/11/2026", to_unit)
+    assert re.search(r"Kính nhắc: Đơn vị mình chưa nộp.* 23/11/2026 \(quá hạn 2 ngày", to_unit)
     assert "23:59 ngày 23/11/2026 (quá hạn 2 ngày) · 7 đơn vị chưa hoàn thành" in to_head
     assert f"{PAGE}/s/reminders.plan:" in to_head
 

@@ -70,7 +70,7 @@ async def test_a_newcomer_is_offered_push_gets_a_trial_and_then_reminders(either
         await report_shown(visitor, subscription)
         await until(stage, 25, 9)  # the 24th is a holiday
         await stage.later(seconds=20)
-        assert "Đã quá hạn từ 23:59 ngày 23/11" in subscription.messages[-1]["body"]
+        assert "23:59 ngày 23/11/2026 (quá hạn 2 ngày)" in subscription.messages[-1]["body"]
         assert not passed_on(stage)
 
 

@@ -37,7 +37,7 @@ async def test_the_head_learns_whom_to_tell_and_what_to_paste(stage):
     assert re.search(r"\nKho bạc.* · (?!chưa tham gia)\w", names)
     assert names.count("chưa tham gia") == 5
     assert "Hải quan" not in names, "its officer's phone sounds"
-    assert "Cục Thuế" not in names
+    assert "Cục Thuế" not in names.partition("📣")[2]
     assert pasted.startswith("Bảng tự chấm điểm Tổng kết năm 2026\nHạn")
     assert len(pasted.strip()) <= 300
 

@@ -56,8 +56,8 @@ async def test_the_head_sees_what_will_go_out_when_and_to_whom(stage):
     assert "Lần nhắc lúc 09:00 thứ Hai 16/11" in head.card
     assert "Gửi 3 người của các đơn vị chưa hoàn thành: Cục Thuế, " in head.card
     assert "Chưa có người nhận tin của: " in head.card
-    assert "Chưa nộp · còn 7 ngày" in head.card, "in the very words"
-    assert "0/32 mục" in head.card
+    assert "Kính nhắc: Cục Thuế chưa nộp bảng" in head.card, "in the very words"
+    assert "(còn 7 ngày)" in head.card
 
 
 async def test_a_person_who_finishes_is_not_planned_for_any_more(stage):

@@ -23,7 +23,7 @@ async def test_three_days_before_only_the_officers_of_units_that_owe_are_reminde
     assert [len(reminded(officer)) for officer in officers] == [1, 1]  # the 16th's is overtaken
     assert reminded(leader) == reminded(done) == []
     assert "còn 3 ngày" in reminded(officers[0])[-1]
-    assert "0/32" in reminded(officers[0])[-1]
+    assert "Kho bạc Nhà nước chưa nộp bảng tự chấm điểm" in reminded(officers[0])[-1]
 
 
 @pytest.mark.by_page_too
@@ -143,11 +143,11 @@ async def test_a_reminder_due_at_night_comes_in_the_morning(stage):
     await until(stage, 20, 7)
 
     assert len(reminded(officer)) == 1
-    assert "Nhắc muộn: lời nhắc này lẽ ra gửi lúc 09:00 ngày 16/11/2026" in reminded(officer)[0]
+    assert reminded(officer)[0].endswith("Hạn: 23:59 ngày 23/11/2026 (còn 3 ngày)")
 
 
 @pytest.mark.telegram  # two processes, of which a page has one
-async def test_after_nine_days_off_the_latest_step_comes_once_and_is_called_late(stage):
+async def test_after_nine_days_off_the_latest_step_comes_once(stage):
     await stage.head()
     officer = await stage.joins("Kho bạc", Role.OFFICER)
     stage.open_period(DUE_IN)
@@ -158,7 +158,7 @@ async def test_after_nine_days_off_the_latest_step_comes_once_and_is_called_late
     await stage.settle()
 
     assert len(reminded(officer)) == 1
-    assert "Nhắc muộn" in reminded(officer)[0]
+    assert reminded(officer)[0].endswith("(còn 5 ngày)")
 
 
 async def test_the_clock_stepping_back_an_hour_reminds_nobody_twice(stage):

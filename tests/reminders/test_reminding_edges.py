@@ -9,9 +9,8 @@ from sqlalchemy import update
 from sqlmodel import select
 
 from bot.sending.outbox import LetterResult, claim_due_letters, record_letter_results
-from handlers.formatting import format_deadline
+from handlers.formatting import describe_time_left, format_deadline
 from handlers.i18n import translator
-from handlers.reminders.duty_view import describe_time_left
 from handlers.reminders.reminders_view import Names, Reminder, render_reminder
 from handlers.year.calendar_words import format_days_left
 from models.people import access
@@ -121,7 +120,7 @@ async def test_a_cluster_with_a_bug_holds_up_no_other_and_comes_late_once_it_is_
     await until(stage, 20, 11)
 
     assert len(reminded(sound)) == 1
-    assert "Nhắc muộn" in broken.text
+    assert len(reminded(broken)) == 1
 
 
 async def test_a_unit_that_has_left_the_cluster_owes_nothing_and_nobody_is_told_of_it(stage):
@@ -218,11 +217,13 @@ def duty(cluster, kind=DutyKind.DOCUMENT, thing="step:2026:plan", **about):
     return Duty(kind, thing, "x", cluster, cluster * 10, due, None, about)
 
 
-def said(*duties, own=False):
+def said(*duties, own=False, late=None):
     slot = ReminderTime(MOMENT, 0, Tone.URGENT, EVERYBODY)
     names = Names({10: "Kho bạc", 20: "Thống kê"}, {1: "Cụm số 1", 2: "Khối Đảng"})
     items = [ReminderItem(open_duty, slot, own) for open_duty in duties]
-    return str(render_reminder(Reminder(items, names), MOMENT, translator("vi")).text).split("\n\n")
+    return str(render_reminder(Reminder(items, names, late), MOMENT, translator("vi")).text).split(
+        "\n\n"
+    )
 
 
 def test_the_head_of_two_clusters_reads_of_each_under_its_own_name():
@@ -237,19 +238,26 @@ def test_the_head_of_two_clusters_reads_of_each_under_its_own_name():
 def test_a_meeting_is_not_called_a_deadline():
     meeting = duty(1, DutyKind.MEETING, "meeting:1", title="Họp")
 
-    heading, when = said(meeting, own=True)
+    when = said(meeting, own=True)[0].splitlines()[-1]
 
-    assert heading.endswith("Sắp họp · còn 3 ngày")
+    assert when.endswith(" · còn 3 ngày")
     assert when.startswith("Bắt đầu lúc")
+
+
+def test_a_reminder_is_called_late_only_if_the_deadline_has_passed_meanwhile():
+    missed, meant = replace(duty(1), due_at=MOMENT - timedelta(hours=1)), MOMENT - timedelta(days=1)
+
+    assert said(missed, own=True, late=meant)[-1].startswith("Nhắc muộn")
+    assert said(duty(1), own=True, late=meant) == said(duty(1), own=True)
 
 
 def test_only_a_late_duty_is_called_overdue():
     late = replace(duty(1), due_at=MOMENT - timedelta(hours=1))
 
-    first, _, second = said(late, duty(2), own=True)
+    first, second = said(late, duty(2), own=True)
 
-    assert first.endswith("đã quá hạn")
-    assert said(replace(late, due_at=MOMENT - timedelta(days=1)), own=True)[0].endswith("1 ngày")
+    assert first.endswith("(đã quá hạn)")
+    assert said(replace(late, due_at=MOMENT - timedelta(days=1)), own=True)[0].endswith("1 ngày)")
     assert "còn 3 ngày" in second
     assert "quá hạn" not in second
 

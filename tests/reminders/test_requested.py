@@ -51,7 +51,7 @@ async def test_own_words_come_back_once_after_a_restart_even_at_night(either_sta
 
     await member.send("sáng mai nhắc lại")
 
-    assert "09:00 thứ Bảy 14/11\nxin <b>chữ</b> ký" in member.card.replace(".", "")
+    assert "09:00 thứ Bảy 14/11. “xin <b>chữ</b> ký”" in member.card
 
 
 @pytest.mark.telegram
@@ -189,7 +189,7 @@ async def test_a_snooze_rests_the_schedule_unless_the_deadline_would_pass(stage)
     await stage.settle()
     await early.send("thôi để ngày 18 làm tiếp")
     await early.tap("Nhắc lúc 09:00 thứ Tư 18/11")
-    assert "Bảng tự chấm điểm" in early.card
+    assert "⏰ Sẽ nhắc lúc 09:00 thứ Tư 18/11." in early.card
     await late.send("ngày 25 nhắc tôi")
     await until(stage, 16, 9)
     assert (len(reminded(early)), len(reminded(late))) == (0, 1)

@@ -23,9 +23,9 @@ async def choose_in_turn(chat, *labels):
 
 async def announce_result(sitting):
     motion = sitting.add(form=VotingForm.OPEN)
-    sitting.open()
+    sitting.open(minutes=5)
     sitting.cast_all(motion, *["yes"] * 8)
-    sitting.close_early(motion)
+    await sitting.run_out(motion)
     await notified(sitting.stage)
 
 
@@ -44,7 +44,7 @@ async def test_a_result_leaves_the_letters_of_an_open_menu_valid(stage):
     key = head.key("Soạn giao ước")
     await announce_result(sitting)
 
-    assert "Kết quả biểu quyết" in head.last
+    assert "Thông qua: " in head.last
     assert "giao ước" in (await head.send(key)).lower()
 
 
@@ -143,7 +143,7 @@ async def test_the_agreement_is_signed_by_a_letter_or_on_a_photo(stage):
     await choose_in_turn(head, "Đơn vị đã ký", "Hải quan")
     await announce_result(sitting)
 
-    assert "Kết quả biểu quyết" in head.last
+    assert "Thông qua: " in head.last
 
     await head.send("bản ký", picture())
 

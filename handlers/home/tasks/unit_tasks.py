@@ -6,13 +6,12 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
-from handlers.formatting import period_name
+from handlers.formatting import describe_time_left, period_name
 from handlers.home.reader_facts import Situation
 from handlers.home.tasks.task import Task, make_duty_task, make_task_from_button
 from handlers.i18n import Translator
 from handlers.layout import Figure, Layout, ProgressBar, Status
 from handlers.people.consent_summary import describe_change
-from handlers.reminders.duty_view import describe_time_left
 from handlers.scoring.appraising.explanations_view import list_appraisal_buttons
 from handlers.scoring.sheets.on_behalf.proxy_words import describe_proxy
 from handlers.screen import Button, button, join_lines

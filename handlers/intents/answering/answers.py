@@ -5,7 +5,7 @@ from collections.abc import Callable, Sequence
 from markupsafe import Markup
 
 from handlers import on
-from handlers.formatting import period_name, period_of, small
+from handlers.formatting import describe_time_left, period_name, period_of, small
 from handlers.home.overview import describe_next_calendar_step
 from handlers.home.reader_facts import Situation
 from handlers.i18n import Translator
@@ -35,7 +35,6 @@ from handlers.intents.facts import Facts
 from handlers.intents.parsing.periods import split_period_key
 from handlers.intents.reply_view import render_reply
 from handlers.reminders.duty_view import (
-    describe_time_left,
     format_duty_deadline,
     make_duty_button,
     name_duty,

@@ -317,7 +317,7 @@ def write_opened_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     period = _load_period(turn, params["period"], right=None)
     if period.over:
         return None
-    return view.render_opened_letter(period, _find_own_sheet(turn, period), turn.t)
+    return view.render_opened_letter(period, _find_own_sheet(turn, period), turn.t, turn.now)
 
 
 @on.letter("moved")

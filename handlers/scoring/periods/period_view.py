@@ -9,6 +9,7 @@ from markupsafe import Markup
 
 from handlers.formatting import (
     describe_late_cost,
+    describe_time_left,
     format_deadline,
     period_name,
     period_of,
@@ -238,7 +239,7 @@ def render_preview(
         units=plan.units,
     )
     announcement = join_paragraphs(
-        format_period_announcement(plan.cluster_name, name, plan.due_at, t), late
+        format_period_announcement(plan.cluster_name, name, plan.due_at, t, now), late
     )
     layout = Layout(
         t("Please check before opening"),
@@ -293,17 +294,20 @@ def describe_late_terms(
 
 
 def format_period_announcement(
-    cluster: str, period: Markup, due_at: datetime, t: Translator
+    cluster: str, period: Markup, due_at: datetime, t: Translator, now: datetime | None = None
 ) -> Markup:
     """Word the announcement that a period is open."""
-    return _lay_out_announcement(cluster, period, due_at, t).to_text()
+    return _lay_out_announcement(cluster, period, due_at, t, now).to_text()
 
 
-def _lay_out_announcement(cluster: str, period: Markup, due_at: datetime, t: Translator) -> Layout:
+def _lay_out_announcement(
+    cluster: str, period: Markup, due_at: datetime, t: Translator, now: datetime | None
+) -> Layout:
+    left = describe_time_left(due_at, now, t) if now else ""
     return Layout(
         t("Self-scoring is open"),
         context=join_with_dots(period, cluster),
-        entries=(_list_deadline(due_at, t),),
+        entries=(replace(_list_deadline(due_at, t), note=left),),
     )
 
 
@@ -371,14 +375,17 @@ def confirm_deadline_change(
     )
 
 
-def render_opened_letter(period: PeriodState, sheet_id: int | None, t: Translator) -> Screen:
-    """Announce that the period is open."""
-    layout = _lay_out_announcement(period.cluster_name, period_of(period, t), period.due_at, t)
+def render_opened_letter(
+    period: PeriodState, sheet_id: int | None, t: Translator, now: datetime | None = None
+) -> Screen:
+    """Announce that the period is open; with `now`, also how many days are left."""
+    layout = _lay_out_announcement(period.cluster_name, period_of(period, t), period.due_at, t, now)
     late = describe_late_terms(
         period.late_per_day, period.late_cap, period.closes_at, period.grace_days, t
     )
     rows = _offer_sheet_or_board(period, sheet_id, t("📋 Begin self-scoring"), t)
-    return compose(replace(layout, footnote=late), rows, duty=f"sheet:{period.period_id}")
+    layout = replace(layout, details=Details(t("Late sheets"), late))
+    return compose(layout, rows, duty=f"sheet:{period.period_id}")
 
 
 def _offer_sheet_or_board(

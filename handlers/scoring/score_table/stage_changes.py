@@ -20,6 +20,7 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from models.criteria.rules.settings import Layer
 from models.people import access as people_access
+from models.reminders.queries import own_duties
 from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions import stage_changes
@@ -199,12 +200,24 @@ STEPS: dict[str, tuple[Stage, Callable[[PeriodState, Translator], Screen]]] = {
 
 @on.letter("stage")
 def write_stage_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
-    """Announce a step of the period, unless another step has followed it."""
+    """Announce a step of the period, unless another step has followed it.
+
+    The end of self-scoring alerts only those who must appraise, or who have missed it.
+    """
     period = access.period_for(turn.session, turn.me, int(params["period"]))
     reached_stage, render = STEPS[str(params["step"])]
     if period.stage is not reached_stage or not _is_latest_step(period, params):
         return None
-    return render(load_period_state(turn, period), turn.t)
+    state = load_period_state(turn, period)
+    letter = render(state, turn.t)
+    if reached_stage is not Stage.APPRAISAL:
+        return letter
+    for duty in own_duties(turn.session, turn.me, turn.now):
+        if duty.thing == f"appraisal:{period.id}":
+            return view.render_appraisal_call(state, duty, turn.t)
+    owing = {row.unit_id for row in load_scores(turn, period).rows if not row.submitted}
+    own = people_access.list_own_unit_ids(turn.me, period.cluster_id)
+    return replace(letter, silent=owing.isdisjoint(own))
 
 
 def _is_latest_step(period: Period, params: Mapping[str, Any]) -> bool:

@@ -22,6 +22,7 @@ from models.scoring.queries.period import PeriodState
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.queries.time_limits import Timer, UnitLimit
 from models.scoring.rules.stages import Stage, TableApproval
+from models.shared.duties import Duty
 from models.shared.topic_names import board_topic
 
 
@@ -244,6 +245,16 @@ def render_closed_letter(period: PeriodState, t: Translator) -> Screen:
     return compose(layout, ((button(t("📊 Progress board"), "board.show", period.period_id),),))
 
 
+def render_appraisal_call(period: PeriodState, duty: Duty, t: Translator) -> Screen:
+    """Tell somebody who has sheets to appraise that self-scoring is closed."""
+    body = t.n(
+        "Please appraise %(count)s sheet.", "Please appraise %(count)s sheets.", duty.about["count"]
+    )
+    layout = lay_out_news(t("Self-scoring is closed"), period, t, body=body)
+    appraise = button(t("⚖️ Appraisal"), "appraisal.show", period.period_id, style="primary")
+    return compose(layout, ((appraise,),), duty=duty.thing)
+
+
 def render_table_opened_letter(period: PeriodState, t: Translator) -> Screen:
     """Announce that the score table is open to objections."""
     until = period.review_due_at
@@ -256,8 +267,9 @@ def render_table_opened_letter(period: PeriodState, t: Translator) -> Screen:
 
 
 def render_table_agreed_letter(period: PeriodState, t: Translator) -> Screen:
-    """Announce that the score table is agreed and locked."""
-    return _lead_to_result(t("The score table is agreed and locked"), period, t)
+    """Announce that the score table is agreed and locked; its publication will be the alert."""
+    letter = _lead_to_result(t("The score table is agreed and locked"), period, t)
+    return replace(letter, silent=True)
 
 
 def render_published_letter(period: PeriodState, t: Translator) -> Screen:

@@ -438,16 +438,16 @@ def add_own_hands(
     *,
     by_zalo: bool = False,
 ) -> Screen:
-    """Begin a message about results with the reader's hands, and offer to dispute them."""
-    results = message.layout or Layout("", footnote=message.text)
-    layout = replace(results, title=_state_counted(hands[0], t).striptags(), context=results.title)
-    if len({_state_counted(hand, t) for hand in hands}) > 1:
+    """End a message about results with the reader's hands, and offer to dispute them."""
+    lines = [_state_counted(hand, t) for hand in hands]
+    if len(set(lines)) > 1:  # after its title, a hand would read as the vote's winner
         entries = _list_entries(hands[:_HANDS_IN_MESSAGE], reader, t)
-        shown = (
-            replace(entry, label=to_plain_text(entry.label, _ANSWER_SHOWN)).to_text()
-            for entry in entries
-        )
-        layout = replace(layout, title=_name_counted(hands, t), body=join_lines(*shown))
+        lines = [
+            Markup("{} ({})").format(line, to_plain_text(entry.label, _ANSWER_SHOWN))
+            for line, entry in zip(lines, entries, strict=False)
+        ]
+    results = message.layout or Layout("", body=message.text)
+    layout = replace(results, footnote=join_lines(*dict.fromkeys(lines), results.footnote))
     dispute = button(t("That is not how we voted"), "hands.counted", reader.session_id)
     if len(hands) == 1:
         dispute = button(dispute.label, "hands.disputing", hands[0].motion.id, hands[0].unit_id)

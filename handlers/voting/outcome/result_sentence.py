@@ -37,13 +37,22 @@ def state_result(result: Result, t: Translator) -> Markup:
         )
     list_figures = _list_answers if result.method is Method.APPROVE else _list_options
     first, *others = list_figures(result, count, t)
-    return Markup(", ").join([Markup("<b>{}: {}</b>").format(decision, first), *others]) + "."
+    figures = [Markup("<b>{}: {}</b>").format(decision, first), *others]
+    needed = results_words.name_missed_majority(result, t)
+    # The number stands beside the votes that fell short of it.
+    end = 1 if needed and result.method is Method.APPROVE else len(figures)
+    lead = Markup(", ").join(filter(None, (*figures[:end], needed)))
+    return Markup("; ").join(filter(None, (lead, Markup(", ").join(figures[end:])))) + "."
+
+
+def describe_sequel(result: Result, t: Translator) -> str:
+    """Say what follows if the count left something undecided."""
+    return to_plain_text(results_words.describe_undecided(result, t), _SEQUEL_LENGTH)
 
 
 def state_result_and_sequel(result: Result, t: Translator) -> Markup:
-    """Give the result's sentence, and what follows if the count left something undecided."""
-    sequel = to_plain_text(results_words.describe_undecided(result, t), _SEQUEL_LENGTH)
-    return join_lines(state_result(result, t), sequel)
+    """Give the result's sentence, and what follows from it."""
+    return join_lines(state_result(result, t), describe_sequel(result, t))
 
 
 def _name_decision(result: Result, count: Count, t: Translator) -> Markup:

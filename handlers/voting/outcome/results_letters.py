@@ -4,8 +4,9 @@ from collections.abc import Mapping
 from typing import Any
 
 from handlers import on
-from handlers.record.record_view import explain_checkpoint
-from handlers.screen import Screen
+from handlers.layout import Layout
+from handlers.record.record_view import describe_checkpoint, explain_checkpoint
+from handlers.screen import Screen, compose
 from handlers.turn import Turn
 from handlers.voting.outcome import results_letters_view
 from handlers.voting.words import extend_letter
@@ -31,12 +32,19 @@ def write_results_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
         return None
     organises = may(turn.me, results.cluster_id, Right.PREPARE, results.year)
     screen = results_letters_view.render_results_letter(results, together, turn.t, shares=organises)
-    # In Zalo this letter is also the notification, from which a member keeps the checkpoint.
-    is_kept = turn.by_zalo and not any(result.is_provisional for result in together)
-    if not (organises or is_kept):
-        return screen
-    head = find_chain_head(turn.session, results.cluster_id, results.year)
+    has_checkpoint = "checkpoint_of" in params if turn.by_zalo else organises
+    head = has_checkpoint and find_chain_head(turn.session, results.cluster_id, results.year)
     return extend_letter(screen, footnote=explain_checkpoint(head, turn.t)) if head else screen
+
+
+@on.letter("meeting-checkpoint", daytime=True)
+def write_meeting_checkpoint(turn: Turn, params: Mapping[str, Any]) -> Screen:
+    """Give a member in Zalo the checkpoint that covers all results of a meeting."""
+    results = session_results(turn.session, turn.me, params["agenda"])
+    head = find_chain_head(turn.session, results.cluster_id, results.year)
+    title = turn.t("The meeting is over; please keep this message to check its results")
+    body = describe_checkpoint(head, turn.t)
+    return compose(Layout(title, context=results.cluster_name, body=body), matter=title)
 
 
 @on.follow_up("ballot-results")

@@ -13,6 +13,7 @@ from handlers.screen import (
     button,
     compose,
     join_lines,
+    join_paragraphs,
     to_plain_text,
 )
 from handlers.voting.outcome import results_words
@@ -22,7 +23,7 @@ from handlers.voting.outcome.hands_words import (
     describe_who_witnessed,
 )
 from handlers.voting.outcome.headline import sum_up_results
-from handlers.voting.outcome.result_sentence import state_result_and_sequel
+from handlers.voting.outcome.result_sentence import describe_sequel, state_result
 from handlers.voting.outcome.results_view import (
     SENTENCE,
     describe_result,
@@ -30,7 +31,6 @@ from handlers.voting.outcome.results_view import (
     offer_minutes,
 )
 from handlers.voting.outcome.tie_break_lots_view import format_drawn_number, make_confirm_button
-from handlers.voting.words import format_vote_number
 from models.voting.queries.results import Result, SessionResults
 from models.voting.tables import MotionState
 
@@ -69,20 +69,14 @@ def render_results_letter(
 def _announce_results(
     session_results: SessionResults, results: Sequence[Result], t: Translator
 ) -> Layout:
-    """Describe a few results in sentences, and many in one line each."""
+    """Describe a few results by their outcome and then their question, and many in a line each."""
+    layout = Layout(t("Result of the vote"), context=session_results.cluster_name)
     if len(results) == 1:
-        result = results[0]
-        return Layout(
-            results_words.format_result_title(result, t),
-            context=t("Result of the vote") + f" · {session_results.cluster_name}",
-            body=join_lines(state_result_and_sequel(result, t), _describe_entered_votes(result, t)),
-        )
-    layout = Layout(
-        t("Results of the votes: %(title)s", title=session_results.title),
-        context=session_results.cluster_name,
-    )
+        (result,) = results
+        body = join_lines(_describe_question(result, t), _describe_entered_votes(result, t))
+        return replace(layout, title=state_result(result, t).striptags(), body=body)
     if len(results) <= AT_ONCE // 2:
-        return replace(layout, entries=tuple(_describe_in_full(result, t) for result in results))
+        return replace(layout, body=_describe_in_full(results, t))
     entries = [_describe_briefly(result, t) for result in results[:AT_ONCE]]
     if omitted := len(results[AT_ONCE:]):
         entries.append(Entry(t.n("… and %(count)s more.", "… and %(count)s more.", omitted)))
@@ -97,13 +91,19 @@ def _announce_results(
     )
 
 
-def _describe_in_full(result: Result, t: Translator) -> Entry:
-    title = results_words.format_result_title(result, t)
-    outcome = to_plain_text(state_result_and_sequel(result, t), SENTENCE)
-    return Entry(
-        Markup("{}. {}").format(format_vote_number(result), title),
-        note=join_lines(outcome, _describe_entered_votes(result, t)),
+def _describe_in_full(results: Sequence[Result], t: Translator) -> Markup:
+    """Give each result a paragraph. What holds for the entered votes of all is said once."""
+    notes = [_describe_entered_votes(result, t) for result in results]
+    shared = notes[0] if len(set(notes)) == 1 else ""
+    paragraphs = (
+        join_lines(state_result(result, t), _describe_question(result, t), not shared and note)
+        for result, note in zip(results, notes, strict=True)
     )
+    return join_paragraphs(*paragraphs, shared)
+
+
+def _describe_question(result: Result, t: Translator) -> Markup:
+    return join_lines(results_words.format_result_title(result, t), describe_sequel(result, t))
 
 
 def _describe_entered_votes(result: Result, t: Translator) -> str:

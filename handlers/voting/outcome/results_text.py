@@ -19,6 +19,7 @@ def share_results(turn: Turn, session_id: int) -> Screen:
         raise UnknownButton
     head = find_chain_head(turn.session, results.cluster_id, results.year)
     message = join_paragraphs(
+        results.title,
         results_letters_view.render_results_letter(results, results.ended, t).text,
         describe_checkpoint(head, t),
     )

@@ -25,7 +25,7 @@ from models.voting.rules.motion import (
     TieStep,
     VotingForm,
 )
-from models.voting.rules.tally import Count, Need, quorum_needed
+from models.voting.rules.tally import Count, Need, count_votes_needed, quorum_needed
 from models.voting.tables import DENIED, DEPENDED, NO_WITNESS, RESTORED, MotionState
 
 # -- results numbers ------------------------------------------------------------------------------
@@ -56,6 +56,16 @@ def get_base_size(result: Result) -> int:
     if result.count is None:
         return 0
     return result.count.needs[0].size if result.count.needs else result.count.valid
+
+
+def name_missed_majority(result: Result, t: Translator) -> Markup:
+    """Say how many votes were needed, if too few have failed a motion or left a seat empty."""
+    count = result.count
+    if count is None or result.few or not count.needs or (count.elected and not count.seats_left):
+        return Markup()
+    needed = count_votes_needed(result.terms, count)
+    is_tie = any(count.votes[key] >= needed for key in count.tied)
+    return Markup() if is_tie else t("%(votes)s needed", votes=needed)
 
 
 def format_percentage(votes: int, size: int, t: Translator) -> str:
@@ -401,16 +411,29 @@ def abbreviate_outcome(result: Result, t: Translator) -> Markup:
         return t.n("%(count)s opinion", "%(count)s opinions", result.count.sizes.cast)
     if result.method is Method.APPROVE:
         return _format_verdict_with_votes(result, t) if not result.few else _name_verdict(result, t)
+    return _abbreviate_choice(result, result.count, t)
+
+
+def _abbreviate_choice(result: Result, count: Count, t: Translator) -> Markup:
     winners = t.joined([result.names[key].short_name for key in result.elected])
     further = {
         "run_off": t("run-off needed"),
         "second_round": t("second round needed"),
         "lot": t("lot needed"),
-    }.get(result.count.further)
+    }.get(count.further)
     if further and result.next_counted:
         further = t("voted on again in the next round")
-    parts = [part for part in (winners, further) if part]
-    return Markup("{}").format("; ".join(map(str, parts))) if parts else t("nobody chosen")
+    outcome = Markup("; ").join(filter(None, (winners, further))) or t("nobody chosen")
+    if needed := name_missed_majority(result, t):
+        others = (votes for key, votes in count.votes.items() if key not in result.elected)
+        return t(
+            "%(outcome)s (at most %(votes)s/%(size)s votes, %(needed)s)",
+            outcome=outcome,
+            votes=max(others, default=0),
+            size=get_base_size(result),
+            needed=needed,
+        )
+    return outcome
 
 
 def punctuate_title(title: str) -> Markup:
@@ -432,12 +455,13 @@ def _name_verdict(result: Result, t: Translator) -> Markup:
 def _format_verdict_with_votes(result: Result, t: Translator) -> Markup:
     count = result.count
     votes = count.votes.get(YES, 0) if count else 0
-    return t(
+    verdict = t(
         "%(verdict)s, %(votes)s/%(size)s votes",
         verdict=_name_verdict(result, t),
         votes=votes,
         size=get_base_size(result),
     )
+    return Markup(", ").join(filter(None, (verdict, name_missed_majority(result, t))))
 
 
 def choose_result_icon(result: Result) -> str:

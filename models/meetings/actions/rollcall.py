@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
+from sqlalchemy import update
 from sqlmodel import Session, col, select
 
 from models.meetings.actions.meeting import log_meeting_change
@@ -41,6 +42,7 @@ from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Role
 from models.shared import audit_verbs
 from models.shared.dates import local_date
+from models.shared.messaging_tables import IS_WAITING, Letter
 from models.shared.refusals import DateInPast
 from models.shared.text import many_lines, one_line
 from models.shared.topic_names import cluster_topic
@@ -293,7 +295,7 @@ def close_roll(session: Session, me: Actor, meeting_id: int, now: datetime) -> N
 
 
 def end_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) -> None:
-    """End the meeting, which closes the roll call and freezes the attendance list.
+    """End the meeting, close its roll call, freeze its attendance list and send its checkpoint.
 
     Who: the cluster's head. When: from an hour before a called meeting on. Repeating it changes
     nothing. Refuses: NotForYou, NotYourCluster, MeetingNotCalled, MeetingCancelled, RollTooEarly.
@@ -311,6 +313,13 @@ def end_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) -> 
     new = {"at": meeting.closed_at.isoformat(), "present": present}
     log_meeting_change(session, me, meeting, audit_verbs.MEETING_ENDED, now, new=new)
     _mark_window(session, me, meeting)
+    session.execute(
+        update(Letter)
+        .where(IS_WAITING, col(Letter.kind) == "meeting-checkpoint")
+        .where(col(Letter.params)["meeting"].as_integer() == meeting.id)
+        .values(not_before=now)
+        .execution_options(synchronize_session=False)
+    )
     recheck_reminders(session, meeting.cluster_id, now)
 
 

@@ -17,6 +17,9 @@ from models.people.tables import ConsentRequest, Mandate, Role, Unit, has_accoun
 from models.record.actions import append_entry
 from models.shared.dates import local_date
 
+JOININGS_GATHERED = 4 * 3600
+"""The seconds for which mail and Zalo gather the news of who has joined."""
+
 
 @dataclass(frozen=True, slots=True)
 class Cause:
@@ -70,7 +73,7 @@ def announce_admin_codes(
         mandates = [mandate.id] if is_administrator(session, cause.by) else []
         key = str(invitation_id)
     if mandates:
-        facts = {"cluster": cluster_id, "mandates": mandates}
+        facts = {"cluster": cluster_id, "mandates": mandates, "notify_within": JOININGS_GATHERED}
         enqueue_letters(session, cause.now, "admin-code-used", key, heads, **facts)
 
 

@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from sqlalchemy import delete
 from sqlmodel import Session, col, select
 
-from models.people.access import Actor, Right
+from models.people.access import Actor, Right, may
 from models.people.actions.consent import drop_requests_to_cancel
 from models.people.outbox import (
     enqueue_daytime_letters,
@@ -35,6 +35,7 @@ from models.voting.actions.vote_messages import (
     make_result_params,
     outdate_opening_letters,
     outdate_witness_requests,
+    schedule_checkpoint,
 )
 from models.voting.queries.full_turnout import FullTurnout
 from models.voting.queries.motion import (
@@ -192,9 +193,18 @@ def _others_open(session: Session, motion: Motion) -> bool:
 
 
 def queue_results(
-    session: Session, motion: Motion, now: datetime, *, alone: bool = False, but: int = 0
+    session: Session,
+    motion: Motion,
+    now: datetime,
+    *,
+    alone: bool = False,
+    but: int = 0,
+    author: int = 0,
 ) -> None:
-    """Queue the result letters of the whole opening, or of this motion `alone`; not to `but`."""
+    """Queue the result letters of the whole opening, or of this motion `alone`; not to `but`.
+
+    They do not alert the `author`, who has counted the votes and has the result before her.
+    """
     key = f"{motion.session_id}:{motion.opening}"
     params = {"agenda": motion.session_id, "opening": motion.opening}
     if alone:
@@ -204,8 +214,9 @@ def queue_results(
     others = [person for person in readers if person not in (*by_hand, but)]
     # While other votes of the opening run, its message still leads to their ballots.
     thread = {} if alone else make_result_params(session, motion)
-    enqueue_letters(session, now, "hands-counted", key, by_hand, **params, **thread)
-    enqueue_letters(session, now, "ballot-results", key, others, **params, **thread)
+    delivery = thread | schedule_checkpoint(session, motion, readers, now) | {"author": author}
+    enqueue_letters(session, now, "hands-counted", key, by_hand, **params, **delivery)
+    enqueue_letters(session, now, "ballot-results", key, others, **params, **delivery)
     params |= make_checkpoint_params(session, motion)
     enqueue_group_letter(session, now, "ballot-counted", key, motion.cluster_id, **params)
 
@@ -278,11 +289,13 @@ def stop_restored_secret_votes(session: Session, now: datetime) -> int:
     return len(motions)
 
 
-def announce_result(session: Session, motion: Motion, now: datetime) -> None:
+def announce_result(
+    session: Session, motion: Motion, now: datetime, me: Actor | None = None
+) -> None:
     """Invalidate an ended motion's screens and, if it was its opening's last, send the results.
 
     The units on the roll and the group each get one letter per opening. Call it late in the
-    transaction that ends the motion.
+    transaction that ends the motion; `me` is who has had it counted.
     """
     invalidate_motion_screens(session, [motion], by=None)
     recheck_reminders(session, motion.cluster_id, now)
@@ -290,7 +303,8 @@ def announce_result(session: Session, motion: Motion, now: datetime) -> None:
     if motion.form is VotingForm.OPEN:
         outdate_witness_requests(session, motion)
     if not _others_open(session, motion):
-        queue_results(session, motion, now)
+        chair = me.person_id if me and may(me, motion.cluster_id, Right.RUN) else 0
+        queue_results(session, motion, now, author=chair)
 
 
 def draft_next_round(session: Session, me: Actor, motion_id: int) -> int:

@@ -7,10 +7,12 @@ from typing import Any
 from sqlalchemy import update
 from sqlmodel import Session, col, select
 
-from models.people.outbox import make_group_key
-from models.people.tables import Mandate
+from models.people.outbox import enqueue_letter_at, make_group_key
+from models.people.tables import Account, Mandate
 from models.record.rules import SHORT
+from models.shared.dates import end_of_day, local_date
 from models.shared.messaging_tables import Letter, LetterState
+from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.motion import list_session_motions
 from models.voting.queries.record import find_record_head
 from models.voting.rules.motion import VotingForm
@@ -21,7 +23,9 @@ _WARNING_EDITS_WITHIN = timedelta(minutes=10)
 _RESULT_EDITS_WITHIN = timedelta(hours=4)
 """As long as a meeting lasts; the result of a vote that ran for days is a new message."""
 _RESULT_NOTIFIED_WITHIN = timedelta(minutes=30)
-"""Mail and Zalo cannot edit. A result's checkpoint waits this long for the next notification."""
+"""Mail and Zalo cannot edit. A result waits this long for the next notification."""
+_LONGEST_MEETING = timedelta(hours=12)
+"""The checkpoint of a meeting that nobody closes is sent this long after its first result."""
 _HANDS_NOTIFIED_WITHIN = timedelta(minutes=2)
 """A unit in the room is called to a show of hands only if none is entered for it by then."""
 
@@ -150,15 +154,40 @@ def make_result_params(session: Session, motion: Motion) -> dict[str, Any]:
     )
 
 
+def schedule_checkpoint(
+    session: Session, motion: Motion, readers: Collection[int], now: datetime
+) -> dict[str, int]:
+    """See that Zalo's readers of a result get one checkpoint for each meeting or day.
+
+    At a meeting, queue a letter that waits for its end. Otherwise return the parameter with which
+    the day's first result carries the checkpoint.
+    """
+    if meeting := find_running_meeting(session, motion.cluster_id, now):
+        in_zalo = select(Account.person_id).where(
+            col(Account.person_id).in_(readers), Account.channel == "zalo"
+        )
+        params = {"meeting": meeting.id, "agenda": motion.session_id}
+        key, at = str(meeting.id), now + _LONGEST_MEETING
+        for person in sorted(set(session.exec(in_zalo))):
+            enqueue_letter_at(session, now, at, "meeting-checkpoint", key, person, params)
+        return {}
+    told_today = select(Letter.id).where(
+        col(Letter.person_id).in_(readers),
+        Letter.made_at > end_of_day(local_date(now) - timedelta(days=1)),
+        col(Letter.params)["checkpoint_of"].as_integer() == motion.cluster_id,
+    )
+    return {} if session.exec(told_today).first() else {"checkpoint_of": motion.cluster_id}
+
+
 def make_table_params(*, is_closing: bool) -> dict[str, int]:
     """Return the parameters with which a meeting's news of the score table edits the last one."""
-    notify_within = timedelta() if is_closing else _RESULT_NOTIFIED_WITHIN
-    return _count_seconds(edits_within=_RESULT_EDITS_WITHIN, notify_within=notify_within)
+    delay = {"notify_within": timedelta()} if is_closing else {}
+    return _count_seconds(edits_within=_RESULT_EDITS_WITHIN, **delay)
 
 
 def make_term_params(session: Session, election: Motion, now: datetime) -> dict[str, Any]:
     """Return the parameters with which a recorded term is added to the message of its result."""
-    thread = make_result_params(session, election)
+    thread = _name_thread(session, election, edits_within=_RESULT_EDITS_WITHIN)
     if not thread or now - (election.closed_at or now) > _RESULT_EDITS_WITHIN:
         return {}
     if len(_list_opened_together(session, election)) > 1:  # that message is about other votes, too

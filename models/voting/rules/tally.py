@@ -214,10 +214,15 @@ def _decide(method: Method, terms: MotionTerms, counted: Count) -> Count:
     if method is Method.COMMENT:
         return counted
     counted = replace(counted, needs=_needs(terms, counted))
-    least = max(1, terms.min_yes, *(need.votes for need in counted.needs))
+    least = count_votes_needed(terms, counted)
     if method is Method.APPROVE:
         return replace(counted, elected=(YES,) if counted.votes[YES] >= least else ())
     return _choose(terms, counted, [key for key, votes in counted.votes.items() if votes >= least])
+
+
+def count_votes_needed(terms: MotionTerms, count: Count) -> int:
+    """Count the votes with which a motion or an option meets all thresholds."""
+    return max(1, terms.min_yes, *(need.votes for need in count.needs))
 
 
 def _needs(terms: MotionTerms, counted: Count) -> tuple[Need, ...]:

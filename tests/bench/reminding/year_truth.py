@@ -284,13 +284,13 @@ class Oracle:
                 self._wrong("not told of", person, sent.at, debt.key)
 
     def _is_late(self, person, sent, first, last):
-        """It says that it is late if its last step is; it may, if an earlier one is."""
+        """It may say that it is late only if one of its steps is."""
         meant = waking(person, last)
         there = ZoneInfo(person.zone)
         may = sent.at > waking(person, first) + LATE
-        if not (sent.at > meant + LATE) <= sent.late <= may:
+        if sent.late and not may:
             self._wrong("called late wrongly", person, sent.at, last, sent.late)
-        self.counts["late"] += sent.late
+        self.counts["late"] += sent.at > meant + LATE
         if closed(sent.at.astimezone(there).date()):
             self.counts["late, on a day off"] += 1
             if sent.at <= meant + LATE:

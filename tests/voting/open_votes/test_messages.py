@@ -13,7 +13,7 @@ from tests.scoring.way import PeriodDriver
 from tests.voting.conference.chairing import Hall
 from tests.voting.room import Room
 from tests.voting.witnesses import confirm_waiting_hands, witness_before_count, witness_hands
-from tests.zalo.zalo_chat_helpers import start
+from tests.zalo.zalo_chat_helpers import notified, start
 
 pytestmark = pytest.mark.telegram  # they count and edit a chat's messages
 
@@ -75,12 +75,14 @@ async def test_a_conference_costs_one_message_for_each_vote_on_every_channel(sta
     added = [after - earlier for after, earlier in zip(count_messages(), before, strict=True)]
     votes = len(stage.rows(Motion))
     assert votes == 4
-    # Zalo cannot edit or delete. It ends with the last checkpoint.
+    # Zalo cannot edit or delete. It ends with the one checkpoint, which the page keeps.
     # One unit is asked to witness. The other stood for deputy, and is only shown its hands again.
-    assert added == [votes + 1, votes + 1, votes + 2]
+    assert added == [votes + 1, votes + 2, votes + 2]
     alerts = zalo.received[before[2] :]
     assert sum("được tính theo giơ tay" in text for text in alerts[:-1]) == votes + 1
+    assert [text for text in alerts if "Mốc nhật ký" in text] == alerts[-1:]
     assert read_checkpoint(stage, hall.votes) in alerts[-1]
+    assert "Thông qua" not in alerts[-1]
     assert sum("Đã có kết quả chính thức" in text for text in telegram.texts) == 1
     assert sum("Nhiệm kỳ: từ ngày 01/01/2027" in text for text in telegram.texts) == 2
     assert sum("được tính theo giơ tay" in text for text in telegram.texts) == votes
@@ -177,7 +179,7 @@ async def test_a_warning_leaves_the_call_to_a_secret_ballot_alone(stage):
 
 
 @checked_first
-async def test_zalo_is_warned_at_once_and_gets_the_checkpoint_without_further_news(stage):
+async def test_zalo_is_warned_at_once_and_gets_the_checkpoint_of_an_unclosed_meeting(stage):
     zalo = await (await start(stage, AddressKind.ZALO_BOT)).join("Kho bạc")
     _, room, motion = await open_named_vote(stage)
     await stage.later(seconds=25)
@@ -192,7 +194,14 @@ async def test_zalo_is_warned_at_once_and_gets_the_checkpoint_without_further_ne
     await stage.later(minutes=31)
 
     assert len(zalo.received) == before + 2
-    assert read_checkpoint(stage, room) in zalo.received[-1]
+    assert zalo.last.startswith("Thông qua: 8/8 đồng ý.")
+    assert "Mốc nhật ký" not in zalo.last
+
+    await stage.later(hours=12)
+    await stage.later(hours=12)
+    await notified(stage)
+
+    assert sum(read_checkpoint(stage, room) in text for text in zalo.received) == 1
 
 
 @checked_first

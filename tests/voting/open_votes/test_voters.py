@@ -105,7 +105,7 @@ async def test_results_carry_a_checkpoint_by_mail_and_in_the_text_to_paste(stage
     await head.tap("Tin gửi nhóm Zalo")
     letter, pasted = (text for text in head.texts if "Mốc nhật ký" in text)
 
-    assert "đối chiếu xem kết quả có bị sửa không" in letter
+    assert "Xin giữ tin này để đối chiếu kết quả" in letter
     for text in (stage.notifiers[AddressKind.MAIL].arrived[-1].text, letter, pasted):
         (mark,) = re.findall(r"Mốc nhật ký năm 2026: (2:[0-9a-f]{16})", text)
         assert "ĐẠT" in checked(stage, mark)

@@ -5,6 +5,7 @@ from functools import partial
 
 from handlers.i18n import translator
 from handlers.voting.outcome.result_sentence import state_result
+from handlers.voting.outcome.results_words import abbreviate_outcome
 from models.voting.queries.results import load_group_result
 from models.voting.rules.motion import PRESETS, MotionKind, MotionTerms, Option, VotingForm
 from tests.voting.sessions import SessionDriver
@@ -13,14 +14,14 @@ HALF = MotionTerms((PRESETS["more_than_half"].threshold,), quorum=(1, 2))
 PLACES = [Option("a", "Huế"), Option("b", "<Vinh>"), Option("c", "Hà Nội")]
 CHOICE = {"kind": MotionKind.CHOICE, "options": PLACES[:2], "terms": HALF}
 CASES = {
-    "Không thông qua: 2/8 đồng ý, 1 không đồng ý, 1 không có ý kiến.": (
+    "Không thông qua: 2/8 đồng ý, cần 5; 1 không đồng ý, 1 không có ý kiến.": (
         {"form": VotingForm.OPEN, "terms": HALF},
         ["yes", "yes", "no", "abstain"],
     ),
     "Không thông qua (4/8 đơn vị tham gia bỏ phiếu).": ({"terms": HALF}, ["yes"] * 4),
     "Thông qua: 5/8 đồng ý.": ({"terms": HALF}, ["yes"] * 5),
     "Chọn <Vinh>: 5/8 phiếu, Huế được 1/8 phiếu.": (CHOICE, "abbbbb"),
-    "Vòng này chưa ngã ngũ: Huế được 3/8 phiếu, <Vinh> được 3/8 phiếu.": (CHOICE, "aaabbb"),
+    "Vòng này chưa ngã ngũ: Huế được 3/8 phiếu, <Vinh> được 3/8 phiếu, cần 5.": (CHOICE, "aaabbb"),
     "Chọn Huế và <Vinh>: Huế được 5/8 phiếu, <Vinh> được 5/8 phiếu, Hà Nội được 0/8 phiếu.": (
         CHOICE | {"options": PLACES, "terms": replace(HALF, seats=2)},
         [("a", "b")] * 5,
@@ -43,3 +44,9 @@ async def test_a_result_has_its_figures_unless_few_secret_ballots_were_cast(stag
     results = [stage.do(partial(load_group_result, motion_id=motion)) for motion in motions]
 
     assert [state_result(result, translator("vi")).striptags() for result in results] == [*CASES]
+    assert [str(abbreviate_outcome(results[n], translator("vi"))) for n in (0, 1, 2, 4)] == [
+        "không đạt, 2/8 phiếu, cần 5",
+        "không đạt",
+        "đạt, 5/8 phiếu",
+        "cần vòng tiếp theo (cao nhất 3/8 phiếu, cần 5)",
+    ]

@@ -85,10 +85,10 @@ async def test_everybody_is_told_and_reads_the_result(stage):
     before = len(member.texts)
     await stage.later(minutes=61)
 
-    told = [text for text in member.texts[before:] if "Kết quả biểu quyết, bỏ phiếu" in text]
+    told = [text for text in member.texts[before:] if "Kết quả biểu quyết" in text]
     assert len(told) == 1
     assert "Thông qua: 7/8 đồng ý, 1 không đồng ý." in told[0]
-    assert "Không thông qua: 5/8 đồng ý" in told[0]
+    assert "Không thông qua: 5/8 đồng ý, cần 6;" in told[0]
     await member.tap("Xem kết quả")
     assert "1. Đề nghị tặng Cờ" in living(member)
     assert "đạt, 7/8 phiếu" in living(member)
