@@ -193,6 +193,15 @@ class Screen:
             )
             object.__setattr__(self, "rows", rows)
 
+    @property
+    def buttons(self) -> list[Button]:
+        """The buttons that lead to a route, row by row."""
+        return [button for row in self.rows for button in row if button.to]
+
+    def without_notice(self) -> "Screen":
+        """Return a copy without its notice."""
+        return replace(self, text=self.text[len(self.notice) :].lstrip(), notice=NO_WORDS)
+
     def with_notice(self, notice: Markup) -> "Screen":
         """Return a copy with a notice on top, which is also the toast for the press."""
         text = notice + Markup("\n\n") + self.text

@@ -85,8 +85,7 @@ def refer_to_page(turn: Turn, title: str, route: str, origin: str) -> Screen:
 
 def drop_page_buttons(turn: Turn, screen: Screen) -> Screen:
     """Replace the documents, and the buttons that need the page, by a line on where to go."""
-    buttons = (button for row in screen.rows for button in row if button.to)
-    dropped = [button for button in buttons if not is_offered(turn.session, button.to)]
+    dropped = [button for button in screen.buttons if not is_offered(turn.session, button.to)]
     rows = (tuple(button for button in row if button not in dropped) for row in screen.rows)
     named = [button for button in dropped if button.role != "back"]
     secret = [button.to for button in named if is_secret_ballot(turn.session, button.to)]

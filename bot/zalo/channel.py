@@ -26,7 +26,7 @@ from bot.clock import Clock
 from bot.database import TRANSIENT, Database
 from bot.logs import LOG, log_error
 from bot.notifications.queue import load_letters
-from bot.sending.cards import CardDelivery, find_card_route, lock_or_create_card
+from bot.sending.cards import CardDelivery, lock_or_create_card
 from bot.sending.paced_queue import Urgency
 from bot.zalo import notification_text
 from bot.zalo.quota import Quota
@@ -75,8 +75,7 @@ class ZaloChats(TextOnlyChannel):
         """Send a card, and return as its message id the time at which Zalo accepted it."""
         del silent, letter  # letters stay on the page; Zalo gets notifications
         prompt = Prompt.from_stored(shown)
-        route = await self._database.run(partial(find_card_route, chat_id=chat))
-        urgency = Urgency.RECEIPT if route.startswith("ballot.") else Urgency.REPLY
+        urgency = Urgency.RECEIPT if "✅" in prompt.warnings else Urgency.REPLY
         urgency = Urgency.UNASKED if prompt.repeats else urgency
         bold = tuple((run[0], run[1]) for run in prompt.bold)
         return await self._reply(chat, prompt.text, bold, urgency)

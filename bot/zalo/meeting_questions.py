@@ -80,7 +80,7 @@ def _ask_for_presence(turn: Turn, meeting_id: int) -> Screen | None:
 
 def _ask_witness(turn: Turn, session_id: int) -> Screen | None:
     screen = show_hands_to_witness(turn, session_id)
-    is_asked = any(get_route_name(button.to) in ANSWERS for row in screen.rows for button in row)
+    is_asked = any(get_route_name(button.to) in ANSWERS for button in screen.buttons)
     return screen.with_notice(view.render_witness_request_heading(turn.t)) if is_asked else None
 
 
@@ -133,15 +133,11 @@ def ask_next_question(turn: Turn, answer: str, receipt: Screen, waiting: Iterabl
     if following is None:
         if secret:  # which is where the receipt's main button would lead
             rows = tuple(row for row in receipt.rows if row[0].style != "primary")
-            return _add_to_notice(replace(receipt, rows=rows), secret)
+            notice = join_paragraphs(receipt.notice, secret)
+            return replace(receipt.without_notice(), rows=rows).with_notice(notice)
         return receipt
     # A changed list is asked about again, and has no receipt.
     if get_route_name(answer) == "hands.confirm" and following.route == receipt.route:
         return receipt
     brief = receipt.notice or write_unkeyed_text(receipt)
     return replace(following, unasked=True).with_notice(join_paragraphs(brief, secret))
-
-
-def _add_to_notice(screen: Screen, text: Markup) -> Screen:
-    bare = replace(screen, text=screen.text[len(screen.notice) :].lstrip(), notice=Markup())
-    return bare.with_notice(join_paragraphs(screen.notice, text))

@@ -33,7 +33,6 @@ from handlers.home.zalo_view import Word
 from handlers.reminders.letters import find_letter_link, rewrite_sent_letter
 from handlers.reminders.notification_text import Alert
 from handlers.reminders.public_duties_view import format_link
-from handlers.route import unpack
 from handlers.screen import Rows, Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
 from models.shared.messaging_tables import Card, Letter
@@ -118,8 +117,7 @@ def _read_alert(turn: Turn, alert: Alert) -> News:
 
 
 def _find_main_route(letter: Screen) -> str:
-    buttons = (button for row in letter.rows for button in row if button.to)
-    return next((button.to for button in buttons if button.style == "primary"), "")
+    return next((button.to for button in letter.buttons if button.style == "primary"), "")
 
 
 def _read_letter(letter: Screen) -> News:
@@ -150,9 +148,7 @@ def prepare_message(turn: Turn, card: Card, news: Sequence[News], *, can_reply: 
         return _offer(turn, card, before, text, route, is_offered=False)
     if can_reply and (step := _render_chair_screen(turn, card, news)):
         return _take_card(turn, card, before, step.with_notice(text))
-    is_aside = all(map(_asks_nothing, news)) and _awaits_file_or_choice(card, before, turn.now)
-    is_aside = is_aside or (_is_fetching_paper(card, turn.now) and not _list_disputes(news))
-    if is_aside or _is_at_work(card, before, news[-1], turn.now):
+    if _keeps_screen(card, before, news, turn.now):
         text = join_lines(
             text, _has_task(news[-1]) and not turn.page and view.postpone_news(turn.t)
         )
@@ -180,7 +176,7 @@ def _render_questions(
     questions = dict.fromkeys(filter(None, (*called, asked, *before.waiting)))
     for question in sorted(questions, key=lambda route: not route.startswith("hands.")):
         screen = render_question(turn, question)
-        if screen and all(_name_matter(screen) != _name_matter(x) for x in screens.values()):
+        if screen and all(screen.route != other.route for other in screens.values()):
             screens[question] = screen
     return screens
 
@@ -204,26 +200,26 @@ def _render_chair_screen(turn: Turn, card: Card, news: Sequence[News]) -> Screen
     are_of_votes = all(item.route.startswith(("voting.", "results.", "chair.")) for item in news)
     if not (are_of_votes and card.route.startswith(CHAIR) and is_drawn_today(card, turn.now)):
         return None
-    screen = allowed_routes.drop_page_buttons(turn, render_card_route(turn, card))
-    return replace(screen, text=screen.text[len(screen.notice) :].lstrip(), notice=Markup())
+    return allowed_routes.drop_page_buttons(turn, render_card_route(turn, card)).without_notice()
 
 
-def _name_matter(screen: Screen) -> tuple[str, tuple[str, ...]]:
-    return screen.route.partition(".")[0], unpack(screen.route)[1]
+def _is_recent(card: Card, now: datetime, within: timedelta = AT_WORK) -> bool:
+    return card.used_at is not None and card.used_at <= now < card.used_at + within
 
 
-def _is_recent(card: Card, now: datetime) -> bool:
-    return card.used_at is not None and card.used_at <= now < card.used_at + AT_WORK
-
-
-def _is_at_work(card: Card, before: Prompt, last: News, now: datetime) -> bool:
-    """Say whether the open question stays: it is a typed proposal, or was just worked on."""
-    is_confirming = bool(before.find_act())
+def _keeps_screen(card: Card, before: Prompt, news: Sequence[News], now: datetime) -> bool:
+    """Say whether news come as an aside, because she is at work on the chat's screen."""
+    is_confirming, asks_nothing = bool(before.find_act()), all(map(_asks_nothing, news))
     if is_confirming and (card.asks or card.route.startswith("ask.command")):
         return True
+    if card.takes and not _list_disputes(news):  # a sheet's items take a photo without asking
+        is_fetching = not card.route.startswith("sheet.") and _is_recent(card, now, FETCHING_PAPER)
+        if is_fetching or (asks_nothing and is_drawn_today(card, now)):
+            return True
     # A letter's own choices matter more than a menu.
-    is_open = is_confirming if last.letter else bool(_find_main_option(before))
-    return _is_recent(card, now) and (bool(card.asks) or is_open)
+    keeps_menu = not news[-1].letter or (asks_nothing and not card.route.startswith(_RESTING))
+    is_open = card.asks or is_confirming or (keeps_menu and _find_main_option(before))
+    return bool(is_open) and _is_recent(card, now)
 
 
 def _asks_nothing(item: News) -> bool:
@@ -231,19 +227,6 @@ def _asks_nothing(item: News) -> bool:
     if item.letter is None or _list_disputes([item]):
         return False
     return not item.route or _find_main_route(item.letter).startswith("results.")
-
-
-def _is_fetching_paper(card: Card, now: datetime) -> bool:
-    """Say whether a photo was asked for a while ago. A sheet's items take one without asking."""
-    is_asked = bool(card.takes) and not card.route.startswith("sheet.")
-    return is_asked and card.used_at is not None and now < card.used_at + FETCHING_PAPER
-
-
-def _awaits_file_or_choice(card: Card, before: Prompt, now: datetime) -> bool:
-    if card.takes:  # fetching a paper takes longer than choosing
-        return is_drawn_today(card, now)
-    is_choosing = bool(_find_main_option(before)) and not card.route.startswith(_RESTING)
-    return is_choosing and _is_recent(card, now)
 
 
 def _join_news(turn: Turn, news: Sequence[News]) -> Markup:

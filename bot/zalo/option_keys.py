@@ -86,10 +86,10 @@ def build_menu(screen: Screen, text: str, t: Translator, *, has_details: bool) -
 def _list_buttons(screen: Screen, t: Translator) -> list[Button]:
     """Return the buttons that are worth a key, the main action first. Home is the word MENU."""
     buttons: dict[str, Button] = {}
-    for button in (button for row in screen.rows for button in row):
+    for button in screen.buttons:
         is_typed = screen.asks and button.role == "choice" and _FIGURE.fullmatch(button.label)
         is_refresh = button.to == screen.route and button.role == "link"
-        if not button.to or is_typed or is_refresh or get_route_name(button.to) in NEEDS:
+        if is_typed or is_refresh or get_route_name(button.to) in NEEDS:
             continue
         if button.style == "primary":
             buttons[button.to] = button

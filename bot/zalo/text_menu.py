@@ -51,7 +51,7 @@ def compose_prompt(screen: Screen, before: Prompt, page: str, t: Translator, uns
         lines = {key: b for key, b in menu.numbered.items() if b.to not in in_text}
         body = _write_text(screen, layout, menu.numbered)
         groups = [coded, lines, menu.lettered]
-    elif own := [button for button in _list_buttons(screen) if button.role == "notice"]:
+    elif own := [button for button in screen.buttons if button.role == "notice"]:
         alone = Screen(screen.notice, (tuple(own),), route=screen.route, notice=screen.notice)
         return compose_prompt(alone, before, page, t, unsent)
     else:
@@ -83,10 +83,6 @@ def write_unkeyed_text(screen: Screen) -> Markup:
     """Return a screen's text with all its entries, for a place where none can be chosen."""
     layout = _find_layout(screen)
     return _write_text(screen, layout, {}).replace("\n\n", "\n") if layout else screen.text
-
-
-def _list_buttons(screen: Screen) -> list[Button]:
-    return [button for row in screen.rows for button in row if button.to]
 
 
 def _find_layout(screen: Screen) -> Layout | None:
@@ -140,7 +136,7 @@ def _map_options(printed: Mapping[str, Button], menu: Menu, screen: Screen) -> d
     options = {key: [button.to, _format_label(button)] for key, button in printed.items()}
     for word, button in menu.words.items():
         options[word] = [button.to, "" if button in printed.values() else _format_label(button)]
-    answers = map_plain_answers(_list_buttons(screen))
+    answers = map_plain_answers(screen.buttons)
     return {**options, **{key: [b.to, ""] for key, b in answers.items()}, Word.MORE: [MORE, ""]}
 
 
@@ -183,7 +179,7 @@ def _write_closing(
 ) -> Markup:
     """Return the line that says what to send; empty where the text does, or nothing is expected."""
     rest = menu.words.get(Word.ALL_MET)
-    is_told = view.says_what_to_send(screen.text[len(screen.notice) :])
+    is_told = view.says_what_to_send(screen.without_notice().text)
     sentences = [
         coded and view.ask_for_codes([*coded], get_route_name(menu.answers[0].to), t),
         rest and not is_told and view.offer_all_met(rest.label, t),

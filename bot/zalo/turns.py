@@ -39,6 +39,8 @@ from handlers.route import get_route_name, pack
 from handlers.routing_tables import ROUTES
 from handlers.scoring.sheets.attachments import unassigned_files
 from handlers.scoring.sheets.attachments.evidence import pack_removal
+from handlers.scoring.sheets.loading import find_meant_item
+from handlers.scoring.sheets.part import read_field_numbers
 from handlers.scoring.sheets.typed_lines import MAX_TYPED_LENGTH
 from handlers.screen import Button, Screen, compose
 from handlers.turn import Turn
@@ -304,7 +306,8 @@ def _route_photo(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Event:
     named = _CAPTION.fullmatch(event.file.caption)
     if named and (sheet_id := unassigned_files.find_open_sheet(turn, card.topic)):
         sheet = my_sheet(turn.session, turn.me, sheet_id, turn.now)
-        if item := sheet.loaded.find(named[1]):
+        beside = read_field_numbers(card.asks) if card.asks.startswith(SHEET) else ()
+        if item := find_meant_item(sheet.loaded, named[1], *beside):
             card.takes = pack("evidence.take", sheet_id, sheet.items[item.code].number)
             return replace(
                 event,

@@ -236,7 +236,7 @@ def render_zalo_help(page: str, t: Translator, seat: Seat | None = None) -> Scre
             t("• A code such as P1 casts a vote, whenever you send it."),
             t("• Only SUBMIT, OPEN, SEND or CONFIRM does what reaches others."),
             t("• Answer several items at once, a line each: I.3=95"),
-            t("• Send a photo as evidence, captioned with its item: item 3"),
+            t("• Send a photo as evidence, captioned with its item: item I.3"),
             t("• Send the signed sheet as photos, captioned: signed sheet"),
             t("• At any item: “change” the last answer, “skip”, “details”, “submit”."),
             page and t("• Send “sign in” for a code that opens the page."),

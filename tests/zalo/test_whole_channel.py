@@ -136,7 +136,7 @@ async def test_the_agreement_is_signed_by_a_letter_or_on_a_photo(stage):
     await choose_in_turn(head, "Tiếp tục", "Gửi các đơn vị ký")
     await member.send("giao ước")
 
-    assert "1/8 đơn vị đã ký" in await choose_in_turn(member, "Ký giao ước", "✅ Ký")
+    assert "1/8 đơn vị đã ký" in await choose_in_turn(member, "Ký giao ước", "ký")
     assert "PDF" not in member.last
     assert "Tại máy tính chạy chương trình: Tải bản PDF" in head.last
 

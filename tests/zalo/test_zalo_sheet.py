@@ -126,3 +126,12 @@ async def test_an_appraisal_says_each_thing_once(stage):
     await unit.choose("Xem kết quả")
 
     assert "giải trình" in await unit.choose("P2.4")
+
+
+async def test_a_photos_caption_names_an_item_by_its_number_in_the_list(stage):
+    adopt_free_table(stage, [4, 4])
+    chat = await at_first_list(stage)
+    await chat.send("ĐẠT HẾT")
+    await chat.send("mục 4", picture())
+
+    assert [evidence.code for evidence in stage.rows(Evidence)] == ["P2.4"]
