@@ -89,6 +89,15 @@ def _serialize_layout(part: Any) -> Any:
     return part
 
 
+def restore_buttons(stored: StoredScreen) -> tuple[Button, ...]:
+    """Return a stored screen's buttons, with what a typed reply needs to know of them."""
+    return tuple(
+        Button(x["label"], x.get("to", ""), style=x.get("style", ""), role=x.get("role", ""))
+        for row in stored.get("rows", ())
+        for x in row
+    )
+
+
 def restore_notice(screen: Screen, stored: StoredScreen) -> Screen:
     """Put a stored screen's notice on the screen that is drawn in its place."""
     notice = stored.get("notice")

@@ -7,6 +7,7 @@ from markupsafe import Markup
 
 from bot.channel import LARGEST_FILE
 from bot.sending.cards import is_current_message
+from bot.sending.screen_json import restore_buttons
 from bot.turns.drafts import Drafts
 from bot.turns.events import Event, FileRef
 from bot.turns.outcome import DownloadNeeded
@@ -38,7 +39,7 @@ from handlers.routing_tables import (
 )
 from handlers.scoring.sheets.attachments import unassigned_files
 from handlers.scoring.sheets.importing import workbook
-from handlers.screen import Button, Screen
+from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.conference.back_to_chair import keep_way_back, strip_return_route
 from handlers.voting.conference.chair import return_to_chair_screen
@@ -216,16 +217,7 @@ def _open_screen(
 
 
 def _describe_place(turn: Turn, card: Card) -> TypingPlace:
-    buttons = [
-        Button(
-            button["label"],
-            button.get("to", ""),
-            role=button.get("role", ""),
-            style=button.get("style", ""),
-        )
-        for row in card.screen.get("rows", ())
-        for button in row
-    ]
+    buttons = restore_buttons(card.screen)
     showing = [button for button in buttons if get_route_name(button.to) in ROUTES]
     return TypingPlace(
         card.route,

@@ -12,7 +12,7 @@ from datetime import datetime, timedelta
 from markupsafe import Markup
 
 from bot.sending.cards import CardDelivery, store_and_claim_card
-from bot.sending.screen_json import checksum_screen, serialize_screen
+from bot.sending.screen_json import checksum_screen, restore_buttons, serialize_screen
 from bot.turns.events import Event
 from bot.turns.outcome import Effects
 from bot.turns.routing import handle_event, render_card_route
@@ -173,7 +173,7 @@ def _serve_option(
         raise NoSuchChoice
     route, label = prompt.options[key]
     if route == MORE:
-        return _show_more(turn, card, prompt)
+        return _show_more(turn, card, prompt) if prompt.more or prompt.details else None
     if prompt.version and allowed_routes.is_binding(route):
         if key not in VERBS:
             return _read_act_back(turn, card, route, label)
@@ -184,8 +184,6 @@ def _serve_option(
 
 def _show_more(turn: Turn, card: Card, prompt: Prompt) -> Screen:
     """Show what the last message has left out. A long list takes the figures from the field."""
-    if not (prompt.more or prompt.details):
-        return render_card_route(turn, card)
     body = Markup(prompt.details)  # noqa: S704 - stored as HTML
     if len(prompt.more) > MOST_LETTERS:
         entries = tuple(Entry(label, to=route) for route, label in prompt.more)
@@ -207,9 +205,8 @@ def _read_act_back(turn: Turn, card: Card, route: str, label: str) -> Screen:
 def _restore_screen(turn: Turn, card: Card) -> Screen:
     """Return the card's screen as it was stored: its route would not draw a read-back again."""
     text = card.screen["text"].removeprefix(card.screen.get("notice", "")).strip()
-    rows = tuple(tuple(Button(**{**x, "badge": None}) for x in row) for row in card.screen["rows"])
-    screen = Screen(Markup(text), rows, asks=card.asks, is_redrawn=True)  # noqa: S704 - stored as HTML
-    return _stay_at_card(turn, card, screen)
+    screen = Screen(Markup(text), (restore_buttons(card.screen),))  # noqa: S704 - stored as HTML
+    return replace(_stay_at_card(turn, card, screen), asks=card.asks, is_redrawn=True)
 
 
 def _stay_at_card(turn: Turn, card: Card, screen: Screen) -> Screen:

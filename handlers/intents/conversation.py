@@ -87,8 +87,9 @@ def interpret_text(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
         or serve_yes_or_no(turn, place)
         or edit_draft(turn, place)
         or serve_on_quick_vote(turn, place)
+        or propose_named_cuts(turn, place)
     )
-    if confirmed := confirmed or propose_named_cuts(turn, place):
+    if confirmed:
         return confirmed
     words = extract_meaningful_words(turn.text)
     control = grammar.match_control_phrase(words)

@@ -9,12 +9,12 @@ from handlers.arguments import with_args
 from handlers.formatting import bold, format_highest_points, format_with_code, quote
 from handlers.i18n import Translator
 from handlers.layout import Figure, Layout
-from handlers.scoring.appraising.appraisal_view import _list_item
+from handlers.scoring.appraising.appraisal_view import describe_item
 from handlers.scoring.appraising.appraised_item_view import confirm_answer, propose_points
 from handlers.scoring.appraising.explanations_view import list_points
 from handlers.scoring.cross_scoring import cross_view
 from handlers.scoring.cross_scoring.cross_view import _lay_out_item, _lay_out_task
-from handlers.scoring.layouts import lay_out_news
+from handlers.scoring.layouts import lay_out_news, name_item
 from handlers.scoring.period_changes.time_limits_view import list_time_left
 from handlers.scoring.score_table.correcting_view import ask_right_points
 from handlers.scoring.sheets.answer_confirmation import confirm_doubtful_answer
@@ -53,7 +53,7 @@ Save = Callable[[Turn, str, TypedVerdict, int | None], str]
 
 def format_item(item: AppraisedItem, t: Translator) -> Markup:
     """Format an item as one line: its points, state, evidence and any open question."""
-    return _list_item(item, t).to_text()
+    return describe_item(f"{item.state.number}) {name_item(item.state.item, t)}", item, t).to_text()
 
 
 def format_reason_prompt(

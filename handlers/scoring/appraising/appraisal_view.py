@@ -347,11 +347,17 @@ def make_mark_status(item: AppraisedItem, t: Translator) -> Status | None:
 
 def _list_item(view: AppraisalView, item: AppraisedItem, t: Translator) -> Entry:
     """Return an item's row in its part, under the number by which it is typed."""
+    entry = describe_item(name_row(view.sheet.loaded, item.state.item, t), item, t)
+    return replace(entry, to=pack("appraisal.item", *make_item_route_args(view, item)))
+
+
+def describe_item(name: str, item: AppraisedItem, t: Translator) -> Entry:
+    """Return an item's points, state, evidence and any open question, under this name."""
     left_out = item.computed or item.working.not_assigned
     highest = "" if left_out else f"/{format_standard_points(item.state.item, t)}"
     pieces = item.state.proof.pieces
     return Entry(
-        name_row(view.sheet.loaded, item.state.item, t),
+        name,
         to_plain_text(format_points(item, t), SAID) + highest,
         status=make_mark_status(item, t),
         note=join_with_dots(
@@ -360,7 +366,6 @@ def _list_item(view: AppraisalView, item: AppraisedItem, t: Translator) -> Entry
             pieces and t("Evidence: %(count)s", count=pieces),
             any(exchange.waits for exchange in item.exchanges) and t("waiting"),
         ),
-        to=pack("appraisal.item", *make_item_route_args(view, item)),
         short=f"{MARKS[item.mark]} {item.code}",
     )
 
