@@ -217,7 +217,7 @@ def _keeps_screen(card: Card, before: Prompt, news: Sequence[News], now: datetim
         if is_fetching or (asks_nothing and is_drawn_today(card, now)):
             return True
     # A letter's own choices matter more than a menu.
-    keeps_menu = not news[-1].letter or (asks_nothing and not card.route.startswith(_RESTING))
+    keeps_menu = (asks_nothing or not news[-1].letter) and not card.route.startswith(_RESTING)
     is_open = card.asks or is_confirming or (keeps_menu and _find_main_option(before))
     return bool(is_open) and _is_recent(card, now)
 

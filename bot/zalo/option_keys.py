@@ -69,7 +69,7 @@ def build_menu(screen: Screen, text: str, t: Translator, *, has_details: bool) -
     buttons = [button for button in buttons if button not in listed]
     is_item = screen.layout is not None and screen.layout.kind == "question" and bool(screen.asks)
     main = [b for b in buttons if b.role not in _MINOR and not (is_item and b in words.values())]
-    is_menu = screen.route == HOME or all(button.role == "menu" for button in buttons)
+    is_menu = screen.route == HOME or screen.text == screen.notice or _are_menu_lines(buttons)
     is_last_one = len(buttons) == len(main) + 1 and not (has_details or is_item)
     if is_menu or is_last_one:
         main = buttons
@@ -99,6 +99,10 @@ def _list_buttons(screen: Screen, t: Translator) -> list[Button]:
     return sorted(buttons.values(), key=lambda b: (b.style != "primary", ranks.get(b.role, 0)))
 
 
+def _are_menu_lines(buttons: Sequence[Button]) -> bool:
+    return all(button.role == "menu" for button in buttons)
+
+
 def _list_answers(buttons: Sequence[Button]) -> list[Button]:
     """Return a ballot's options, or the answers to another question of the bot."""
     if options := [b for b in buttons if b.role == "option" and b.to.startswith("ballot.")]:
@@ -116,7 +120,7 @@ def _find_read_back_act(buttons: Sequence[Button]) -> Button | None:
 def _find_list(buttons: Sequence[Button]) -> list[Button]:
     """Return the lines of the screen's list, or else a long menu or run of like buttons."""
     others = [button for button in buttons if button.style != "primary"]
-    if len(buttons) > MOST_LETTERS and all(button.role == "menu" for button in buttons):
+    if len(buttons) > MOST_LETTERS and _are_menu_lines(buttons):
         return others
     kinds = Counter(get_route_name(button.to) for button in others)
     entries = [button for button in others if button.role == "entry"]

@@ -355,11 +355,8 @@ def store_reply(
 
 def _is_notice_enough(turn: Turn, event: Event, card: Card, screen: Screen) -> bool:
     """Say whether the writer has a reply's screen before her, so that only its notice is new."""
-    is_lost = (
-        event.withheld
-        or _is_late(event, card)
-        or any(refusal.said(turn.t) in screen.notice for refusal in (LateReply(), NoSuchChoice()))
-    )
+    refusals = (x().said(turn.t) for x in (LateReply, NoSuchChoice, NotUnderstood))
+    is_lost = event.withheld or _is_late(event, card) or any(x in screen.notice for x in refusals)
     if is_lost or not (turn.person and screen.notice and Prompt.from_stored(card.screen).version):
         return False
     stored = serialize_screen(screen, with_layout=False)
