@@ -40,7 +40,7 @@ FEATURES := practices movements announcements consultation pledges reports meeti
 CONVERSATIONS := $(addprefix tests/,home people criteria scoring year voting reminders record $(FEATURES))
 
 .DEFAULT_GOAL := help
-.PHONY: help demo run install test test-all test-slow test-install test-windows pages release-check bench screenshots lint lock words intents migration clean
+.PHONY: help demo run install test test-ci test-all test-slow test-install test-windows pages release-check bench screenshots lint lock words intents migration clean
 
 help: ## this list
 	@grep -E '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed 's/:.*## /\t/' | expand -t 15
@@ -53,12 +53,19 @@ run: $(BIN)/thidua ## the bot itself: the page, and Telegram if .env has a TELEG
 
 install: $(BIN)/thidua ## the command line alone: .venv/bin/thidua
 
-test: $(VENV)/.dev ## style, contracts, rules and one whole journey (SUBJECT=voting)
+test: $(VENV)/.dev ## the rules, and each main job in Zalo and Telegram
 	$(PYTEST) --tier=quick
-	@echo "That was the quick tier. make test-all adds PostgreSQL, browsers, crashes and the rest; SUBJECT=voting narrows either."
+	@echo "That was the quick tier. make test-all runs everything; SUBJECT=voting narrows it."
 
-test-all: $(VENV)/.dev ## every test, with PostgreSQL, Chromium and LibreOffice (SUBJECT=voting)
+test-ci: $(VENV)/.dev ## what CI runs after make lint and make test
+	$(PYTEST) --tier=ci
+
+# Only a whole run can tell which guards no test reaches.
+test-all: GUARDS = $(if $(SUBJECT)$(WITHOUT),,1)
+test-all: $(VENV)/.dev ## every test, with PostgreSQL, browsers and LibreOffice (SUBJECT=voting)
+	@rm -rf .guards
 	$(PYTEST)
+	$(if $(SUBJECT)$(WITHOUT),,$(BIN)/python -m tests.guards check)
 
 test-slow: $(VENV)/.dev ## only what make test leaves out
 	$(PYTEST) --tier=slow
@@ -72,7 +79,8 @@ test-windows: $(VENV)/bin/python ## from set-up to a restored backup, under Wine
 pages: $(VENV)/.dev ## the conversation tests once more, with everybody on the page
 	$(PYTEST) --page everybody -k 'not postgresql' --ignore-glob='*/rules/*' $(CONVERSATIONS)
 
-release-check: ## what CI leaves out: all newcomer seeds, a long exploration, pages, test-install, test-windows
+release-check: ## lint, test-all, all newcomer seeds, a long exploration, pages, test-install, test-windows
+	$(MAKE) lint test-all
 	$(MAKE) test-all SUBJECT=newcomer SEEDS=all
 	$(MAKE) test-all SUBJECT=one_person STEPS=5000
 	$(MAKE) pages

@@ -1,8 +1,8 @@
 """List the `raise` statements in `models/*/actions` that no test reaches.
 
-As a pytest plugin (`-p tests.guards`, or `make test GUARDS=1`) it compiles those modules with a
+As a pytest plugin (`-p tests.guards`, as in `make test-all`) it compiles those modules with a
 marker before each `raise`, and each process saves its markers in `.guards`. Nothing is traced, so
-the tests take no longer; what they run in a subprocess does not count. After both tiers:
+the tests take no longer; what they run in a subprocess does not count. After all tiers:
 
     python -m tests.guards check     fails if a guard is unreached and not on the committed list
     python -m tests.guards update    takes the guards that are reached by now off that list
@@ -146,7 +146,7 @@ def main():
     parser.add_argument("--grow", action="store_true", help="also add guards, after moving code")
     options = parser.parse_args()
     if not RESULTS.is_dir():
-        sys.exit("Run the tests first: make test-all GUARDS=1")
+        sys.exit("Run the tests first: make test-all")
     guards = find_guards()
     hits = {line for path in RESULTS.iterdir() for line in path.read_text().splitlines()}
     unreached = [guard for guard in guards if guard not in hits]

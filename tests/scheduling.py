@@ -38,7 +38,7 @@ def pytest_xdist_make_scheduler(config, log):
 
 
 def pytest_xdist_auto_num_workers(config):
-    """One worker a core; one more for the slow tier, whose tests often wait for other programs."""
+    """One worker a core; one more beyond the quick tier, where tests wait for other programs."""
     cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count()
     return min(cores + (config.getoption("tier") != "quick"), MOST_WORKERS)
 

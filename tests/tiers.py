@@ -1,7 +1,7 @@
 """A pytest plugin that selects tests by tier (`--tier`) and subject (`--subject`, `--without`).
 
-The quick tier needs nothing but Python. The slow tier is its complement, so a new file runs in CI
-without being listed here.
+Each test is in one tier: `quick` needs nothing but Python, `release` waits for the run before a
+release, and `ci` is the rest. So a new file runs in CI without being listed here.
 """
 
 from fnmatch import fnmatch
@@ -11,48 +11,100 @@ import pytest
 
 TESTS = Path(__file__).parent
 QUICK = {
-    ".": "architecture catalogs docs style tiers",
-    "*/rules": "*",
-    "criteria/rules/transcript": "*",
-    "shared": "*",
-    "bot": "logs",
-    "bot/sending": "cards",
-    "criteria": "kinds",
-    "documents": "word word_text",
-    "documents/minutes": "count_minutes",
-    "dossier": "dossier",
-    "home": "home",
-    "intents": "spelling",
-    "late_starter": "late_starter",
-    "meetings": "rollcall",
-    "notifications": "setting_up",
-    "operations": "tool_folders",
-    "page": "guides",
-    "page/voting": "ballots",
-    "people": "joining",
-    "playground": "methods",
-    "record": "record record_talk",
     "reminders": "reminding",
+    "reminders/rules": "*",
+    "scoring/rules": "*",
     "scoring/sheets": "submission",
-    "screens": "arguments forms i18n layout",
-    "secrecy": "secrecy_schema",
-    "voting": "vote_talk",
     "voting/casting": "ballot",
-    "voting/outcome": "counting",
+    "voting/preparing": "quick_vote",
+    "voting/rules": "*",
+    "zalo": "main_jobs",
 }
 """Folder -> its files in the quick tier, without `test_` and `.py`."""
-PATTERNS = [
-    str(Path(folder, f"test_{name}.py")) for folder in QUICK for name in QUICK[folder].split()
-]
+BEFORE_RELEASE = {
+    "the crawl, and all but one journey in a browser": {
+        "admin": "browser",
+        "bot": "demo demo_tour",
+        "page": "crawl engines grid_look guides_browser look main_action_browser notices_browser",
+        "page/scoring": "file_grid_browser grid_browser parts_browser scoring_fits",
+        "page/signing_in": "invitations_browser way_in_browser",
+        "page/updates": "double_tap_browser live_browser unsent_browser",
+        "page/voting": """
+            chair_browser dossier_browser hall_browser hands_browser honours_browser
+            repairs_browser scoring_session_browser
+        """,
+        "playground": "clients page",
+    },
+    "proxies, installations and other processes": {
+        "bot": "channel_imports cli worker_pool",
+        "operations": "installed plain_http proxies read_only relocate settings",
+        "page/server": "long_input serving",
+    },
+    "LibreOffice, and the wording and layout of papers": {
+        "documents": "corrected_papers documents formats paper_layout papers_agree plain_papers",
+        "documents/dossier": "dossier_details dossier_screens",
+        "documents/workbooks": "documents_workbook workbook workbook_recalculated",
+    },
+    "long stories and simulations": {
+        "home": "demo_statements repair_list",
+        "kills": "kills outages",
+        "late_starter": "late_starter late_starter_screens",
+        "newcomer": "head_taps news_items preparatory_year",
+        "one_person": "explorer",
+        "people": "repairs",
+        "reminders": "year_messages year_simulated",
+        "voting/conference": "conferences",
+        "zalo": "ballot_answers",
+    },
+    "variants of imported tables and typed requests": {
+        "criteria": "long_tables outline_talk transcript_talk xlsx_file",
+        "criteria/rules/transcript": """
+            transcript_grid transcript_issues transcript_leftovers transcript_random_nesting
+            transcript_structure
+        """,
+        "intents": "accuracy appraisal_corrections follow_ups running_conversation",
+        "scoring/sheets": "filled_table_talk workbook_talk",
+    },
+    "optional features, apart from their rules": {
+        "admin": "cluster_overview",
+        "announcements": "announcing",
+        "consultation": "consultation criteria_consultation",
+        "movements": "movement",
+        "pledges": "agreement_text goal_items goals registration",
+        "scoring/appraising": "outside_bodies",
+        "scoring/cross_scoring": "cross_round",
+    },
+}
+"""Reason -> folder -> the files that wait. The races in them still run in CI."""
+ON_BOTH_DATABASES = ("bot/sending", "bot/storage", "kills", "secrecy", "voting/casting")
+"""Elsewhere CI runs a test on PostgreSQL only if it is a race."""
 SUBJECTS = sorted({path.parent.name for path in TESTS.glob("*/test_*.py")})
 
 
+def list_patterns(files):
+    return [f"{folder}/test_{name}.py" for folder in files for name in files[folder].split()]
+
+
+QUICK_FILES = list_patterns(QUICK)
+RELEASE_FILES = [name for files in BEFORE_RELEASE.values() for name in list_patterns(files)]
+
+
 def pytest_addoption(parser):
-    parser.addoption("--tier", choices=["quick", "slow"], help="run one tier instead of both")
+    parser.addoption(
+        "--tier",
+        choices=["quick", "ci", "release", "slow"],
+        help="run one tier instead of all; slow is ci and release",
+    )
     parser.addoption("--subject", choices=SUBJECTS, help="run one folder of tests")
     parser.addoption(
         "--without", choices=SUBJECTS, action="append", default=[], help="leave a folder out"
     )
+
+
+def pytest_configure(config):
+    config.addinivalue_line("markers", "slow: not in the quick tier, although its file is")
+    config.addinivalue_line("markers", "before_release: waits, although its file runs in CI")
+    config.addinivalue_line("markers", "race: runs in CI on both databases, whatever its file")
 
 
 def pytest_ignore_collect(collection_path, config):
@@ -71,21 +123,28 @@ def pytest_ignore_collect(collection_path, config):
 
 def pytest_collection_modifyitems(config, items):
     if tier := config.getoption("tier"):
-        items[:] = [item for item in items if find_tier(item) == tier]
+        tiers = ("ci", "release") if tier == "slow" else (tier,)
+        items[:] = [item for item in items if find_tier(item) in tiers]
 
 
 def list_seeds(count):
-    """Return the seeds of a property test, of which the quick tier runs the first fifth."""
-    slow = (pytest.param(seed, marks=pytest.mark.slow) for seed in range(count // 5, count))
-    return [*range(count // 5), *slow]
+    """Return the seeds of a property test, of which CI runs the first fifth."""
+    marks = pytest.mark.before_release
+    return [*range(count // 5), *(pytest.param(x, marks=marks) for x in range(count // 5, count))]
 
 
 def is_quick_file(path):
-    name = str(path.relative_to(TESTS))
-    return any(fnmatch(name, pattern) for pattern in PATTERNS)
+    return any(fnmatch(path.relative_to(TESTS).as_posix(), pattern) for pattern in QUICK_FILES)
 
 
 def find_tier(item):
-    on_postgresql = "postgresql_template" in item.fixturenames or "postgresql" in item.name
-    is_slow = on_postgresql or item.get_closest_marker("slow")
-    return "quick" if is_quick_file(item.path) and not is_slow else "slow"
+    name = item.path.relative_to(TESTS).as_posix()
+    is_repeat = "postgresql" in item.name.partition("[")[2]
+    needs_postgresql = "postgresql_template" in item.fixturenames
+    is_race = item.get_closest_marker("race") or "postgresql_url" in item.fixturenames
+    is_needless_repeat = is_repeat and not name.startswith(ON_BOTH_DATABASES)
+    is_listed = name in RELEASE_FILES or is_needless_repeat
+    if item.get_closest_marker("before_release") or (is_listed and not is_race):
+        return "release"
+    is_slow = is_repeat or needs_postgresql or item.get_closest_marker("slow")
+    return "quick" if is_quick_file(item.path) and not is_slow else "ci"

@@ -1,4 +1,4 @@
-# This workflow has never run; it passes actionlint. Its Linux jobs are .ci/run, cut into parts.
+# This workflow has never run; it passes actionlint. Its Linux jobs are all tests, in parts.
 name: Tests
 
 on:

@@ -64,7 +64,7 @@ async def hold_the_conference(stage, users):
     await head.tap("Bế mạc ")
 
 
-@pytest.mark.by_page_too(slow=True)
+@pytest.mark.by_page_too
 async def test_a_late_starter_gets_from_her_word_table_to_the_dossier(either_stage, tmp_path):
     stage = either_stage
     move_clock(stage, "25/12 09:00")

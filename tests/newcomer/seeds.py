@@ -5,9 +5,11 @@ from argparse import ArgumentTypeError
 from functools import cache
 from pathlib import Path
 
+import pytest
+
 ALL_SEEDS = range(20)
 SEEDS_A_RUN = 4
-"""Four seeds in a row have every way of voting, with and without a tie."""
+"""Four seeds in a row have every way of voting, with and without a tie. CI plays the first."""
 
 
 def parse_seeds(text):
@@ -51,4 +53,6 @@ def pytest_report_header(config):
 
 def pytest_generate_tests(metafunc):
     if "newcomer_seed" in metafunc.fixturenames:
-        metafunc.parametrize("newcomer_seed", get_seeds(metafunc.config))
+        first, *others = get_seeds(metafunc.config)
+        later = (pytest.param(seed, marks=pytest.mark.before_release) for seed in others)
+        metafunc.parametrize("newcomer_seed", [first, *later])

@@ -190,6 +190,7 @@ async def test_a_deadline_that_is_moved_takes_its_reminders_along(stage):
 
 
 @pytest.mark.telegram  # two processes, of which a page has one
+@pytest.mark.race
 async def test_two_schedulers_at_once_send_one_reminder(either_stage):
     stage = either_stage
     await stage.head()

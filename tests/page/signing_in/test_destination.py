@@ -104,6 +104,7 @@ async def test_a_cookie_that_does_not_come_back_is_explained(stage, url, scheme,
     assert "Kho bạc" in elsewhere.card
 
 
+@pytest.mark.race
 async def test_processes_count_wrong_tries_together_for_an_hour(either_stage):
     stage, delays = either_stage, []
 

@@ -325,6 +325,7 @@ async def test_the_second_of_two_appraisers_learns_what_the_first_has_done(eithe
     assert rows(either_stage, way)["I.1.1"].points == Decimal(91)
 
 
+@pytest.mark.race
 async def test_two_appraisers_in_the_same_moment_follow_each_other(either_stage):
     head, way = await closed(either_stage)
     colleague = await either_stage.joins("Cục Thuế", Role.OFFICER)

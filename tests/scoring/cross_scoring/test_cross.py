@@ -331,6 +331,7 @@ async def test_the_second_of_two_officers_learns_what_the_first_has_given(either
     assert scores(either_stage, crossing)[ITEM].points == MOST
 
 
+@pytest.mark.race
 async def test_two_officers_at_the_same_moment_follow_each_other(either_stage):
     officer = await either_stage.joins("Kho bạc", Role.OFFICER)
     phone, crossing = await given(either_stage)

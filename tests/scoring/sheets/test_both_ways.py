@@ -136,6 +136,7 @@ async def test_both_ways_give_the_same_sheet_points_and_paper(stage, seed):
     assert by_parts[1] > 0
 
 
+@pytest.mark.race
 async def test_a_colleagues_answer_survives_a_press_at_the_same_moment(either_stage):
     phone = await at_first_part(either_stage)
     colleague = await at_first_part(either_stage, Role.OFFICER)

@@ -133,6 +133,7 @@ async def test_submitting_twice_gives_the_same_receipt(either_stage):
     assert not either_stage.rows(Letter, kind="receipt")
 
 
+@pytest.mark.race
 async def test_two_of_a_unit_who_submit_at_once_make_one_submission(either_stage):
     phone = await at_item(either_stage, 1)
     colleague = await either_stage.joins("Cục Hải quan", Role.OFFICER)

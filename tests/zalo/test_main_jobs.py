@@ -1,0 +1,51 @@
+"""The three main jobs, each as one short conversation in Zalo."""
+
+from models.scoring.tables import Submission
+from models.voting.tables import OpenVote
+from tests.scoring.sheets.parts_helpers import adopt_free_table
+from tests.scoring.sheets.sheet_helpers import by_parts
+from tests.zalo.zalo_chat_helpers import join_without_page, notified
+
+
+async def be_called_to_sheet(stage):
+    adopt_free_table(stage, [2, 4])
+    by_parts(stage)
+    (chat,) = await join_without_page(stage, "Kho bạc")
+    stage.open_period()
+    await notified(stage)
+    return chat
+
+
+async def test_a_representative_submits_her_sheet(stage):
+    chat = await be_called_to_sheet(stage)
+    for text in ("chấm", "2", "7", "đạt hết", "đạt hết", "không có", "ok"):
+        await chat.send(text)
+
+    assert not stage.rows(Submission)
+
+    receipt = await chat.send("nộp")
+
+    assert [submission.receipt in receipt for submission in stage.rows(Submission)] == [True]
+
+
+async def test_the_head_opens_a_vote_and_a_member_casts_it(stage):
+    head, member = await join_without_page(stage, "Cục Thuế", "Kho bạc")
+    await head.send("/bieuquyet Góp quỹ cụm 2 triệu?")
+    await head.send("mở")
+    await head.choose("Vẫn mở")  # although six units have not joined
+    await notified(stage)
+
+    assert "Góp quỹ cụm 2 triệu?" in member.last
+    assert (await member.send("P2")).startswith("✅ Không đồng ý")
+    assert [vote.marks for vote in stage.rows(OpenVote)] == [["no"]]
+
+
+async def test_a_unit_that_owes_its_sheet_is_reminded_before_the_deadline(stage):
+    chat = await be_called_to_sheet(stage)
+    called = len(chat.received)
+    await stage.later(days=11, hours=1)
+    await notified(stage)
+
+    assert len(chat.received) > called
+    assert "chưa nộp" in chat.last.lower()
+    assert chat.last.endswith("Nhắn CHẤM để bắt đầu.")
