@@ -50,7 +50,7 @@ async def reach_honours(stage, edit=lambda _honours: [], percents=SHARED_THIRD):
     way.agree()
     await hall.show()
     await hall.follow("Có mặt đủ 8")
-    await hall.follow("Biểu quyết thông qua")
+    await hall.follow("Mở biểu quyết thông qua")
     await hall.vote(*["yes"] * 8)
     hall.period_id = way.period_id
     return hall

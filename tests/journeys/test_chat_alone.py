@@ -144,7 +144,7 @@ async def work_until_first_vote(stage, people):
         await submit_sheet(member, lost_points)
     await appraise(stage, head, members[0], members[-1])
     await let_days_pass(stage, 11)
-    await chair(stage, head, "Có mặt đủ", "Trình bảng điểm", "Biểu quyết thông qua")
+    await chair(stage, head, "Có mặt đủ", "Trình bảng điểm", "Mở biểu quyết thông qua")
     await wait_for_news(stage)
 
 

@@ -79,5 +79,5 @@ async def count_paper(user, motion, *on_the_same_slip):
 
 
 async def approve_the_table(head):
-    await head.tap("Biểu quyết thông qua", "giơ tay đồng ý", "Kiểm phiếu")
+    await head.tap("Mở biểu quyết thông qua", "giơ tay đồng ý", "Kiểm phiếu")
     await witness_hands(head.phone.stage)

@@ -8,8 +8,8 @@ class Moment(Enum):
     """A screen at the end of a year, known by words that stand on it."""
 
     REVIEW = "Xem xét, thống nhất .*Bảng tổng hợp điểm"
-    TABLE = r"\d\. Bảng điểm .*Biểu quyết thông qua"
-    HONOURS = r"\d\. Bình xét khen thưởng (?!Đề nghị sửa).*Mở bình xét"
+    TABLE = r"Bảng điểm \(bước .*Mở biểu quyết thông qua"
+    HONOURS = r"Bình xét khen thưởng \(bước \S+ (?!Đề nghị sửa).*Mở bình xét"
     ELECTION = "giới thiệu đơn vị nào làm Cụm trưởng"
     DEPUTY = "giới thiệu đơn vị nào làm Cụm phó"
     CLOSING = "Bế mạc và nhận biên bản"

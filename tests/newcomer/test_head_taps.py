@@ -75,7 +75,7 @@ async def hold_conference(cluster, head):
     await head.tap("Điều hành", "Có mặt đủ", "Màn chiếu", "Mở màn chiếu")
     head.taps += 1  # the link opens the hall screen in another tab
     await head.tap("điều hành", "Trình bảng điểm")
-    await vote_by_hands(cluster, head, "Biểu quyết thông qua")
+    await vote_by_hands(cluster, head, "Mở biểu quyết thông qua")
     await head.tap("Phiếu giấy", "Mở bình xét")
     await let_others_act(cluster)
     await head.tap("Công bố kết quả")

@@ -39,7 +39,7 @@ async def test_a_vote_takes_thirteen_acts(stage):
         await phone.tap(choice)
     await stage.later(seconds=2)
 
-    assert head.card == f"{QUESTION}\n\nCả 10 đơn vị đã biểu quyết."
+    assert head.card == f"Cả 10 đơn vị đã bỏ phiếu: {QUESTION}"
     assert "10/10" in head.texts[-2]
 
     await head.tap("Kiểm phiếu")
@@ -67,16 +67,16 @@ async def test_a_vote_in_zalo_takes_thirteen_messages(stage, order):
     head, before = chats[0], len(stage.rows(Inbox))
 
     await head.send(f"/bieuquyet {QUESTION}")
-    await head.send("A")
+    await head.send("mở")
     await notified(stage)
     for chat, choice in [*zip(chats, CHOICES, strict=True)][::order]:
         assert QUESTION in chat.last
         await chat.send(choice.lower())
     await notified(stage)
 
-    assert "Cả 10 đơn vị đã biểu quyết." in head.last
+    assert "Cả 10 đơn vị đã bỏ phiếu: " in head.last
 
-    await head.send("A")
+    await head.send("chốt")
     await notified(stage)
     print(head.transcript(4), chats[-1].transcript(4), sep="\n---\n")
 

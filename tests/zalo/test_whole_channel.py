@@ -164,7 +164,7 @@ async def test_the_chair_gives_a_code_cancels_a_vote_and_closes(stage):
 
     await chair.choose("Có mặt đủ")
 
-    assert "2. Bầu Cụm trưởng" in await chair.send("tiếp tục")
+    assert "Bầu Cụm trưởng, Cụm phó (bước 2/" in await chair.send("tiếp tục")
 
     await chair.send("/bieuquyet Họp ngày 10/12?")
     await choose_in_turn(chair, "công khai", "Hủy biểu quyết", "Mở nhầm", "Hủy biểu quyết")

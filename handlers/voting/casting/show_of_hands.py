@@ -1,33 +1,104 @@
 """The head or the secretary enters a show of hands: first the answer, then the units."""
 
+import re
 from collections.abc import Mapping
 from typing import Any
 
 from handlers import on
+from handlers.field_kinds import OwnDraft
 from handlers.screen import Screen, join_lines
 from handlers.turn import Turn
 from handlers.voting.casting import show_of_hands_view as view
 from handlers.voting.next_screen import follow_vote
 from models.shared.refusals import UnknownButton
+from models.shared.text import fold_text
 from models.voting.actions.show_of_hands import enter_hand, enter_remaining_hands
 from models.voting.queries.motion import motion_for
+from models.voting.queries.open_votes import OnRoll
 from models.voting.queries.show_of_hands import ShowOfHands, load_show_of_hands
 from models.voting.rules.motion import NO, YES, Method, choose_method, read_options
 from models.voting.tables import MotionState, OpenVote
 
+_NUMBERS = re.compile(r"[0-9]{1,3}(?:(?:[ ,;.]|va)+[0-9]{1,3})*")
+_EVERYBODY = re.compile(r"tat ca|(?:tat ca )?con lai|all")
+_NOBODY = re.compile(r"khong(?: co)?(?: ai| don vi nao)?|0|nobody|none")
+_COURTESIES = re.compile(r"^(?:da |vang |so )+|(?: a| nhe)*\W*$")
 
-@on.show("hands.show")
-def show_raised_hands_form(turn: Turn, motion_id: int, answer: str = "") -> Screen:
-    """Ask which units raise their hands for one answer."""
+
+def _load_answers(
+    turn: Turn, motion_id: int, answer: str
+) -> tuple[ShowOfHands, dict[str, str], list[str]]:
+    """Load the hands, the answers' labels, and the answers from this one on, as they are asked."""
     state = load_show_of_hands(turn.session, turn.me, motion_id, turn.now)
-    if not state.board.progress.takes_votes(turn.now):
-        return follow_vote(turn, motion_id)
     answers = view.map_answers_to_labels(state.board.progress.method, state.options, turn.t)
     if answer and answer not in answers:
         raise UnknownButton
-    # Those who agree are entered with one press, so this screen is for the others.
-    usual = NO if state.board.progress.method is Method.APPROVE else next(iter(answers))
-    return view.render_hands(state, answers, answer or usual, turn.t)
+    # Those who agree are entered with one press, so the others are asked for first.
+    order = sorted(answers, key=lambda key: key != NO)
+    return state, answers, order[order.index(answer) if answer else 0 :]
+
+
+@on.show("hands.show")
+def show_raised_hands_form(turn: Turn, motion_id: int, answer: str = "", typed: str = "") -> Screen:
+    """Ask which units raise their hands for one answer, or read back those that were `typed`."""
+    state, answers, (answer, *_) = _load_answers(turn, motion_id, answer)
+    if not state.board.progress.takes_votes(turn.now):
+        return follow_vote(turn, motion_id)
+    if typed:
+        return view.read_hands_back(state, answers, answer, typed, turn.t)
+    return view.render_hands(
+        state, answers, answer, turn.t, takes_numbers=not turn.by_page, has_taps=not turn.by_zalo
+    )
+
+
+def _read_wording(turn: Turn) -> str:
+    return _COURTESIES.sub("", fold_text(turn.text))
+
+
+def _names_units(turn: Turn) -> bool:
+    return any(words.fullmatch(_read_wording(turn)) for words in (_NUMBERS, _EVERYBODY, _NOBODY))
+
+
+@on.text("hands.typed", kind=OwnDraft(is_bare=_names_units))
+def preview_typed_hands(turn: Turn, motion_id: int, answer: str) -> Screen:
+    """Read back the units that are typed for an answer: their numbers, all, or nobody."""
+    state, wording = _load_answers(turn, motion_id, answer)[0], _read_wording(turn)
+    units = view.number_units(state)
+    if _EVERYBODY.fullmatch(wording):
+        numbers = {number for number, unit in units.items() if _is_free(state, unit, answer)}
+    else:
+        numbers = {int(number) for number in re.findall("[0-9]{1,3}", wording) if wording != "0"}
+    if not (_names_units(turn) and numbers <= units.keys()):
+        screen = show_raised_hands_form(turn, motion_id, answer)
+        return screen.with_notice(turn.t("⚠️ No hand is entered yet. Use the numbers of this list."))
+    return show_raised_hands_form(turn, motion_id, answer, view.encode_numbers(numbers))
+
+
+def _is_free(state: ShowOfHands, unit: OnRoll, answer: str) -> bool:
+    """Say whether a unit can raise its hand for an answer without giving up another choice."""
+    hand, seats = state.hands.get(unit.unit_id), state.board.progress.terms.seats
+    if hand is None:
+        return not unit.voted and unit.unit_id not in state.board.marking
+    if not hand.marks or answer == view.NO_OPTION:
+        return not hand.marks and answer == view.NO_OPTION
+    return answer in hand.marks or len(hand.marks) < seats
+
+
+@on.act("hands.enter")
+def enter_typed_hands(turn: Turn, motion_id: int, answer: str, typed: str) -> Screen:
+    """Make the units that were read back the only hands for an answer, and ask for the next."""
+    state, _, (answer, *later) = _load_answers(turn, motion_id, answer)
+    raised = view.decode_units(state, typed)
+    for unit in state.units:
+        if (unit in raised) != view.is_raised(state, unit, answer):
+            marks = _change_marks(state, unit.unit_id, answer, is_raised=unit in raised)
+            enter_hand(turn.session, turn.me, motion_id, unit.unit_id, marks, turn.now)
+    state = load_show_of_hands(turn.session, turn.me, motion_id, turn.now)
+    if later and any(_is_free(state, unit, later[0]) for unit in state.units):
+        screen = show_raised_hands_form(turn, motion_id, later[0])
+    else:
+        screen = follow_vote(turn, motion_id)
+    return screen.with_notice(view.summarise_hands(state, turn.t)) if state.hands else screen
 
 
 @on.act("hands.set")

@@ -1,15 +1,27 @@
 """The screen for a show of hands, and the notice to a unit whose hand was entered."""
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 
 from markupsafe import Markup
 
+from handlers.formatting import bold
 from handlers.i18n import Translator
 from handlers.layout import Layout
 from handlers.route import pack
-from handlers.screen import Button, Screen, button, compose, split_into_rows, to_plain_text
-from handlers.voting.words import as_links, format_title, make_choice_button
+from handlers.screen import (
+    LABEL_LIMIT,
+    Button,
+    Screen,
+    button,
+    compose,
+    join_lines,
+    split_into_rows,
+    to_plain_text,
+)
+from handlers.voting.words import as_links, format_title, join_unit_names, make_choice_button
+from models.shared.refusals import UnknownButton
 from models.shared.topic_names import turnout_topic
 from models.voting.queries.open_votes import OnRoll
 from models.voting.queries.show_of_hands import ShowOfHands
@@ -52,22 +64,56 @@ def summarise_hands(state: ShowOfHands, t: Translator) -> Markup:
     return t("All hands: %(counts)s.", counts="; ".join(counts))
 
 
+def number_units(state: ShowOfHands) -> dict[int, OnRoll]:
+    """Number the listed units by their place on the roll, which stays when one comes or leaves."""
+    listed = set(state.listed)
+    return {place: x for place, x in enumerate(state.board.progress.roll, 1) if x in listed}
+
+
+def encode_numbers(numbers: Iterable[int]) -> str:
+    """Encode units' numbers as bits, so that a button carries exactly what was read back."""
+    return f"{sum(1 << number for number in numbers):x}"
+
+
+def decode_units(state: ShowOfHands, typed: str) -> list[OnRoll]:
+    """Return the listed units among encoded numbers. Raises UnknownButton."""
+    try:
+        bits = int(typed, 16)
+    except ValueError:
+        raise UnknownButton from None
+    return [unit for number, unit in number_units(state).items() if bits >> number & 1]
+
+
+def is_raised(state: ShowOfHands, unit: OnRoll, answer: str) -> bool:
+    """Say whether a hand for this answer is entered for a unit."""
+    hand = state.hands.get(unit.unit_id)
+    return hand is not None and answer in (hand.marks or [NO_OPTION])
+
+
 def render_hands(
-    state: ShowOfHands, answers: Mapping[str, str], answer: str, t: Translator
+    state: ShowOfHands,
+    answers: Mapping[str, str],
+    answer: str,
+    t: Translator,
+    *,
+    takes_numbers: bool = False,
+    has_taps: bool = True,
 ) -> Screen:
-    """Draw the answers, and below them the units to mark for the chosen one."""
+    """Ask for the units that raise a hand for one answer, by a tap on each or by their numbers."""
     progress = state.board.progress
     motion_id, remaining = progress.motion_id, state.board.remaining_hands
     has_units = bool(state.units)
     counts = {"hands": len(state.hands), "own": progress.voted - len(state.hands)}
-    chosen = to_plain_text(answers[answer], _ANSWER_SHOWN)
+    chosen = to_plain_text(answers[answer], _ANSWER_SHOWN if has_taps else LABEL_LIMIT)
     layout = Layout(
         format_title(progress.title, progress.round, t),
         context=t("%(hands)s by hand · %(own)s voted themselves", **counts),
         question=t("Which units raise a hand for “%(answer)s”?", answer=chosen)
         if has_units
         else t("No unit in the roll call is left to enter."),
-        footnote=t("Press again to remove a hand. A unit's own vote replaces its hand."),
+        footnote=t("Press again to remove a hand. A unit's own vote replaces its hand.")
+        if has_taps
+        else "",
         section=t("Show of hands"),
         ends_at=progress.closes_at,
     )
@@ -77,6 +123,12 @@ def render_hands(
         if has_units
     ]
     units = [_render_unit(state, unit, answers, answer, t) for unit in state.listed if has_units]
+    asks = pack("hands.typed", motion_id, answer) if takes_numbers and has_units else ""
+    if asks:
+        lines = (f"{n}. {x.label}" for n, x in zip(number_units(state), units, strict=True))
+        hint = t("Send their numbers, such as 1 3 4, or: ALL, NOBODY.")
+        layout = replace(layout, question=join_lines(layout.question, *lines, hint))
+        switches = [replace(switch, role="link") for switch in switches]
     # The few who do not agree are usually entered first.
     likely = dict.fromkeys(key for key in (YES, answer) if key in answers and remaining)
     enter_remaining = [
@@ -95,12 +147,47 @@ def render_hands(
     )
     rows = (
         *split_into_rows(switches, 3),
-        *split_into_rows([*units, *enter_remaining, done], 1),
+        *split_into_rows([*(units if has_taps else ()), *enter_remaining, done], 1),
         *as_links(departure or None),
         (back,),
     )
     route = pack("hands.show", motion_id, answer)
-    return compose(layout, rows, route=route, topic=turnout_topic(motion_id))
+    return compose(layout, rows, route=route, asks=asks, topic=turnout_topic(motion_id))
+
+
+def read_hands_back(
+    state: ShowOfHands, answers: Mapping[str, str], answer: str, typed: str, t: Translator
+) -> Screen:
+    """Name the typed units and whatever else would change, before their hands are entered."""
+    progress, named = state.board.progress, decode_units(state, typed)
+    args = (progress.motion_id, answer)
+    lines = [_describe_typed_unit(state, unit, answers, answer, t) for unit in named]
+    lowered = [x for x in state.units if x not in named and is_raised(state, x, answer)]
+    body = join_lines(
+        bold(t("Hands for “%(answer)s”:", answer=answers[answer])),
+        *(lines or [t("No unit.")]),
+        lowered and t("No longer: %(units)s.", units=join_unit_names(lowered, t)),
+    )
+    title = format_title(progress.title, progress.round, t)
+    enter = button(t("Enter these hands"), "hands.enter", *args, typed, style="primary")
+    return compose(
+        Layout("", context=title, body=body, section=t("Show of hands")),
+        ((enter,), (button(t("◀️ Back"), "hands.show", *args, role="back"),)),
+        route=pack("hands.show", *args, typed),
+        asks=pack("hands.typed", *args),
+        kept={"hands": typed},  # so that a remark leaves the read-back in place
+        topic=turnout_topic(progress.motion_id),
+    )
+
+
+def _describe_typed_unit(
+    state: ShowOfHands, unit: OnRoll, answers: Mapping[str, str], answer: str, t: Translator
+) -> str:
+    hand, name = state.hands.get(unit.unit_id), unit.short_name
+    if hand is None or is_raised(state, unit, answer):
+        return t("%(unit)s: voted itself", unit=name) if unit.voted and not hand else name
+    earlier = describe_raised_hand_choice(hand.marks, answers)
+    return t("%(unit)s (so far: %(answer)s)", unit=name, answer=to_plain_text(earlier))
 
 
 def _render_unit(
@@ -116,12 +203,12 @@ def _render_unit(
         return button(label, "hands.set", *args, role="option")
     if unit.unit_id in state.board.marking:
         label = t("%(unit)s: is voting itself", unit=label)
-    is_raised = hand is not None and answer in (hand.marks or [NO_OPTION])
-    if hand and not is_raised:  # a label that grew with the tap would move the rows below it
+    is_up = is_raised(state, unit, answer)
+    if hand and not is_up:  # a label that grew with the tap would move the rows below it
         choice = describe_raised_hand_choice(hand.marks, answers)
         label = f"{label}: {to_plain_text(choice, _ANSWER_SHOWN)}"
-    args = (state.board.progress.motion_id, answer, unit.unit_id, int(not is_raised))
-    return button("✅ " * is_raised + label, "hands.set", *args, role="option", selected=is_raised)
+    args = (state.board.progress.motion_id, answer, unit.unit_id, int(not is_up))
+    return button("✅ " * is_up + label, "hands.set", *args, role="option", selected=is_up)
 
 
 def render_hand_notice(motion_id: int, title: str, entered: str, t: Translator) -> Screen:

@@ -34,7 +34,8 @@ from handlers.voting.conference.vote_panels import (
     list_just_ended,
     render_open_vote_panel,
 )
-from handlers.voting.conference.voting_method import explain_missing_phones
+from handlers.voting.conference.voting_method import explain_voting_method
+from handlers.voting.conference.words import name_step
 from handlers.voting.open_votes.absent_voters_view import (
     list_absent_voter_rows,
     make_absent_units_row,
@@ -181,13 +182,16 @@ def render_conference_step(context: StepContext) -> Screen:
     if step is not conference.current:
         return _render_aside(context, panel)
     panel = _warn_of_waiting_people(context, _warn_of_absent_voters(context, panel))
-    panel = explain_missing_phones(context, panel)
+    panel = explain_voting_method(context, panel)
+    if context.turn.by_zalo:  # which numbers all lines, so a warning must not shift the ranks
+        entries = tuple(sorted(panel.layout.entries, key=lambda entry: entry.warns))
+        panel = replace(panel, layout=replace(panel.layout, entries=entries))
     position = conference.steps.index(step)
     before, after = conference.steps[:position], conference.steps[position + 1 :]
     if conference.meeting.closed_at is not None:
         before = ()  # the minutes stand there
     previous = () if step.open_motions else before[1:][-1:]
-    if context.turn.by_zalo:
+    if context.turn.by_zalo:  # “Thêm” numbers its lines anew, and has the whole programme
         previous, after = (), ()
     menu = (
         # Roll call stays in reach for late arrivals; more lines would push the action off a phone.
@@ -196,10 +200,6 @@ def render_conference_step(context: StepContext) -> Screen:
         (button(t("The whole programme"), "chair.steps", conference.meeting_id, role="menu"),),
         *_list_tools(context, panel),
     )
-    if context.turn.by_zalo:  # where no message is redrawn, and A must be the step's own action
-        refresh = button(t("Refresh this step"), "chair.show", conference.meeting_id)
-        links = (x for row in menu for x in row if get_route_name(x.to) not in on.NEEDS)
-        menu = tuple((replace(link, role="link"),) for link in (refresh, *links))
     rows = (*panel.list_rows(), *menu, (replace(home_button(t), role="back"),))
     if ended and context.turn.by_page:
         voted = next(held for held in conference.steps if ended[-1] in held.motions)
@@ -208,7 +208,8 @@ def render_conference_step(context: StepContext) -> Screen:
     screen = _compose(context, panel.layout, rows, pack(route, conference.meeting_id))
     screen = replace(screen, table=panel.table, asks=panel.asks)
     # Read from the votes, not the press: it outlasts a redraw, and the clock counts, too.
-    if not ended:
+    # In Zalo every drawing is a message, so only the reply to the count tells the result.
+    if not ended or (context.turn.by_zalo and ended[-1].closed_at != context.turn.now):
         return screen
     results = announce_results(context, ended)
     return replace(screen.with_notice(results), toast="", drawn_notice=results)
@@ -315,14 +316,14 @@ def _list_tools(context: StepContext, panel: Panel) -> Rows:
         return ()
     quick = context.offer(t("Quick vote"), "quick.new", meeting.cluster_id)
     hall = context.offer(t("Hall screen"), "hall.link", meeting.id, right=Right.PREPARE)
-    tools = (quick if has_roll(meeting) else None, hall)
+    tools = (quick if has_roll(meeting) else None, None if context.turn.by_zalo else hall)
     return split_into_rows([replace(x, role="tool") for x in tools if x and x != panel.action], 2)
 
 
 def _list_steps(context: StepContext, steps: Iterable[Step], role: Role) -> Rows:
     rows = []
     for step in steps:
-        label, badge = replace(context, step=step).title, _describe_state(context, step)
+        label, badge = _number_step(context, step), _describe_state(context, step)
         if badge and not context.turn.by_page:
             label = Markup("{} · {}").format(label, badge.label)
         args = (context.conference.meeting_id, step.kind)
@@ -330,9 +331,14 @@ def _list_steps(context: StepContext, steps: Iterable[Step], role: Role) -> Rows
     return tuple(rows)
 
 
+def _number_step(context: StepContext, step: Step) -> Markup:
+    name = name_step(context.conference, step.kind, context.turn.t)
+    return Markup("{}. {}").format(step.number, name)
+
+
 def _describe_step(context: StepContext, step: Step) -> Entry:
     to = pack("chair.show", context.conference.meeting_id, step.kind)
-    return Entry(replace(context, step=step).title, status=_describe_state(context, step), to=to)
+    return Entry(_number_step(context, step), status=_describe_state(context, step), to=to)
 
 
 def _list_votes(step: Step, t: Translator) -> Iterator[Entry]:

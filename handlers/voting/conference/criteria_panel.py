@@ -40,7 +40,7 @@ def render_criteria_step_panel(context: StepContext) -> Panel:
             return replace(panel, action=_offer_to_finish(context, state), links=(edit,))
     return replace(
         panel,
-        action=context.offer_act(t("Vote on adopting them"), "chair.open"),
+        action=context.offer_act(t("Open the vote on adopting them"), "chair.open"),
         links=(edit, offer_rules(context)),
         choices=offer_voting_methods(context),
     )

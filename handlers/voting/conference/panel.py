@@ -65,9 +65,12 @@ class StepContext:
 
     @property
     def title(self) -> Markup:
-        """The step's number and name."""
-        name = name_step(self.conference, self.step.kind, self.turn.t)
-        return Markup("{}. {}").format(self.step.number, name)
+        """The step's name, and its place in the programme."""
+        t, steps = self.turn.t, self.conference.steps
+        name = name_step(self.conference, self.step.kind, t)
+        return t(
+            "%(step)s (step %(number)s/%(all)s)", step=name, number=self.step.number, all=len(steps)
+        )
 
     @cached_property
     def next_votes(self) -> NextVotes:

@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from handlers.layout import Details
 from handlers.screen import Button, join_lines
 from handlers.voting.conference.panel import Panel, StepContext
 from handlers.voting.words import make_choice_button
@@ -47,16 +48,24 @@ def offer_voting_methods(context: StepContext) -> tuple[Button, ...]:
     return choices if len(choices) > 1 else ()
 
 
-def explain_missing_phones(context: StepContext, panel: Panel) -> Panel:
-    """Say below a panel's manners of voting why phones are not among them."""
-    planned = context.next_votes.planned if panel.choices else ()
-    if all(_is_possible(Manner.PHONES, motion.kind, context.conference) for motion in planned):
-        return panel
-    why = context.turn.t(
-        "Phones are not offered: some units have only Zalo, where no vote is secret."
-    )
-    footnote = join_lines(why, panel.layout.footnote)
-    return replace(panel, layout=replace(panel.layout, footnote=footnote))
+def explain_voting_method(context: StepContext, panel: Panel) -> Panel:
+    """Say why phones are not among a panel's manners of voting; in a chat, make those minor."""
+    t, layout, choices = context.turn.t, panel.layout, panel.choices
+    planned = context.next_votes.planned if choices else ()
+    notes = []
+    if not all(_is_possible(Manner.PHONES, x.kind, context.conference) for x in planned):
+        notes.append(
+            t("Phones are not offered: some units have only Zalo, where no vote is secret.")
+        )
+    if not context.turn.by_page:
+        choices = tuple(replace(choice, role="link") for choice in choices)
+        if notes:
+            layout = replace(layout, details=Details(t("Form"), notes.pop()))
+        unusual = (x for x in choices if x.selected and not x.to.endswith(Manner.PHONES))
+        names = (choice.label.removeprefix("✅ ") for choice in unusual)
+        notes = [t("Form of voting: %(form)s.", form=x) for x in names if x not in layout.to_text()]
+    layout = replace(layout, footnote=join_lines(*notes, layout.footnote))
+    return replace(panel, layout=layout, choices=choices)
 
 
 def _is_possible(manner: Manner, kind: MotionKind, conference: Conference) -> bool:

@@ -16,7 +16,12 @@ from handlers.screen import (
     join_lines,
 )
 from handlers.voting.open_votes.opening_plan import round_up_to_minute
-from handlers.voting.open_votes.progress_view import TITLE, describe_vote, lay_out_turnout
+from handlers.voting.open_votes.progress_view import (
+    TITLE,
+    describe_vote,
+    lay_out_turnout,
+    warn_of_doubts,
+)
 from handlers.voting.words import (
     format_deadline,
     format_numbered_title,
@@ -25,7 +30,7 @@ from handlers.voting.words import (
 )
 from handlers.year.layout_parts import list_warnings
 from models.shared.topic_names import turnout_topic
-from models.voting.queries.open_votes import VoteBoard, VoteProgress
+from models.voting.queries.open_votes import OnRoll, VoteBoard, VoteProgress
 from models.voting.rules.motion import VotingForm
 
 
@@ -92,7 +97,8 @@ def confirm_ending_vote(state: VoteBoard, t: Translator) -> Screen:
     left_out = join_unit_names(state.hands_missing, t)
     by_hand = pack("hands.show", progress.motion_id)
     missing = [t("⚠️ Present, but no hand entered: %(units)s.", units=left_out)] if left_out else []
-    entries, body = list_warnings(missing, t("Enter hands"), by_hand), NO_WORDS
+    entries = list_warnings(missing, t("Enter hands"), by_hand) + warn_of_doubts(state.doubted, t)
+    body = NO_WORDS
     if state.has_quorum:
         body = t("All ballots are opened at once; after that nobody can vote or change a vote.")
     else:
@@ -112,13 +118,18 @@ def confirm_ending_vote(state: VoteBoard, t: Translator) -> Screen:
 
 
 def confirm_ending_all(
-    session_id: int, title: str, votes: Sequence[VoteProgress], t: Translator
+    session_id: int,
+    title: str,
+    votes: Sequence[VoteProgress],
+    t: Translator,
+    doubted: Sequence[OnRoll] = (),
 ) -> Screen:
     """Name the finished votes, and ask once before all of them are counted."""
     layout = Layout(
         t("End these votes now and count?"),
         context=title,
-        entries=tuple(
+        entries=warn_of_doubts(doubted, t)
+        + tuple(
             Entry(
                 format_numbered_title(vote, vote.title, vote.round, t, TITLE),
                 f"{vote.voted}/{len(vote.roll)}",

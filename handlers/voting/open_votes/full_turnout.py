@@ -7,11 +7,18 @@ from handlers import on
 from handlers.layout import Layout
 from handlers.screen import Screen, button, compose
 from handlers.turn import Turn
-from handlers.voting.open_votes.opening import end_vote
+from handlers.voting.open_votes.opening import confirm_end, end_vote
+from handlers.voting.open_votes.progress_view import warn_of_doubts
 from handlers.voting.words import format_title
 from models.people.access import Right
+from models.shared.messaging_tables import Card
 from models.voting.queries.motion import session_for
-from models.voting.queries.open_votes import list_finished_votes, opened_together
+from models.voting.queries.open_votes import (
+    list_doubted_units,
+    list_finished_votes,
+    load_vote_board,
+    opened_together,
+)
 
 
 @on.letter("ballot-complete")
@@ -21,28 +28,34 @@ def write_full_turnout_letter(turn: Turn, params: Mapping[str, Any]) -> Screen |
     agenda = session_for(turn.session, turn.me, params["agenda"], Right.RUN)
     opened = opened_together(turn.session, agenda.id, params["opening"], turn.now)
     votes = list_finished_votes(turn.session, opened, turn.now)
-    if not votes:
+    if not votes or (turn.by_zalo and _has_count_on_screen(turn)):
         return None
     vote, label = votes[0], t("Count the votes now")
-    link = button(label, "voting.show", vote.motion_id, style="primary")
+    doubts = warn_of_doubts(list_doubted_units(turn.session, votes), t)
+    turnout = t("All units that can vote have voted.")
     if len(votes) > 1:
         count = button(label, "voting.ending_all", agenda.id, style="primary")
-        return compose(
-            Layout(agenda.title, body=t("All units that can vote have voted.")), ((count,),)
-        )
-    turnout = (
-        t("All %(count)s units have voted.", count=vote.voted)
-        if vote.voted == len(vote.roll)
-        else t("All units that can vote have voted.")
-    )
-    rows = (
-        (button(label, "voting.count", vote.motion_id, style="primary"),),
-        (button(t("More about this vote"), "voting.show", vote.motion_id, role="link"),),
-    )
-    return compose(Layout(format_title(vote.title, vote.round, t), body=turnout), rows, link=link)
+        return compose(Layout(agenda.title, body=turnout, entries=doubts), ((count,),))
+    title = format_title(vote.title, vote.round, t)
+    layout = Layout(title, body=turnout, entries=doubts)
+    if vote.voted == len(vote.roll):
+        title = t("All %(count)s units have voted: %(title)s", count=vote.voted, title=title)
+        layout = Layout(title, entries=doubts)
+    count = button(label, "voting.count", vote.motion_id, style="primary")
+    link = button(label, "voting.show", vote.motion_id, style="primary")
+    return compose(layout, ((count,),), link=link)
+
+
+def _has_count_on_screen(turn: Turn) -> bool:
+    """Say whether the chair's last message offers the count, as after she entered the last hand."""
+    card = turn.session.get(Card, turn.chat_id)
+    rows = card.screen.get("rows", ()) if card else ()
+    return any(x.get("to", "").startswith("chair.count:") for row in rows for x in row)
 
 
 @on.act("voting.count", idempotent=True)
 def count_vote(turn: Turn, motion_id: int) -> Screen:
     """Count a vote from any message; one that is counted already shows its result."""
-    return end_vote(turn, motion_id)
+    # A doubt may be newer than the message.
+    is_doubted = load_vote_board(turn.session, turn.me, motion_id, turn.now).doubted
+    return confirm_end(turn, motion_id) if is_doubted else end_vote(turn, motion_id)

@@ -43,6 +43,7 @@ from models.voting.queries.motion import motion_for, session_for
 from models.voting.queries.open_votes import (
     VoteBoard,
     VoteProgress,
+    list_doubted_units,
     list_finished_votes,
     list_reachable_pending_voters,
     load_session_progress,
@@ -474,7 +475,8 @@ def confirm_ending_all(turn: Turn, session_id: int) -> Screen:
     ready = list_finished_votes(turn.session, votes, turn.now)
     if not ready:
         return follow_session(turn, session_id)
-    return extend_or_end_view.confirm_ending_all(session_id, review.title, ready, turn.t)
+    doubted = list_doubted_units(turn.session, ready)
+    return extend_or_end_view.confirm_ending_all(session_id, review.title, ready, turn.t, doubted)
 
 
 @on.act("voting.end_all")

@@ -84,7 +84,7 @@ def render_turnout_board(
     layout = replace(
         lay_out_turnout(state, t),
         body=join_lines(_describe_deadline(progress, now, t), is_short and listed),
-        entries=list_vote_warnings(state, now, t),
+        entries=(*list_vote_warnings(state, now, t), *warn_of_doubts(state.doubted, t)),
         footnote=join_lines(explain_wait(state, now, t), not is_short and listed),
         details=Details(t("Voting rules"), rules),
     )
@@ -139,6 +139,15 @@ def list_vote_warnings(state: VoteBoard, now: datetime, t: Translator) -> tuple[
         )
     )
     return list_warnings([warning] if objectors else [])
+
+
+def warn_of_doubts(units: Sequence[OnRoll], t: Translator) -> tuple[Entry, ...]:
+    """Name the units whose last message left doubt about their vote, but not their choices."""
+    warning = t(
+        "⚠️ %(units)s wrote again after voting, and may want to change. Ask before you count.",
+        units=join_unit_names(units, t),
+    )
+    return list_warnings([warning] if units else [])
 
 
 def is_short_of_votes(state: VoteBoard) -> bool:

@@ -47,7 +47,7 @@ from models.voting.rules.motion import (
 from models.voting.rules.score_motion import read_group_title
 from models.voting.rules.tally import quorum_met
 from models.voting.rules.voting_method import allows_hands
-from models.voting.tables import Elector, Motion, MotionState, ReviewSession
+from models.voting.tables import Elector, Motion, MotionState, OpenVote, ReviewSession
 
 # -- voting ---------------------------------------------------------------------------------------
 
@@ -148,6 +148,8 @@ class VoteBoard:
     """Of `hands_missing`, the units whose voter has chosen and not yet confirmed."""
     there: frozenset[int] = frozenset()
     """The units that are at the meeting now."""
+    doubted: tuple[OnRoll, ...] = ()
+    """For the head only; see `list_doubted_units`."""
 
     @property
     def waits_for_absent(self) -> bool:
@@ -188,6 +190,7 @@ def load_vote_board(session: Session, me: Actor, motion_id: int, now: datetime) 
     there = list_units_present_now(session, agenda, now)
     hands_missing = list_missing_hands(progress, there)
     marking = find_unconfirmed_choices(session, motion_id) if hands_missing else {}
+    may_run = may(me, motion.cluster_id, Right.RUN, year)
     return VoteBoard(
         progress,
         agenda.title,
@@ -196,7 +199,7 @@ def load_vote_board(session: Session, me: Actor, motion_id: int, now: datetime) 
         _present(
             progress, list_units_present_at_close(session, agenda, motion.opened_at, now, now)
         ),
-        may_run=may(me, motion.cluster_id, Right.RUN, year),
+        may_run=may_run,
         may_prepare=may(me, motion.cluster_id, Right.PREPARE, year),
         may_remind=may(me, motion.cluster_id, Right.REMIND, year),
         hands_missing=hands_missing,
@@ -206,6 +209,17 @@ def load_vote_board(session: Session, me: Actor, motion_id: int, now: datetime) 
         else None,
         marking=frozenset(unit.unit_id for unit in hands_missing if unit.unit_id in marking),
         there=there,
+        doubted=list_doubted_units(session, [progress]) if may_run else (),
+    )
+
+
+def list_doubted_units(session: Session, votes: Sequence[VoteProgress]) -> tuple[OnRoll, ...]:
+    """List the units whose voter may have meant to change her choice in one of these open votes."""
+    named = [x.motion_id for x in votes if x.is_open and x.voted and x.form is VotingForm.OPEN]
+    query = select(OpenVote.unit_id).where(col(OpenVote.motion_id).in_(named), OpenVote.is_doubted)
+    doubted = set(session.exec(query)) if named else set()
+    return tuple(
+        {x.unit_id: x for vote in votes for x in vote.roll if x.unit_id in doubted}.values()
     )
 
 

@@ -208,6 +208,8 @@ def play_hands(play):
         head.press(*(f"rollcall.in:1:{unit}:0" for unit in play.leaders))
     head.type("quick.typed:1", "Nghỉ giải lao?")
     head.press("quick.open:*", "hands.set:1:no:2:1")
+    head.type("hands.typed:1:no", "2 3")
+    head.press("hands.enter:*")
     play.attempt("hands.all:1")
     with play.preparing():
         head.type("quick.typed:1", "Họp tiếp buổi chiều?")

@@ -307,7 +307,7 @@ async def test_the_head_is_told_once_when_the_last_unit_has_voted(either_stage):
     await stage.restart()
     await stage.later(seconds=2)
 
-    assert sum("Cả 8 đơn vị đã biểu quyết" in text for text in head.texts) == 1
+    assert sum("Cả 8 đơn vị đã bỏ phiếu:" in text for text in head.texts) == 1
 
     for _ in range(2):
         await head.tap("Kiểm phiếu")

@@ -19,7 +19,7 @@ from models.voting.refusals import (
     OwnVoteStands,
     VoteClosed,
 )
-from models.voting.rules.motion import Absent, MotionKind, OwnUnitRule, VotingForm
+from models.voting.rules.motion import Absent, MotionKind, Option, OwnUnitRule, VotingForm
 from models.voting.tables import MotionState
 from tests.documents.minutes.count_minutes_helpers import numbered, said_in
 from tests.meetings.meetings import living
@@ -219,3 +219,54 @@ async def test_all_remaining_hands_take_as_many_statements_for_thirty_units_as_f
         await stage.end()
 
     assert counts[30] == counts[3]
+
+
+@pytest.mark.parametrize(
+    ("text", "places"),
+    [("2, 3 và 5 ạ", [2, 3, 5]), ("4", [4]), ("TẤT CẢ", [*range(1, 9)]), ("khong ai", [])],
+)
+async def test_typed_units_are_read_back_and_become_the_only_hands(stage, text, places):
+    head, _, room, motion = await open_named(stage)
+    units = sorted(room.unit(name) for _, name in room.units())
+    room.by(enter_hand, motion, units[0], ["no"])
+    await head.tap_data(f"hands.show:{motion}")
+    await head.send(text)
+
+    assert room.list_marks(motion) == {units[0]: ["no"]}
+    assert ("Xóa lượt giơ tay của" in head.card) is (1 not in places)
+
+    await head.tap("Ghi như trên")
+
+    assert room.list_marks(motion) == {units[place - 1]: ["no"] for place in places}
+
+
+async def test_typed_hands_leave_out_the_absent_and_those_who_voted_themselves(stage):
+    head, _, room, motion = await open_named(stage, "Hải quan")
+    units = sorted(room.unit(name) for _, name in room.units())
+    own, absent = (units.index(room.unit(name)) + 1 for name in ("Kho bạc", "Hải quan"))
+    room.cast(motion, "Kho bạc", "yes")
+    await head.tap_data(f"hands.show:{motion}")
+    for text in (f"8 {absent}", "8 9", "trừ 8"):
+        await head.send(text)
+
+        assert "Chưa ghi" in head.card, text
+    await head.send(f"{own} 8")
+
+    assert "Kho bạc Nhà nước: đã tự chọn" in head.card
+
+    await head.tap("Ghi như trên")
+
+    assert room.list_marks(motion) == {units[own - 1]: ["yes"], units[7]: ["no"]}
+
+
+async def test_all_who_have_a_seat_left_raise_their_hands_for_a_further_candidate(stage):
+    options = [Option(f"o{number}", f"Nơi {number}") for number in (1, 2, 3)]
+    head, _, room, motion = await open_named(
+        stage, kind=MotionKind.CHOICE, options=options, terms=replace(USUAL, seats=2)
+    )
+    await head.tap_data(f"hands.show:{motion}")
+    for text in ("tất cả", "1 2", "tất cả"):
+        await head.send(text)
+        await head.tap("Ghi như trên")
+
+    assert sorted(room.list_marks(motion).values()) == [["o1", "o2"]] * 2 + [["o1", "o3"]] * 6

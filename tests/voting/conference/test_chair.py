@@ -48,7 +48,7 @@ async def scored(stage):
 
 
 async def test_tied_honours_are_chosen_one_after_the_other(stage, scored):
-    await scored.follow("Biểu quyết thông qua")
+    await scored.follow("Mở biểu quyết thông qua")
     await scored.vote(*["yes"] * 8)
     for choice in (0, 0):
         await scored.follow("Mở bình xét")
@@ -56,7 +56,7 @@ async def test_tied_honours_are_chosen_one_after_the_other(stage, scored):
     await scored.follow("Mở bình xét")
     await scored.vote(*[tuple(x["key"] for x in scored.open_motions[0].options[:2])] * 8)
     assert len({proposal.unit_id for proposal in stage.rows(HonourProposal)}) == 4
-    assert "\n\n4. Bầu" in scored.text
+    assert "\n\nBầu Cụm trưởng, Cụm phó (bước 4/" in scored.text
 
 
 async def test_the_first_ranks_always_show_the_own_unit(scored):
@@ -66,18 +66,18 @@ async def test_the_first_ranks_always_show_the_own_unit(scored):
 
 
 async def test_a_rejected_table_is_not_locked_and_can_be_put_again(stage, scored):
-    await scored.follow("Biểu quyết thông qua")
+    await scored.follow("Mở biểu quyết thông qua")
     await scored.vote(*["no"] * 8)
     assert "Chưa thông qua" in scored.text
     assert stage.period().stage is Stage.REVIEW
-    await scored.follow("Bỏ phiếu lại")
+    await scored.follow("Mở bỏ phiếu lại")
     await scored.vote(*["yes"] * 8)
     assert stage.period().stage is Stage.LOCKED
 
 
 async def test_with_its_approval_skipped_the_table_is_locked_without_a_vote(stage, scored):
     await scored.tap("không biểu quyết")
-    assert scored.text.startswith("3. Bình xét")
+    assert scored.text.startswith("Bình xét khen thưởng (bước 3/")
     assert not stage.rows(Motion)
 
 
@@ -89,7 +89,7 @@ async def test_a_mid_year_meeting_approves_its_own_table_and_elects_nobody(stage
     stage.do(make_mid_year)
     await scored.show()
     await scored.tap("Đã trình bày")
-    await scored.follow("Kết thúc thảo luận", "Biểu quyết thông qua")
+    await scored.follow("Kết thúc thảo luận", "Mở biểu quyết thông qua")
     assert "sơ kết" in scored.open_motions[0].title
     await scored.vote(*["yes"] * 8)
     await scored.tap("thống nhất nhiệm vụ")
@@ -205,7 +205,7 @@ async def test_the_screen_follows_a_vote_and_offers_a_void_one_again(stage, elec
     for _ in range(2):
         await election.votes.run_out(election.open_motions[0].id)
         await stage.later(seconds=1)
-        await election.follow("Bỏ phiếu lại")
+        await election.follow("Mở bỏ phiếu lại")
     assert [motion.state for motion in stage.rows(Motion)] == ["void", "void", "open"]
 
 
@@ -226,11 +226,11 @@ async def test_an_excused_unit_holds_up_no_count_and_votes_if_it_comes_late(stag
 @pytest.mark.telegram  # the page sets a step's state apart from its label
 async def test_order_and_skipping_outlast_a_restart(stage, election):
     await election.tap("3. Ký giao ước", "Làm bước này")
-    assert election.text.startswith("3. Ký giao ước năm 2027")
+    assert election.text.startswith("Ký giao ước năm 2027 (bước 3/")
     await election.tap("Bỏ qua bước")
     await stage.restart()
     await election.show()
-    assert election.text.startswith("2. Bầu")
+    assert election.text.startswith("Bầu Cụm trưởng, Cụm phó (bước 2/")
     await election.tap("3. Ký giao ước năm 2027 · Bỏ qua", "Làm bước này")
     assert election.action == "Soạn giao ước"
 
@@ -264,7 +264,9 @@ async def test_a_vote_from_elsewhere_comes_first_and_holds_up_closing(stage, ele
     assert election.meeting.row.closed_at is None
     await election.tap(BACK)
     await election.vote(*["yes"] * 8)
-    assert election.text.startswith("Kết quả vừa rồi:\nThông qua quy chế: đạt, 8/8 phiếu\n\n2. Bầu")
+    assert election.text.startswith(
+        "Kết quả vừa rồi:\nThông qua quy chế: đạt, 8/8 phiếu\n\nBầu Cụm"
+    )
     assert election.text.count("Thông qua quy chế") == 1
 
 
@@ -294,9 +296,9 @@ async def test_the_deputy_follows_without_the_heads_buttons_and_a_member_cannot(
     for phone in (deputy, member):
         await phone.send("/start")
         await phone.tap_data(f"chair.show:{election.meeting.id}")
-    assert deputy.card.startswith("2. Bầu")
+    assert deputy.card.startswith("Bầu Cụm trưởng, Cụm phó (bước 2/")
     assert not {"Không giới thiệu, bầu tự do", "Bỏ qua bước này"} & {*deputy.buttons}
-    assert "2. Bầu" not in member.card
+    assert "(bước 2/" not in member.card
 
 
 async def test_the_way_back_ends_at_home(election):

@@ -113,7 +113,7 @@ async def test_a_conference_with_substitutes_and_zalo(stage):
     await chair.follow("Trình bảng điểm")
     assert "Đơn vị vắng: Bảo hiểm xã hội." in chair.text
     await chair.tap("Giao quyền: ", "Giao quyền cho Nguyễn Hồng Oanh", "Giơ tay")
-    await chair.decide_by_hands("Biểu quyết thông qua")
+    await chair.decide_by_hands("Mở biểu quyết thông qua")
     await chair.tap("Bỏ qua bước")
     for unit in ("Cục Thống kê", "Kho bạc"):
         await chair.tap(unit)

@@ -92,7 +92,7 @@ async def test_after_a_rejection_the_chair_is_asked_again(stage):
 
 async def test_the_table_takes_four_taps_and_closing_publishes_it(stage):
     hall = await begin(stage, scored=True)
-    await hall.follow("Trình bảng điểm", "Biểu quyết thông qua", *BY_HANDS)
+    await hall.follow("Trình bảng điểm", "Mở biểu quyết thông qua", *BY_HANDS)
     assert stage.period().stage is Stage.LOCKED
     await hall.tap("Cả chương trình", "Bế mạc", "Bế mạc ")
     assert stage.period().stage is Stage.PUBLISHED
@@ -109,9 +109,9 @@ async def test_an_order_stored_with_the_approval_as_a_step_still_holds(stage):
     order = ["roll", "table", "approval", "agreement", "honours", "election", "close"]
     hall = await begin(stage, scored=True, step_order=order, skipped_steps=["approval"])
     await hall.follow("Trình bảng điểm", "Khóa bảng điểm")
-    assert hall.text.startswith("5. Ký giao ước")
+    assert hall.text.startswith("Ký giao ước năm 2027 (bước 5/")
     await hall.phone.tap_data(f"chair.show:{hall.meeting.id}:approval", hall.card.message_id)
-    assert hall.text.startswith("2. Bảng điểm")
+    assert hall.text.startswith("Bảng điểm (bước 2/")
 
 
 async def test_screens_number_a_vote_by_its_step_and_minutes_count_from_one(stage):
@@ -119,7 +119,7 @@ async def test_screens_number_a_vote_by_its_step_and_minutes_count_from_one(stag
     await hall.tap("Cả chương trình", "4. Bầu", "Làm bước này", "Kho bạc")
     await hall.follow("Mở bầu", *BY_HANDS)
     await hall.tap("Bỏ qua bước")
-    await hall.follow("Trình bảng điểm", "Biểu quyết thông qua", *BY_HANDS)
+    await hall.follow("Trình bảng điểm", "Mở biểu quyết thông qua", *BY_HANDS)
     numbered = ("4.1. Bầu Cụm trưởng", "2.1. Thông qua bảng điểm")
 
     await hall.tap("Cả chương trình")

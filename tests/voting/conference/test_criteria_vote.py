@@ -51,7 +51,7 @@ async def test_the_chair_edits_a_row_and_the_meeting_adopts_it(stage):
     await hall.phone.send("17")
     await hall.follow("Sửa xong")
     assert "thành 17 điểm" in hall.text
-    await hall.follow("Biểu quyết thông qua")
+    await hall.follow("Mở biểu quyết thông qua")
     await member.tap_data(f"ballot.show:{hall.open_motions[0].id}")
     assert "thành 17 điểm" in living(member)
     await member.tap("Xem tiêu chí")

@@ -60,7 +60,7 @@ async def hold_conference(stage):
     way.close()
     hall = Hall(stage, await stage.head(), everybody_joins=False)
     await hall.arrive()
-    await hall.follow("Có mặt đủ 8", "Trình bảng điểm", "Biểu quyết thông qua", *BY_HANDS)
+    await hall.follow("Có mặt đủ 8", "Trình bảng điểm", "Mở biểu quyết thông qua", *BY_HANDS)
     await hall.tap("Bỏ qua bước")
     for unit in ("Cục Thống kê", "Kho bạc"):
         await hall.tap(unit)
@@ -131,7 +131,7 @@ async def test_a_denied_election_is_held_again_with_the_deputys(stage):
     assert [motion.state.value for motion in stage.rows(Motion)] == ["closed", "void", "void"]
     assert any("Hải quan Thanh Hóa báo danh sách giơ tay chưa đúng" in x for x in hall.phone.texts)
     for _ in ("head", "deputy"):
-        await hall.follow("Bỏ phiếu lại", *BY_HANDS)
+        await hall.follow("Mở bỏ phiếu lại", *BY_HANDS)
         assert len(hall.open_motions) == 1  # from now on, each list is checked first
         await witness_hands(stage)
     await hall.follow("Bế mạc")

@@ -109,7 +109,7 @@ async def test_three_changes_reach_the_ballot_and_the_minutes(stage):
     assert list_agreed(stage) == [85, 93, 97]
     assert stage.rows(Exchange)[0].accepted is True
 
-    await hall.follow("Biểu quyết thông qua")
+    await hall.follow("Mở biểu quyết thông qua")
     await member.tap_data(f"ballot.show:{hall.open_motions[0].id}")
     assert "I.1.1: 100 → 97 điểm · cộng nhầm" in member.card
     await hall.vote(*YES)
@@ -138,7 +138,7 @@ async def test_the_chair_accepts_one_proposal_and_declines_another(stage):
 
     assert [row.accepted for row in stage.rows(Exchange)] == [True, False]
     assert [(row.points, row.reason) for row in stage.rows(Agreed)] == [(92, "đã có minh chứng")]
-    assert hall.action == "Biểu quyết thông qua"
+    assert hall.action == "Mở biểu quyết thông qua bảng điểm"
 
 
 async def test_a_change_is_proposed_and_put_to_the_vote_in_zalo(stage):
@@ -152,7 +152,7 @@ async def test_a_change_is_proposed_and_put_to_the_vote_in_zalo(stage):
     step = await chair.send("điều hành hội nghị")
     assert "I.1.1: 90 → 93" in step
     assert "1. Kho bạc" in step
-    assert "A. Đưa ra biểu quyết" in step
+    assert "để đưa ra biểu quyết." in step
     await chair.choose("Đưa ra biểu quyết")
     await notified(stage)
 
@@ -171,7 +171,7 @@ async def test_points_that_are_requested_at_an_item_in_zalo_can_be_voted_on_at_o
     await member.choose("Gửi ý kiến")
     await notified(stage)
 
-    assert "A. Đưa ra biểu quyết" in await chair.send("điều hành hội nghị")
+    assert "để đưa ra biểu quyết." in await chair.send("điều hành hội nghị")
 
 
 @pytest.mark.parametrize("typed", ["", "99"])

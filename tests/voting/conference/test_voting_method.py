@@ -41,7 +41,7 @@ def test_only_the_clusters_own_rules_limit_how_it_elects(rules, from_file, forms
 async def test_hands_are_suggested_while_a_unit_in_the_room_has_no_phone(stage):
     hall = await present_table(stage, everybody_joins=False)
     assert hall.manners == ["✅ Giơ tay", "Điện thoại", "Phiếu giấy"]
-    await hall.follow("Biểu quyết thông qua", "8 đơn vị giơ tay")
+    await hall.follow("Mở biểu quyết thông qua", "8 đơn vị giơ tay")
 
 
 async def test_the_answer_is_remembered_and_changes_a_prepared_draft(stage):
@@ -55,7 +55,7 @@ async def test_the_answer_is_remembered_and_changes_a_prepared_draft(stage):
 
 async def test_a_button_from_before_the_choice_opens_nothing(stage):
     hall = await present_table(stage)
-    outdated = hall.phone.data("Biểu quyết thông qua")
+    outdated = hall.phone.data("Mở biểu quyết thông qua")
     await hall.tap("Phiếu giấy")
     await hall.phone.tap_data(outdated, hall.card.message_id)
     assert not hall.open_motions

@@ -120,7 +120,7 @@ async def test_an_honour_for_the_wrong_unit_is_replaced_by_a_new_vote(stage):
     await hall.vote(*YES)
 
     assert list_proposed_ranks(stage) == [1, 2, 4]
-    assert "4. Bầu" in hall.text
+    assert "Bầu Cụm trưởng, Cụm phó (bước 4/" in hall.text
     for paper in await close(hall):
         _, _, below = paper.partition("cho Kho bạc Nhà nước tỉnh")
         assert "Kết quả này không còn hiệu lực" in below

@@ -57,7 +57,7 @@ async def test_a_conference_costs_one_message_for_each_vote_on_every_channel(sta
         return len(telegram.posts), len(stage.rows(PageLetter)), len(zalo.received)
 
     before = count_messages()
-    await decide_by_hands(hall, "Biểu quyết thông qua")
+    await decide_by_hands(hall, "Mở biểu quyết thông qua")
     await hall.tap("Bỏ qua bước")
     await decide_by_hands(hall, "Cục Thống kê", "Mở bầu")
     await decide_by_hands(hall, "Kho bạc", "Mở bầu")

@@ -1,0 +1,114 @@
+"""The chair's work in Zalo: a quick vote, the score table, and hands by the units' numbers."""
+
+from models.voting.rules.motion import MotionKind, Option, VotingForm
+from models.voting.tables import Motion, MotionState
+from tests.scoring.way import PeriodDriver
+from tests.voting.room import Room
+from tests.voting.sessions import SessionDriver
+from tests.zalo.zalo_chat_helpers import join_without_page, notified
+
+
+async def test_a_quick_vote_goes_from_its_question_to_the_count_by_two_verbs(stage):
+    (head,), sitting = await join_without_page(stage, "Cục Thuế"), SessionDriver(stage)
+
+    assert await head.send("lấy ý kiến việc góp quỹ cụm 2 triệu, hạn 17h thứ sáu") == (
+        "Góp quỹ cụm 2 triệu\n\n"
+        "Đồng ý · Không đồng ý · Không có ý kiến\n"
+        "Hạn 17:00 thứ Sáu 13/11. Thông qua khi có 5/8 đơn vị đồng ý.\n\n"
+        "A. Sửa câu hỏi\nB. Đổi hạn\nC. Thêm\n\n"
+        "Nhắn MỞ để mở biểu quyết công khai."
+    )
+
+    await head.send("mở")
+    [motion] = stage.rows(Motion)
+    sitting.cast_all(motion.id, *["yes"] * 8)
+    await notified(stage)
+
+    assert head.last.endswith(
+        "Cả 8 đơn vị đã bỏ phiếu: Góp quỹ cụm 2 triệu\n\nNhắn CHỐT để kiểm phiếu."
+    )
+
+    await head.send("chốt")
+
+    assert sitting.motion(motion.id).state is MotionState.CLOSED
+
+
+async def test_the_score_table_has_few_options_and_its_result_is_told_once(stage):
+    (chair,) = await join_without_page(stage, "Cục Thuế")
+    period = PeriodDriver(stage)
+    period.submit_all()
+    period.close()
+    Room(stage, "Thống kê")
+    await notified(stage)
+    await chair.send("menu")
+    await chair.choose("Điều hành")
+    table = await chair.choose("Trình bảng điểm")
+
+    assert table.startswith("Bảng điểm (bước 2/6)\n\n1. ")
+    assert "\n2. " in table
+    assert table.count("· hạng 1") == 8
+    assert "\n9. ⚠️ Đơn vị vắng" in table
+    assert "Muốn sửa điểm, nhắn như: " in table
+    assert table.endswith("\n\nA. Thêm\n\nNhắn MỞ để mở biểu quyết thông qua bảng điểm.")
+    assert "Màn chiếu" not in table
+    assert "Hình thức" not in await chair.choose("Điện thoại")
+    assert "Hình thức: Giơ tay." in await chair.choose("Giơ tay")
+    assert "A. Ghi giơ tay\nB. Thêm" in await chair.send("mở")
+
+    await chair.choose("giơ tay đồng ý")
+    await notified(stage)
+
+    assert sum("Nhắn CHỐT để kiểm phiếu" in text for text in chair.received) == 1
+
+    await chair.choose("Kiểm phiếu")
+    await notified(stage)
+    await chair.send("tiếp tục")
+
+    assert sum("7/8" in text and "đạt" in text for text in chair.received) == 1
+
+
+async def ask_for_candidates(stage):
+    (chair,) = await join_without_page(stage, "Cục Thuế")
+    room = Room(stage)
+    options = (Option("o1", "Huế"), Option("o2", "Vinh"))
+    motion = room.add(MotionKind.CHOICE, VotingForm.OPEN, options=options)
+    room.open()
+    await notified(stage)
+    await chair.send("menu")
+    await chair.choose("Điều hành")
+    await chair.choose("Ghi giơ tay")
+    return chair, room, motion
+
+
+async def test_hands_are_asked_once_for_each_candidate_and_read_back(stage):
+    chair, room, motion = await ask_for_candidates(stage)
+
+    assert "Đơn vị nào giơ tay “Huế”?\n1. " in chair.last
+    assert chair.last.count("Kho bạc") == 1
+
+    await chair.send("1 3 4")
+    await chair.send("ok")
+
+    assert room.list_marks(motion) == {}
+    assert "Đơn vị nào giơ tay “Vinh”?" in await chair.send("chốt")
+
+    await chair.send("tất cả")
+
+    assert "Nhắn CHỐT để kiểm phiếu." in await chair.send("chốt")
+    assert [marks for _, marks in sorted(room.list_marks(motion).items())] == [
+        ["o1"] if number in (1, 3, 4) else ["o2"] for number in range(1, 9)
+    ]
+
+
+async def test_a_late_or_doubled_message_enters_no_hand_for_the_next_candidate(stage):
+    chair, room, motion = await ask_for_candidates(stage)
+    await chair.send("1 3")
+    await chair.send("1 3")
+    late = [chair.write(text) for text in ("chốt", "1 3", "chốt")]
+    await stage.later(seconds=1)
+    await chair.deliver(*late)
+    for text in ("chốt", "1 3"):
+        await chair.send(text)
+
+    assert "(trước đó: Huế)" in chair.last
+    assert [*room.list_marks(motion).values()] == [["o1"], ["o1"]]
