@@ -23,6 +23,7 @@ from handlers.voting.casting.witnessing import show_hands_to_witness
 from handlers.voting.next_screen import find_chair_screen
 from handlers.voting.voters_view import list_voter_lines
 from models.meetings.queries.rollcall import load_roll_call
+from models.shared.messaging_tables import Card
 from models.shared.refusals import Refusal
 from models.voting.queries.ballot import (
     BallotState,
@@ -42,6 +43,11 @@ _ASKED_BY = {
     "hands.confirm": "hands.check",
     "ballot.list": "ballot.list",
 }
+
+
+def is_at_chair_screen(card: Card) -> bool:
+    """Say whether a chat shows the chair's step, and not a dialog that news must not replace."""
+    return card.route.startswith(CHAIR) and not card.screen.get("dialog")
 
 
 def name_question(route: str) -> str:

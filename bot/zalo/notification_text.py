@@ -20,6 +20,7 @@ from bot.zalo import allowed_routes
 from bot.zalo.keywords import PlainAnswer
 from bot.zalo.meeting_questions import (
     CHAIR,
+    is_at_chair_screen,
     name_question,
     point_to_secret_ballots,
     render_question,
@@ -31,7 +32,6 @@ from bot.zalo.text_menu import compose_prompt, strip_tags, write_unkeyed_text
 from handlers.home import zalo_view as view
 from handlers.home.zalo_view import Word
 from handlers.reminders.letters import find_letter_link, rewrite_sent_letter
-from handlers.reminders.notification_text import Alert
 from handlers.reminders.public_duties_view import format_link
 from handlers.screen import Rows, Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
@@ -79,7 +79,10 @@ class Outgoing:
 
 def read_summary(text: str, page: str) -> News:
     """Return a notification's plain text as news about the screen that it links to."""
-    route = next(iter(allowed_routes.list_linked_routes(text, page)), "")
+    return _read_call(text, next(iter(allowed_routes.list_linked_routes(text, page)), ""))
+
+
+def _read_call(text: str, route: str) -> News:
     return News(escape(text), route, name_question(route))
 
 
@@ -87,7 +90,7 @@ def collect_news(turn: Turn, letters: Sequence[Letter]) -> list[News]:
     """Word the letters as things stand now, the newest last. Outdated ones are left out."""
     others = [letter for letter in letters if _is_mere_call(turn, letter)]
     alert = render_alert(turn, others) if others else None
-    summary = [_read_alert(turn, alert)] if alert else []
+    summary = [_read_call(alert.to_text(turn.t)[1], alert.route)] if alert else []
     screens = (
         rewrite_sent_letter(turn, letter.kind, letter.params)
         for letter in letters
@@ -110,10 +113,6 @@ def _is_mere_call(turn: Turn, letter: Letter) -> bool:
     own = tuple(f"/{seat.unit_id}" for seat in turn.me.everywhere)
     is_own = all(key.endswith(own) and "/meeting:" not in key for key, _ in letter.tells or ())
     return letter.kind in _CALLS and is_own and "pass_on" not in letter.params
-
-
-def _read_alert(turn: Turn, alert: Alert) -> News:
-    return News(escape(alert.to_text(turn.t)[1]), alert.route, name_question(alert.route))
 
 
 def _find_main_route(letter: Screen) -> str:
@@ -145,9 +144,10 @@ def prepare_message(turn: Turn, card: Card, news: Sequence[News], *, can_reply: 
         return _take_card(turn, card, before, first.with_notice(text) if text else first)
     if secret:
         route = next(iter(allowed_routes.list_linked_routes(secret, turn.page)), called[0])
-        return _offer(turn, card, before, text, route, is_offered=False)
+        return _offer(turn, card, before, text, route, can_open=False)
     if can_reply and (step := _render_chair_screen(turn, card, news)):
-        return _take_card(turn, card, before, step.with_notice(text))
+        is_told = all(x.letter and "voting.count" in _find_main_route(x.letter) for x in news)
+        return _take_card(turn, card, before, step if is_told else step.with_notice(text))
     if _keeps_screen(card, before, news, turn.now):
         text = join_lines(
             text, _has_task(news[-1]) and not turn.page and view.postpone_news(turn.t)
@@ -155,11 +155,9 @@ def prepare_message(turn: Turn, card: Card, news: Sequence[News], *, can_reply: 
         return Outgoing(*split_bold(reword_lines_resembling_options(text, "", turn.t)))
     if can_reply and (screen := _offer_letter(turn, news)):
         return _take_card(turn, card, before, screen)
-    route = news[-1].route
-    is_offered = (
-        can_reply and not news[-1].letter and allowed_routes.is_offered(turn.session, route)
+    return _offer(
+        turn, card, before, text, news[-1].route, can_open=can_reply and not news[-1].letter
     )
-    return _offer(turn, card, before, text, route, is_offered=is_offered)
 
 
 def _render_questions(
@@ -198,7 +196,7 @@ def _find_main_option(prompt: Prompt) -> str:
 def _render_chair_screen(turn: Turn, card: Card, news: Sequence[News]) -> Screen | None:
     """Return the chair's next step, if she is at her screen and the news are of its votes."""
     are_of_votes = all(item.route.startswith(("voting.", "results.", "chair.")) for item in news)
-    if not (are_of_votes and card.route.startswith(CHAIR) and is_drawn_today(card, turn.now)):
+    if not (are_of_votes and is_at_chair_screen(card) and is_drawn_today(card, turn.now)):
         return None
     return allowed_routes.drop_page_buttons(turn, render_card_route(turn, card)).without_notice()
 
@@ -209,7 +207,11 @@ def _is_recent(card: Card, now: datetime, within: timedelta = AT_WORK) -> bool:
 
 def _keeps_screen(card: Card, before: Prompt, news: Sequence[News], now: datetime) -> bool:
     """Say whether news come as an aside, because she is at work on the chat's screen."""
-    is_confirming, asks_nothing = bool(before.find_act()), all(map(_asks_nothing, news))
+    is_resting = card.route.startswith(_RESTING) and not card.screen.get("dialog")
+    is_confirming, asks_nothing = (
+        before.find_act() and not is_resting,
+        all(map(_asks_nothing, news)),
+    )
     if is_confirming and (card.asks or card.route.startswith("ask.command")):
         return True
     if card.takes and not _list_disputes(news):  # a sheet's items take a photo without asking
@@ -217,7 +219,7 @@ def _keeps_screen(card: Card, before: Prompt, news: Sequence[News], now: datetim
         if is_fetching or (asks_nothing and is_drawn_today(card, now)):
             return True
     # A letter's own choices matter more than a menu.
-    keeps_menu = (asks_nothing or not news[-1].letter) and not card.route.startswith(_RESTING)
+    keeps_menu = (asks_nothing or not news[-1].letter) and not is_resting
     is_open = card.asks or is_confirming or (keeps_menu and _find_main_option(before))
     return bool(is_open) and _is_recent(card, now)
 
@@ -231,12 +233,8 @@ def _asks_nothing(item: News) -> bool:
 
 def _join_news(turn: Turn, news: Sequence[News]) -> Markup:
     """Join the news, each letter with its link."""
-    return join_paragraphs(
-        *(
-            join_lines(item.text, item.letter and format_link(turn.page, item.route, turn.t))
-            for item in news
-        )
-    )
+    links = (item.letter and format_link(turn.page, item.route, turn.t) for item in news)
+    return join_paragraphs(*map(join_lines, (item.text for item in news), links))
 
 
 def _offer_letter(turn: Turn, news: Sequence[News]) -> Screen | None:
@@ -270,12 +268,12 @@ def _list_receipts(news: Sequence[News]) -> Rows:
 
 
 def _offer(
-    turn: Turn, card: Card, before: Prompt, text: Markup, route: str, *, is_offered: bool
+    turn: Turn, card: Card, before: Prompt, text: Markup, route: str, *, can_open: bool
 ) -> Outgoing:
     """Close the chat's question, so that “ok” to a reminder answers nothing; offer the task."""
     if allowed_routes.invites_secret_choice(turn.session, route):
         return _take_card(turn, card, before, Screen(text, route=route))
-    if not is_offered:
+    if not (can_open and allowed_routes.is_offered(turn.session, route)):
         return _take_card(turn, card, before, Screen(text, route=allowed_routes.HOME))
     keys = ["A", PlainAnswer.YES.value, PlainAnswer.ASSENT.value]
     if route.startswith("sheet.next"):

@@ -20,8 +20,7 @@ def reword_lines_resembling_options(text: Markup, route: str, t: Translator) -> 
 
 def reword_line_resembling_option(line: Markup, route: str, t: Translator) -> Markup:
     """Put “Part” or “Item” before a code of the criteria; quote any other lettered line."""
-    match = _LETTERED.match(line)
-    if match is None:
+    if (match := _LETTERED.match(line)) is None:
         return line
     signs, rest = line[: match.end(1)], line[match.end(1) :]
     if match[2]:

@@ -10,7 +10,7 @@ from sqlmodel import Session, col, select
 
 from bot.sending.cards import CardDelivery
 from bot.turns.routing import render_card_route
-from bot.zalo.meeting_questions import CHAIR, name_question, render_question
+from bot.zalo.meeting_questions import is_at_chair_screen, name_question, render_question
 from bot.zalo.question_codes import is_code
 from bot.zalo.quota import Quota
 from bot.zalo.stored_prompt import Prompt
@@ -63,9 +63,8 @@ def repeat_question(turn: Turn, card: Card, holder: str) -> CardDelivery | None:
     """Put a locked card's question on it once more; None if no answer is owed, or none is late."""
     if not _is_overdue(card, turn.now):
         return None
-    is_chair = card.route.startswith(CHAIR)
-    screen = _render_changed_step(turn, card) if is_chair else _render_owed_question(turn, card)
-    if screen is None:
+    render = _render_changed_step if is_at_chair_screen(card) else _render_owed_question
+    if (screen := render(turn, card)) is None:
         return None
     repeats = Prompt.from_stored(card.screen).repeats + 1
     delivery = replace_unsent_reply(turn, card, screen, holder)
@@ -78,7 +77,7 @@ def _is_overdue(card: Card, now: datetime) -> bool:
     if card.dead or not card.message_id or card.made < card.wanted or prompt.is_unsent:
         return False
     waited = now - datetime.fromtimestamp(card.message_id / 1000, UTC)
-    if card.route.startswith(CHAIR):
+    if is_at_chair_screen(card):
         return prompt.repeats < CHAIR_REPEATS and CHAIR_PATIENCE <= waited < GIVE_UP_AFTER
     is_asking = any(map(is_code, prompt.options)) and bool(name_question(card.route))
     return is_asking and prompt.repeats < REPEATS and PATIENCE <= waited < GIVE_UP_AFTER

@@ -187,19 +187,20 @@ def _show_more(turn: Turn, card: Card, prompt: Prompt) -> Screen:
     body = Markup(prompt.details)  # noqa: S704 - stored as HTML
     if len(prompt.more) > MOST_LETTERS:
         entries = tuple(Entry(label, to=route) for route, label in prompt.more)
-        return _stay_at_card(
-            turn, card, compose(Layout(view.name_more(turn.t), body=body, entries=entries))
-        )
+        return _stay_at_card(turn, card, compose(_lay_out_below(card, body, entries)))
     buttons = tuple(Button(label, route) for route, label in prompt.more)
     return replace(_stay_at_card(turn, card, Screen(body, (buttons,))), asks=card.asks)
 
 
 def _read_act_back(turn: Turn, card: Card, route: str, label: str) -> Screen:
     """Name a binding act that was chosen by a letter, and ask for its verb."""
-    title = Markup(card.screen.get("layout", {}).get("title", ""))  # noqa: S704 - stored as HTML
     act = Button(view.name_act(choose_verb(label), turn.t), route, style="primary")
-    screen = compose(Layout("", context=title, body=bold(label)), ((act,),))
-    return _stay_at_card(turn, card, screen)
+    return _stay_at_card(turn, card, compose(_lay_out_below(card, bold(label)), ((act,),)))
+
+
+def _lay_out_below(card: Card, body: Markup, entries: tuple[Entry, ...] = ()) -> Layout:
+    title = Markup(card.screen.get("layout", {}).get("title", "…"))  # noqa: S704 - stored as HTML
+    return Layout(title, body=body, entries=entries)
 
 
 def _restore_screen(turn: Turn, card: Card) -> Screen:
@@ -210,11 +211,11 @@ def _restore_screen(turn: Turn, card: Card) -> Screen:
 
 
 def _stay_at_card(turn: Turn, card: Card, screen: Screen) -> Screen:
-    """Show a screen in place of the card's, which keeps its input and is one step back."""
+    """Show a dialog in place of the card's screen, which keeps its input and is one step back."""
     rows = ((Button(turn.t("Go back"), card.route, role="back"),), *screen.rows)
-    return replace(
-        screen, rows=rows, route=card.route, topic=card.topic, takes=card.takes, kept=card.kept
-    )
+    topic = card.topic if read_topic_id(card.topic, sheet_topic) else ""
+    screen = replace(screen, route=card.route, topic=topic, takes=card.takes, kept=card.kept)
+    return replace(screen, rows=rows, is_dialog=True)
 
 
 def _follow_option(turn: Turn, event: Event, card: Card, route: str, label: str) -> Screen:
@@ -242,13 +243,9 @@ def _serve_word(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen 
     none = prompt.options.get(PlainAnswer.NO, [""])[0]
     if answer and none and none == prompt.options.get("A", [""])[0]:
         return render_card_route(turn, card).with_notice(view.ask_for_number(turn.t))
-    shows_sheet = read_topic_id(card.topic, sheet_topic) is not None
-    is_at_sheet = shows_sheet and (is_at_item or not card.asks)
-    if (
-        word is Word.SUBMIT
-        and is_at_sheet
-        and (sheet := unassigned_files.find_open_sheet(turn, card.topic))
-    ):
+    is_at_sheet = read_topic_id(card.topic, sheet_topic) and (is_at_item or not card.asks)
+    is_submitting = word is Word.SUBMIT and is_at_sheet
+    if is_submitting and (sheet := unassigned_files.find_open_sheet(turn, card.topic)):
         return _press_button(turn, event, card, pack("sheet.check", sheet), "")
     return None
 

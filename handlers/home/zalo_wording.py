@@ -23,6 +23,9 @@ REWORDED = {
         "Choose at most %(most)s of %(all)s."
     ),
     "Please choose place %(place)s of %(all)s.": N_("Please put all %(all)s in order."),
+    "All %(count)s units are here": N_("Enter all %(count)s units as present"),
+    "All %(count)s agree by hand": N_("Enter that all %(count)s agree by hand"),
+    "The other %(count)s agree by hand": N_("Enter that the other %(count)s agree by hand"),
     "More sections": N_("Other sections"),
     "If one is wrong, choose it before the minutes are issued.": N_(
         "If one is wrong, send its letter before the minutes are issued."

@@ -333,7 +333,7 @@ async def test_a_person_who_was_invited_without_a_name_is_asked_for_it(stage):
     await person.tap("Đúng")
 
     assert "Mời nhập họ và tên" in person.card
-    assert "Đại diện Cục Hải quan" not in person.card
+    assert "Đại diện" not in person.card
 
     await person.send("  Trần   Thị Bích ")
 

@@ -111,3 +111,14 @@ async def test_the_chairs_own_vote_sent_twice_raises_no_hands(stage):
         await chair.send(text)
 
     assert len(stage.rows(OpenVote)) == 1
+
+
+async def test_the_chairs_screen_does_not_replace_an_act_that_waits_for_its_verb(stage):
+    chair, _, _ = await enter_hall(stage)
+    await chair.choose("có mặt đủ")
+    await chair.send("thêm")
+    read_back = await chair.send(chair.key("Bỏ qua bước"))
+    await stage.later(seconds=125)
+
+    assert read_back.endswith("Nhắn CHỐT để xác nhận.")
+    assert chair.last == read_back

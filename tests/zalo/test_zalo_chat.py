@@ -243,7 +243,7 @@ async def test_a_reminder_closes_an_old_question_but_not_one_being_worked_on(sta
     await stage.later(minutes=1)
 
     assert "invited.show" in chat.last
-    assert "Nhắn A" not in chat.last
+    assert not re.search("Nhắn (A|CHẤM) ", chat.last)
 
     await chat.send("95")
     await stage.later(minutes=11)
@@ -406,7 +406,7 @@ async def test_the_chat_works_only_between_consent_and_its_end(stage, kind):
     chat = await (await start(stage, kind)).join("Kho bạc", agrees=False)
     await opens_a_period(stage)
 
-    assert "Nhắn A" not in chat.last
+    assert not re.search("Nhắn (A|CHẤM) ", chat.last)
     assert f"{PAGE}/may" in await chat.send("1=95")
     assert not answered(stage)
 
@@ -473,7 +473,7 @@ async def test_the_last_fifth_of_the_month_is_kept_for_reminders(stage):
     await opens_a_period(stage)
 
     assert "sheet.next" in chat.last
-    assert "Nhắn A" not in chat.last
+    assert not re.search("Nhắn (A|CHẤM) ", chat.last)
     assert "chưa được xử lý" in await chat.send("1=95")
 
     await chat.send("1=95")

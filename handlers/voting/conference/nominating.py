@@ -32,7 +32,7 @@ def show_all_units(turn: Turn, meeting_id: int) -> Screen:
     )
 
 
-@on.act("chair.nominate")
+@on.act("chair.nominate", light=True)
 def nominate_unit(
     turn: Turn, meeting_id: int, office: str, unit_id: int, stands: bool, lists_all: bool = False
 ) -> Screen:
