@@ -39,10 +39,12 @@ BEFORE_RELEASE = {
         "bot": "channel_imports cli worker_pool",
         "operations": "installed plain_http proxies read_only relocate settings",
         "page/server": "long_input serving",
+        "page/updates": "tabs two_processes",
     },
     "LibreOffice, and the wording and layout of papers": {
         "documents": "corrected_papers documents formats paper_layout papers_agree plain_papers",
         "documents/dossier": "dossier_details dossier_screens",
+        "documents/minutes": "minutes_wording",
         "documents/workbooks": "documents_workbook workbook workbook_recalculated",
     },
     "long stories and simulations": {
@@ -50,10 +52,14 @@ BEFORE_RELEASE = {
         "kills": "kills outages",
         "late_starter": "late_starter late_starter_screens",
         "newcomer": "head_taps news_items preparatory_year",
+        "notifications": "every_letter",
         "one_person": "explorer",
         "people": "repairs",
         "reminders": "year_messages year_simulated",
-        "voting/conference": "conferences",
+        "scoring": "whole_way",
+        "screens": "held_screens payloads",
+        "voting/conference": "conference_journey conferences",
+        "voting/corrections": "repairs",
         "zalo": "ballot_answers",
     },
     "variants of imported tables and typed requests": {
@@ -62,17 +68,45 @@ BEFORE_RELEASE = {
             transcript_grid transcript_issues transcript_leftovers transcript_random_nesting
             transcript_structure
         """,
-        "intents": "accuracy appraisal_corrections follow_ups running_conversation",
-        "scoring/sheets": "filled_table_talk workbook_talk",
+        "intents": """
+            accuracy appraisal_corrections appraising_in_words follow_ups intents
+            running_conversation
+        """,
+        "scoring": "spoken_replies",
+        "scoring/sheets": "acts filled_table_talk ways_of_entering workbook_talk",
+        "zalo": "whole_channel zalo_keywords",
+    },
+    "side paths of screens whose main way the journeys take": {
+        "elections": "handover naming outgoing_head",
+        "home": "brevity features",
+        "honours": "honour_plan",
+        "page": "page",
+        "page/scoring": "grid grid_updates",
+        "page/voting": "hall_screen vote_auto_open",
+        "reminders": "passing_on reminder_plan",
+        "scoring": "review_edges",
+        "scoring/appraising": "explanations",
+        "scoring/attachments": "evidence misplaced_photos papers",
+        "scoring/period_changes": "time_limits",
+        "scoring/periods": "progress_board",
+        "scoring/score_table": "correcting stage_changes",
+        "voting": "vote_talk",
+        "voting/conference": "chair consensus criteria_vote programmes scoring_session",
+        "voting/open_votes": "messages paper_fallback stand_ins substitute_seats substitutes",
+        "voting/preparing": "agenda agenda_motion",
+        "year": "calendar next_year schedule_talk suggested_dates",
     },
     "optional features, apart from their rules": {
-        "admin": "cluster_overview",
+        "admin": "cluster_overview clusters",
         "announcements": "announcing",
         "consultation": "consultation criteria_consultation",
         "movements": "movement",
+        "notifications": "mail push",
         "pledges": "agreement_text goal_items goals registration",
         "scoring/appraising": "outside_bodies",
-        "scoring/cross_scoring": "cross_round",
+        "scoring/cross_scoring": "cross cross_blind cross_round",
+        "scoring/sheets": "proxy",
+        "zalo": "zalo_group",
     },
 }
 """Reason -> folder -> the files that wait. The races in them still run in CI."""
