@@ -51,7 +51,7 @@ _CALLS = (
     "consultation",
 )
 """These letters only call to a duty. Their excerpt is enough, and “ok” to it opens the duty."""
-_RESTING = (allowed_routes.HOME, CHAIR, "ballot.", "hands.", "results.", "rollcall.", "voting.")
+_RESTING = (allowed_routes.HOME, "ballot.", "hands.", "results.", "rollcall.", "voting.")
 """On these screens people wait for news, which may outdate their choices."""
 
 
@@ -221,7 +221,7 @@ def _keeps_screen(card: Card, before: Prompt, news: Sequence[News], now: datetim
     # A letter's own choices matter more than a menu.
     keeps_menu = (asks_nothing or not news[-1].letter) and not is_resting
     is_open = card.asks or is_confirming or (keeps_menu and _find_main_option(before))
-    return bool(is_open) and _is_recent(card, now)
+    return bool(is_open or is_at_chair_screen(card)) and _is_recent(card, now)
 
 
 def _asks_nothing(item: News) -> bool:

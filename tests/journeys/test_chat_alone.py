@@ -5,14 +5,19 @@
 
 import re
 
-from bot.admin.admin_request import ROOT, SIGN_IN
 from bot.playground.telegram.state import DEFAULT_TOKEN
 from bot.zalo.quota import FREE_PLAN, count_sent
 from models.people.tables import AddressKind, Device
-from tests.admin.clerk import new_secret
-from tests.criteria.own_tables import word_file
 from tests.journeys.installation_helpers import install
 from tests.journeys.people_helpers import OfficePC, TelegramUser, ZaloUser
+from tests.journeys.year_helpers import (
+    join,
+    let_days_pass,
+    open_review_and_call_conference,
+    set_up,
+    take_task,
+    wait_for_news,
+)
 from tests.newcomer.checks import MINUTES, Paper, read_archive
 from tests.newcomer.mind import PEOPLE
 from tests.zalo.platforms import TOKEN
@@ -41,65 +46,6 @@ CHOICES = (*["Đồng ý"] * 8, "Không có ý kiến", "Không đồng ý")
 LOOPBACK = re.compile(r"127\.0\.0\.1|localhost|\[::1\]")
 LOST_SHARE, SEED = 0.1, 1
 """The seed loses the ninth and the tenth message."""
-
-
-async def set_up(installation, bot, token):
-    """Go through the set-up pages at the PC, and return the texts of the invitations."""
-    pc = OfficePC(installation.stage)
-    await pc.open(ROOT + SIGN_IN)
-    await pc.press(pc.main_button, {"line.link": new_secret(installation.stage)})
-    units = "\n".join([f"{UNITS[0]} (Cụm trưởng)", f"{UNITS[1]} (Cụm phó)", *UNITS[2:]])
-    await pc.choose("Tiếp tục", {"Tên cụm": "Cụm thi đua số 3", "mỗi dòng": units})
-    await pc.choose("Tạo cụm")
-    await pc.choose("Tiếp theo")
-    await pc.press(pc.main_button, file=("bang-diem.docx", word_file(TABLE)))
-    await pc.choose("Đúng, tiếp tục")
-    await pc.choose("Dùng bảng này")
-    await pc.choose("Tiếp theo")
-    await pc.choose("Tiếp tục", {"Ngày": "27/11/2026"})
-    await pc.choose("Chọn ngày này")
-    await pc.choose("Cách tham gia")
-    await pc.choose(bot)
-    await pc.choose("Thử và lưu", {"oken": token})
-    await installation.load_settings()
-    await pc.choose("Tiếp tục")
-    await pc.choose("Mời các đại diện")
-    return [text.text_content() for text in pc.tree.xpath("//section[button]/p")]
-
-
-async def join(people, invitations):
-    for person, invitation in zip(people, invitations, strict=True):
-        await person.send(re.search(r"^\w{5}-\w{5}$", invitation, re.MULTILINE)[0])
-        await person.choose("Đúng")
-        await person.send(person.name)
-
-
-async def wait_for_news(stage):
-    """Let the letters be sent, and then the notifications that gather them."""
-    await stage.later(seconds=10)
-    await stage.later(seconds=35)
-
-
-async def let_days_pass(stage, days):
-    for _ in range(days):
-        await stage.later(days=1)
-    await wait_for_news(stage)
-
-
-async def take_task(stage, person, *labels):
-    await wait_for_news(stage)
-    await person.go_home()
-    await person.choose(*labels)
-
-
-async def open_review_and_call_conference(stage, head, members):
-    await take_task(stage, head, "Mở đợt", "Mở đợt")
-    await take_task(stage, head, "Mời họp", "Theo lịch năm")
-    await head.send("Hội trường tầng 3")
-    await head.choose("Triệu tập")
-    await wait_for_news(stage)
-    for member in members:
-        await member.choose("Dự họp")
 
 
 async def submit_sheet(person, lost_points):
@@ -234,7 +180,7 @@ async def test_by_zalo_alone_with_a_tenth_of_the_messages_lost(empty_url, tmp_pa
     async with install(empty_url, tmp_path, monkeypatch) as installation:
         stage, zalo = installation.stage, installation.zalo
         people = [ZaloUser(installation, name) for name in PEOPLE]
-        invitations = await set_up(installation, "Bot Zalo", TOKEN)
+        invitations = await set_up(installation, "Bot Zalo", TOKEN, UNITS, TABLE)
         zalo.lose_share(LOST_SHARE, SEED)
         await join(people, invitations)
         await work_until_first_vote(stage, people)
@@ -256,7 +202,7 @@ async def test_by_zalo_alone_with_a_tenth_of_the_messages_lost(empty_url, tmp_pa
 async def test_by_telegram_alone(empty_url, tmp_path, monkeypatch):
     async with install(empty_url, tmp_path, monkeypatch) as installation:
         stage, people = installation.stage, [TelegramUser(installation, name) for name in PEOPLE]
-        invitations = await set_up(installation, "Telegram", DEFAULT_TOKEN)
+        invitations = await set_up(installation, "Telegram", DEFAULT_TOKEN, UNITS, TABLE)
         await join(people, invitations)
         await work_until_first_vote(stage, people)
         for voter, choice in zip(people, CHOICES, strict=True):
