@@ -185,7 +185,8 @@ def _write_closing(
         rest and not is_told and view.offer_all_met(rest.label, t),
         menu.verb and view.ask_for_verb(menu.verb, menu.words[menu.verb].label, t),
     ]
-    is_over = screen.layout is not None and screen.layout.kind == "success"
+    is_result = any(b.style == "primary" and b.to.startswith("results.") for b in screen.buttons)
+    is_over = is_result or (screen.layout is not None and screen.layout.kind == "success")
     if screen.asks and Word.SKIP in menu.words and not menu.lettered:
         sentences.append(view.offer_skipping(t))
     elif not (any(sentences) or screen.asks or is_over or is_told):

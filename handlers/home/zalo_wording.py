@@ -26,6 +26,7 @@ REWORDED = {
     "All %(count)s units are here": N_("Enter all %(count)s units as present"),
     "All %(count)s agree by hand": N_("Enter that all %(count)s agree by hand"),
     "The other %(count)s agree by hand": N_("Enter that the other %(count)s agree by hand"),
+    "Everybody agrees by hand to all %(count)s": N_("Enter that everybody agrees to all %(count)s"),
     "More sections": N_("Other sections"),
     "If one is wrong, choose it before the minutes are issued.": N_(
         "If one is wrong, send its letter before the minutes are issued."

@@ -90,6 +90,12 @@ async def vote(stage, people, *numbers):
     await people[0].send("chốt")
 
 
+async def vote_by_hands(stage, head):
+    """Open a vote, enter all hands for it and count. Its result arrives before the next one."""
+    await send_all(head, "mở", "chốt", "chốt")
+    await wait_for_news(stage)
+
+
 async def hold_conference(stage, people):
     head = people[0]
     await let_days_pass(stage, 14)
@@ -101,11 +107,12 @@ async def hold_conference(stage, people):
     await vote(stage, people, 1, 1, 1, 1, 1, 3)
     await send_all(head, "lấy ý kiến việc góp quỹ cụm 2 triệu", "mở")
     await vote(stage, people, 1, 2, 1, 2, 1, 2)
+    await wait_for_news(stage)
     await head.choose("Giơ tay")
-    await send_all(head, "mở", "chốt", "chốt")
+    await vote_by_hands(stage, head)
     for school in SCHOOLS[1:3]:
         await head.choose(school)
-        await send_all(head, "mở", "chốt", "chốt")
+        await vote_by_hands(stage, head)
     await head.choose("Bỏ qua bước", "Mời xác nhận")
     await wait_for_news(stage)
     await people[-1].choose("Đúng")

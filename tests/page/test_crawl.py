@@ -84,7 +84,6 @@ async def test_a_broken_rule_is_noticed(screen, fault):
         ("Tổng: 95\nNhắn A", "a.do", "A is not printed"),
         ("Thiết bị: có tin mới\nA. Nộp\nNhắn A", "a.do", "does not say its matter"),
         ("Mời bấm\nA. Nộp\nNhắn A", "a.do", "speaks of buttons: Mời bấm"),
-        ("Tổng: 95\nA. Nộp", "a.do", "does not say how to answer"),
     ],
 )
 def test_a_broken_rule_of_zalo_is_noticed(text, first, fault):
@@ -97,3 +96,13 @@ def test_a_broken_rule_of_zalo_is_noticed(text, first, fault):
         "".join(zalo.list_broken_rules(zalo.Message("a.show", prompt, buttons, own_words=text)))
         == fault
     )
+
+
+def test_a_binding_act_without_its_verb_is_noticed():
+    prompt = Prompt("Tổng: 95\nA. Nộp", {"A": ["sheet.submit:1", "Nộp"]})
+    buttons = ({"label": "Nộp", "to": "sheet.submit:1", "style": "primary"},)
+
+    assert zalo.list_broken_rules(zalo.Message("sheet.check", prompt, buttons)) == [
+        "the main act has no verb",
+        "does not say how to answer",
+    ]

@@ -85,8 +85,10 @@ def list_broken_rules(message):
         faults.append(f"{len(text)} characters")
     if pressing := re.search(r".*\b(bấm|nút)\b.*", message.own_words, re.IGNORECASE):
         faults.append(f"speaks of buttons: {pressing[0]}")
-    is_asking = any(button.get("style") == "primary" for button in message.buttons)
-    if is_asking and not re.search("[Nn]hắn|[Nn]hập|gõ|[Gg]ửi|[?]", text):
+    is_asking = any(
+        x.get("style") == "primary" and allowed_routes.is_binding(x["to"]) for x in message.buttons
+    )
+    if is_asking and not re.search("[Nn]hắn", text):
         faults.append("does not say how to answer")
     if re.search("có tin mới", text, re.IGNORECASE):
         faults.append("does not say its matter")
