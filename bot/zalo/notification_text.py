@@ -51,6 +51,8 @@ _CALLS = (
     "consultation",
 )
 """These letters only call to a duty. Their excerpt is enough, and “ok” to it opens the duty."""
+_PROPOSALS = ("ask.command", "sheet.propose")
+"""These read back what she has typed, which would be lost with them."""
 _RESTING = (allowed_routes.HOME, "ballot.", "hands.", "results.", "rollcall.", "voting.")
 """On these screens people wait for news, which may outdate their choices."""
 
@@ -212,7 +214,7 @@ def _keeps_screen(card: Card, before: Prompt, news: Sequence[News], now: datetim
         before.find_act() and not is_resting,
         all(map(_asks_nothing, news)),
     )
-    if is_confirming and (card.asks or card.route.startswith("ask.command")):
+    if (is_confirming and card.asks) or card.route.startswith(_PROPOSALS):
         return True
     if card.takes and not _list_disputes(news):  # a sheet's items take a photo without asking
         is_fetching = not card.route.startswith("sheet.") and _is_recent(card, now, FETCHING_PAPER)

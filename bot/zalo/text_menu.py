@@ -47,10 +47,11 @@ def compose_prompt(screen: Screen, before: Prompt, page: str, t: Translator, uns
     options = _map_options(printed, menu, screen)
     closing = _write_closing(screen, menu, coded, t)
     if not screen.is_redrawn:
-        in_text = {entry.to for entry in layout.entries} if layout else set()
-        lines = {key: b for key, b in menu.numbered.items() if b.to not in in_text}
-        body = _write_text(screen, layout, menu.numbered)
-        groups = [coded, lines, menu.lettered]
+        entries = {x.to: x.to_text() for x in layout.entries} if layout else {}
+        numbers = {b.to: key for key, b in menu.numbered.items() if b.to in entries}
+        lines = {to: _write_option(n, entries[to], screen.route, t) for to, n in numbers.items()}
+        listed = {key: b for key, b in menu.numbered.items() if b.to not in entries}
+        body, groups = _write_text(screen, layout, lines), [coded, listed, menu.lettered]
     elif own := [button for button in screen.buttons if button.role == "notice"]:
         alone = Screen(screen.notice, (tuple(own),), route=screen.route, notice=screen.notice)
         return compose_prompt(alone, before, page, t, unsent)
@@ -103,16 +104,13 @@ def _fold_layout(screen: Screen) -> tuple[Layout | None, Markup]:
     return replace(layout, title=title, details=None, footnote=""), details
 
 
-def _write_text(screen: Screen, layout: Layout | None, numbered: Mapping[str, Button]) -> Markup:
-    """Return the text, with each line of its list that opens something behind its number."""
+def _write_text(screen: Screen, layout: Layout | None, lines: Mapping[str, Markup]) -> Markup:
+    """Return the text, with these `lines` in place of the entries that lead to their routes."""
     if layout is None or screen.layout is None:
         return screen.text
-    numbers = {button.to: number for number, button in numbered.items()}
     entries = tuple(
-        Entry(_write_option(numbers[entry.to], entry.to_text()), heading=entry.heading)
-        if entry.to in numbers
-        else replace(entry, to="")
-        for entry in layout.entries
+        Entry(lines[x.to], heading=x.heading) if x.to in lines else replace(x, to="")
+        for x in layout.entries
     )
     text = replace(layout, entries=entries).to_text()
     text = text.replace("\n\n", "\n") if layout.kind == "question" else text
@@ -153,17 +151,16 @@ def _keep_options(before: Prompt, options: Mapping[str, list[str]]) -> dict[str,
 
 
 def _write_options(options: Mapping[str, Button], route: str, t: Translator) -> Markup:
-    lines = []
-    for key, button in options.items():
-        label = reword_line_resembling_option(escape(_format_label(button)), route, t)
-        lines.append(_write_option(key, label))
-    return join_lines(*lines)
+    labels = {key: escape(_format_label(button)) for key, button in options.items()}
+    return join_lines(*(_write_option(key, label, route, t) for key, label in labels.items()))
 
 
-def _write_option(key: str, label: Markup) -> Markup:
-    """Put a line behind its key. A number of its own, such as a shared rank, is set apart."""
+def _write_option(key: str, label: Markup, route: str, t: Translator) -> Markup:
+    """Put a line behind its key. In a list, a number of its own, such as a rank, is set apart."""
     if own := _OWN_NUMBER.match(label):
-        label = label[: own.end(1)] + ("" if own[2] == key else f"({own[2]}) ") + label[own.end() :]
+        rank = f"({own[2]}) " if key.isdecimal() and own[2] != key else ""
+        label = label[: own.end(1)] + rank + label[own.end() :]
+    label = reword_line_resembling_option(label, route, t)
     return label if label == key else Markup("<b>{}.</b> {}").format(key, label)
 
 

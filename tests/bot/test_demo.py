@@ -23,7 +23,7 @@ from tests.playground.judge import judge_calls
 from tests.stage import Phone, Stage
 
 DIGEST = "Công việc trong tuần"
-D_3 = "chưa nộp bảng tự chấm điểm Tổng kết năm 2026"
+D_3 = "Kính nhắc: %s chưa nộp bảng tự chấm điểm Tổng kết năm 2026"
 BY_HAND = "📣 3 đơn vị cần được nhắc trực tiếp"
 """One unit has not joined. Two officers have a page alone, and here no mailbox or Zalo rings."""
 WORKBOOK = "a[download$='.xlsx']"
@@ -93,8 +93,8 @@ async def the_right_four_of_eight_are_reminded(played):
     told = written_to(played)
     assert [line for who, line in told if who.startswith("Cụm trưởng")] == [BY_HAND]
     assert [message for message in told if "(Cụm 10)" in message[0] and message[1] != BY_HAND] == [
-        ("Cán bộ thi đua · Kho bạc Nhà nước (Cụm 10)", D_3),
-        ("Cán bộ thi đua · đang tự chấm điểm · Cục Hải quan (Cụm 10)", D_3),
+        ("Cán bộ thi đua · Kho bạc Nhà nước (Cụm 10)", D_3 % "Kho bạc Nhà nước"),
+        ("Cán bộ thi đua · đang tự chấm điểm · Cục Hải quan (Cụm 10)", D_3 % "Cục Hải quan"),
     ]
 
     assert await to_next_reminder(played) == "13/11 09:00"

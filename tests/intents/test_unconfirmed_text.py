@@ -187,7 +187,7 @@ async def test_a_stored_note_is_not_replaced_unasked(stage):
 
 
 @pytest.mark.parametrize("word", ["đồng ý", "ok"])
-async def test_a_reminder_in_zalo_neither_cancels_nor_confirms_a_proposal(stage, word):
+async def test_a_reminder_in_zalo_leaves_a_proposal_waiting(stage, word):
     chat = await at_first_item(stage)
     await chat.send("năm 2025 đạt 85%")
     await stage.later(minutes=11)
@@ -196,10 +196,9 @@ async def test_a_reminder_in_zalo_neither_cancels_nor_confirms_a_proposal(stage,
     await stage.later(minutes=1)
 
     assert "invited.show" in chat.last
-    assert "Ghi 85%" in await chat.send(word)
     assert not answered(stage)
 
-    await chat.send("đồng ý")
+    await chat.send(word)
 
     assert list_saved(stage) == {"I.1.1": 85}
 

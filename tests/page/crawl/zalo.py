@@ -119,7 +119,7 @@ def check_letters(prompt, buttons):
         key, rest = line[:1], line[3:]
         route, label = prompt.options.get(key, ("", "")) if line[1:3] == ". " else ("", "")
         labels = [label, *(b.get("full_label", b["label"]) for b in buttons if b["to"] == route)]
-        is_choice = route and any(name[:12] in rest for name in labels)
+        is_choice = route and any(re.sub(r"^\W*\d+\. ", "", x)[:12] in rest for x in labels)
         if re.match(STARTS_WITH_LETTER, rest if is_choice else line):
             yield f"looks like a choice: {line}"
     for key, label in letters.items():
