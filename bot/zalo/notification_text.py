@@ -188,7 +188,8 @@ def _is_running_vote(card: Card, before: Prompt, now: datetime) -> bool:
         ("chair.hands", "hands.show", "hands.all")
     )
     is_on_errand = "chair" in card.kept and card.route.startswith(("hands.show", "voting.voiding"))
-    return _is_recent(card, now) and (counts_hands or is_on_errand)
+    is_in_dialog = card.route.startswith(CHAIR) and not is_at_chair_screen(card)
+    return _is_recent(card, now) and (counts_hands or is_on_errand or is_in_dialog)
 
 
 def _find_main_option(prompt: Prompt) -> str:

@@ -12,14 +12,12 @@ from itertools import chain, count, product
 from handlers.turn import Turn
 from models.voting.queries.asked_votes import list_asked_votes
 
-CODE_LETTERS = "PQRSVLMNGH"
+BALLOT_LETTERS, OTHER_LETTERS = "PQRSVLM", "NGH"
 """No vowel and no D, which the VNI keyboard would join with the digit; no T, as T2 is Monday."""
 RESERVED_FOR = timedelta(days=7)
 """How long a question keeps its letter after its vote has ended, or else after it was put."""
 _BALLOT = re.compile(r"ballot\.(?!list)\w+:([0-9]+):([0-9]+)")
-_CODE = re.compile(
-    rf"(?<![^\W0-9])([{CODE_LETTERS}]+)[ .]?([0-9]{{1,2}})(?![0-9/:]|[.,][0-9])", re.IGNORECASE
-)
+_CODE = re.compile(r"(?<![^\W0-9])([A-Z]+)[ .]?([0-9]{1,2})(?![0-9/:]|[.,][0-9])", re.IGNORECASE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,16 +52,19 @@ def find_codes(text: str, questions: Mapping[str, Question]) -> list[re.Match[st
     return [code for code in _CODE.finditer(text) if code[1].upper() in questions]
 
 
-def choose_code_letter(
-    answers: Sequence[str], questions: Mapping[str, Question], asked: int
-) -> str:
-    """Return the letter that a question has, or else the next free one after `asked` questions."""
+def choose_code_letter(answers: Sequence[str], questions: Mapping[str, Question]) -> str:
+    """Return the letter that a question has, or else a free one.
+
+    A ballot's follows from its motion, so that neighbours in the hall read the same codes.
+    """
     for letter, question in questions.items():
         if question.answers == answers:
             return letter
-    start = asked % len(CODE_LETTERS)
-    longer = ("".join(x) for length in count(2) for x in product(CODE_LETTERS, repeat=length))
-    letters = chain(CODE_LETTERS[start:], CODE_LETTERS[:start], longer)
+    vote = read_vote(answers[0])
+    pool = BALLOT_LETTERS if vote else OTHER_LETTERS
+    start = (vote[0] - 1) % len(pool) if vote else 0
+    longer = ("".join(x) for length in count(2) for x in product(pool, repeat=length))
+    letters = chain(pool[start:], pool[:start], longer)
     return next(letter for letter in letters if letter not in questions)
 
 

@@ -27,7 +27,7 @@ class Prompt:
     options: Mapping[str, list[str]] = field(default_factory=dict)
     """Maps each letter, figure, word or code to its button's route and label."""
     codes: int = 0
-    """How many questions the chat has been asked."""
+    """Unused since 0.7.0; scripts may still pass it."""
     warnings: str = ""
     """The receipts and warnings that must be repeated if the message is replaced unsent."""
     heard: int = 0

@@ -122,11 +122,10 @@ def _assign_codes(before: Prompt, answers: list[Button]) -> tuple[Prompt, dict[s
     if not answers:
         return before, {}
     routes = [button.to for button in answers]
-    letter = choose_code_letter(routes, before.questions, before.codes)
+    letter = choose_code_letter(routes, before.questions)
     question = replace(before.questions.get(letter, Question(routes)), ended_at=0)
-    codes = before.codes + (letter not in before.questions)
     coded = {f"{letter}{number}": button for number, button in enumerate(answers, 1)}
-    return replace(before, questions={**before.questions, letter: question}, codes=codes), coded
+    return replace(before, questions={**before.questions, letter: question}), coded
 
 
 def _map_options(printed: Mapping[str, Button], menu: Menu, screen: Screen) -> dict[str, list[str]]:

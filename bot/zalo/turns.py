@@ -241,7 +241,7 @@ def _serve_word(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen 
     if answer and (wants_verb or any(map(is_code, prompt.options))):
         return _restore_screen(turn, card).with_notice(view.say_nothing_done(turn.t))
     none = prompt.options.get(PlainAnswer.NO, [""])[0]
-    if answer and none and none == prompt.options.get("A", [""])[0]:
+    if answer and none and not prompt.find_act() and none == prompt.options.get("A", [""])[0]:
         return render_card_route(turn, card).with_notice(view.ask_for_number(turn.t))
     is_at_sheet = read_topic_id(card.topic, sheet_topic) and (is_at_item or not card.asks)
     is_submitting = word is Word.SUBMIT and is_at_sheet

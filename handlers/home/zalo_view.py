@@ -52,7 +52,7 @@ def name_act(verb: Word, t: Translator) -> str:
 def ask_for_verb(verb: Word, label: str, t: Translator) -> Markup:
     """Say which verb does what a button's label says."""
     name = t("CONFIRM") if verb is Word.CONFIRM else name_act(verb, t).upper()
-    act = re.sub(r"^\W+|[.\s]+$", "", label)
+    act = re.sub(r"^\W*(?:(?:Đúng|Yes), )?|[.\s]+$", "", label)
     return t("Send <b>%(verb)s</b> to %(act)s.", verb=name, act=act[:1].lower() + act[1:])
 
 

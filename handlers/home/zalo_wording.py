@@ -29,7 +29,7 @@ REWORDED = {
     "Everybody agrees by hand to all %(count)s": N_("Enter that everybody agrees to all %(count)s"),
     "More sections": N_("Other sections"),
     "If one is wrong, choose it before the minutes are issued.": N_(
-        "If one is wrong, send its letter before the minutes are issued."
+        "If one is wrong, send its number before the minutes are issued."
     ),
     "Please press “Received” so that the sender knows.": N_(
         "Please confirm that you have received this."
@@ -47,9 +47,7 @@ REWORDED = {
     "To give one unit more time, press its name on the board.": N_(
         "To give one unit more time, choose its name on the board."
     ),
-    "Press the button, or type the points, 0 to %(max)s.": N_(
-        "Send a letter, or the points, 0 to %(max)s."
-    ),
+    "Press the button, or type the points, 0 to %(max)s.": N_("Send the points, 0 to %(max)s."),
     "Ask a delegate of another unit to press <b>That is right</b> on their phone.": N_(
         "Ask a delegate of another unit to confirm on their phone."
     ),

@@ -48,7 +48,7 @@ async def test_no_screen_of_the_demo_breaks_a_rule(tmp_path):
         for message in walk.in_zalo
         for fault in zalo.list_broken_rules(message)
     ]
-    asked = {message.route for message in walk.in_zalo if "P1" in message.prompt.options}
+    asked = {message.route for message in walk.in_zalo if message.prompt.questions}
     assert {"letter.roll-open", "letter.ballot-open", "letter.witness-asked"} <= asked
     reached = {sighting.route.partition(":")[0] for sighting in sightings}
     assert {"sheet.check", "ballot.sure", "appraisal.item", "letter.reminder"} <= reached

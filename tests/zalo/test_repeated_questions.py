@@ -122,3 +122,15 @@ async def test_the_chairs_screen_does_not_replace_an_act_that_waits_for_its_verb
 
     assert read_back.endswith("Nhắn CHỐT để xác nhận.")
     assert chair.last == read_back
+
+
+async def test_the_chairs_own_call_does_not_replace_the_list_from_which_she_is_choosing(stage):
+    chair, _, _ = await enter_hall(stage)
+    await chair.choose("có mặt đủ")
+    await chair.send("/bieuquyet Họp ngày 10/12?")
+    await chair.send("MỞ")
+    await chair.send("thêm")
+    key = chair.key("Cả chương trình")
+    await notified(stage)
+
+    assert "Bế mạc" in await chair.send(key)

@@ -202,3 +202,11 @@ async def test_the_next_head_is_named_beside_the_present_one(either_stage):
 
     assert "Cụm trưởng: Cục Thuế" in answer
     assert "Cụm trưởng từ 01/01/2027: Cục Hải quan" in answer
+
+
+async def test_a_yes_saves_her_own_text_that_was_read_back(stage):
+    (member,) = await join_without_page(stage, "Kho bạc")
+    await member.send("tôi muốn sửa tên")
+
+    assert (await member.send("Lê Thị Mai")).endswith("Nhắn CHỐT để lưu lại.")
+    assert "Đã lưu họ tên" in await member.send("vâng")

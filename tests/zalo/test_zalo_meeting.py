@@ -23,7 +23,7 @@ from tests.zalo.zalo_chat_helpers import notified, start
 # -- roll call ------------------------------------------------------------------------------------
 
 
-@pytest.mark.parametrize("answer", ["P1", "Dạ, có mặt ạ"])
+@pytest.mark.parametrize("answer", ["N1", "Dạ, có mặt ạ"])
 async def test_roll_call_takes_one_message(stage, answer):
     chat = await (await start(stage)).join("Kho bạc")
     meeting = Gathering(stage)
@@ -37,11 +37,11 @@ async def test_roll_call_takes_one_message(stage, answer):
     meeting.by(rollcall.open_roll, meeting.id, None)
     await notified(stage)
 
-    assert re.search(rf"{TITLE}.*\d\d:\d\d.*\nP1\. ✅ Có mặt", chat.last, re.DOTALL)
+    assert re.search(rf"{TITLE}.*\d\d:\d\d.*\nN1\. ✅ Có mặt", chat.last, re.DOTALL)
     assert "có mặt" in await chat.send(answer)
     assert [stay.unit_id for stay in stage.rows(Presence)] == [meeting.unit("Kho bạc")]
 
-    await chat.send("P1")
+    await chat.send("N1")
     print(chat.transcript())
 
     assert [stay.left_at for stay in stage.rows(Presence)] == [None]
@@ -91,7 +91,7 @@ async def test_a_secret_ballot_beside_a_named_vote_stays_on_the_page(stage):
     await voter.zalo.restart()
 
     assert "không tính là phiếu" in voter.last
-    assert link in await voter.send("P1")
+    assert link in await voter.send("Q1")
     assert list_votes(stage) == {named: ["yes"]}
     assert "Sơn" not in "".join(voter.received)
 
@@ -124,7 +124,7 @@ async def ask_witness(stage, *titles, after_menu=False):
         room.count_or_ask(motions[-1])
     await notified(stage)
 
-    assert re.search(f"giơ tay: Đồng ý.*{titles[-1]}.*tạm", witness.last, re.DOTALL | re.IGNORECASE)
+    assert re.search(f"tạm thời.*{titles[-1]}.*giơ tay: Đồng ý", witness.last, re.DOTALL)
 
     await witness.send("menu" if after_menu else "hướng dẫn")
     room.by(ask_to_confirm_results, room.id)
@@ -142,10 +142,10 @@ def list_provisional(stage):
 async def test_a_witness_confirms_all_lists_in_one_message(stage):
     witness, motions = await ask_witness(stage, REPORT, PLAN)
 
-    assert re.search(rf"{PLAN}.*\(1\): Cục Hải quan.*\nP1\. Đúng", witness.last, re.DOTALL)
+    assert re.search(rf"{PLAN}.*\(1\): Cục Hải quan.*\nN1\. Đúng", witness.last, re.DOTALL)
     assert list_provisional(stage) == motions
 
-    await witness.send("p1")
+    await witness.send("n1")
     print(witness.transcript())
 
     assert list_provisional(stage) == []
@@ -155,7 +155,7 @@ async def test_a_witness_confirms_all_lists_in_one_message(stage):
 @pytest.mark.parametrize("titles", [[PLAN], [REPORT, PLAN]], ids=["one", "several"])
 async def test_a_witness_denies_a_list_in_two_messages(stage, titles):
     witness, motions = await ask_witness(stage, *titles)
-    await witness.send(witness.key(f": {PLAN}") if titles[1:] else "P2")
+    await witness.send(witness.key(f": {PLAN}") if titles[1:] else "N2")
     await witness.send("đúng")
 
     assert list_provisional(stage) == motions
@@ -180,11 +180,11 @@ async def test_only_its_code_witnesses_a_list_whatever_is_on_screen(stage):
     witness, motions = await ask_witness(stage, PLAN, after_menu=True)
 
     for text in ("A", "đúng", "ok", "CHỐT"):
-        assert "P1" in await witness.send(text), text
+        assert "N1" in await witness.send(text), text
     assert list_provisional(stage) == motions
 
     await witness.send("menu")
-    await witness.send("P1")
+    await witness.send("N1")
 
     assert list_provisional(stage) == []
 
@@ -247,4 +247,4 @@ async def test_a_ballot_comes_at_once_and_takes_gathered_news_along(stage):
     await stage.settle()
     await stage.later(seconds=1)
 
-    assert re.search(rf"Hạn nộp.*Nộp muộn.*{PLAN}.*\nP1\. Đồng ý", voter.last, re.DOTALL)
+    assert re.search(rf"Hạn nộp.*{PLAN}.*\nP1\. Đồng ý", voter.last, re.DOTALL)

@@ -5,7 +5,7 @@ import re
 import pytest
 from sqlmodel import select
 
-from bot.zalo.question_codes import CODE_LETTERS, Question, choose_code_letter
+from bot.zalo.question_codes import BALLOT_LETTERS, Question, choose_code_letter
 from models.people.tables import AddressKind
 from models.shared.messaging_tables import Card
 from models.voting.rules.motion import MotionKind, VotingForm
@@ -150,13 +150,20 @@ async def test_a_receipt_that_never_left_comes_with_the_next_reply(stage):
 
 def test_a_letter_is_not_given_again_while_its_question_could_be_meant():
     questions = {}
-    for number in range(25):
+    for number in range(1, 26):
         answers = [f"ballot.tap:{number}:1:x"]
-        questions[choose_code_letter(answers, questions, number)] = Question(answers)
+        questions[choose_code_letter(answers, questions)] = Question(answers)
 
     assert len(questions) == 25
-    assert [*questions][:11] == [*CODE_LETTERS, "PP"]
-    assert choose_code_letter(["ballot.tap:3:1:x"], questions, 25) == "S"
+    assert [*questions][:8] == [*BALLOT_LETTERS, "PP"]
+    assert choose_code_letter(["ballot.tap:4:1:x"], questions) == "S"
+
+
+def test_a_vote_has_the_same_letter_whatever_else_a_chat_was_asked():
+    roll_call = ["rollcall.here:1:1"]
+    asked = {choose_code_letter(roll_call, {}): Question(roll_call)}
+
+    assert [choose_code_letter(["ballot.tap:2:1:x"], chat) for chat in ({}, asked)] == ["Q", "Q"]
 
 
 async def test_a_letter_is_free_a_week_after_its_vote_has_ended(stage):
