@@ -110,8 +110,8 @@ BEFORE_RELEASE = {
     },
 }
 """Reason -> folder -> the files that wait. The races in them still run in CI."""
-ON_BOTH_DATABASES = ("bot/sending", "bot/storage", "kills", "secrecy", "voting/casting")
-"""Elsewhere CI runs a test on PostgreSQL only if it is a race."""
+ON_BOTH_DATABASES = {"sending", "storage", "kills", "secrecy", "casting"}
+"""Outside these folders CI runs a test on PostgreSQL only if it is a race."""
 SUBJECTS = sorted({path.parent.name for path in TESTS.glob("*/test_*.py")})
 
 
@@ -176,7 +176,7 @@ def find_tier(item):
     is_repeat = "postgresql" in item.name.partition("[")[2]
     needs_postgresql = "postgresql_template" in item.fixturenames
     is_race = item.get_closest_marker("race") or "postgresql_url" in item.fixturenames
-    is_needless_repeat = is_repeat and not name.startswith(ON_BOTH_DATABASES)
+    is_needless_repeat = is_repeat and item.path.parent.name not in ON_BOTH_DATABASES
     is_listed = name in RELEASE_FILES or is_needless_repeat
     if item.get_closest_marker("before_release") or (is_listed and not is_race):
         return "release"

@@ -77,8 +77,7 @@ def render_question(turn: Turn, question: str) -> Screen | None:
 
 def _ask_for_presence(turn: Turn, meeting_id: int) -> Screen | None:
     state = load_roll_call(turn.session, turn.me, meeting_id, turn.today)
-    letter = render_roll_letter(state, turn.now, turn.t)
-    if letter is None:
+    if (letter := render_roll_letter(state, turn.now, turn.t)) is None:
         return None
     rows = tuple(row for row in letter.rows if get_route_name(row[0].to) in ANSWERS)
     return replace(letter, rows=rows, route=pack("rollcall.show", meeting_id))

@@ -58,7 +58,8 @@ def compose_prompt(screen: Screen, before: Prompt, page: str, t: Translator, uns
     else:
         body, groups = screen.notice, []
         options = _keep_options(before, options)
-        closing = closing if (menu.verb or coded) and not view.says_what_to_send(body) else Markup()
+        is_waiting = menu.verb or coded or Word.ALL_MET in menu.words
+        closing = closing if is_waiting and not view.says_what_to_send(body) else Markup()
     notices = [strip_tags(part) for part in screen.notice.split("\n\n")]
     fresh = [notice for notice in notices if "⚠️" in notice or notice.startswith("✅")]
     earlier = [notice for notice in unsent.split("\n\n") if notice and notice not in fresh]
@@ -175,7 +176,7 @@ def _write_closing(
 ) -> Markup:
     """Return the line that says what to send; empty where the text does, or nothing is expected."""
     rest = menu.words.get(Word.ALL_MET)
-    is_told = view.says_what_to_send(screen.without_notice().text)
+    is_told = not screen.is_redrawn and view.says_what_to_send(screen.without_notice().text)
     sentences = [
         coded and view.ask_for_codes([*coded], get_route_name(menu.answers[0].to), t),
         rest and not is_told and view.offer_all_met(rest.label, t),

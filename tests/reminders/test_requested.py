@@ -168,14 +168,14 @@ async def test_putting_off_the_reminder_to_units_sets_none_for_the_head(stage):
     assert "Sẽ nhắc lúc 09:00 thứ Ba 10/11" in head.card
 
 
-async def test_the_head_in_zalo_is_asked_for_the_time_and_confirms_by_a_letter(stage):
+async def test_the_head_in_zalo_is_asked_for_the_time_and_confirms_by_a_verb(stage):
     (head,) = await join_without_page(stage, "Cục Thuế")
     stage.open_period()
     await notified(stage)
 
     assert "Nhắc vào lúc nào?" in await head.send("tuần sau nhắc ai chưa nộp")
-    assert "A. Hẹn nhắc" in await head.send("8h thứ ba")
-    assert "Đã hẹn gửi lời nhắc lúc 08:00 thứ Ba 17/11" in await head.send("A")
+    assert "Nhắn GỬI để hẹn nhắc" in await head.send("8h thứ ba")
+    assert "Đã hẹn gửi lời nhắc lúc 08:00 thứ Ba 17/11" in await head.send("gửi")
 
     await head.send("lời nhắc của tôi")
 

@@ -57,7 +57,8 @@ async def test_no_letter_or_yes_binds_and_a_vote_is_that_of_its_last_receipt(
         await chat.deliver(*[event] * rng.choice([1, 2]))
 
         assert bindings == [], chat.transcript()
-        assert text not in HARMLESS or list_votes(stage) == votes, chat.transcript()
+        if text in HARMLESS:
+            assert list_votes(stage) == votes, chat.transcript()
 
     for step in range(STEPS):
         await stage.later(seconds=rng.choice([0, 1, 5]))

@@ -86,7 +86,9 @@ def _read_question(turn: Turn, cluster_id: int, _minutes: int = 0, is_new: bool 
 
 
 @on.text("quick.typed", kind=OwnDraft(_read_question, takes_questions=True))
-def preview_typed_question(turn: Turn, cluster_id: int, minutes: int = 0) -> Screen:
+def preview_typed_question(
+    turn: Turn, cluster_id: int, minutes: int = 0, _is_new: bool = False
+) -> Screen:
     """Read back a typed question."""
     earlier = _find_question(turn, cluster_id) or QuickQuestion(cluster_id, "", "")
     text = amend_question(earlier.text, turn.text)

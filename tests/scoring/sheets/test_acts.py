@@ -36,6 +36,11 @@ SHORT = {"P1.3": "8", "P1.9": "9", "P2.1": "7", "P4.4": "6", "P6.2": "9", "P8.4"
 """Six of the seventy freely scored rows fall short."""
 
 
+def name_row(code):
+    row = code.partition(".")[2]
+    return f"{row}. Nội dung thi đua {row}"
+
+
 class Representative:
     """Knows her unit's answers, and takes the shortest way that each screen offers."""
 
@@ -84,7 +89,7 @@ class InTelegram(Representative):
         await self.phone.send(text)
 
     async def open_row(self, code):
-        await self.phone.tap(code)
+        await self.phone.tap(name_row(code))
 
     async def confirm(self, _):
         rows = self.phone.at(self.phone.card_id).data["reply_markup"]["inline_keyboard"]
@@ -99,17 +104,22 @@ class InZalo(Representative):
         await self.chat.send("a")
 
     async def read(self):
-        return self.chat.last
+        """Remember the list's heading, which is not sent again below a saved item."""
+        text = self.chat.last
+        if heading := re.search(r"^Phần P?(\w+)\. ", text, re.MULTILINE):
+            self.part = heading[1] if heading[1].isdecimal() else "1"
+        if item := re.search(r"^(\S+\d) .*\(tối đa (\d+) điểm\)", text, re.MULTILINE):
+            return f"{item[1]} · tối đa {item[2]} điểm\n{text}"
+        return f"Phần {self.part}/\n{text}" if "ĐẠT HẾT" in text else text
 
     async def send(self, text):
         await self.chat.send(text)
 
-    confirm = send
+    async def confirm(self, text):
+        await self.send("nộp" if "Nhắn NỘP" in self.chat.last else text)
 
     async def open_row(self, code):
-        row = code.partition(".")[2]
-        line = re.search(rf"^(\d+)\. Nội dung thi đua {row}:", self.chat.last, re.MULTILINE)
-        await self.send(line[1])
+        await self.send(code.partition(".")[2])
 
 
 class OnPage(Representative):
@@ -130,7 +140,7 @@ class OnPage(Representative):
         await self.tour.answer(text)
 
     async def open_row(self, code):
-        await self.tour.press(f"#card button.item:has-text('{code} ')")
+        await self.tour.press(f"#card button.item:has-text('{name_row(code)}')")
 
     async def confirm(self, _):
         await self.tour.press(PRIMARY)

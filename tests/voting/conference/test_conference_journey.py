@@ -70,7 +70,7 @@ async def call_roll(chair, chats, in_room):
     await chair.tap("Điểm danh từng đơn vị", BACK)
     await chair.wait_for("roll call")
     for chat in chats:
-        await chat.send("A")
+        await chat.choose("Có mặt")
     for phone in in_room:
         await phone.tap("Có mặt")
     await chair.stage.later(seconds=2)
@@ -82,8 +82,7 @@ async def vote_on_phones(chair, chats, in_room):
     await chair.tap("công khai")
     await chair.wait_for("ballots")
     for chat in chats:
-        await chat.send("A")
-        await chat.send("A")
+        await chat.choose("Đồng ý")
     for phone in in_room:
         await phone.tap("Đồng ý")
     await chair.stage.later(seconds=2)
@@ -122,7 +121,7 @@ async def test_a_conference_with_substitutes_and_zalo(stage):
     await chair.tap("Bỏ qua bước")
     await chair.follow("Mời xác nhận")
     await chair.wait_for("witness")
-    assert "làm trên trang" not in await chats["Ngân hàng"].send("A")
+    assert "làm trên trang" not in await chats["Ngân hàng"].choose("Đúng")
     await stage.later(seconds=2)
     await chair.follow("Bế mạc")
     await deliver(stage)
@@ -131,9 +130,9 @@ async def test_a_conference_with_substitutes_and_zalo(stage):
     received = {x: sum(not m.mine for m in chat.messages[before[x] :]) for x, chat in chats.items()}
     received |= {name: len(phone.posts[before[name] :]) for name, phone in phones.items()}
     assert received == {
-        "Thống kê": 11,
-        "Ngân hàng": 12,
-        "Dự trữ": 11,
+        "Thống kê": 10,
+        "Ngân hàng": 11,
+        "Dự trữ": 10,
         "deputy": 9 + count_new_cards(phones["deputy"]),
         "named substitute": 8 + count_new_cards(phones["named substitute"]),
         "his leader": 5,
