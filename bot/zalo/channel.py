@@ -75,7 +75,7 @@ class ZaloChats(TextOnlyChannel):
         """Send a card, and return as its message id the time at which Zalo accepted it."""
         del silent, letter  # letters stay on the page; Zalo gets notifications
         prompt = Prompt.from_stored(shown)
-        urgency = Urgency.RECEIPT if "✅" in prompt.warnings else Urgency.REPLY
+        urgency = Urgency.RECEIPT if prompt.questions and "✅" in prompt.warnings else Urgency.REPLY
         urgency = Urgency.UNASKED if prompt.repeats else urgency
         bold = tuple((run[0], run[1]) for run in prompt.bold)
         return await self._reply(chat, prompt.text, bold, urgency)

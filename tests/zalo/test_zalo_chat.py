@@ -304,7 +304,7 @@ async def test_an_invitation_is_answered_from_its_reminder(stage):
     await stage.settle()
     await stage.later(minutes=1)
     await chat.send("A")
-    await chat.choose("Xin vắng")
+    await chat.send("xin vắng")
     await chat.send("Đi công tác")
     await chat.choose("Gửi")
 
