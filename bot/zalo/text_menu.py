@@ -8,8 +8,8 @@ from dataclasses import replace
 from markupsafe import Markup, escape
 
 from bot.sending.styled_text import shorten_text, split_bold
-from bot.zalo.allowed_routes import is_binding, list_linked_routes
-from bot.zalo.keywords import VERBS, map_plain_answers
+from bot.zalo.allowed_routes import list_linked_routes
+from bot.zalo.keywords import map_plain_answers
 from bot.zalo.numbering_escape import (
     reword_line_resembling_option,
     reword_lines_resembling_options,
@@ -56,10 +56,11 @@ def compose_prompt(screen: Screen, before: Prompt, page: str, t: Translator, uns
         alone = Screen(screen.notice, (tuple(own),), route=screen.route, notice=screen.notice)
         return compose_prompt(alone, before, page, t, unsent)
     else:
-        body, groups = screen.notice, []
-        options = _keep_options(before, options)
+        body, groups, options = screen.notice, [], _keep_options(before, options)
+        is_new_act = menu.verb and options[menu.verb][0] != before.find_act()
         is_waiting = menu.verb or coded or Word.ALL_MET in menu.words
-        closing = closing if is_waiting and not view.says_what_to_send(body) else Markup()
+        if not (is_new_act or (is_waiting and not view.says_what_to_send(body))):
+            closing = Markup()
     notices = [strip_tags(part) for part in screen.notice.split("\n\n")]
     fresh = [notice for notice in notices if "⚠️" in notice or notice.startswith("✅")]
     earlier = [notice for notice in unsent.split("\n\n") if notice and notice not in fresh]
@@ -140,14 +141,10 @@ def _map_options(printed: Mapping[str, Button], menu: Menu, screen: Screen) -> d
 
 def _keep_options(before: Prompt, options: Mapping[str, list[str]]) -> dict[str, list[str]]:
     """Return what a reply means if no options are printed: only what she has read already."""
-    routes = {route for route, _ in options.values()}
-    read = {
-        key: option
-        for key, option in before.options.items()
-        if option[0] in routes or get_route_name(option[0]) in ROUTES
-    }
-    words = {key: option for key, option in options.items() if key.islower()}
-    return read | {key: x for key, x in words.items() if key in VERBS or not is_binding(x[0])}
+    routes, shown = {route for route, _ in options.values()}, before.options.items()
+    read = {key: x for key, x in shown if x[0] in routes or get_route_name(x[0]) in ROUTES}
+    # A letter that was not printed means nothing, but its label names what it does.
+    return read | {key.lower(): option for key, option in options.items() if not key.isdecimal()}
 
 
 def _write_options(options: Mapping[str, Button], route: str, t: Translator) -> Markup:

@@ -136,3 +136,14 @@ def test_a_text_that_is_lettered_itself_is_quoted_and_a_part_is_named():
 
 def test_an_arrow_that_turns_a_page_is_named():
     assert "\nA. Trang sau" in render(Button("▶️", "sheet.part:1:0:1", role="link")).text
+
+
+def test_a_reply_names_a_verb_whose_act_she_has_not_read_and_gives_no_unprinted_letter():
+    before = render(Button("Xác nhận", "chair.skip:1", style="primary"))
+    screen = compose(Layout("Họp?"), ((OPEN, Button("Dự họp", "invited.comes:1")),))
+    reply = replace(screen.with_notice(Markup("Muốn đổi, nhắn mã khác.")), is_redrawn=True)
+    prompt = compose_prompt(reply, before, "", translator("vi"), "")
+
+    assert prompt.text.endswith("Nhắn MỞ để mở biểu quyết.")
+    assert not {"A", Word.CONFIRM} & prompt.options.keys()
+    assert prompt.options[prompt.find_key("dự họp")][0] == "invited.comes:1"
