@@ -39,7 +39,8 @@ def bindings(monkeypatch):
 
 def choose_text(rng, chat):
     codes = re.findall(r"^([A-Z]+\d)\. ", "\n".join(chat.received), re.MULTILINE)
-    return rng.choice(rng.choice([HARMLESS, HARMLESS, WORDS, codes or WORDS]))
+    keys = re.findall(r"^([A-Z]|\d+)\. ", chat.last, re.MULTILINE) or ["thêm"]
+    return rng.choice(rng.choice([HARMLESS, keys, keys, WORDS, codes or WORDS]))
 
 
 @pytest.mark.parametrize("unit", ["Cục Thuế", "Kho bạc"], ids=["head", "member"])
@@ -57,7 +58,7 @@ async def test_no_letter_or_yes_binds_and_a_vote_is_that_of_its_last_receipt(
         await chat.deliver(*[event] * rng.choice([1, 2]))
 
         assert bindings == [], chat.transcript()
-        if text in HARMLESS:
+        if text not in WORDS and not re.fullmatch(r"[A-Z]+\d", text):
             assert list_votes(stage) == votes, chat.transcript()
 
     for step in range(STEPS):
@@ -68,6 +69,9 @@ async def test_no_letter_or_yes_binds_and_a_vote_is_that_of_its_last_receipt(
         elif step % 25 == 9:
             Gathering(stage, starts_at=stage.clock().replace(day=10 + step // 5))
             await notified(stage)
+        elif step % 15 == 5:  # below the head's preview, a letter names another way of opening
+            for text in ("/bieuquyet Họp ngày 10/12?", "thêm", "A", "ok", "menu"):
+                await deliver(text, chat.write(text))
         elif rng.random() < 0.2:
             delayed.append((text, chat.write(text)))
         elif delayed and rng.random() < 0.3:
