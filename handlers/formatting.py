@@ -32,16 +32,6 @@ def quote(words: str | Markup) -> Markup:
     return Markup("<blockquote>{}</blockquote>").format(words)
 
 
-def home_button(t: Translator) -> Button:
-    """Return the button to the home screen."""
-    return button(t("🏠 Home"), "home.show")
-
-
-def make_home_row(t: Translator) -> tuple[Button]:
-    """Return the last row of a screen whose way back is the home screen."""
-    return (button(t("🏠 Home"), "home.show", role="back"),)
-
-
 def make_choice(label: str, name: str, *args: object, selected: bool) -> Button:
     """Return one of a setting's values. A chat shows by a sign whether it is the chosen one."""
     marked = Markup("{} {}").format("●" if selected else "○", label)

@@ -13,9 +13,10 @@ from handlers.announcements.announcement_view import (
     make_list_button,
     render_announcement,
 )
-from handlers.formatting import home_button, quote
+from handlers.formatting import quote
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, ProgressBar, Status
+from handlers.navigation import home_button
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, join_lines, to_plain_text

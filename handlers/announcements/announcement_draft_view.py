@@ -9,10 +9,11 @@ from markupsafe import Markup
 from handlers.announcements.announcement_view import lay_out_announcement, make_list_button
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
+from handlers.navigation import back_button
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import Rows, Screen, button, compose
-from handlers.year.layout_parts import back_button, count_units, list_warnings, make_rows
+from handlers.year.layout_parts import count_units, list_warnings, make_rows
 from models.announcements.queries import Announced, AnnouncementAudience
 from models.people.queries.members import MemberUnit
 

@@ -3,12 +3,14 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-# A released script knows `compose` in this module as another function.
 from handlers import screen
-from handlers.formatting import address_as_comrade, home_button, office_name, quote
+from handlers.formatting import address_as_comrade, office_name, quote
 from handlers.forms_view import fact
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
+
+# A released script knows `compose` in this module as another function.
+from handlers.navigation import home_button
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import Button, File, Rows, Screen, button, join_paragraphs, to_plain_text

@@ -6,7 +6,7 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.consultation.commenting_view import add_progress, list_verdicts, make_back_row
+from handlers.consultation.commenting_view import add_progress, list_verdicts
 from handlers.consultation.words import (
     choose_change_route,
     is_comment_accepted,
@@ -19,6 +19,7 @@ from handlers.consultation.words import (
 from handlers.formatting import quote
 from handlers.i18n import Translator
 from handlers.layout import Layout
+from handlers.navigation import back_button, make_back_row
 from handlers.route import pack
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines, to_plain_text
 from handlers.year.layout_parts import make_rows
@@ -139,7 +140,7 @@ def ask_verdict_reason(
         placeholder=t("Reason"),
     )
     args = (comment.comment_id, verdict.value)
-    back = button(t("◀️ Back to the comment"), "consult.comment", comment.comment_id, role="back")
+    back = back_button(t, "consult.comment", comment.comment_id)
     return compose(
         layout, ((back,),), route=pack("consult.why", *args), asks=pack("consult.because", *args)
     )
@@ -175,7 +176,8 @@ def confirm_ending_consultation(
         question="" if consultation.unanswered or consultation.ended_at else question,
     )
     rows = make_rows(
-        *_list_ending_actions(consultation, t, is_early=is_early), make_back_row(consultation, t)
+        *_list_ending_actions(consultation, t, is_early=is_early),
+        make_back_row(t, "consult.show", consultation.consultation_id),
     )
     return compose(
         add_progress(layout, consultation, now, t),

@@ -16,9 +16,10 @@ from handlers.consultation.words import (
     name_document,
     split_into_pages,
 )
-from handlers.formatting import format_deadline, home_button
+from handlers.formatting import format_deadline
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, ProgressBar, Status
+from handlers.navigation import home_button, make_back_row
 from handlers.paging import list_neighbour_buttons, select_page
 from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, join_lines, to_plain_text
@@ -46,13 +47,6 @@ class ConsultationReader:
     units: Sequence[tuple[int, str]]
     runs: bool
     """They are the head: they write the draft and answer the comments."""
-
-
-def make_back_row(consultation: ConsultationState, t: Translator) -> tuple[Button, ...]:
-    """Make the row with the button back to the draft."""
-    return (
-        button(t("◀️ Back to the draft"), "consult.show", consultation.consultation_id, role="back"),
-    )
 
 
 # -- the list ---------------------------------------------------------------------------------
@@ -295,7 +289,7 @@ def render_article(
             role="link",
         ),
         _link_neighbours(consultation, key, t),
-        make_back_row(consultation, t),
+        make_back_row(t, "consult.show", consultation.consultation_id),
     )
     return compose(
         layout,
@@ -354,7 +348,9 @@ def render_papers(consultation: ConsultationState, t: Translator) -> Screen:
         lay_out_part(consultation, draft.number, t("Papers of the draft"), t), entries=papers
     )
     return compose(
-        layout, (make_back_row(consultation, t),), route=pack("consult.papers", consultation_id)
+        layout,
+        (make_back_row(t, "consult.show", consultation.consultation_id),),
+        route=pack("consult.papers", consultation_id),
     )
 
 

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
-from handlers.consultation.commenting_view import EXCERPT_LENGTH, ConsultationReader, make_back_row
+from handlers.consultation.commenting_view import EXCERPT_LENGTH, ConsultationReader
 from handlers.consultation.words import (
     PAGE_LENGTH,
     find_verdict_status,
@@ -23,6 +23,7 @@ from handlers.formatting import bold, quote
 from handlers.forms_view import fact
 from handlers.i18n import Translator
 from handlers.layout import Entry
+from handlers.navigation import make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -59,7 +60,7 @@ def render_comments(
             for position, comment in enumerate(pager.rows, pager.first)
         ),
     )
-    rows = (*pager.turning, make_back_row(consultation, t))
+    rows = (*pager.turning, make_back_row(t, "consult.show", consultation.consultation_id))
     return compose(layout, rows, route=pager.route)
 
 
@@ -136,7 +137,12 @@ def render_comment(
         ),
         button(t("All comments"), "consult.comments", consultation_id, role="link"),
     )
-    rows = (*pager.turning, *acts, links, make_back_row(consultation, t))
+    rows = (
+        *pager.turning,
+        *acts,
+        links,
+        make_back_row(t, "consult.show", consultation.consultation_id),
+    )
     return compose(layout, rows, route=pager.route)
 
 
@@ -225,7 +231,7 @@ def confirm_comment(
         and article is not None
         and not is_removed
         and button(propose, "consult.send", *args, 1, typed.stamp, role="link"),
-        make_back_row(consultation, t),
+        make_back_row(t, "consult.show", consultation.consultation_id),
     )
     return compose(
         layout,

@@ -18,10 +18,11 @@ from handlers.consultation.words import (
 from handlers.formatting import format_deadline
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout, Status
+from handlers.navigation import back_button, make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines, split_into_rows
-from handlers.year.layout_parts import back_button, collect, list_warnings, make_rows
+from handlers.year.layout_parts import collect, list_warnings, make_rows
 from models.consultation.queries import CommentState, ConsultationState, ConsultedTable, DraftState
 from models.consultation.rules.consultation import Article, CommentVerdict, ConsultedKind, DiffPiece
 from models.shared.topic_names import cluster_topic
@@ -46,7 +47,7 @@ def ask_document_kind(cluster_id: int, name: str, year: int, other: int, t: Tran
         button(
             t("Draft it for %(year)s", year=other), "consult.new", cluster_id, other, role="link"
         ),
-        button(t("◀️ All drafts"), "consult.list", cluster_id, role="back"),
+        back_button(t, "consult.list", cluster_id),
     )
     return compose(layout, rows, route=pack("consult.new", cluster_id, year))
 
@@ -56,7 +57,7 @@ def _make_back_row(state: ConsultationState, t: Translator) -> tuple[Button, ...
     if state.drafts:
         label = t("◀️ Draft %(number)s", number=state.draft.number)
         return (button(label, "consult.show", state.consultation_id, role="back"),)
-    return (button(t("◀️ All drafts"), "consult.list", state.cluster_id, role="back"),)
+    return make_back_row(t, "consult.list", state.cluster_id)
 
 
 def _make_text_button(state: ConsultationState, t: Translator) -> Button:

@@ -18,12 +18,10 @@ from handlers.criteria.table_rules_view import (
     list_rule_entries,
     warn_of_added_rules,
 )
-from handlers.formatting import (
-    make_home_row,
-    period_name,
-)
+from handlers.formatting import period_name
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Figure, Layout, warn
+from handlers.navigation import make_back_row, make_home_row
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -329,15 +327,11 @@ def _render_fault_page(
     )
     return compose(
         layout,
-        (*paging.turning, (_make_back_button(cluster_id, t, *year),)),
+        (*paging.turning, make_back_row(t, "criteria.show", cluster_id, *year)),
         route=paging.route,
         takes=pack("criteria.take", cluster_id, *year),
         kept=stored,
     )
-
-
-def _make_back_button(cluster_id: int, t: Translator, *year: int) -> Button:
-    return button(t("◀️ Back"), "criteria.show", cluster_id, *year, role="back")
 
 
 def describe_unchanged(version: int, t: Translator) -> Markup:
@@ -419,7 +413,7 @@ def render_draft(
         (
             (replace(main, style="primary", role=""),),
             *split_into_rows(menu, 2),
-            (_make_back_button(outline.cluster_id, t, outline.year),),
+            make_back_row(t, "criteria.show", outline.cluster_id, outline.year),
         ),
         route=pack("criteria.preview", set_id),
         topic=cluster_topic(outline.cluster_id),

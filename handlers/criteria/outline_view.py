@@ -15,6 +15,7 @@ from handlers.criteria.import_report_view import (
 )
 from handlers.i18n import N_, Translator
 from handlers.layout import Entry, Layout, Status
+from handlers.navigation import back_button, make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -370,7 +371,7 @@ def render_edit_menu(table: Editable, index: int, name: str, t: Translator) -> S
         else "",
         entries=choices,
     )
-    back = button(t("◀️ Back"), "outline.row", *key, role="back")
+    back = back_button(t, "outline.row", *key)
     return compose(layout, ((back,),), route=pack("outline.menu", *key, name))
 
 
@@ -384,7 +385,7 @@ def ask_edit_value(
 ) -> Screen:
     """Ask for an edit's points or words."""
     at, key = Cursor(table.lines, index), (*table.key, index)
-    rows: Rows = ((button(t("◀️ Back"), "outline.row", *key, role="back"),),)
+    rows: Rows = (make_back_row(t, "outline.row", *key),)
     if edit is RowEdit.POINTS and RowEdit.UNCAP in list_edits(at):
         rows = ((button(t("No limit"), "outline.edit", *key, RowEdit.UNCAP, role="choice"),), *rows)
     layout = Layout(

@@ -17,6 +17,7 @@ from handlers.criteria.outline_view import (
 from handlers.formatting import make_choice
 from handlers.i18n import N_, Translator
 from handlers.layout import Entry, Layout
+from handlers.navigation import back_button
 from handlers.route import pack
 from handlers.screen import (
     Button,
@@ -205,7 +206,7 @@ def render_rules(table: Editable, t: Translator) -> Screen:
 def render_rule(table: Editable, key: str, t: Translator, *, by_page: bool) -> Screen:
     """Render one rule, to be typed anew or removed."""
     done = button(t("Done editing"), "rules.show", table.set_id, style="primary")
-    back = button(t("◀️ Back"), "rules.show", table.set_id, role="back")
+    back = back_button(t, "rules.show", table.set_id)
     rows: Rows = ((done if key == BALLOT else back,),)
     if table.data.get(key) and table.data[key] != NO_GRADES:
         has_default = key in (BALLOT, FINAL_SCORE)

@@ -6,6 +6,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
+from handlers.navigation import back_button
 from handlers.route import pack
 from handlers.screen import Button, InputField, Screen, button, compose, to_plain_text
 from models.dossier.queries.paper_details import PaperDetails
@@ -91,7 +92,7 @@ def _list_arguments(half: Half) -> tuple[int, int, str]:
 def _offer_back(details: PaperDetails, t: Translator) -> Button:
     half = details.half
     if half.code is PeriodCode.MID_YEAR or details.is_report_due:
-        return button(t("◀️ Back"), "report.review", *_list_arguments(half), role="back")
+        return back_button(t, "report.review", *_list_arguments(half))
     label = t("◀️ Back to the dossier")
     return button(label, "dossier.show", half.cluster_id, half.year, role="back")
 

@@ -11,9 +11,9 @@ from handlers.dossier import dossier_steps as steps
 from handlers.dossier.dossier_details_view import name_detail
 from handlers.dossier.dossier_differences_view import warn_of_differences
 from handlers.dossier.dossier_progress import DossierProgress, PaperCheck
-from handlers.formatting import home_button
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
+from handlers.navigation import home_button
 from handlers.people.representatives_view import offer_name_correction
 from handlers.route import pack
 from handlers.scoring.score_table.doubtful_honours import describe_doubtful_honours

@@ -2,9 +2,10 @@
 
 from dataclasses import replace
 
-from handlers.formatting import home_button, name_cluster_report
+from handlers.formatting import name_cluster_report
 from handlers.i18n import Translator
 from handlers.layout import Layout, Status
+from handlers.navigation import home_button, make_home_row
 from handlers.route import pack
 from handlers.screen import Screen, button, compose, join_lines, split_into_rows
 from models.dossier.queries.cluster_report import ClusterReport
@@ -60,6 +61,6 @@ def render_report(
     rows = (
         (replace(main, style="primary"),),
         *split_into_rows([replace(link, role="link") for link in links], 2),
-        *([] if main == home_button(t) else [(replace(home_button(t), role="back"),)]),
+        *([] if main == home_button(t) else [make_home_row(t)]),
     )
     return compose(layout, rows, route=pack("report.review", *args))

@@ -8,6 +8,7 @@ from markupsafe import Markup
 from handlers.formatting import bold, office_name
 from handlers.i18n import Translator
 from handlers.layout import Layout
+from handlers.navigation import list_ways_back
 from handlers.route import pack
 from handlers.screen import (
     Button,
@@ -17,7 +18,7 @@ from handlers.screen import (
     compose,
     join_lines,
 )
-from handlers.voting.words import as_links, list_ways_back
+from handlers.voting.words import as_links
 from handlers.year.layout_parts import list_warnings
 from models.elections.queries.election import Election, TermState, day_before
 from models.people.tables import Office

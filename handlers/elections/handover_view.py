@@ -6,9 +6,10 @@ from datetime import date
 
 from markupsafe import Markup
 
-from handlers.formatting import home_button, office_name
+from handlers.formatting import office_name
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
+from handlers.navigation import home_button, list_ways_back, make_home_row
 from handlers.paging import page_menu
 from handlers.route import pack
 from handlers.screen import (
@@ -21,7 +22,7 @@ from handlers.screen import (
     split_into_rows,
     to_plain_text,
 )
-from handlers.voting.words import as_links, list_ways_back
+from handlers.voting.words import as_links
 from handlers.year.calendar_words import announce_next_head_term
 from models.elections.queries.handover import HandoverState, Outlook
 from models.elections.refusals import ElectionOpen
@@ -311,7 +312,7 @@ def ask_successor(
             for unit_id, name in current_page.rows
         ),
     )
-    rows = (*current_page.turning, (replace(home_button(t), role="back"),))
+    rows = (*current_page.turning, make_home_row(t))
     return compose(layout, rows, route=current_page.route, topic=cluster_topic(cluster_id))
 
 

@@ -1,9 +1,9 @@
 """The head chooses which optional features the cluster uses."""
 
 from handlers import on
-from handlers.formatting import make_home_row
 from handlers.i18n import N_, Translator
 from handlers.layout import Entry, Layout, Status
+from handlers.navigation import make_back_row, make_home_row
 from handlers.route import pack
 from handlers.screen import Screen, button, compose, join_lines
 from handlers.turn import Turn
@@ -101,7 +101,7 @@ def explain_feature(turn: Turn, cluster_id: int, feature: Feature) -> Screen:
                 style="" if on else "primary",
             ),
         ),
-        (button(t("◀️ Back"), "features.list", cluster_id, role="back"),),
+        make_back_row(t, "features.list", cluster_id),
     )
     layout = Layout(t(name), status=_describe_state(t, on=on), body=body)
     return compose(layout, rows, route=pack("features.show", cluster_id, feature.value))

@@ -2,9 +2,9 @@
 
 from markupsafe import Markup
 
-from handlers.formatting import make_home_row
 from handlers.i18n import Translator
 from handlers.layout import Details, Layout
+from handlers.navigation import make_home_row
 from handlers.route import GUIDES_PATH
 from handlers.screen import Button, Screen, compose, join_lines, join_paragraphs, to_plain_text
 from models.people.access import Seat

@@ -1,12 +1,10 @@
 """Where the main menu leads: each section opens what matters there now, for any reader."""
 
-from dataclasses import replace
-
 from handlers import on
-from handlers.formatting import home_button
 from handlers.home import menus
 from handlers.home.home import show_home
 from handlers.layout import Layout
+from handlers.navigation import make_home_row
 from handlers.scoring.score_table import ranking
 from handlers.scoring.sheets import sheet
 from handlers.screen import Screen, button, compose
@@ -71,7 +69,7 @@ def open_results_section(turn: Turn) -> Screen:
     )
     rows = (
         (button(t("Scoring, ballots"), "agenda.list", seat.cluster_id, role="menu"),),
-        (replace(home_button(t), role="back"),),
+        make_home_row(t),
     )
     return compose(layout, rows, route="section.results", topic=cluster_topic(seat.cluster_id))
 

@@ -7,11 +7,12 @@ from datetime import date
 from markupsafe import Markup
 
 from handlers.consultation.words import name_document
-from handlers.formatting import home_button, name_report, period_name
+from handlers.formatting import name_report, period_name
 from handlers.home.recent_decisions import offer_repairs
 from handlers.home.tasks.task import strip_leading_emoji
 from handlers.i18n import Translator
 from handlers.layout import Layout
+from handlers.navigation import make_home_row
 from handlers.paging import page_menu
 from handlers.scoring.appraising.explanations_view import list_appraisal_buttons
 from handlers.scoring.cross_scoring.cross_view import list_menu_rows as cross_rows
@@ -90,7 +91,7 @@ def _render_menu(
     rows = (
         *((restyle_button(choice),) for choice in page.rows),
         *page.turning,
-        (replace(home_button(t), role="back"),),
+        make_home_row(t),
     )
     body = "" if choices else t("Nothing is here yet.")
     layout = Layout(title, section=menu.seat.cluster_name, body=body)

@@ -5,9 +5,9 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import make_home_row
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout
+from handlers.navigation import make_home_row
 from handlers.route import pack
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines
 from handlers.year.calendar_view import offer_dossier_date

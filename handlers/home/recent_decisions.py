@@ -7,9 +7,10 @@ from typing import NamedTuple
 
 from handlers import on
 from handlers.arguments import PageNumber
-from handlers.formatting import make_home_row, office_name, period_name
+from handlers.formatting import office_name, period_name
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
+from handlers.navigation import make_home_row
 from handlers.paging import select_page
 from handlers.people.representatives_view import offer_name_correction
 from handlers.people.units_view import describe_unit_change

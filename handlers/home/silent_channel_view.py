@@ -1,9 +1,9 @@
 """The warnings that a channel sends and nothing comes back, or that it has too many people."""
 
-from handlers.formatting import home_button
 from handlers.home.zalo_view import TRIAL_WORDS
 from handlers.i18n import N_, Translator
 from handlers.layout import Layout
+from handlers.navigation import home_button
 from handlers.screen import Screen, compose, join_lines
 from models.shared.channel_status import NEARLY_FULL, PLAN_PEOPLE, REPLY_REFUSED, TrafficProof
 

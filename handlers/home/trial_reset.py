@@ -6,9 +6,9 @@ from typing import Any
 
 from handlers import on
 from handlers.correction_preview import Correction, preview_correction
-from handlers.formatting import make_home_row
 from handlers.home.home import show_home
 from handlers.layout import Layout, warn
+from handlers.navigation import make_home_row
 from handlers.people.consent import request_consent
 from handlers.people.consent_summary import describe_cause, describe_restart
 from handlers.route import pack

@@ -9,6 +9,7 @@ from handlers.formatting import describe_departure
 from handlers.honours.honour_words import describe_state, describe_vote, format_honour_name
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
+from handlers.navigation import back_button, make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -159,8 +160,8 @@ def list_plan_links(plan: HonourPlan, meeting_id: int, t: Translator) -> list[Bu
 
 def _offer_back(plan: HonourPlan, meeting_id: int, t: Translator) -> Button:
     if meeting_id:
-        return button(t("Back to the conference"), "chair.show", meeting_id, role="back")
-    return button(t("◀️ All honours"), "honours.show", plan.cluster_id, plan.year, role="back")
+        return back_button(t, "chair.show", meeting_id)
+    return back_button(t, "honours.show", plan.cluster_id, plan.year)
 
 
 def render_units(plan: HonourPlan, meeting_id: int, page: int, t: Translator) -> Screen:
@@ -289,7 +290,7 @@ def ask_quota(plan: HonourPlan, honour: Honour, t: Translator) -> Screen:
     )
     return compose(
         layout,
-        ((button(t("◀️ Back"), "honours.quotas", *key, role="back"),),),
+        (make_back_row(t, "honours.quotas", *key),),
         route=pack("honours.quota", *key, honour.code),
         asks=pack("honours.counted", *key, honour.code),
     )

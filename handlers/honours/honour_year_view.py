@@ -4,7 +4,6 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.formatting import home_button
 from handlers.honours.honour_plan_view import (
     choose_top_rows,
     explain_suggested_honours,
@@ -20,6 +19,7 @@ from handlers.honours.honour_words import (
 )
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
+from handlers.navigation import home_button
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (

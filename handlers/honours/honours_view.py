@@ -5,10 +5,11 @@ from dataclasses import replace
 from markupsafe import Markup
 
 from handlers.correction_preview import Correction, preview_correction
-from handlers.formatting import bold, home_button, quote
+from handlers.formatting import bold, quote
 from handlers.honours.honour_words import describe_state, format_vote_count, name_proposed_honour
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
+from handlers.navigation import home_button, list_ways_back
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -19,7 +20,7 @@ from handlers.screen import (
     compose,
     join_lines,
 )
-from handlers.voting.words import as_links, list_ways_back
+from handlers.voting.words import as_links
 from models.honours.queries.honours import ProposedHonour
 from models.honours.tables import HonourState
 

@@ -9,15 +9,15 @@ from markupsafe import Markup
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.field_kinds import OwnDraft
-from handlers.formatting import address_as_comrade, bold, home_button, office_name, quote
+from handlers.formatting import address_as_comrade, bold, office_name, quote
 from handlers.i18n import Translator
 from handlers.intents.conversation_keys import TYPED
 from handlers.intents.fields.unconfirmed_text import hash_typed_text
 from handlers.layout import Layout, Status
+from handlers.navigation import make_home_row
 from handlers.paging import page_menu
 from handlers.route import pack
 from handlers.screen import (
-    Button,
     Screen,
     button,
     compose,
@@ -39,10 +39,6 @@ def _name_head(turn: Turn, cluster_id: int) -> Markup:
     return office_name(Office.HEAD, seat_in(turn.me, cluster_id).cluster_kind, turn.t)
 
 
-def _make_home_row(t: Translator) -> tuple[Button]:
-    return (replace(home_button(t), role="back"),)
-
-
 def _find_unsent(turn: Turn, asks: str) -> str:
     """Return the text that was typed for this question and is not sent yet."""
     typed_for, text = turn.kept.get(TYPED, ("", ""))
@@ -60,7 +56,7 @@ def _render_question(turn: Turn, cluster_id: int, text: str) -> Screen:
     send = button(
         t("Send the question"), "ask.send", cluster_id, hash_typed_text(text), style="primary"
     )
-    rows = ((send,), _make_home_row(t)) if text else (_make_home_row(t),)
+    rows = ((send,), make_home_row(t)) if text else (make_home_row(t),)
     stored = {TYPED: ["", text]} if text else {}
     return compose(layout, rows, route=pack("ask.head", cluster_id), asks=asks, kept=stored)
 
@@ -180,7 +176,7 @@ def show_inquiries(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     label = t("Ask the %(head)s", head=_name_head(turn, cluster_id))
     ask_rows = () if is_head else ((button(label, "ask.head", cluster_id, style="primary"),),)
     layout = Layout(t("Questions and replies"), body="" if buttons else t("Nothing is here yet."))
-    rows = (*ask_rows, *((link,) for link in current.rows), *current.turning, _make_home_row(t))
+    rows = (*ask_rows, *((link,) for link in current.rows), *current.turning, make_home_row(t))
     return compose(layout, rows, route=current.route)
 
 

@@ -6,9 +6,9 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers.formatting import home_button
 from handlers.i18n import Translator
 from handlers.intents.parsing.normalization import split_words
+from handlers.navigation import make_home_row
 from handlers.screen import Button, Screen, join_lines
 
 
@@ -16,7 +16,7 @@ def render_reply(sentence: Markup, ways: Sequence[Button], t: Translator, **fiel
     """Return a screen that is only a notice, which the page draws as a chat bubble."""
     rows = (
         *((replace(link, role=link.role or "menu"),) for link in ways),
-        (replace(home_button(t), role="back"),),
+        make_home_row(t),
     )
     return Screen(sentence, rows, notice=sentence, **fields)
 

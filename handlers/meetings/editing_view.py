@@ -7,7 +7,6 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers.formatting import home_button
 from handlers.forms import Field
 from handlers.forms_view import list_field_buttons, list_page_fields, list_suggested_answers
 from handlers.i18n import Translator
@@ -18,10 +17,11 @@ from handlers.meetings.meeting_letters_view import (
     list_time_and_place,
     shorten_programme,
 )
+from handlers.navigation import back_button, home_button
 from handlers.paging import page_menu, select_page
 from handlers.route import pack
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines
-from handlers.year.layout_parts import back_button, count_units, make_rows
+from handlers.year.layout_parts import count_units, make_rows
 from models.meetings.queries.meeting import MeetingState
 from models.meetings.rules import PAPERS_AT_MOST, TIMES, Changes, MeetingField, Value
 from models.people.queries.members import MemberUnit
@@ -107,7 +107,9 @@ def ask_field(
         question=t(field.question, limit=field.limit),
         placeholder="" if part is MeetingField.QUORUM else t(field.label),
     )
-    back = back_button(t, "meeting.show" if state.is_draft else "meeting.more", meeting_id)
+    back = back_button(
+        t, "meeting.show" if state.is_draft else "meeting.more", meeting_id, label=t("◀️ Back")
+    )
     return compose(
         layout,
         (*_make_offer_rows(state, field, today, t), (back,)),
@@ -267,7 +269,7 @@ def render_papers(state: MeetingState, t: Translator) -> Screen:
             button(t("Send me the papers"), "meeting.fetch", meeting_id, role="link"),
             button(t("Remove a paper"), "meeting.removing", meeting_id, role="link"),
         ),
-        back_button(t, "meeting.show", meeting_id),
+        back_button(t, "meeting.show", meeting_id, label=t("◀️ Back")),
     )
     return compose(
         layout,
@@ -326,7 +328,7 @@ def render_unit_picker(
             button(t("No unit"), "meeting.everyone", meeting_id, 0, role="link"),
         ),
         button(t("Done"), "meeting.show", meeting_id, style="primary"),
-        back_button(t, "meeting.show", meeting_id),
+        back_button(t, "meeting.show", meeting_id, label=t("◀️ Back")),
     )
     return compose(layout, rows, route=current.route)
 

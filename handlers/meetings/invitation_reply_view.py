@@ -8,7 +8,6 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers.formatting import home_button
 from handlers.forms_view import fact, list_page_fields
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
@@ -27,6 +26,7 @@ from handlers.meetings.meeting_letters_view import (
     split_programme,
 )
 from handlers.meetings.meeting_view import mark_cancelled
+from handlers.navigation import back_button, home_button, make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import Button, File, Screen, button, compose, join_lines
@@ -61,9 +61,9 @@ def render_meeting(
         *(() if state.is_cancelled else make_paper_rows(state, t)),
         not state.is_cancelled and _make_roll_button(state, now, t),
         (
-            button(t("◀️ Back to the meeting"), "meeting.show", meeting_id, role="back")
+            back_button(t, "meeting.show", meeting_id)
             if office
-            else button(t("◀️ Meetings"), "meeting.list", state.cluster_id, role="back"),
+            else back_button(t, "meeting.list", state.cluster_id),
             home_button(t),
         ),
     )
@@ -146,7 +146,7 @@ def render_programme(state: MeetingState, page: int, t: Translator) -> Screen:
         context=state.title,
         body=current.rows[0] if state.programme else t("(none yet)"),
     )
-    back = button(t("◀️ Back to the invitation"), "invited.show", meeting_id, role="back")
+    back = back_button(t, "invited.show", meeting_id)
     return compose(layout, make_rows(*current.turning, back), route=current.route)
 
 
@@ -167,7 +167,7 @@ def _lay_out_question(
 
 def _make_back_row(state: MeetingState, own: InvitedUnit, t: Translator) -> tuple[Button, ...]:
     args = (state.meeting_id, *_list_invitation_args(state, own))
-    return (button(t("◀️ Back to the invitation"), "invited.show", *args, role="back"),)
+    return make_back_row(t, "invited.show", *args)
 
 
 MAX_COLLEAGUES = 4

@@ -6,7 +6,6 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import home_button
 from handlers.forms_view import fact, list_field_entries
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, ProgressBar, Status, warn
@@ -21,10 +20,11 @@ from handlers.meetings.meeting_letters_view import (
     make_deadline_entry,
     warn_of_day_off,
 )
+from handlers.navigation import back_button, home_button, make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, shorten_names
-from handlers.year.layout_parts import back_button, collect, count_units, list_warnings, make_rows
+from handlers.year.layout_parts import collect, count_units, list_warnings, make_rows
 from models.meetings.queries.meeting import InvitedUnit, ListedMeeting, MeetingState, Repeated
 from models.meetings.rules import MeetingField
 from models.meetings.tables import MeetingKind
@@ -165,7 +165,7 @@ def ask_meeting_kind(cluster_id: int, t: Translator) -> Screen:
 
 
 def _make_list_row(cluster_id: int, t: Translator) -> tuple[Button, ...]:
-    return (button(t("◀️ Meetings"), "meeting.list", cluster_id, role="back"),)
+    return make_back_row(t, "meeting.list", cluster_id)
 
 
 def ask_start_time(
@@ -404,7 +404,10 @@ def render_preview(
     choose = button(t("Choose units"), "meeting.units", meeting_id, style="primary")
     return compose(
         replace(invitation, status=Status(t("Not sent yet"), "waiting"), entries=entries),
-        make_rows(call if invited else choose, back_button(t, "meeting.show", meeting_id)),
+        make_rows(
+            call if invited else choose,
+            back_button(t, "meeting.show", meeting_id, label=t("◀️ Back")),
+        ),
         route=pack("meeting.preview", meeting_id),
     )
 
@@ -419,12 +422,9 @@ def ask_cancellation_reason(state: MeetingState, t: Translator) -> Screen:
         placeholder=t("Reason"),
     )
     route, asks = pack("meeting.cancel", state.meeting_id), pack("meeting.why", state.meeting_id)
-    return compose(layout, (make_back_row(state, t),), route=route, asks=asks)
-
-
-def make_back_row(state: MeetingState, t: Translator) -> tuple[Button, ...]:
-    """Make the row with the button back to the meeting."""
-    return (button(t("◀️ Back to the meeting"), "meeting.show", state.meeting_id, role="back"),)
+    return compose(
+        layout, (make_back_row(t, "meeting.show", state.meeting_id),), route=route, asks=asks
+    )
 
 
 def confirm_cancellation(state: MeetingState, why: str, units: int, t: Translator) -> Screen:
@@ -443,7 +443,7 @@ def confirm_cancellation(state: MeetingState, why: str, units: int, t: Translato
     yes = button(t("Cancel the meeting"), "meeting.cancelled", meeting_id, style="danger")
     return compose(
         layout,
-        ((yes,), make_back_row(state, t)),
+        ((yes,), make_back_row(t, "meeting.show", state.meeting_id)),
         route=pack("meeting.cancelling", meeting_id),
         kept={"meeting": meeting_id, "why": why},
     )
@@ -458,4 +458,9 @@ def confirm_discard(state: MeetingState, t: Translator) -> Screen:
     )
     yes = button(t("Discard the draft"), "meeting.dropped", state.meeting_id, style="danger")
     route = pack("meeting.drop", state.meeting_id)
-    return compose(layout, ((yes,), make_back_row(state, t)), route=route, is_dialog=True)
+    return compose(
+        layout,
+        ((yes,), make_back_row(t, "meeting.show", state.meeting_id)),
+        route=route,
+        is_dialog=True,
+    )

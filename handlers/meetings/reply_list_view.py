@@ -13,7 +13,8 @@ from handlers.meetings.meeting_letters_view import (
     list_answer_entries,
     make_code_button,
 )
-from handlers.meetings.meeting_view import Powers, make_back_row
+from handlers.meetings.meeting_view import Powers
+from handlers.navigation import make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import Screen, WideRow, WideTable, button, compose, to_plain_text
@@ -62,7 +63,9 @@ def render_invitation_answers(
     remind = button(t("Remind who has not answered"), "meeting.remind", meeting_id)
     waiting = any(invitee.joined and not invitee.stands for invitee in invited)
     rows = make_rows(
-        ahead and waiting and powers.reminds and remind, *current.turning, make_back_row(state, t)
+        ahead and waiting and powers.reminds and remind,
+        *current.turning,
+        make_back_row(t, "meeting.show", state.meeting_id),
     )
     return compose(layout, rows, route=current.route, table=table)
 

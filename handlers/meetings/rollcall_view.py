@@ -5,9 +5,9 @@ from datetime import date, datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import home_button
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, ProgressBar, Status
+from handlers.navigation import home_button, make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -260,7 +260,11 @@ def render_notes(state: Roll, page: int, t: Translator) -> Screen:
     )
     return compose(
         layout,
-        (*current.turning, *(((drop,),) if state.said else ()), make_back_row(state, t)),
+        (
+            *current.turning,
+            *(((drop,),) if state.said else ()),
+            make_back_row(t, "rollcall.show", state.meeting_id),
+        ),
         route=current.route,
         topic=cluster_topic(state.cluster_id),
         asks=pack("rollcall.said", state.meeting_id),
@@ -272,11 +276,6 @@ def make_exit_row(state: Roll, t: Translator) -> tuple[Button, ...]:
     route = "meeting.show" if state.may_run else "invited.show"
     meeting = button(t("◀️ The meeting"), route, state.meeting_id, role="back")
     return (meeting, home_button(t))
-
-
-def make_back_row(state: Roll, t: Translator) -> tuple[Button, ...]:
-    """Make the row with the button that returns to the roll."""
-    return (button(t("◀️ Back to the roll"), "rollcall.show", state.meeting_id, role="back"),)
 
 
 # -- opening and ending ---------------------------------------------------------------------------
@@ -313,7 +312,9 @@ def ask_duration(
     )
     rows = [_make_duration_row(state, minutes, until, t) for minutes, until in offers]
     return compose(
-        layout, (*rows, make_back_row(state, t)), route=pack("rollcall.open", state.meeting_id)
+        layout,
+        (*rows, make_back_row(t, "rollcall.show", state.meeting_id)),
+        route=pack("rollcall.open", state.meeting_id),
     )
 
 
@@ -399,7 +400,7 @@ def render_absent_units(state: Roll, page: int, t: Translator) -> Screen:
             for unit in current.rows
         ),
     )
-    rows = (*current.turning, make_back_row(state, t))
+    rows = (*current.turning, make_back_row(t, "rollcall.show", state.meeting_id))
     return compose(layout, rows, route=current.route)
 
 
@@ -420,5 +421,5 @@ def render_attended_units(state: Roll, page: int, t: Translator) -> Screen:
         else t("No unit is there yet.")
     )
     layout = replace(_describe_roll(state, t), body=body, entries=entries)
-    rows = (*current.turning, make_back_row(state, t))
+    rows = (*current.turning, make_back_row(t, "rollcall.show", state.meeting_id))
     return compose(layout, rows, route=current.route)

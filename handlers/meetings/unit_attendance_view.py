@@ -9,6 +9,7 @@ from handlers.meetings.rollcall_view import (
     format_invitation_answer,
     format_stay_span,
 )
+from handlers.navigation import make_back_row
 from handlers.route import pack
 from handlers.screen import (
     Rows,
@@ -81,7 +82,7 @@ def ask_another_attendee(
         section=state.title,
         placeholder=t("Full name"),
     )
-    back = (button(t("◀️ Back"), "rollcall.unit", meeting_id, unit_id, role="back"),)
+    back = make_back_row(t, "rollcall.unit", meeting_id, unit_id)
     return compose(
         layout,
         (*_make_name_rows(state, row, here, people, more=True), back),

@@ -13,6 +13,7 @@ from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
 from handlers.movements.movement_form import MOVEMENT, MovementDraft
 from handlers.movements.movement_view import format_movement_dates, lay_out_launch, lay_out_movement
+from handlers.navigation import back_button
 from handlers.route import pack
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines, split_into_rows
 from handlers.year.layout_parts import list_warnings, make_rows
@@ -68,7 +69,7 @@ def ask_field(
 
 def _make_back_button(draft: MovementDraft, t: Translator) -> Button:
     if MOVEMENT.missing(draft):
-        return button(t("◀️ All movements"), "movement.list", draft.cluster_id, role="back")
+        return back_button(t, "movement.list", draft.cluster_id)
     return button(t("◀️ Back to the overview"), "movement.preview", draft.cluster_id, role="back")
 
 

@@ -5,7 +5,8 @@ from datetime import date
 from handlers.formatting import quote
 from handlers.i18n import Translator
 from handlers.layout import Figure, Layout, ProgressBar
-from handlers.movements.movement_view import FULL_PERCENT, make_back_row
+from handlers.movements.movement_view import FULL_PERCENT
+from handlers.navigation import make_back_row
 from handlers.route import pack
 from handlers.screen import Screen, button, compose, join_lines, join_paragraphs
 from handlers.year.layout_parts import make_rows
@@ -29,7 +30,7 @@ def ask_pledge(movement: MovementState, unit: UnitProgress, t: Translator) -> Sc
     )
     return compose(
         layout,
-        (make_back_row(movement, t),),
+        (make_back_row(t, "movement.show", movement.movement_id),),
         route=pack("movement.join", *args),
         asks=pack("movement.pledged", *args),
     )
@@ -47,7 +48,7 @@ def confirm_join(movement: MovementState, unit: UnitProgress, pledge: str, t: Tr
     confirm = button(t("✅ Register"), "movement.register", *args, style="primary")
     return compose(
         layout,
-        ((confirm,), make_back_row(movement, t)),
+        ((confirm,), make_back_row(t, "movement.show", movement.movement_id)),
         route=pack("movement.joining", *args),
         asks=pack("movement.pledged", *args),
         kept={"pledge": pledge},
@@ -79,7 +80,7 @@ def ask_progress_percent(
     )
     return compose(
         layout,
-        (offers, make_back_row(movement, t)),
+        (offers, make_back_row(t, "movement.show", movement.movement_id)),
         route=pack("movement.report", *args),
         asks=pack("movement.percent", *args),
     )
@@ -120,7 +121,9 @@ def ask_end_reason(movement: MovementState, today: date, t: Translator) -> Scree
         pack("movement.end", movement.movement_id),
         pack("movement.why", movement.movement_id),
     )
-    return compose(layout, (make_back_row(movement, t),), route=route, asks=asks)
+    return compose(
+        layout, (make_back_row(t, "movement.show", movement.movement_id),), route=route, asks=asks
+    )
 
 
 def confirm_ending_movement(

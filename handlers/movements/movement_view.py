@@ -6,10 +6,11 @@ from datetime import date
 
 from markupsafe import Markup
 
-from handlers.formatting import address_as_comrade, home_button, quote
+from handlers.formatting import address_as_comrade, quote
 from handlers.forms_view import fact
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, ProgressBar, Status, warn
+from handlers.navigation import home_button, make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -37,16 +38,6 @@ EXCERPT_LENGTH = 300
 OLD_EXCERPT_LENGTH = 100
 """Characters shown of a report that is not the latest."""
 REPORTS_SHOWN = 8
-
-
-def _make_back_to_list_row(cluster_id: int, t: Translator) -> tuple[Button, ...]:
-    return (button(t("◀️ All movements"), "movement.list", cluster_id, role="back"),)
-
-
-def make_back_row(movement: MovementState, t: Translator) -> tuple[Button, ...]:
-    """Make the row with the button back to the movement."""
-    label = t("◀️ Back to the movement")
-    return (button(label, "movement.show", movement.movement_id, role="back"),)
 
 
 # -- the list ---------------------------------------------------------------------------------
@@ -172,7 +163,7 @@ def render_movement(card: MovementCard, today: date, t: Translator, untold: int 
         card.may_run
         and movement.runs(today)
         and button(t("End or withdraw it"), "movement.end", movement_id, role="link"),
-        (*_make_back_to_list_row(movement.cluster_id, t), home_button(t)),
+        (*make_back_row(t, "movement.list", movement.cluster_id), home_button(t)),
     )
     return compose(layout, rows, route=pack("movement.show", movement_id))
 
@@ -263,7 +254,7 @@ def render_movement_progress_board(
         (t("Unit"), t("Share done"), t("State")),
         tuple(WideRow((entry.label, entry.value, entry.note), entry.to) for entry in entries),
     )
-    rows = (*pager.turning, make_back_row(movement, t))
+    rows = (*pager.turning, make_back_row(t, "movement.show", movement.movement_id))
     return compose(layout, rows, route=pager.route, table=table)
 
 

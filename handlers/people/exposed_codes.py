@@ -6,9 +6,10 @@ from typing import Any
 from markupsafe import Markup
 
 from handlers import on
-from handlers.formatting import home_button, role_name
+from handlers.formatting import role_name
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
+from handlers.navigation import home_button
 from handlers.people.invitation_view import format_invitee_name
 from handlers.people.representatives_view import MAX_NAMED
 from handlers.screen import Button, Screen, button, compose

@@ -2,9 +2,9 @@
 
 from collections.abc import Sequence
 
-from handlers.formatting import make_home_row
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
+from handlers.navigation import make_home_row
 from handlers.paging import select_page
 from handlers.people.representatives_view import make_units_row
 from handlers.route import pack

@@ -3,13 +3,10 @@
 from collections.abc import Sequence
 
 from handlers.correction_preview import Correction, preview_correction
-from handlers.formatting import (
-    address_as_comrade,
-    home_button,
-    role_name,
-)
+from handlers.formatting import address_as_comrade, role_name
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
+from handlers.navigation import home_button
 from handlers.paging import page_menu
 from handlers.people.representatives_view import make_person_row
 from handlers.route import pack

@@ -4,8 +4,8 @@ from markupsafe import Markup
 
 from handlers import on
 from handlers.field_kinds import OwnValue, is_name
-from handlers.formatting import make_home_row
 from handlers.layout import Entry, Layout, Status
+from handlers.navigation import make_home_row
 from handlers.people.representatives import invite_person, show_person
 from handlers.route import pack
 from handlers.screen import Screen, compose

@@ -5,9 +5,10 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any
 
-from handlers.formatting import format_deadline, home_button
+from handlers.formatting import format_deadline
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
+from handlers.navigation import back_button, home_button
 from handlers.paging import MENU_LIMIT, page_menu, select_page
 from handlers.pledges.agreement_view import (
     ROOM,
@@ -26,7 +27,7 @@ from handlers.screen import (
     split_into_rows,
     to_plain_text,
 )
-from handlers.year.layout_parts import back_button, list_warnings, make_rows
+from handlers.year.layout_parts import list_warnings, make_rows
 from models.pledges.refusals import CommentsBeforeSigning
 from models.pledges.rules.agreement import AgreementItem, as_contents, serialize_contents
 

@@ -6,9 +6,10 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import address_as_comrade, format_deadline, home_button, quote
+from handlers.formatting import address_as_comrade, format_deadline, quote
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, ProgressBar, Status
+from handlers.navigation import back_button, home_button
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -20,7 +21,7 @@ from handlers.screen import (
     shorten_names,
     split_into_rows,
 )
-from handlers.year.layout_parts import back_button, collect, count_units, list_warnings, make_rows
+from handlers.year.layout_parts import collect, count_units, list_warnings, make_rows
 from models.pledges.queries.agreement import AgreementState, UnitWord
 from models.pledges.rules.agreement import AgreementItem
 from models.shared.duties import make_duty_key

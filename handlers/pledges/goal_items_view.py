@@ -7,10 +7,11 @@ from markupsafe import Markup
 from handlers.formatting import format_with_code
 from handlers.i18n import N_, Translator
 from handlers.layout import Entry, Layout
+from handlers.navigation import back_button
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import Screen, button, compose, to_plain_text
-from handlers.year.layout_parts import back_button, make_rows
+from handlers.year.layout_parts import make_rows
 from models.pledges.queries.goal import Goal, GoalsState
 from models.pledges.queries.goal_items import Bound
 from models.pledges.rules.goal_items import COMMENDED, CONTENTS, PRACTICES
@@ -70,7 +71,7 @@ def render_item_goal_links(
             name=to_plain_text(name_goal(key, goals, t), LABEL_LENGTH),
         )
         suggestions.append(button(label, "goal.bind", *args, code, key, style="primary"))
-    back = button(t("◀️ All units"), "goal.board", *args, role="back")
+    back = back_button(t, "goal.board", *args)
     return compose(layout, make_rows(*pager.turning, *suggestions, back), route=pager.route)
 
 

@@ -5,10 +5,11 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.formatting import address_as_comrade, home_button
+from handlers.formatting import address_as_comrade
 from handlers.forms_view import fact
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, ProgressBar, Status
+from handlers.navigation import back_button, home_button
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -308,7 +309,7 @@ def render_goal_by_unit(goals: GoalsState, page: int, t: Translator) -> Screen:
                 for unit in goals.units
             ),
         )
-    rows = make_rows(*pager.turning, button(t("◀️ All units"), "goal.board", *args, role="back"))
+    rows = make_rows(*pager.turning, back_button(t, "goal.board", *args))
     return compose(layout, rows, route=pager.route, topic=make_topic(goals))
 
 

@@ -9,6 +9,7 @@ from handlers.formatting import address_as_comrade
 from handlers.forms_view import fact
 from handlers.i18n import Translator
 from handlers.layout import Entry
+from handlers.navigation import back_button
 from handlers.paging import select_page
 from handlers.pledges.agreement_draft_view import lay_out_rewording, make_clause_entry
 from handlers.pledges.registration_view import (
@@ -19,7 +20,7 @@ from handlers.pledges.registration_view import (
 )
 from handlers.route import pack
 from handlers.screen import Screen, button, compose, join_lines
-from handlers.year.layout_parts import back_button, collect, make_rows
+from handlers.year.layout_parts import collect, make_rows
 from models.pledges.queries.registration import Registered, UnitRegistration
 from models.pledges.rules.agreement import AgreementItem, as_contents, serialize_contents
 

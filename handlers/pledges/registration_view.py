@@ -6,9 +6,10 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import address_as_comrade, format_deadline, home_button
+from handlers.formatting import address_as_comrade, format_deadline
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, ProgressBar, Status
+from handlers.navigation import back_button, home_button
 from handlers.paging import select_page
 from handlers.pledges.agreement_view import format_agreement_clause
 from handlers.route import pack
@@ -22,7 +23,7 @@ from handlers.screen import (
     join_lines,
     to_plain_text,
 )
-from handlers.year.layout_parts import back_button, collect, count_units, group, make_rows
+from handlers.year.layout_parts import collect, count_units, group, make_rows
 from models.pledges.queries.registration import Registered, RegistrationState, UnitRegistration
 from models.pledges.rules.agreement import AgreementItem
 from models.shared.topic_names import cluster_topic

@@ -7,11 +7,12 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers.formatting import bold, home_button
+from handlers.formatting import bold
 from handlers.forms import Field
 from handlers.forms_view import fact, list_change_links, list_page_fields
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
+from handlers.navigation import back_button, home_button
 from handlers.paging import select_page
 from handlers.practices.practice_form import PRACTICE, PracticeDraft
 from handlers.route import pack
@@ -25,7 +26,7 @@ from handlers.screen import (
     join_paragraphs,
     to_plain_text,
 )
-from handlers.year.layout_parts import back_button, collect, group, make_rows
+from handlers.year.layout_parts import collect, group, make_rows
 from models.practices.queries import PracticeState
 
 PRACTICES_PER_PAGE = 6

@@ -4,9 +4,10 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.formatting import bot_button, make_home_row
+from handlers.formatting import bot_button
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Figure, Layout
+from handlers.navigation import make_home_row
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (

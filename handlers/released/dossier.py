@@ -8,10 +8,10 @@ from dataclasses import replace
 from datetime import date
 
 from handlers.dossier import dossier_view as view
-from handlers.formatting import home_button
 from handlers.honours.honour_words import name_proposed_honour
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
+from handlers.navigation import home_button
 from handlers.route import get_route_name, pack
 from handlers.screen import Button, Screen, button, compose, join_lines, split_into_rows
 from models.dossier.queries.dossier import DossierPaperState, DossierState

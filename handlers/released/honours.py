@@ -8,15 +8,12 @@ from handlers.honours.honour_words import describe_state, explain_omission, name
 from handlers.honours.honour_year_view import render_proposals
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
+from handlers.navigation import back_button, make_back_row
 from handlers.route import pack
-from handlers.screen import Button, Screen, button, compose, join_lines, split_into_rows
+from handlers.screen import Screen, button, compose, join_lines, split_into_rows
 from models.honours.queries.honours import HonourCard, YearHonours
 from models.honours.rules.honours import Why
 from models.released import also_accepts
-
-
-def _offer_back(honours: YearHonours, t: Translator) -> Button:
-    return button(t("◀️ All honours"), "honours.show", honours.cluster_id, honours.year, role="back")
 
 
 @also_accepts(render_proposals)
@@ -63,7 +60,9 @@ def show_honour(found: YearHonours, card: HonourCard, t: Translator) -> Screen:
         body=card.source,
         entries=tuple(entries),
     )
-    rows = split_into_rows([*buttons, _offer_back(found, t)], 1)
+    rows = split_into_rows(
+        [*buttons, back_button(t, "honours.show", found.cluster_id, found.year)], 1
+    )
     return compose(layout, rows, route=pack("honours.one", *key[:2]))
 
 
@@ -82,7 +81,7 @@ def confirm_proposing(found: YearHonours, t: Translator) -> Screen:
     yes = button(t("Yes, put them in the dossier"), "honours.made", *key, style="primary")
     return compose(
         layout,
-        ((yes,), (_offer_back(found, t),)),
+        ((yes,), make_back_row(t, "honours.show", found.cluster_id, found.year)),
         route=pack("honours.making", *key),
         kept={"picks": [list(pick) for pick in found.open]},
     )
@@ -98,7 +97,12 @@ def ask_quota(found: YearHonours, card: HonourCard, t: Translator) -> Screen:
         question=t("Please type how many units may be proposed."),
     )
     route, asks = pack("honours.quota", *key), pack("honours.counted", *key)
-    return compose(layout, ((_offer_back(found, t),),), route=route, asks=asks)
+    return compose(
+        layout,
+        (make_back_row(t, "honours.show", found.cluster_id, found.year),),
+        route=route,
+        asks=asks,
+    )
 
 
 @also_accepts(ask_planned_quota)
@@ -111,4 +115,9 @@ def ask_quota_source(found: YearHonours, card: HonourCard, count: int, t: Transl
         question=t("Please type the plan or letter that gives this number."),
     )
     route, asks = pack("honours.source", *args[:3]), pack("honours.sourced", *args)
-    return compose(layout, ((_offer_back(found, t),),), route=route, asks=asks)
+    return compose(
+        layout,
+        (make_back_row(t, "honours.show", found.cluster_id, found.year),),
+        route=route,
+        asks=asks,
+    )

@@ -24,6 +24,7 @@ from handlers.scoring.sheets.submitting.submission_view import MAX_ITEM_BUTTONS,
 from handlers.scoring.typed_points import TYPED_AT_MOST
 from handlers.screen import (
     NO_WORDS,
+    Button,
     Rows,
     Screen,
     button,
@@ -215,3 +216,8 @@ def confirm_agreed_points(
         t("Make the correction"), "objections.record", row.sheet_id, number, style="primary"
     )
     return replace(editor, text=layout.to_text(), layout=layout, rows=((save,), *editor.rows))
+
+
+def make_labelled_back_row(label: str, name: str, *args: object) -> tuple[Button]:
+    """Return the row that the page draws as the arrow in its header."""
+    return (button(label, name, *args, role="back"),)

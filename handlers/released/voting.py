@@ -8,6 +8,7 @@ from handlers.dossier.cluster_report import build_cluster_report_paper
 from handlers.formatting import bold, small
 from handlers.i18n import Translator
 from handlers.layout import Layout
+from handlers.navigation import make_back_row
 from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, join_lines
 from handlers.turn import Turn
@@ -82,7 +83,7 @@ def confirm_void(state: VoteBoard, why: str, t: Translator) -> Screen:
     )
     rows = (
         (button(t("Cancel the vote"), "voting.void", motion_id, style="danger"),),
-        (button(t("◀️ Back"), "voting.follow", motion_id, role="back"),),
+        make_back_row(t, "voting.follow", motion_id),
     )
     route, asks = pack("voting.voiding", motion_id), pack("voting.why", motion_id)
     return compose(layout, rows, route=route, asks=asks, kept={"void": motion_id, "why": why})

@@ -25,10 +25,11 @@ from handlers.meetings.meeting_letters_view import (
 from handlers.meetings.rollcall import load_roll_as_keeper
 from handlers.meetings.rollcall_view import _describe_roll, describe_unit_attendance
 from handlers.movements.movement_view import lay_out_launch, lay_out_movement
+from handlers.navigation import make_back_row
 from handlers.pledges.registration_view import lay_out_heading, list_honours, list_targets
 from handlers.practices.practice_view import _lay_out_practice
 from handlers.reports.report import _check_half
-from handlers.screen import join_lines
+from handlers.screen import Button, join_lines
 from handlers.turn import Turn
 from handlers.year.calendar import load_visible_calendar
 from handlers.year.calendar_view import _lay_out_heading
@@ -221,3 +222,18 @@ def format_practice(found: PracticeState, t: Translator) -> Markup:
 def read_review_from_payload(turn: Turn) -> Half:
     """Return the review that the turn's payload names."""
     return with_args(_check_half)(turn)
+
+
+def lead_back_to_calendar(calendar: YearCalendar, t: Translator) -> tuple[Button]:
+    """Make the row with the button back to the calendar."""
+    return make_back_row(t, "calendar.show", calendar.cluster_id, calendar.year)
+
+
+def lead_back_to_draft(found: ConsultationState, t: Translator) -> tuple[Button]:
+    """Make the row with the button back to the draft."""
+    return make_back_row(t, "consult.show", found.consultation_id)
+
+
+def lead_back_to_roll(state: Roll, t: Translator) -> tuple[Button]:
+    """Make the row with the button back to the roll."""
+    return make_back_row(t, "rollcall.show", state.meeting_id)

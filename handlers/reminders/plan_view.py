@@ -7,9 +7,10 @@ from itertools import groupby
 
 from markupsafe import Markup
 
-from handlers.formatting import make_home_row, office_name
+from handlers.formatting import office_name
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout, Status, warn
+from handlers.navigation import make_back_row, make_home_row
 from handlers.paging import select_page
 from handlers.reminders.duty_view import Names, name_shared_duty
 from handlers.reminders.reminders_view import MAX_UNITS_NAMED, Reminder, render_reminder
@@ -123,7 +124,7 @@ def render_planned_reminder(state: SlotState, now: datetime, t: Translator) -> S
     )
     return compose(
         layout,
-        (*_make_change_rows(state, t), (_make_back_button(state.desk, t),)),
+        (*_make_change_rows(state, t), make_back_row(t, "reminders.plan", state.desk.cluster_id)),
         route=pack("reminders.slot", *_list_payload_args(state.desk, planned)),
     )
 
@@ -191,10 +192,6 @@ def _make_change_rows(state: SlotState, t: Translator) -> Iterable[tuple[Button,
         yield (button(t("Let this reminder go out"), "reminders.release", *args, role="link"),)
     else:
         yield (button(t("Hold back this reminder"), "reminders.hold", *args, role="link"),)
-
-
-def _make_back_button(desk: ReminderScope, t: Translator) -> Button:
-    return button(t("◀️ The reminders to come"), "reminders.plan", desk.cluster_id, role="back")
 
 
 # -- notices -------------------------------------------------------------------------------------

@@ -6,9 +6,10 @@ from datetime import datetime, timedelta
 
 from markupsafe import Markup
 
-from handlers.formatting import home_button, make_home_row, period_name
+from handlers.formatting import period_name
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
+from handlers.navigation import home_button, make_home_row
 from handlers.paging import select_page
 from handlers.reminders.duty_view import (
     Names,

@@ -8,8 +8,9 @@ from typing import Any
 from markupsafe import Markup
 
 from handlers import on
-from handlers.formatting import home_button, make_home_row, quote
+from handlers.formatting import quote
 from handlers.layout import Entry, Layout
+from handlers.navigation import home_button, make_home_row
 from handlers.reminders.duty_view import (
     NO_NAMES,
     format_duty_deadline,

@@ -8,10 +8,10 @@ from markupsafe import Markup
 from handlers.formatting import make_choice, office_name
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
+from handlers.navigation import back_button, make_back_row
 from handlers.paging import page_menu
 from handlers.route import pack
 from handlers.screen import (
-    Button,
     Rows,
     Screen,
     button,
@@ -159,7 +159,7 @@ def render_reminder_schedules(
             for kind in current.rows
         ),
     )
-    back = button(t("◀️ The reminders to come"), "reminders.plan", desk.cluster_id, role="back")
+    back = back_button(t, "reminders.plan", desk.cluster_id)
     rows = (*current.turning, (back,))
     return compose(layout, rows, route=current.route)
 
@@ -217,10 +217,6 @@ def _make_change_rows(state: ScheduleState, t: Translator) -> Rows:
     )
 
 
-def _make_back_row(state: ScheduleState, t: Translator) -> tuple[Button, ...]:
-    return (button(t("◀️ Back to the steps"), "ladders.show", *state.at, role="back"),)
-
-
 def ask_days(state: ScheduleState, most: int, furthest: int, t: Translator) -> Screen:
     """Ask the head to type the days before the deadline on which to remind."""
     current_days = ", ".join(str(step.days) for step in state.schedule.steps)
@@ -237,7 +233,9 @@ def ask_days(state: ScheduleState, most: int, furthest: int, t: Translator) -> S
         placeholder=current_days,
     )
     payload = pack("ladders.days", *state.at)
-    return compose(layout, (_make_back_row(state, t),), route=payload, asks=payload)
+    return compose(
+        layout, (make_back_row(t, "ladders.show", *state.at),), route=payload, asks=payload
+    )
 
 
 def ask_hour(state: ScheduleState, t: Translator) -> Screen:
@@ -252,7 +250,7 @@ def ask_hour(state: ScheduleState, t: Translator) -> Screen:
         question=t("At which hour are reminders to come?"),
         footnote=t("It is the hour of each reader's own time zone; quiet hours are kept."),
     )
-    rows = (*split_into_rows(choices, 4), _make_back_row(state, t))
+    rows = (*split_into_rows(choices, 4), make_back_row(t, "ladders.show", *state.at))
     return compose(layout, rows, route=pack("ladders.hours", *state.at))
 
 
@@ -285,7 +283,7 @@ def ask_overdue_days(state: ScheduleState, t: Translator) -> Screen:
             frequencies,
             tuple(durations[:1]),
             *split_into_rows(durations[1:], 3),
-            _make_back_row(state, t),
+            make_back_row(t, "ladders.show", *state.at),
         ),
         route=pack("ladders.afters", *state.at),
     )
@@ -313,7 +311,7 @@ def render_reminder_step(state: ScheduleState, number: int, t: Translator) -> Sc
     ]
     return compose(
         layout,
-        (*split_into_rows(tones, 1), _make_back_row(state, t)),
+        (*split_into_rows(tones, 1), make_back_row(t, "ladders.show", *state.at)),
         route=pack("ladders.step", *state.at, step.days),
     )
 
@@ -347,7 +345,7 @@ def confirm_reset(state: ScheduleState, usual: ReminderSchedule, t: Translator) 
     yes = (button(t("↩️ Return to the usual steps"), "ladders.reset", *state.at, style="primary"),)
     return compose(
         layout,
-        (yes, _make_back_row(state, t)),
+        (yes, make_back_row(t, "ladders.show", *state.at)),
         route=pack("ladders.sure", *state.at),
         is_dialog=True,
     )

@@ -7,10 +7,11 @@ from textwrap import wrap
 
 from markupsafe import Markup
 
-from handlers.formatting import format_deadline, home_button, name_report
+from handlers.formatting import format_deadline, name_report
 from handlers.forms_view import list_field_entries, list_page_fields
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout, ProgressBar, Status, warn
+from handlers.navigation import back_button, home_button, make_back_row
 from handlers.paging import select_page
 from handlers.reports.report_form import REPORT
 from handlers.route import pack
@@ -247,7 +248,7 @@ def render_report_section(
         and bool(part_text)
         and not field.needed
         and button(t("Leave this part out"), "report.clear", *args, name, role="link"),
-        button(t("◀️ Back to the report"), "report.show", *args, role="back"),
+        back_button(t, "report.show", *args),
     )
     asks = pack("report.typed", *args, name) if is_editable else ""
     return compose(layout, rows, route=pager.route, asks=asks, topic=make_topic(reports.half))
@@ -258,7 +259,7 @@ def render_form(report: ReportState, asked: str, today: date, t: Translator) -> 
     args = (*_get_half_key(report.half), report.unit_id)
     return compose(
         _lay_out_heading(report, t),
-        ((button(t("◀️ Back to the report"), "report.show", *args, role="back"),),),
+        (make_back_row(t, "report.show", *args),),
         route=pack("report.part", *args, asked),
         fields=list_page_fields(REPORT, REPORT.fields, report.words, asked, today, t),
         fills=pack("report.filled", *args),

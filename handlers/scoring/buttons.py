@@ -14,21 +14,6 @@ def make_secondary_button(label: str, name: str, *args: object) -> Button:
     return button(label, name, *args, role="link")
 
 
-def make_back_row(label: str, name: str, *args: object) -> tuple[Button]:
-    """Return the row that the page draws as the arrow in its header."""
-    return (button(label, name, *args, role="back"),)
-
-
-def go_back(t: Translator, name: str, *args: object) -> tuple[Button]:
-    """Return the row that leads back to the route `name`."""
-    return make_back_row(t("◀️ Back"), name, *args)
-
-
-def go_home(t: Translator) -> tuple[Button]:
-    """Return the row that leads back to the home screen."""
-    return make_back_row(t("🏠 Home"), "home.show")
-
-
 def set_button_role(role: Role, rows: Iterable[Iterable[Button]]) -> Rows:
     """Give all buttons one role and no emphasis; drop empty rows."""
     changed = (tuple(replace(choice, role=role, style="") for choice in row) for row in rows)

@@ -10,8 +10,8 @@ from typing import NamedTuple
 
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
+from handlers.navigation import make_back_row
 from handlers.route import pack
-from handlers.scoring.buttons import make_back_row
 from handlers.scoring.typed_points import Subject, check_reason, load_ruling
 from handlers.scoring.typed_points_view import lay_out_proposal, store_ruling
 from handlers.screen import Screen, button, compose, to_plain_text
@@ -145,7 +145,7 @@ def propose_rulings(sheet: ScoredSheet, rulings: RulingList, t: Translator) -> S
     args, code = (sheet.key, current, rows[current].version), sheet.judge(current).item.code
     question = t("What is the reason for %(code)s?", code=code) if lacking else ""
     save = button(t("Yes, save it"), f"{sheet.routes}.save", *args, rulings.stamp, style="primary")
-    back = make_back_row(t("◀️ Back"), f"{sheet.routes}.item", *args[:2])
+    back = make_back_row(t, f"{sheet.routes}.item", *args[:2], label=t("◀️ Back"))
     others = [[n, x.value, x.reason, seen] for n, (x, seen) in rows.items() if n != current]
     return compose(
         lay_out_proposal(Layout(sheet.unit_name), tuple(entries), question, t),

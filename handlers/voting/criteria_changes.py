@@ -3,6 +3,7 @@
 from handlers import on
 from handlers.criteria.version_words import list_criteria_changes
 from handlers.layout import Entry, Layout
+from handlers.navigation import make_back_row
 from handlers.paging import select_page
 from handlers.screen import Screen, button, compose, to_plain_text
 from handlers.turn import Turn
@@ -28,6 +29,6 @@ def show_criteria_changes(turn: Turn, motion_id: int, page: int = 0) -> Screen:
     rows = (
         *paging.turning,
         (button(t("📑 Read the table"), "criteria.read", changes.new.set_id, 0, 0),),
-        (button(t("◀️ Back"), "ballot.show", motion_id, role="back"),),
+        make_back_row(t, "ballot.show", motion_id),
     )
     return compose(Layout(motion.title, body=heading, entries=entries), rows, route=paging.route)

@@ -7,9 +7,10 @@ from typing import Protocol
 
 from markupsafe import Markup
 
-from handlers.formatting import bold, home_button, office_name
+from handlers.formatting import bold, office_name
 from handlers.i18n import Translator, translator
 from handlers.layout import Layout
+from handlers.navigation import list_ways_back
 from handlers.screen import (
     Button,
     Rows,
@@ -272,11 +273,6 @@ def format_numbered_title(
 ) -> Markup:
     """Format a vote's number and title for a row of a list."""
     return Markup("{}. {}").format(format_vote_number(vote), format_title(title, round_, t, limit))
-
-
-def list_ways_back(back: Button, t: Translator) -> tuple[Button, ...]:
-    """Return a screen's last row: `back` as the header's arrow, and home."""
-    return replace(back, role="back"), home_button(t)
 
 
 def as_links(*buttons: Button | None) -> Rows:

@@ -6,10 +6,10 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import home_button
 from handlers.forms_view import fact
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, ProgressBar, Status
+from handlers.navigation import home_button, make_back_row
 from handlers.route import pack
 from handlers.screen import (
     Button,
@@ -20,7 +20,7 @@ from handlers.screen import (
     shorten_names,
     split_into_rows,
 )
-from handlers.year.calendar_view import CalendarReader, get_calendar_key, make_back_row, make_topic
+from handlers.year.calendar_view import CalendarReader, get_calendar_key, make_topic
 from handlers.year.calendar_words import (
     describe_begun_meeting,
     describe_step_task,
@@ -31,14 +31,7 @@ from handlers.year.calendar_words import (
     name_calendar_step,
     warn_of_days_off,
 )
-from handlers.year.layout_parts import (
-    back_button,
-    collect,
-    count_units,
-    group,
-    list_warnings,
-    make_rows,
-)
+from handlers.year.layout_parts import collect, count_units, group, list_warnings, make_rows
 from models.people.rules.features import Feature
 from models.scoring.tables import PeriodCode
 from models.shared.dates import local_date
@@ -97,7 +90,7 @@ def render_step(
     rows = make_rows(
         task is not None and (task if is_done else replace(task, style="primary")),
         *(replace(other, role="link") for other in _list_other_buttons(calendar, state, reader, t)),
-        (*make_back_row(calendar, t), home_button(t)),
+        (*make_back_row(t, "calendar.show", calendar.cluster_id, calendar.year), home_button(t)),
     )
     route = pack("calendar.step", *_get_step_key(calendar, state))
     return compose(layout, rows, route=route, topic=make_topic(calendar))
@@ -197,12 +190,6 @@ def _list_other_buttons(
 # -- moving a step ---------------------------------------------------------------------------------
 
 
-def _make_back_to_step_row(
-    calendar: YearCalendar, state: StepState, t: Translator
-) -> tuple[Button, ...]:
-    return (back_button(t, "calendar.step", *_get_step_key(calendar, state)),)
-
-
 def ask_date(
     calendar: YearCalendar,
     state: StepState,
@@ -222,7 +209,10 @@ def ask_date(
         button(format_short_date(at, t, now), "calendar.sure", *key, at, role="choice")
         for at in offers
     ]
-    rows = (*split_into_rows(dates, 2), _make_back_to_step_row(calendar, state, t))
+    rows = (
+        *split_into_rows(dates, 2),
+        make_back_row(t, "calendar.step", *_get_step_key(calendar, state)),
+    )
     route = pack("calendar.move", *key)
     return compose(layout, rows, route=route, asks=route, expects="date")
 
@@ -266,7 +256,7 @@ def confirm_step_rescheduling(
     rows = make_rows(
         *_list_confirm_rows(calendar, state, ways, new, t),
         button(t("Another date"), "calendar.move", *key, role="link"),
-        _make_back_to_step_row(calendar, state, t),
+        make_back_row(t, "calendar.step", *_get_step_key(calendar, state)),
     )
     return compose(
         layout,
@@ -362,7 +352,7 @@ def refer_to_meeting(calendar: YearCalendar, state: StepState, t: Translator) ->
     meeting_id = state.link.ref if state.link is not None else 0
     rows = make_rows(
         button(t("Open the meeting"), "meeting.show", meeting_id, style="primary"),
-        (*_make_back_to_step_row(calendar, state, t), home_button(t)),
+        (*make_back_row(t, "calendar.step", *_get_step_key(calendar, state)), home_button(t)),
     )
     route = pack("calendar.move", *_get_step_key(calendar, state))
     return compose(layout, rows, route=route, topic=make_topic(calendar))

@@ -6,9 +6,10 @@ from datetime import date, datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import home_button, quote
+from handlers.formatting import quote
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status, warn
+from handlers.navigation import home_button, make_back_row
 from handlers.paging import MENU_LIMIT
 from handlers.route import pack
 from handlers.screen import (
@@ -62,12 +63,6 @@ class CalendarReader:
 def make_topic(calendar: YearCalendar) -> str:
     """Return the topic of the calendar's screens, which is that of the whole cluster."""
     return cluster_topic(calendar.cluster_id)
-
-
-def make_back_row(calendar: YearCalendar, t: Translator) -> tuple[Button, ...]:
-    """Make the row with the button back to the calendar."""
-    key = get_calendar_key(calendar)
-    return (button(t("◀️ Calendar of the year"), "calendar.show", *key, role="back"),)
 
 
 def get_calendar_key(calendar: YearCalendar) -> tuple[int, int]:
@@ -145,7 +140,12 @@ def render_other_steps(
         entries=tuple(_make_entry(calendar, state, reader, now, t) for state in others),
     )
     route = pack("calendar.others", *get_calendar_key(calendar))
-    return compose(layout, (make_back_row(calendar, t),), route=route, topic=make_topic(calendar))
+    return compose(
+        layout,
+        (make_back_row(t, "calendar.show", calendar.cluster_id, calendar.year),),
+        route=route,
+        topic=make_topic(calendar),
+    )
 
 
 def _lay_out_heading(calendar: YearCalendar, t: Translator) -> Layout:
@@ -340,7 +340,7 @@ def confirm_issuing_calendar(
         ),
     )
     confirm = button(t("✅ Put the calendar in force"), "calendar.made", *key, style="primary")
-    rows = ((confirm,), make_back_row(calendar, t))
+    rows = ((confirm,), make_back_row(t, "calendar.show", calendar.cluster_id, calendar.year))
     return compose(layout, rows, route=pack("calendar.making", *key), is_dialog=True)
 
 
@@ -412,7 +412,7 @@ def confirm_copying_last_year_dates(
         footnote=t("The other steps keep their dates. Every date can still be moved afterwards."),
     )
     confirm = button(t("✅ Take these dates"), "calendar.copied", *key, style="primary")
-    rows = ((confirm,), make_back_row(calendar, t))
+    rows = ((confirm,), make_back_row(t, "calendar.show", calendar.cluster_id, calendar.year))
     return compose(layout, rows, route=pack("calendar.copying", *key), is_dialog=True)
 
 
@@ -434,4 +434,9 @@ def ask_theme(calendar: YearCalendar, limit: int, t: Translator) -> Screen:
         placeholder=t("Theme of the year"),
     )
     route = pack("calendar.theme", *get_calendar_key(calendar))
-    return compose(layout, (make_back_row(calendar, t),), route=route, asks=route)
+    return compose(
+        layout,
+        (make_back_row(t, "calendar.show", calendar.cluster_id, calendar.year),),
+        route=route,
+        asks=route,
+    )

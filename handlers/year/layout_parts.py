@@ -6,9 +6,8 @@ from typing import Literal, TypeVar
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
 from handlers.layout import Entry, Figure
-from handlers.screen import Button, Rows, button
+from handlers.screen import Button, Rows
 
 Part = TypeVar("Part")
 Absent = Literal[False, "", 0] | None
@@ -22,11 +21,6 @@ def collect(*parts: Part | Absent) -> tuple[Part, ...]:
 def make_rows(*rows: Button | tuple[Button, ...] | Absent) -> Rows:
     """Return the rows that are present; a single button is a row of its own."""
     return tuple((row,) if isinstance(row, Button) else row for row in rows if row)
-
-
-def back_button(t: Translator, name: str, *args: object) -> Button:
-    """Return the Back button, which the page draws as the header's arrow."""
-    return button(t("◀️ Back"), name, *args, role="back")
 
 
 def count_units(done: int, total: int, what: str) -> Figure:

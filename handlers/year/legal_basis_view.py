@@ -2,6 +2,7 @@
 
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
+from handlers.navigation import back_button
 from handlers.route import pack
 from handlers.screen import Screen, button, compose
 from handlers.year.layout_parts import list_warnings, make_rows
@@ -33,7 +34,7 @@ def render_legal_basis(cluster_id: int, year: int, basis: Basis, t: Translator) 
     )
     rows = make_rows(
         bool(basis.own) and button(t("The laws of the day"), "basis.usual", *args, role="link"),
-        button(t("◀️ Calendar of the year"), "calendar.show", *args, role="back"),
+        back_button(t, "calendar.show", *args),
     )
     route = pack("basis.show", *args)
     return compose(layout, rows, route=route, asks=route)

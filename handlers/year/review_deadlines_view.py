@@ -5,9 +5,10 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import home_button, period_name
+from handlers.formatting import period_name
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
+from handlers.navigation import home_button, make_back_row
 from handlers.route import pack
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines
 from handlers.year.calendar_words import format_step_date, warn_of_days_off
@@ -48,7 +49,7 @@ def render_conference_deadlines(
     """Show the deadlines as they stand; the head can have them counted again."""
     edit = make_edit_button(cluster_id, year, code, t) if runs else None
     layout = _lay_out_deadlines(year, code, schedule, t, edit)
-    back = (button(t("◀️ Calendar of the year"), "calendar.show", cluster_id, year, role="back"),)
+    back = make_back_row(t, "calendar.show", cluster_id, year)
     route, topic = pack("schedule.show", cluster_id), cluster_topic(cluster_id)
     if not runs or schedule.conference_at is None:
         return compose(layout, (back,), route=route, topic=topic)

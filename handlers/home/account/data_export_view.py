@@ -8,6 +8,7 @@ from markupsafe import Markup
 from handlers.formatting import role_name
 from handlers.i18n import N_, Translator
 from handlers.layout import Details, Layout
+from handlers.navigation import make_back_row
 from handlers.reminders.letters import find_letter_subject
 from handlers.screen import (
     Screen,
@@ -151,6 +152,6 @@ def render_personal_data(personal_data: PersonalData, t: Translator) -> Screen:
     )
     rows = (
         (button(t("Send me the file"), "personal.file", style="primary"),),
-        (button(t("◀️ Settings"), "settings.show", role="back"),),
+        make_back_row(t, "settings.show"),
     )
     return compose(layout, rows, route="personal.show")

@@ -6,9 +6,9 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import home_button, make_home_row
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
+from handlers.navigation import back_button, home_button, make_home_row
 from handlers.screen import (
     Screen,
     button,
@@ -43,7 +43,7 @@ def render_logins(channels: Collection[str], t: Translator, *, may_forget: bool)
             if may_forget
             else ()
         ),
-        (button(t("◀️ Settings"), "settings.show", role="back"), home_button(t)),
+        (back_button(t, "settings.show"), home_button(t)),
     )
     return compose(layout, rows, route="ways.show")
 

@@ -8,6 +8,7 @@ from markupsafe import Markup
 from handlers.formatting import bold
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout, Status
+from handlers.navigation import make_back_row
 from handlers.reminders.notification_text import Alert
 from handlers.screen import Button, Screen, button, compose, to_plain_text
 from models.people.queries.delivery_settings import AddressState
@@ -84,7 +85,7 @@ def render_notification_settings(
     for device in subscribed:
         label = t("Switch off: %(name)s", name=_name_device(device, t, is_here=device is current))
         rows.append((button(label, "bells.mute", device.id, role="link"),))
-    back = (button(t("◀️ Settings"), "settings.show", role="back"),)
+    back = make_back_row(t, "settings.show")
     return compose(
         layout,
         (*rows, back),
@@ -203,10 +204,6 @@ def _list_address_buttons(
     return [(trial, remove), *(mail_rows if state.kind is AddressKind.MAIL else [])]
 
 
-def _make_back_row(t: Translator) -> tuple[Button]:
-    return (button(t("◀️ Back"), "bells.show", role="back"),)
-
-
 def ask_sign_in(address: str, t: Translator) -> Screen:
     """Warn of shared mailboxes before an address may be used to sign in."""
     layout = Layout(
@@ -222,7 +219,7 @@ def ask_sign_in(address: str, t: Translator) -> Screen:
     rows = (
         (button(t("No, reminders only"), "bells.allow", 0, style="primary"),),
         (button(t("Only I read it: allow"), "bells.allow", 1),),
-        _make_back_row(t),
+        make_back_row(t, "bells.show"),
     )
     return compose(layout, rows, route="bells.login")
 
@@ -234,7 +231,7 @@ def ask_email_address(t: Translator) -> Screen:
         question=t("What is your e-mail address? A code is sent there to confirm it."),
         placeholder="van.an@tinh.gov.vn",
     )
-    return compose(layout, (_make_back_row(t),), route="bells.mail", asks="bells.mail")
+    return compose(layout, (make_back_row(t, "bells.show"),), route="bells.mail", asks="bells.mail")
 
 
 def render_zalo_code(
@@ -260,7 +257,7 @@ def render_zalo_code(
     rows = (
         (Button(to_plain_text(t("Open Zalo")), url=place, style="primary"),),
         (another, reminders_only) if signs_in else (another,),
-        _make_back_row(t),
+        make_back_row(t, "bells.show"),
     )
     return compose(layout, rows, route="bells.show", topic=topic, secrets=(bold(code),))
 

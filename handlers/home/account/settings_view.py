@@ -6,13 +6,13 @@ from zoneinfo import ZoneInfo
 
 from markupsafe import Markup
 
-from handlers.formatting import make_choice, make_home_row, role_name
+from handlers.formatting import make_choice, role_name
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
+from handlers.navigation import make_back_row, make_home_row
 from handlers.paging import page_menu
 from handlers.route import pack
 from handlers.screen import (
-    Button,
     Screen,
     button,
     compose,
@@ -84,7 +84,9 @@ def render_seats(me: Actor, seats: Mapping[int, str], page: int, t: Translator) 
         for seat in current.rows
     )
     layout = Layout(t("Cluster at hand"), entries=entries, section=t("Settings"))
-    return compose(layout, (*current.turning, _make_back_row(t)), route=current.route)
+    return compose(
+        layout, (*current.turning, make_back_row(t, "settings.show")), route=current.route
+    )
 
 
 def render_name_prompt(present: str, t: Translator) -> Screen:
@@ -120,7 +122,9 @@ def render_quiet_hours(rest: Rest, t: Translator) -> Screen:
         for hours in (QUIET_HOURS if is_preset else (rest.hours, *QUIET_HOURS))
     ]
     return compose(
-        layout, (*split_into_rows(choices, 1), _make_back_row(t)), route="settings.quiet"
+        layout,
+        (*split_into_rows(choices, 1), make_back_row(t, "settings.show")),
+        route="settings.quiet",
     )
 
 
@@ -151,13 +155,12 @@ def render_time_zone(rest: Rest, now: datetime, t: Translator) -> Screen:
     )
     home = make_choice(t("Vietnam"), "settings.clocks", selected=rest.zone == ZONE.key)
     return compose(
-        layout, ((home,), _make_back_row(t)), route="settings.zone", asks="settings.zone"
+        layout,
+        ((home,), make_back_row(t, "settings.show")),
+        route="settings.zone",
+        asks="settings.zone",
     )
 
 
 def _name_zone(zone: str, t: Translator) -> Markup:
     return t("Vietnam") if zone == ZONE.key else Markup("{}").format(zone)
-
-
-def _make_back_row(t: Translator) -> tuple[Button, ...]:
-    return (button(t("◀️ Settings"), "settings.show", role="back"),)

@@ -8,6 +8,7 @@ from markupsafe import Markup
 from handlers.home.groups.posts_view import say_nothing_about
 from handlers.i18n import N_, Translator
 from handlers.layout import Details, Entry, Layout, Status, warn
+from handlers.navigation import make_back_row
 from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, shorten_names
 from models.people.queries.zalo_group import GroupState
@@ -122,7 +123,7 @@ def render_link_steps(cluster_id: int, invitation: str, code: str, t: Translator
     )
     rows = (
         (button(t("Another code"), "zalo.code", cluster_id, role="link"),),
-        (button(t("◀️ Back"), "zalo.show", cluster_id, role="back"),),
+        make_back_row(t, "zalo.show", cluster_id),
     )
     return compose(
         layout,
@@ -151,7 +152,7 @@ def render_topic(group: GroupState, topic: PostTopic, preview: str, t: Translato
         int(not is_on),
         style="" if is_on else "primary",
     )
-    rows = ((switch,), (button(t("◀️ Back"), "zalo.show", cluster_id, role="back"),))
+    rows = ((switch,), make_back_row(t, "zalo.show", cluster_id))
     route = pack("zalo.topic", cluster_id, topic.value)
     return compose(layout, rows, route=route, topic=zalo_group_topic(cluster_id))
 

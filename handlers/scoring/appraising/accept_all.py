@@ -6,6 +6,7 @@ from decimal import Decimal
 from handlers import on
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
+from handlers.navigation import back_button
 from handlers.route import pack
 from handlers.scoring.appraising.appraisal import send_result
 from handlers.scoring.appraising.appraisal_overview import read_overview, show_overview
@@ -75,7 +76,7 @@ def show_sheets_to_accept(turn: Turn, period_id: int) -> Screen:
     singly = button(
         t("Look at each sheet"), "appraisal.whole", sheets[0].unit.sheet_id, role="link"
     )
-    back = button(t("◀️ All units"), "appraisal.show", period_id, role="back")
+    back = back_button(t, "appraisal.show", period_id)
     rows = ((accept,), (singly,), (back,))
     return compose(layout, rows, route=pack("appraisal.acceptable", period_id))
 

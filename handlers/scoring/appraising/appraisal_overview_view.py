@@ -7,9 +7,10 @@ from handlers.formatting import (
 )
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Figure, Layout, ProgressBar, Status, Tone
+from handlers.navigation import make_back_row, make_home_row
 from handlers.paging import page_menu, select_page
 from handlers.route import pack
-from handlers.scoring.buttons import go_home, lead_with_primary, make_back_row
+from handlers.scoring.buttons import lead_with_primary
 from handlers.screen import (
     Rows,
     Screen,
@@ -39,7 +40,7 @@ def render_overview(state: AppraisalOverview, page: int, t: Translator) -> Scree
         section=t("Appraising"),
     )
     actions = lead_with_primary((*offer_waiting_sheets(state, t), *_list_period_actions(state, t)))
-    return compose(layout, (*listed.turning, *actions, go_home(t)), route=listed.route)
+    return compose(layout, (*listed.turning, *actions, make_home_row(t)), route=listed.route)
 
 
 def tabulate_appraisal(state: AppraisalOverview, t: Translator) -> WideTable:
@@ -198,7 +199,7 @@ def render_explanations(state: AppraisalOverview, t: Translator, page: int = 0) 
         ),
         section=t("Appraising"),
     )
-    rows = (*listed.turning, make_back_row(t("◀️ All units"), "appraisal.show", period_id))
+    rows = (*listed.turning, make_back_row(t, "appraisal.show", period_id))
     return compose(layout, rows, route=listed.route)
 
 
@@ -234,6 +235,6 @@ def render_appraisers(
     )
     args = state.period.cluster_id, state.period.year
     outside = button(t("🏛 Bodies from outside"), "outside.show", *args, role="menu")
-    rows = ((outside,), make_back_row(t("◀️ All units"), "appraisal.show", period_id))
+    rows = ((outside,), make_back_row(t, "appraisal.show", period_id))
     route = pack("appraisal.team", period_id)
     return compose(layout, rows, route=route)

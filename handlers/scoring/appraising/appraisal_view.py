@@ -14,9 +14,10 @@ from handlers.formatting import (
 )
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, ProgressBar, Status
+from handlers.navigation import make_back_row
 from handlers.paging import list_neighbour_buttons, select_page
 from handlers.route import pack
-from handlers.scoring.buttons import make_back_row, make_sheet_part_button, set_button_role
+from handlers.scoring.buttons import make_sheet_part_button, set_button_role
 from handlers.scoring.layouts import join_with_dots, name_item, name_row
 from handlers.scoring.sheets.item_view import (
     format_answer,
@@ -297,7 +298,7 @@ def _list_links(view: AppraisalView, *, may_run: bool, t: Translator) -> Rows:
         give_back = button(t("↩️ Return for correction"), "board.return", status.sheet_id)
         correct = button(t("✍️ Correct the entry"), "proxy.show", status.sheet_id)
         links = (*links, (correct if status.proxy else give_back,))
-    back = make_back_row(t("◀️ All units"), "appraisal.show", status.period.period_id)
+    back = make_back_row(t, "appraisal.show", status.period.period_id)
     return (*set_button_role("link", links), back)
 
 
@@ -321,7 +322,7 @@ def render_appraisal_part(view: AppraisalView, number: int, page: int, t: Transl
         (
             *((rest,) if waiting and can_appraise(view) else ()),
             *set_button_role("link", (*items.turning, _offer_neighbours(view, number, t))),
-            make_back_row(t("📋 Sheet"), "appraisal.sheet", status.sheet_id),
+            make_back_row(t, "appraisal.sheet", status.sheet_id, label=t("📋 Sheet")),
         ),
         route=items.route,
         topic=sheet_topic(status.sheet_id),
@@ -424,7 +425,7 @@ def confirm_accept_remaining_items(view: AppraisalView, part: int, t: Translator
     )
     return compose(
         layout,
-        ((agree,), make_back_row(t("◀️ Back"), "appraisal.sheet", *back_args)),
+        ((agree,), make_back_row(t, "appraisal.sheet", *back_args)),
         route=pack("appraisal.sure", sheet_id, part),
         topic=sheet_topic(sheet_id),
     )

@@ -10,6 +10,7 @@ from handlers.criteria.scoring_words import explain_scoring
 from handlers.formatting import PART_SHOWN, address_as_comrade, bold
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout, Status
+from handlers.navigation import make_back_row
 from handlers.paging import find_page_number, list_neighbour_buttons
 from handlers.route import pack, unpack
 from handlers.scoring.appraising.appraisal_view import (
@@ -26,7 +27,7 @@ from handlers.scoring.appraising.explanations_view import (
     lay_out_appraised_item,
     list_points,
 )
-from handlers.scoring.buttons import go_back, make_back_row, make_secondary_button, set_button_role
+from handlers.scoring.buttons import make_secondary_button, set_button_role
 from handlers.scoring.layouts import join_with_dots, name_item
 from handlers.scoring.sheets.attachments.evidence_words import list_reuse_warnings
 from handlers.scoring.sheets.item_view import (
@@ -169,7 +170,7 @@ def _list_buttons(view: AppraisalView, item: AppraisedItem, t: Translator) -> Ro
     return (
         *rows,
         *set_button_role("link", (links, _offer_neighbours(view, item, t))),
-        make_back_row(t("📋 Sheet"), "appraisal.sheet", args[0]),
+        make_back_row(t, "appraisal.sheet", args[0], label=t("📋 Sheet")),
     )
 
 
@@ -224,7 +225,7 @@ def propose_points(
     )
     label = t("✅ Save %(code)s: %(value)s", code=item.code, value=ruling.value)
     save = button(label, "appraisal.save", *args, ruling.stamp, style="primary")
-    back = go_back(t, "appraisal.item", *args[:2])
+    back = make_back_row(t, "appraisal.item", *args[:2])
     return compose(
         lay_out_proposal(lay_out_appraised_item(view, item, t), entries, question, t),
         ((save,), back) if is_complete else (back,),
@@ -259,7 +260,7 @@ def render_history(
         entries=entries,
         section=t("Appraising"),
     )
-    rows = (go_back(t, "appraisal.item", *args),)
+    rows = (make_back_row(t, "appraisal.item", *args),)
     return compose(layout, rows, route=pack("appraisal.history", *args), topic=sheet_topic(args[0]))
 
 
@@ -297,7 +298,7 @@ def ask_question(view: AppraisalView, appraised: AppraisedItem, t: Translator) -
     )
     return compose(
         layout,
-        (go_back(t, "appraisal.item", *args),),
+        (make_back_row(t, "appraisal.item", *args),),
         route=pack("appraisal.question", *args),
         topic=sheet_topic(args[0]),
         asks=pack("appraisal.asked", *args),
@@ -353,7 +354,11 @@ def _list_explanation_buttons(
         rows.append((button(t("📎 Evidence (%(count)s)", count=count), "evidence.of", *args),))
     period_id = view.sheet.status.period.period_id
     others = make_secondary_button(t("💬 Explanations"), "appraisal.answers", period_id)
-    return (*rows, (others,), make_back_row(t("◀️ Back to the item"), "appraisal.item", *args))
+    return (
+        *rows,
+        (others,),
+        make_back_row(t, "appraisal.item", *args, label=t("◀️ Back to the item")),
+    )
 
 
 def ask_reason_to_keep(
@@ -368,7 +373,7 @@ def ask_reason_to_keep(
     )
     return compose(
         layout,
-        (go_back(t, "appraisal.exchange", exchange.exchange_id),),
+        (make_back_row(t, "appraisal.exchange", exchange.exchange_id),),
         route=pack("appraisal.keep", exchange.exchange_id),
         topic=sheet_topic(view.sheet.status.sheet_id),
         asks=pack("appraisal.kept", exchange.exchange_id),
@@ -412,7 +417,7 @@ def confirm_answer(
     send = button(
         t("📨 Send the answer"), "appraisal.reply", exchange_id, ruling.stamp, style="primary"
     )
-    back = go_back(t, "appraisal.exchange", exchange_id)
+    back = make_back_row(t, "appraisal.exchange", exchange_id)
     return compose(
         layout,
         (back,) if question else ((send,), back),

@@ -14,6 +14,7 @@ from handlers.formatting import (
 )
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, Status
+from handlers.navigation import make_back_row, make_home_row
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.scoring.appraising.appraisal_view import (
@@ -23,7 +24,7 @@ from handlers.scoring.appraising.appraisal_view import (
     format_recognised_points,
     list_appraised_item,
 )
-from handlers.scoring.buttons import go_home, make_back_row, make_secondary_button
+from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.layouts import (
     join_with_dots,
     lay_out_news,
@@ -171,7 +172,7 @@ def render_result(view: AppraisalView, now: datetime, t: Translator, page: int =
         *_offer_agreement(view, t),
         *_lead_to_score_table(view, t, "ranking.unit", sheet_id, 0),
         (make_secondary_button(t("📋 Sheet"), "sheet.show", sheet_id),),
-        go_home(t),
+        make_home_row(t),
     )
     layout = replace(_lay_out_result(view, now, t), entries=entries)
     return compose(layout, rows, route=listed.route, topic=sheet_topic(sheet_id))
@@ -284,7 +285,7 @@ def render_item(
         (
             *_lead_to_score_table(view, t, "ranking.item", *args),
             *_list_item_buttons(view, appraised, t),
-            _lead_back_to_result(view, t),
+            make_back_row(t, "explaining.show", view.sheet.status.sheet_id),
         ),
         route=pack("explaining.item", *args),
         topic=sheet_topic(args[0]),
@@ -312,12 +313,6 @@ def list_points(item: AppraisedItem, t: Translator) -> tuple[Entry, ...]:
 
 def _count_evidence(item: AppraisedItem, t: Translator) -> Entry:
     return Entry(t("Evidence"), str(item.state.proof.pieces))
-
-
-def _lead_back_to_result(view: AppraisalView, t: Translator) -> tuple[Button]:
-    return make_back_row(
-        t("◀️ Result of the appraisal"), "explaining.show", view.sheet.status.sheet_id
-    )
 
 
 def _list_item_buttons(view: AppraisalView, item: AppraisedItem, t: Translator) -> Rows:
@@ -351,7 +346,7 @@ def confirm_explanation(
     rows = (
         (button(t("📨 Send the explanation"), "explaining.send", *args, style="primary"),),
         (make_secondary_button(t("✏️ Type it again"), "explaining.item", *args),),
-        _lead_back_to_result(view, t),
+        make_back_row(t, "explaining.show", view.sheet.status.sheet_id),
     )
     return compose(
         layout,
@@ -382,7 +377,7 @@ def render_question(
         )
     return compose(
         layout,
-        (_lead_back_to_result(view, t),),
+        (make_back_row(t, "explaining.show", view.sheet.status.sheet_id),),
         route=pack("explaining.question", exchange.exchange_id),
         topic=sheet_topic(view.sheet.status.sheet_id),
         asks=pack("explaining.replied", exchange.exchange_id) if exchange.waits else "",

@@ -13,12 +13,13 @@ from handlers.formatting import (
 )
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
+from handlers.navigation import make_back_row
 from handlers.route import pack
 from handlers.scoring.appraising.appraisal_overview_view import (
     format_progress,
     offer_waiting_sheets,
 )
-from handlers.scoring.buttons import go_back, make_back_row, make_secondary_button
+from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.layouts import lay_out_news
 from handlers.screen import (
     Rows,
@@ -81,7 +82,7 @@ def render_outside_bodies(state: Outside, t: Translator) -> Screen:
         layout = replace(layout, question=question, placeholder=t("Name of the body"))
     return compose(
         layout,
-        (make_back_row(t("👥 Units and people"), "people.show", state.cluster_id),),
+        (make_back_row(t, "people.show", state.cluster_id, label=t("👥 Units and people")),),
         route=pack("outside.show", *args),
         topic=cluster_topic(state.cluster_id),
         asks="" if state.loaded is None else pack("outside.named", *args),
@@ -125,7 +126,7 @@ def render_outside_body(state: Outside, here: BodySummary, t: Translator) -> Scr
     rows = (
         (button(label, "outside.invite", *args, style=style),),
         (make_secondary_button(t("✖️ Take the part away"), "outside.releasing", *args),),
-        go_back(t, "outside.show", *args[:2]),
+        make_back_row(t, "outside.show", *args[:2]),
     )
     return compose(
         layout,

@@ -5,9 +5,10 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import format_deadline, home_button
+from handlers.formatting import format_deadline
 from handlers.i18n import Translator
 from handlers.layout import Entry
+from handlers.navigation import home_button
 from handlers.scoring.layouts import lay_out_news
 from handlers.screen import (
     Screen,

@@ -11,15 +11,10 @@ from handlers.formatting import (
 )
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
+from handlers.navigation import make_back_row, make_home_row
 from handlers.paging import find_page_number, page_menu, select_page
 from handlers.route import pack
-from handlers.scoring.buttons import (
-    go_back,
-    go_home,
-    make_back_row,
-    make_secondary_button,
-    set_button_role,
-)
+from handlers.scoring.buttons import make_secondary_button, set_button_role
 from handlers.scoring.layouts import join_with_dots, name_item
 from handlers.screen import (
     Button,
@@ -52,7 +47,7 @@ def render_sheets(
         ),
         footnote=t("A unit's own results are shown when the score table is opened."),
     )
-    return compose(layout, (*listed.turning, go_home(t)), route=listed.route)
+    return compose(layout, (*listed.turning, make_home_row(t)), route=listed.route)
 
 
 def render_part_cross_scores(
@@ -75,7 +70,7 @@ def render_part_cross_scores(
         *items.turning,
         *set_button_role("choice", _offer_other_parts(results, parts, place, t)),
         *([(appraise,)] if results.stage is Stage.APPRAISAL else []),
-        make_back_row(t("◀️ All units"), "cross.sheets", results.period_id),
+        make_back_row(t, "cross.sheets", results.period_id, label=t("◀️ All units")),
     )
     return compose(layout, rows, route=items.route)
 
@@ -151,7 +146,7 @@ def render_peer_scores(results: SheetResults, result: ItemResult, t: Translator)
     appraise = button(t("⚖️ Go to the item"), "appraisal.item", *args)
     rows = (
         *([(appraise,)] if results.stage is Stage.APPRAISAL else []),
-        go_back(t, "cross.results", results.sheet_id, position, page),
+        make_back_row(t, "cross.results", results.sheet_id, position, page),
     )
     return compose(layout, rows, route=pack("cross.result", *args))
 

@@ -9,9 +9,10 @@ from markupsafe import Markup
 from handlers.formatting import format_deadline
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, ProgressBar, Status
+from handlers.navigation import make_back_row, make_home_row
 from handlers.paging import select_page
 from handlers.route import encode_moment, pack
-from handlers.scoring.buttons import go_back, go_home, lead_with_primary
+from handlers.scoring.buttons import lead_with_primary
 from handlers.scoring.layouts import lay_out_period, list_warnings
 from handlers.screen import (
     Button,
@@ -68,7 +69,7 @@ def _list_missing(state: RoundProgress, heading: str) -> tuple[Entry, ...]:
 
 
 def _list_progress_buttons(state: RoundProgress, now: datetime, t: Translator) -> Rows:
-    period_id, home = state.period.period_id, go_home(t)
+    period_id, home = state.period.period_id, make_home_row(t)
     if state.closed_at is not None:
         results = button(
             t("🔎 Results of cross-scoring"), "cross.sheets", period_id, style="primary"
@@ -112,7 +113,7 @@ def ask_new_deadline(
     else:
         dates = [button(t.day(offer, now), "cross.move", period_id, offer) for offer in offers]
         rows, route = split_into_rows(dates, 2), pack("cross.move", period_id)
-    back = go_back(t, "cross.progress", period_id)
+    back = make_back_row(t, "cross.progress", period_id)
     asks = pack("cross.move", period_id)
     return compose(layout, (*rows, back), route=route, asks=asks, expects="date")
 
@@ -146,7 +147,7 @@ def confirm_closing(state: RoundProgress, now: datetime, *, own: bool, t: Transl
     close = button(t("🔒 Close cross-scoring"), "cross.closed", period_id, style="primary")
     end = button(t("⏹ End now"), "cross.closed", period_id, 1, style="danger")
     move = button(t("Change the deadline"), "cross.move", period_id)
-    back = go_back(t, "cross.progress", period_id)
+    back = make_back_row(t, "cross.progress", period_id)
     entries = (*warnings, *_list_missing(state, t("Not submitted yet")))
     return compose(
         lay_out_period(t("Close cross-scoring"), state.period, t, body=body, entries=entries),
@@ -285,7 +286,7 @@ def _list_setup_buttons(
         *split_into_rows(dates, 2),
         (button(t("🎲 Assign again"), "cross.again", period_id, role="menu"),),
         (button(label, "cross.conflicts", period_id, role="menu"),),
-        go_home(t),
+        make_home_row(t),
     )
 
 
@@ -318,7 +319,7 @@ def render_conflicts(state: SetUp, *, opened: bool, t: Translator) -> Screen:
     )
     rows = (
         (button(t("➕ Declare"), "cross.conflict", period_id),),
-        go_back(t, "cross.setup", period_id),
+        make_back_row(t, "cross.setup", period_id),
     )
     return compose(layout, rows, route=pack("cross.conflicts", period_id))
 
@@ -335,7 +336,7 @@ def ask_conflict(state: SetUp, chosen: tuple[int, ...], t: Translator) -> Screen
     """Ask for the first unit of a conflict, then for the second, then for the reason."""
     period_id = state.period.period_id
     names = [state.names[unit][1] for unit in chosen]
-    back = go_back(t, "cross.conflicts", period_id)
+    back = make_back_row(t, "cross.conflicts", period_id)
     route = pack("cross.conflict", period_id, *chosen)
     title = t("Conflicts of interest in cross-scoring")
     if len(chosen) > 1:

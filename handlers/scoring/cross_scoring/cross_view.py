@@ -16,15 +16,10 @@ from handlers.formatting import (
 )
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Figure, Layout, ProgressBar, Status
+from handlers.navigation import make_back_row, make_home_row
 from handlers.paging import find_page_number, list_neighbour_buttons, select_page
 from handlers.route import pack
-from handlers.scoring.buttons import (
-    go_back,
-    go_home,
-    make_back_row,
-    make_secondary_button,
-    set_button_role,
-)
+from handlers.scoring.buttons import make_secondary_button, set_button_role
 from handlers.scoring.layouts import join_with_dots, list_warnings, name_row
 from handlers.scoring.sheets.item_view import (
     describe_declaration,
@@ -76,7 +71,7 @@ def render_cross_scoring_task(task: TaskView, t: Translator) -> Screen:
     others = make_secondary_button(t("🔎 All assigned"), "cross.mine", task.period.period_id)
     return compose(
         layout,
-        (*_offer_next_step(task, t), (others,), go_home(t)),
+        (*_offer_next_step(task, t), (others,), make_home_row(t)),
         route=pack("cross.task", task.task_id),
         topic=cross_task_topic(task.task_id),
         asks=pack("cross.typed", task.task_id) if task.editable else "",
@@ -202,7 +197,7 @@ def render_cross_scoring_part(task: TaskView, number: int, page: int, t: Transla
     links = set_button_role("link", (*items.turning, _offer_neighbours(task, part, t)))
     return compose(
         layout,
-        (*links, make_back_row(t("🔎 The whole"), "cross.task", task.task_id)),
+        (*links, make_back_row(t, "cross.task", task.task_id, label=t("🔎 The whole"))),
         route=items.route,
         topic=cross_task_topic(task.task_id),
         asks=pack("cross.typed", task.task_id, 0, 0, items.rows[0].state.number)
@@ -263,7 +258,7 @@ def confirm_accept_remaining_items(task: TaskView, t: Translator) -> Screen:
     confirm = button(label, "cross.rest", task.task_id, waiting, style="primary")
     return compose(
         layout,
-        ((confirm,), go_back(t, "cross.task", task.task_id)),
+        ((confirm,), make_back_row(t, "cross.task", task.task_id)),
         route=pack("cross.sure", task.task_id),
         topic=cross_task_topic(task.task_id),
     )
@@ -342,7 +337,11 @@ def _list_item_buttons(task: TaskView, item: CrossItem, t: Translator) -> Rows:
         label = t("📎 Evidence (%(count)s)", count=item.state.proof.pieces)
         rows.append((button(label, "evidence.of", task.sheet_id, item.state.number),))
     neighbours = set_button_role("link", (_offer_neighbour_items(task, item, t),))
-    return (*rows, *neighbours, make_back_row(t("🔎 The whole"), "cross.task", task.task_id))
+    return (
+        *rows,
+        *neighbours,
+        make_back_row(t, "cross.task", task.task_id, label=t("🔎 The whole")),
+    )
 
 
 def _offer_neighbour_items(task: TaskView, item: CrossItem, t: Translator) -> tuple[Button, ...]:
@@ -375,7 +374,7 @@ def propose_points(
     )
     label = t("✅ Save %(code)s: %(value)s", code=item.code, value=ruling.value)
     save = button(label, "cross.save", *args, ruling.stamp, style="primary")
-    back = go_back(t, "cross.item", *args[:2])
+    back = make_back_row(t, "cross.item", *args[:2])
     return compose(
         lay_out_proposal(_lay_out_item(task, item, t), entries, question, t),
         ((save,), back) if is_complete else (back,),
@@ -446,5 +445,5 @@ def render_cross_scoring_tasks(
         ),
     )
     upcoming = [(_offer_task(task, t),) for task in tasks if task.editable]
-    rows = (*upcoming[:1], go_home(t))
+    rows = (*upcoming[:1], make_home_row(t))
     return compose(layout, rows, route=pack("cross.mine", period_id))

@@ -1,15 +1,9 @@
 """The menu of a period's corrections, and the screens and letters about cancelling."""
 
-from handlers.formatting import home_button
 from handlers.i18n import Translator
+from handlers.navigation import home_button, make_back_row, make_home_row
 from handlers.route import pack
-from handlers.scoring.buttons import (
-    go_back,
-    go_home,
-    make_back_row,
-    make_secondary_button,
-    set_button_role,
-)
+from handlers.scoring.buttons import make_secondary_button, set_button_role
 from handlers.scoring.layouts import lay_out_news, lay_out_period, lay_out_sheet_news, list_warnings
 from handlers.scoring.period_changes.time_limits_view import NAMES_AT_MOST, offer_timer
 from handlers.screen import (
@@ -41,7 +35,7 @@ def list_period_options(period: PeriodState, t: Translator) -> Screen:
     if stage.is_running:
         buttons.append(button(t("🗑 Cancel this period"), "period.cancel", period_id))
     hint = t("To give one unit more time, press its name on the board.") if stage.is_running else ""
-    back = make_back_row(t("◀️ Back to the board"), "board.show", period_id)
+    back = make_back_row(t, "board.show", period_id)
     rows = (*set_button_role("menu", split_into_rows(buttons, 1)), back)
     layout = lay_out_period(t("Adjust the period"), period, t, body=hint)
     return compose(layout, rows, route=pack("period.manage", period_id))
@@ -78,7 +72,7 @@ def confirm_cancelling(state: Board, t: Translator) -> Screen:
     rows = (
         (button(t("◀️ Keep the period"), "period.manage", period_id),),
         (button(t("🗑 Yes, cancel the period"), "period.cancelled", period_id, style="danger"),),
-        go_back(t, "board.show", period_id),
+        make_back_row(t, "board.show", period_id, label=t("◀️ Back")),
     )
     route = pack("period.cancel", period_id)
     return compose(layout, rows, route=route, topic=board_topic(period_id))
@@ -95,7 +89,7 @@ def render_cancelled_period(period: PeriodState, t: Translator) -> Screen:
     restore = make_secondary_button(
         t("↩️ Restore the cancelled period"), "period.restore", period.period_id
     )
-    return compose(layout, ((anew,), (restore,), go_home(t)), route=anew.to)
+    return compose(layout, ((anew,), (restore,), make_home_row(t)), route=anew.to)
 
 
 def render_cancelled_letter(period: PeriodState, t: Translator) -> Screen:

@@ -12,9 +12,9 @@ from handlers.correction_preview import Correction, preview_correction
 from handlers.formatting import bold, format_deadline, period_of
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
+from handlers.navigation import make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.scoring.buttons import make_back_row
 from handlers.scoring.layouts import lay_out_news, lay_out_period, list_warnings, name_item
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines, to_plain_text
 from models.scoring.queries.criteria_swap import SwapPlan
@@ -79,7 +79,7 @@ def ask_for_table(period: PeriodState, t: Translator) -> Screen:
     args = (period.cluster_id, period.year)
     rows = (
         (button(t("📑 Criteria table"), "criteria.show", *args, style="primary"),),
-        make_back_row(t("◀️ Back to the board"), "board.show", period.period_id),
+        make_back_row(t, "board.show", period.period_id),
     )
     layout = lay_out_period(t("Swap the criteria table"), period, t, body=body)
     return compose(layout, rows, route=pack("swap.show", period.period_id))
@@ -142,7 +142,7 @@ def ask_about_rewording(swap: ShownSwap, position: int, t: Translator) -> Screen
     layout, rows = _ask_if_same(swap, [position], (yes, no), t)
     return compose(
         replace(layout, context=f"{position + 1}/{len(swap.plan.rewordings)}"),
-        (*rows, make_back_row(t("◀️ Back"), "swap.plan", *swap.key, UNASKED)),
+        (*rows, make_back_row(t, "swap.plan", *swap.key, UNASKED)),
         route=pack("swap.one", *swap.key, swap.same, position),
         is_dialog=True,
     )

@@ -8,8 +8,9 @@ from markupsafe import Markup
 from handlers.formatting import format_deadline, quote
 from handlers.i18n import Translator
 from handlers.layout import Entry
+from handlers.navigation import make_back_row, make_home_row
 from handlers.route import pack
-from handlers.scoring.buttons import go_back, go_home, make_back_row, make_secondary_button
+from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.layouts import lay_out_period, lay_out_sheet_news, list_warnings
 from handlers.screen import (
     Button,
@@ -47,7 +48,7 @@ def ask_extension_reason(status: SheetStatus, why: str, now: datetime, t: Transl
     send = (
         button(t("📨 Send the request to the head"), "extension.send", sheet_id, style="primary"),
     )
-    back = make_back_row(t("◀️ Back to the sheet"), "sheet.show", sheet_id)
+    back = make_back_row(t, "sheet.show", sheet_id)
     route, draft = pack("extension.ask", sheet_id), {make_reason_draft_key(sheet_id): why}
     return compose(layout, (send, back) if why else (back,), route=route, asks=route, kept=draft)
 
@@ -66,7 +67,7 @@ def render_pending_extension_request(
         kind="success",
     )
     route, topic = pack("sheet.show", status.sheet_id), sheet_topic(status.sheet_id)
-    return compose(layout, (_offer_sheet(status, t), go_home(t)), route=route, topic=topic)
+    return compose(layout, (_offer_sheet(status, t), make_home_row(t)), route=route, topic=topic)
 
 
 def ask_date(
@@ -88,7 +89,7 @@ def ask_date(
         buttons.append(
             make_secondary_button(t("✖️ Give no more time"), "extension.decline", sheet_id)
         )
-    back = make_back_row(t("◀️ Back to the unit"), "board.unit", sheet_id)
+    back = make_back_row(t, "board.unit", sheet_id)
     route = pack("extension.date", sheet_id)
     # No `expects`: the page's picker would insist on an hour.
     return compose(layout, (*split_into_rows(buttons, 1), back), route=route, asks=route)
@@ -113,7 +114,7 @@ def confirm_deadline_extension(
         placeholder=t("Reason"),
     )
     grant = (button(t("✅ Give more time"), "extension.grant", sheet_id, due_at, style="primary"),)
-    back = go_back(t, "extension.date", sheet_id)
+    back = make_back_row(t, "extension.date", sheet_id)
     route, draft = (
         pack("extension.confirm", sheet_id, due_at),
         {make_reason_draft_key(sheet_id): why},

@@ -6,11 +6,10 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import home_button
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
+from handlers.navigation import home_button, make_back_row
 from handlers.route import pack
-from handlers.scoring.buttons import go_back, make_back_row
 from handlers.scoring.layouts import lay_out_news, lay_out_period, list_warnings
 from handlers.screen import (
     Button,
@@ -99,7 +98,7 @@ def ask_new_time_limit(
     )
     args = (period.period_id, timer.value)
     end = (button(t("⏹ End now"), "timer.end", *args, style="danger"),)
-    back = make_back_row(t("◀️ Not yet"), "board.show", period.period_id)
+    back = make_back_row(t, "board.show", period.period_id, label=t("◀️ Not yet"))
     route, rows = pack("timer.show", *args), (end, back) if can_end else (back,)
     return compose(layout, rows, route=route, topic=board_topic(period.period_id), asks=route)
 
@@ -122,7 +121,7 @@ def confirm_new_time_limit(
     misfit = list_warnings(warning, action=t("Another date"), to=pack("timer.show", *args))
     return compose(
         replace(layout, entries=(new, *misfit, *layout.entries)),
-        ((save,), go_back(t, "timer.show", *args)),
+        ((save,), make_back_row(t, "timer.show", *args)),
         route=pack("timer.confirm", *args, until),
         asks=pack("timer.show", *args),
     )

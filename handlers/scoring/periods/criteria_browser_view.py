@@ -7,9 +7,10 @@ from handlers.criteria.scoring_words import describe_scoring
 from handlers.formatting import describe_highest_points, format_highest_points, format_with_code
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
+from handlers.navigation import make_back_row, make_home_row
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.scoring.buttons import go_back, go_home, make_secondary_button
+from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.layouts import join_with_dots
 from handlers.screen import Screen, button, compose, join_lines, split_into_rows
 from models.criteria.queries import Outline
@@ -69,7 +70,7 @@ def render_part(
         *listed.turning,
         *split_into_rows(others, 4),
         (make_secondary_button(t("📄 To print and sign"), "criteria.paper", set_id),),
-        go_back(t, "criteria.preview", set_id) if runs else go_home(t),
+        make_back_row(t, "criteria.preview", set_id) if runs else make_home_row(t),
     )
     takes = pack("criteria.take", state.cluster_id, state.year) if runs else ""
     return compose(

@@ -16,9 +16,10 @@ from handlers.formatting import (
 )
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout, Status
+from handlers.navigation import make_back_row, make_home_row
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.scoring.buttons import go_back, go_home, make_back_row, make_secondary_button
+from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.layouts import join_with_dots, lay_out_news, lay_out_period, list_warnings
 from handlers.screen import NO_WORDS, Button, Screen, button, compose, join_lines, join_paragraphs
 from models.criteria.rules.settings import AVERAGE
@@ -86,7 +87,7 @@ def ask_period(
         if rows
         else t("All periods of %(year)s have been opened already.", year=max(offered)),
     )
-    return compose(layout, (*rows, *listed.turning, go_home(t)), route=listed.route)
+    return compose(layout, (*rows, *listed.turning, make_home_row(t)), route=listed.route)
 
 
 def render_periods(
@@ -102,7 +103,7 @@ def render_periods(
             own = join_with_dots(t("Our sheet"), name)
             entries.append(Entry(t("Our sheet"), to=pack("sheet.show", sheet_id), short=own))
     layout = Layout(t("All periods"), entries=tuple(entries))
-    return compose(layout, (*listed.turning, go_home(t)), route=listed.route)
+    return compose(layout, (*listed.turning, make_home_row(t)), route=listed.route)
 
 
 def prompt_for_missing_criteria(
@@ -118,7 +119,7 @@ def prompt_for_missing_criteria(
     table = button(t("📑 Criteria table"), "year.start", cluster_id, year, style="primary")
     args = (cluster_id, year, code.value)
     sample = button(t("Start from a sample instead"), "period.sample", *args)
-    return compose(layout, ((table,), (sample,), go_home(t)), route=pack("period.due", *args))
+    return compose(layout, ((table,), (sample,), make_home_row(t)), route=pack("period.due", *args))
 
 
 def ask_due(
@@ -164,7 +165,7 @@ def ask_due(
                 ),
             )
         )
-    back = go_back(t, "period.new", cluster_id)
+    back = make_back_row(t, "period.new", cluster_id)
     return compose(
         layout,
         (*rows, back),
@@ -194,7 +195,7 @@ def render_component_periods(
     )
     args = (cluster_id, year, code.value)
     create = button(t("✅ Make the score table"), "period.taken", *args, style="primary")
-    rows = (*([(create,)] if parts.is_complete else []), go_back(t, "period.new", cluster_id))
+    rows = (*([(create,)] if parts.is_complete else []), make_back_row(t, "period.new", cluster_id))
     return compose(layout, rows, route=pack("period.due", *args))
 
 
@@ -217,7 +218,7 @@ def render_added_up(period: PeriodState, t: Translator) -> Screen:
     to_table = button(
         t("🏆 See the score table"), "ranking.show", period.period_id, 0, style="primary"
     )
-    return compose(layout, ((to_table,), go_home(t)), route=to_table.to)
+    return compose(layout, ((to_table,), make_home_row(t)), route=to_table.to)
 
 
 def render_preview(
@@ -270,7 +271,7 @@ def render_preview(
     start = button(t("✅ Open the period"), "period.open", *args, plan.grace_days, style="primary")
     return compose(
         layout,
-        ((start,), go_home(t)),
+        ((start,), make_home_row(t)),
         route=pack("period.preview", *args, plan.grace_days),
         is_dialog=True,
     )
@@ -329,7 +330,7 @@ def _render_receipt(title: Markup, period: PeriodState, t: Translator) -> Screen
     entries, body = (_list_deadline(period.due_at, t),), t("The units are being told.")
     layout = lay_out_period(title, period, t, body=body, entries=entries, kind="success")
     board = button(t("📊 Progress board"), "board.show", period.period_id, style="primary")
-    return compose(layout, ((board,), go_home(t)), route=board.to)
+    return compose(layout, ((board,), make_home_row(t)), route=board.to)
 
 
 def ask_new_deadline(period: PeriodState, now: datetime, t: Translator) -> Screen:
@@ -343,7 +344,7 @@ def ask_new_deadline(period: PeriodState, now: datetime, t: Translator) -> Scree
         footnote=t("Everybody will be told. Sheets that were returned keep their own deadline."),
         placeholder="15/11 17:00",
     )
-    back = make_back_row(t("◀️ Back to the board"), "board.show", period.period_id)
+    back = make_back_row(t, "board.show", period.period_id)
     route = pack("period.move", period.period_id)
     return compose(layout, (back,), route=route, asks=route, expects="date")
 
@@ -369,7 +370,7 @@ def confirm_deadline_change(
     move = button(
         t("✅ Move the deadline"), "period.moved", period.period_id, due_at, style="primary"
     )
-    back = make_back_row(t("◀️ Back to the board"), "board.show", period.period_id)
+    back = make_back_row(t, "board.show", period.period_id)
     return compose(
         layout, ((move,), back), route=pack("period.sure", period.period_id, due_at), is_dialog=True
     )

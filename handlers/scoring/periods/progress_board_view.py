@@ -8,16 +8,11 @@ from markupsafe import Markup
 from handlers.formatting import format_deadline, format_standard_points, period_of, quote
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, ProgressBar, Status, Tone
+from handlers.navigation import make_back_row, make_home_row
 from handlers.paging import select_page
 from handlers.people.representatives_view import offer_unit_correction
 from handlers.route import pack
-from handlers.scoring.buttons import (
-    go_home,
-    lead_with_primary,
-    make_back_row,
-    make_secondary_button,
-    set_button_role,
-)
+from handlers.scoring.buttons import lead_with_primary, make_secondary_button, set_button_role
 from handlers.scoring.layouts import lay_out_sheet_news, name_item
 from handlers.scoring.sheets.item_view import format_answer, format_stated_answer
 from handlers.scoring.sheets.on_behalf.proxy_words import format_who_entered_sheet, offer_files
@@ -68,7 +63,7 @@ def render_board(
     actions = lead_with_primary(
         (*_list_period_actions(state, now, t), *_list_adjustments(state, t))
     )
-    rows = (*listed.turning, *actions, go_home(t))
+    rows = (*listed.turning, *actions, make_home_row(t))
     return compose(layout, rows, route=listed.route, topic=board_topic(period.period_id))
 
 
@@ -243,7 +238,7 @@ def render_unit(
         ),
         section=t("Progress of the units"),
     )
-    back = make_back_row(t("◀️ Back to the board"), "board.show", state.period.period_id)
+    back = make_back_row(t, "board.show", state.period.period_id)
     return compose(
         layout,
         (*lead_with_primary(_list_unit_actions(state, row, t, undoable=undoable)), back),
@@ -333,7 +328,7 @@ def render_sheet(
         *listed.turning,
         *set_button_role("link", offer_files(view, t) if proven else ()),
         (make_secondary_button("📄 PDF", "sheet.paper", status.sheet_id),),
-        make_back_row(t("◀️ Back to the unit"), "board.unit", status.sheet_id),
+        make_back_row(t, "board.unit", status.sheet_id),
     )
     return compose(layout, rows, route=listed.route, topic=sheet_topic(status.sheet_id))
 

@@ -10,14 +10,12 @@ from handlers.correction_preview import Correction, preview_correction
 from handlers.formatting import address_as_comrade, format_highest_points, format_standard_points
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, Status
+from handlers.navigation import make_back_row
 from handlers.route import pack
-from handlers.scoring.buttons import go_back, make_secondary_button
+from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.layouts import lay_out_news, name_item
 from handlers.scoring.score_table.ranking_view import name_honour
-from handlers.scoring.score_table.stage_changes_view import (
-    offer_back_to_score_table,
-    render_letter_with_table_link,
-)
+from handlers.scoring.score_table.stage_changes_view import render_letter_with_table_link
 from handlers.scoring.score_table.unit_result_view import list_layers
 from handlers.scoring.typed_points_view import store_ruling
 from handlers.screen import Button, Screen, button, compose, join_lines
@@ -129,7 +127,7 @@ def ask_right_points(
     details = make_secondary_button(t("Evidence, history"), "ranking.item", row.sheet_id, number)
     return compose(
         layout,
-        ((*links, details), go_back(t, "ranking.unit", row.sheet_id, 0)),
+        ((*links, details), make_back_row(t, "ranking.unit", row.sheet_id, 0)),
         route=pack("agreeing.correcting", row.sheet_id, number),
         asks=pack("agreeing.corrected", row.sheet_id, number),
         kept=store_ruling(ruling) if typed or ruling.reason else {},
@@ -289,7 +287,7 @@ def render_waiting(change: ChangeEffect, t: Translator, *, may_drop: bool) -> Sc
         section=correction.section,
     )
     drop = make_secondary_button(t("Take the request back"), "agreeing.dropped", period_id)
-    rows = (*([(drop,)] if may_drop else []), offer_back_to_score_table(period_id, t))
+    rows = (*([(drop,)] if may_drop else []), make_back_row(t, "ranking.show", period_id, 0))
     return compose(layout, rows, route=pack("agreeing.second", period_id))
 
 

@@ -2,8 +2,8 @@
 
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
+from handlers.navigation import make_back_row
 from handlers.route import pack
-from handlers.scoring.buttons import go_back
 from handlers.screen import Screen, compose
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
 
@@ -29,7 +29,7 @@ def render_ineligibility_grounds(state: ScoreTable, row: TableRow, t: Translator
         else t("The criteria table names no grounds."),
         entries=entries,
     )
-    back = go_back(t, "ranking.unit", row.sheet_id, 0)
+    back = make_back_row(t, "ranking.unit", row.sheet_id, 0)
     return compose(layout, (back,), route=pack("agreeing.grounds", row.sheet_id))
 
 
@@ -44,7 +44,7 @@ def ask_ground_reason(
     )
     return compose(
         Layout(words, context=row.name, question=question, placeholder=t("Reason")),
-        (go_back(t, "agreeing.grounds", row.sheet_id),),
+        (make_back_row(t, "agreeing.grounds", row.sheet_id),),
         route=pack("agreeing.ground", row.sheet_id, number),
         asks=pack("agreeing.grounded", row.sheet_id, number),
     )

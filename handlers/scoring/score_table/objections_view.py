@@ -8,9 +8,10 @@ from markupsafe import Markup
 from handlers.formatting import format_with_code, quote
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, Status
+from handlers.navigation import make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.scoring.buttons import go_back, make_back_row, make_secondary_button
+from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.layouts import join_with_dots, name_item
 from handlers.scoring.score_table.correcting_view import (
     ChangeEffect,
@@ -57,7 +58,7 @@ def ask_objection(row: TableRow, item: Item, number: int, t: Translator) -> Scre
     )
     return compose(
         layout,
-        (go_back(t, "ranking.item", row.sheet_id, number),),
+        (make_back_row(t, "ranking.item", row.sheet_id, number),),
         route=pack("objections.object", row.sheet_id, number),
         asks=pack("objections.said", row.sheet_id, number),
     )
@@ -94,7 +95,7 @@ def confirm_objection(
     send = button(t("📨 Send the objection"), "objections.objected", *args, style="primary")
     return compose(
         replace(_lay_out_item(t("Object"), row.name, item, t), body=quote(text), entries=proposal),
-        ((send,), go_back(t, "ranking.item", *args)),
+        ((send,), make_back_row(t, "ranking.item", *args)),
         route=pack("objections.resaid", *args),
         kept={"said": text, "typed": typed},
     )
@@ -130,7 +131,7 @@ def render_objections(
         ),
         section=t("Results of scoring"),
     )
-    back = make_back_row(t("◀️ Back to the table"), "ranking.show", period_id, 0)
+    back = make_back_row(t, "ranking.show", period_id, 0)
     return compose(layout, (*listed.turning, back), route=listed.route)
 
 
@@ -181,7 +182,7 @@ def render_objection(
             layout,
             footnote=t("It is answered by who appraises that unit, never by the unit itself."),
         )
-    back = go_back(t, "objections.objections", objection.period_id)
+    back = make_back_row(t, "objections.objections", objection.period_id)
     team = (button(t("👥 Appoint who appraises"), "appraisal.team", objection.period_id),)
     rows = (team, back) if runs and objection.waits and not answers else (back,)
     return compose(
@@ -242,7 +243,7 @@ def confirm_answer(
     send = button(
         t("📨 Send the answer"), "objections.send", objection.exchange_id, style="primary"
     )
-    back = go_back(t, "objections.objection", objection.exchange_id)
+    back = make_back_row(t, "objections.objection", objection.exchange_id)
     others: list[Button] = []
     if change and change.is_head:
         first, *others = list_change_buttons(change, t, objection.exchange_id)
@@ -276,7 +277,7 @@ def ask_accepted_points(objection: Objection, item: Item, why: str, t: Translato
     )
     return compose(
         layout,
-        (go_back(t, "objections.objection", objection.exchange_id),),
+        (make_back_row(t, "objections.objection", objection.exchange_id),),
         route=pack("objections.answered", objection.exchange_id),
         asks=pack("objections.answer", objection.exchange_id),
         kept=store_ruling(Ruling("", why, lacks_points=True)),

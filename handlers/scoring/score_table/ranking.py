@@ -14,8 +14,9 @@ from handlers.documents.paper_content import make_deferred_template_pdf
 from handlers.field_kinds import OwnValue
 from handlers.formatting import PART_SHOWN
 from handlers.layout import Entry
+from handlers.navigation import make_back_row
 from handlers.people.representatives_view import offer_unit_correction
-from handlers.scoring.buttons import make_back_row, set_button_role
+from handlers.scoring.buttons import set_button_role
 from handlers.scoring.papers.score_paper import TEMPLATE, build_score_paper_data
 from handlers.scoring.papers.score_picture import count_score_pictures, render_score_picture
 from handlers.scoring.period_changes.common import find_own_unit
@@ -219,9 +220,9 @@ def show_unit(turn: Turn, sheet_id: int, page: PageNumber) -> Screen:
         and (may_correct or is_in_scoring_session(turn.session, turn.me, period, turn.now))
     ):
         return _render_unit(turn, state, row, page)
-    back = make_back_row(t("◀️ Back to the table"), "ranking.show", period.id, 0)
+    back = make_back_row(t, "ranking.show", period.id, 0)
     if may_correct and (meeting := find_scoring_meeting(turn.session, period, turn.now)):
-        back = make_back_row(t("Back to the conference"), "chair.show", meeting.id)
+        back = make_back_row(t, "chair.show", meeting.id)
     ways = (*set_button_role("menu", _list_unit_actions(turn, state, row)), back)
     evidence = {
         code: counts.pieces for code, counts in count_evidence(turn.session, sheet_id).items()

@@ -14,13 +14,10 @@ from handlers.formatting import (
 )
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Figure, Layout, Status
+from handlers.navigation import make_home_row
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.scoring.buttons import (
-    go_home,
-    lead_with_primary,
-    make_secondary_button,
-)
+from handlers.scoring.buttons import lead_with_primary, make_secondary_button
 from handlers.scoring.layouts import join_with_dots, list_warnings
 from handlers.scoring.papers.score_table_words import has_unchecked_floor
 from handlers.scoring.score_table.approval_words import describe_approval
@@ -114,7 +111,7 @@ def render_table(
         make_secondary_button("📄 PDF", "ranking.pdf", period_id),
         make_secondary_button("📊 Excel", "ranking.excel", period_id),
     )
-    rows = (*lead_with_primary(ways), *listed.turning, files, go_home(t))
+    rows = (*lead_with_primary(ways), *listed.turning, files, make_home_row(t))
     return compose(layout, rows, route=listed.route)
 
 

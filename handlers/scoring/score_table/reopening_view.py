@@ -7,13 +7,11 @@ from markupsafe import Markup
 from handlers.formatting import address_as_comrade, quote
 from handlers.i18n import Translator
 from handlers.layout import Status
+from handlers.navigation import back_button, make_back_row
 from handlers.route import pack
 from handlers.scoring.layouts import lay_out_news, lay_out_period
 from handlers.scoring.period_changes.time_limits_view import format_deadline_day
-from handlers.scoring.score_table.stage_changes_view import (
-    offer_back_to_score_table,
-    render_letter_with_table_link,
-)
+from handlers.scoring.score_table.stage_changes_view import render_letter_with_table_link
 from handlers.screen import Screen, button, compose, join_lines, join_paragraphs
 from models.scoring.queries.period import PeriodState
 
@@ -30,7 +28,7 @@ def ask_reopening_reason(period: PeriodState, t: Translator) -> Screen:
     )
     return compose(
         layout,
-        (offer_back_to_score_table(period.period_id, t),),
+        (make_back_row(t, "ranking.show", period.period_id, 0),),
         route=pack("agreeing.reopen", period.period_id),
         asks=pack("agreeing.reason", period.period_id),
     )
@@ -47,7 +45,7 @@ def confirm_reopening(period: PeriodState, why: str, t: Translator) -> Screen:
     )
     rows = (
         (button(t("🔓 Ask to reopen"), "agreeing.ask", period.period_id, style="danger"),),
-        offer_back_to_score_table(period.period_id, t),
+        make_back_row(t, "ranking.show", period.period_id, 0),
     )
     route = pack("agreeing.reasoned", period.period_id)
     return compose(layout, rows, route=route, kept={"why": why})
@@ -79,7 +77,7 @@ def ask_second_office(
         ),
     )
     decline = button(t("✖️ Leave it as agreed"), "agreeing.declining", period_id)
-    rows = (*confirmations, (decline,), offer_back_to_score_table(period_id, t))
+    rows = (*confirmations, (decline,), make_back_row(t, "ranking.show", period_id, 0))
     return compose(layout, rows, route=pack("agreeing.second", period_id))
 
 
@@ -88,7 +86,7 @@ def render_waiting(period: PeriodState, why: str, t: Translator) -> Screen:
     status = Status(t("Waiting for confirmation"), "waiting")
     layout = lay_out_period(_name_request(t), period, t, status=status, body=quote(why))
     drop = button(t("✖️ Leave it as agreed"), "agreeing.dropped", period.period_id, role="link")
-    rows = ((drop,), offer_back_to_score_table(period.period_id, t))
+    rows = ((drop,), make_back_row(t, "ranking.show", period.period_id, 0))
     return compose(layout, rows, route=pack("agreeing.second", period.period_id))
 
 
@@ -103,7 +101,7 @@ def confirm_declining(period: PeriodState, why: str, t: Translator) -> Screen:
     )
     period_id = period.period_id
     decline = button(t("Refuse the request"), "agreeing.dropped", period_id, style="primary")
-    back = button(t("◀️ Back"), "agreeing.second", period_id, role="back")
+    back = back_button(t, "agreeing.second", period_id)
     route = pack("agreeing.declining", period_id)
     return compose(layout, ((decline,), (back,)), route=route)
 

@@ -7,8 +7,9 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.navigation import make_back_row
 from handlers.route import pack
-from handlers.scoring.buttons import make_back_row, make_secondary_button
+from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.layouts import lay_out_news, lay_out_period, list_warnings
 from handlers.scoring.period_changes.time_limits_view import (
     format_deadline_day,
@@ -62,11 +63,6 @@ def _has_unappraised_sheet(state: ScoreTable) -> bool:
     return any(row.submitted and Layer.STANDING not in row.layers for row in state.rows)
 
 
-def offer_back_to_score_table(period_id: int, t: Translator) -> tuple[Button, ...]:
-    """Return the row that leads back to the score table."""
-    return make_back_row(t("◀️ Back to the table"), "ranking.show", period_id, 0)
-
-
 def confirm_closing(
     period: PeriodState,
     missing: tuple[str, ...],
@@ -99,7 +95,7 @@ def confirm_closing(
     rows = (
         (replace(ways[0], style="primary"),),
         *((replace(way, role="link"),) for way in ways[1:]),
-        make_back_row(t("◀️ Not yet"), "board.show", period.period_id, 0),
+        make_back_row(t, "board.show", period.period_id, 0, label=t("◀️ Not yet")),
     )
     return compose(layout, rows, route=pack("agreeing.close", period.period_id), is_dialog=True)
 
@@ -124,7 +120,7 @@ def render_obstacles(
         if awaited
         else button(t("🔒 Close cross-scoring"), "cross.closing", period_id, style="primary")
     )
-    rows = ((remedy,), offer_back_to_score_table(period_id, t))
+    rows = ((remedy,), make_back_row(t, "ranking.show", period_id, 0))
     return compose(
         layout, rows, route=pack("agreeing.next", period_id), topic=board_topic(period_id)
     )
@@ -169,7 +165,7 @@ def confirm_opening(
     ]
     return compose(
         layout,
-        (*rows, offer_back_to_score_table(period_id, t)),
+        (*rows, make_back_row(t, "ranking.show", period_id, 0)),
         route=pack("agreeing.next", period_id),
         asks=pack("agreeing.until", period_id),
         expects="moment",
@@ -202,7 +198,11 @@ def confirm_locking(state: ScoreTable, waiting: int, now: datetime, t: Translato
     if until:
         lock = offer_timer(period_id, Timer.OBJECTIONS, t, style)
     answer = button(t("💬 Objections"), "objections.objections", period_id, style="primary")
-    rows = (*(((answer,),) if waiting else ()), (lock,), offer_back_to_score_table(period_id, t))
+    rows = (
+        *(((answer,),) if waiting else ()),
+        (lock,),
+        make_back_row(t, "ranking.show", period_id, 0),
+    )
     return compose(layout, rows, route=pack("agreeing.next", period_id), is_dialog=True)
 
 
@@ -212,7 +212,7 @@ def confirm_publishing(state: ScoreTable, t: Translator) -> Screen:
     body = t("Every unit will be told that the result is final.")
     rows = (
         (button(t("📣 Publish"), "agreeing.published", period.period_id, style="primary"),),
-        offer_back_to_score_table(period.period_id, t),
+        make_back_row(t, "ranking.show", period.period_id, 0),
     )
     layout = lay_out_period(t("Publish the result"), period, t, body=body)
     return compose(layout, rows, route=pack("agreeing.next", period.period_id), is_dialog=True)

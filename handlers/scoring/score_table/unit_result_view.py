@@ -14,16 +14,10 @@ from handlers.formatting import (
 )
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Figure, Layout, Status
+from handlers.navigation import make_back_row, make_home_row
 from handlers.paging import find_page_number, select_page
 from handlers.route import pack
-from handlers.scoring.buttons import (
-    go_back,
-    go_home,
-    lead_with_primary,
-    make_back_row,
-    make_secondary_button,
-    set_button_role,
-)
+from handlers.scoring.buttons import lead_with_primary, make_secondary_button, set_button_role
 from handlers.scoring.layouts import join_with_dots, name_item
 from handlers.scoring.score_table.ranking_view import (
     describe_objection_time,
@@ -137,11 +131,7 @@ def render_unit(
     others = button(_name_other_items(state, row, changes, t), "ranking.items", row.sheet_id, 0)
     to_table = button(t("🏆 Score table"), "ranking.show", period_id, 0)
     menu = ((others,), (to_table,) if is_own else (), *ways)
-    back = (
-        go_home(t)
-        if is_own
-        else make_back_row(t("◀️ Back to the table"), "ranking.show", period_id, 0)
-    )
+    back = make_home_row(t) if is_own else make_back_row(t, "ranking.show", period_id, 0)
     rows = (*listed.turning, *set_button_role("menu", menu), back)
     return compose(layout, rows, route=listed.route)
 
@@ -249,7 +239,7 @@ def render_other_items(state: ScoreTable, row: TableRow, page: int, t: Translato
         entries=tuple(listed.rows),
         section=t("Results of scoring"),
     )
-    rows = (*listed.turning, go_back(t, "ranking.unit", row.sheet_id, 0))
+    rows = (*listed.turning, make_back_row(t, "ranking.unit", row.sheet_id, 0))
     return compose(layout, rows, route=listed.route)
 
 
@@ -313,9 +303,9 @@ def _lead_back_to_list(
     changed = [change.number for change in list_item_changes(state, row)]
     if number in changed:
         page = find_page_number(number, changed, CHANGES_PER_PAGE)
-        return go_back(t, "ranking.unit", row.sheet_id, page)
+        return make_back_row(t, "ranking.unit", row.sheet_id, page)
     others = [position for position, _ in _list_other_items(state, row)]
-    return go_back(
+    return make_back_row(
         t, "ranking.items", row.sheet_id, find_page_number(number, others, ITEMS_PER_PAGE)
     )
 
@@ -333,7 +323,7 @@ def ask_what_if(row: TableRow, item: Item, number: int, t: Translator) -> Screen
     )
     return compose(
         layout,
-        (go_back(t, "ranking.item", row.sheet_id, number),),
+        (make_back_row(t, "ranking.item", row.sheet_id, number),),
         route=pack("ranking.imagine", row.sheet_id, number),
         asks=pack("ranking.imagined", row.sheet_id, number),
     )
@@ -359,7 +349,7 @@ def render_what_if(
     again = make_secondary_button(t("🔮 Other points"), "ranking.imagine", row.sheet_id, number)
     return compose(
         layout,
-        ((again,), go_back(t, "ranking.item", row.sheet_id, number)),
+        ((again,), make_back_row(t, "ranking.item", row.sheet_id, number)),
         route=pack("ranking.item", row.sheet_id, number),
         asks=pack("ranking.imagined", row.sheet_id, number),
     )

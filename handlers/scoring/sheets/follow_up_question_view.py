@@ -8,8 +8,9 @@ from handlers.criteria.kinds.wording import name_fault
 from handlers.criteria.scoring_words import describe_violation
 from handlers.i18n import Translator
 from handlers.layout import Layout, ProgressBar
+from handlers.navigation import make_back_row
 from handlers.route import pack
-from handlers.scoring.buttons import make_back_row, make_secondary_button, set_button_role
+from handlers.scoring.buttons import make_secondary_button, set_button_role
 from handlers.scoring.sheets.answer_confirmation_view import TO_EDIT
 from handlers.scoring.sheets.item_hints_view import KnownTarget
 from handlers.scoring.sheets.item_view import lay_out_item, name_file_target
@@ -59,7 +60,7 @@ def ask_target(
     )
     return compose(
         replace(layout, placeholder=t("Type the target")),
-        (*set_button_role("choice", [choices]), make_back_row(t("◀️ Back"), "sheet.item", *args)),
+        (*set_button_role("choice", [choices]), make_back_row(t, "sheet.item", *args)),
         route=pack("sheet.target", *args, result),
         topic=sheet_topic(view.status.sheet_id),
         asks=pack("sheet.typed", *args, state.version, 0, result),
@@ -85,7 +86,7 @@ def ask_count(view: SheetView, state: ItemState, position: int, t: Translator) -
         (
             *set_button_role("choice", ([offer(t("✅ Nothing happened"), 0)], counts)),
             (make_secondary_button(t("Change the result"), "sheet.item", *args, *TO_EDIT),),
-            make_back_row(t("📋 Sheet"), "sheet.show", view.status.sheet_id),
+            make_back_row(t, "sheet.show", view.status.sheet_id, label=t("📋 Sheet")),
         ),
         route=pack("sheet.faults", *args, position),
         topic=sheet_topic(view.status.sheet_id),
@@ -112,7 +113,7 @@ def ask_which_fault(view: SheetView, state: ItemState, times: int, t: Translator
     question = t.n("What happened %(count)s time?", "What happened %(count)s times?", times)
     return compose(
         _lay_out_question(view, state, "", question, t),
-        (*set_button_role("choice", choices), make_back_row(t("◀️ Back"), "sheet.item", *args)),
+        (*set_button_role("choice", choices), make_back_row(t, "sheet.item", *args)),
         route=pack("sheet.which", *args, times),
         topic=sheet_topic(view.status.sheet_id),
         asks=pack("sheet.typed", *args, state.version),

@@ -7,8 +7,8 @@ from markupsafe import Markup
 from handlers.formatting import address_as_comrade, format_with_code
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
+from handlers.navigation import make_back_row
 from handlers.route import pack
-from handlers.scoring.buttons import make_back_row
 from handlers.scoring.sheets.item_view import format_answer
 from handlers.screen import (
     Screen,
@@ -30,7 +30,7 @@ def render_history(
     state, sheet_id = view.items[code], view.status.sheet_id
     return compose(
         _lay_out_history(state.item, "", changes, t),
-        (make_back_row(t("◀️ Back"), "sheet.item", sheet_id, state.number),),
+        (make_back_row(t, "sheet.item", sheet_id, state.number),),
         route=pack("sheet.history", sheet_id, state.number),
         topic=sheet_topic(sheet_id),
     )
@@ -87,7 +87,7 @@ def render_points_history(
     """List every change of an item's points for the score table: who, when, from, to and why."""
     return compose(
         _lay_out_history(item, unit, changes, t),
-        (make_back_row(t("◀️ Back"), "ranking.item", sheet_id, number),),
+        (make_back_row(t, "ranking.item", sheet_id, number),),
         route=pack("ranking.history", sheet_id, number),
     )
 

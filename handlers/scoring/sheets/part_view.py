@@ -13,9 +13,10 @@ from handlers.formatting import (
 )
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
+from handlers.navigation import make_back_row
 from handlers.paging import Page, list_neighbour_buttons, select_page
 from handlers.route import pack
-from handlers.scoring.buttons import make_back_row, set_button_role
+from handlers.scoring.buttons import set_button_role
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.sheets.attachments.unassigned_files_view import pack_file_route
 from handlers.scoring.sheets.item_view import (
@@ -93,7 +94,7 @@ def render_part(
     batch, first = identify_batch(claims) if claims else 0, listed.rows[0].number if items else 0
     return compose(
         layout,
-        (*rows, make_back_row(t("📋 Sheet"), "sheet.show", status.sheet_id)),
+        (*rows, make_back_row(t, "sheet.show", status.sheet_id, label=t("📋 Sheet"))),
         route=listed.route,
         topic=sheet_topic(status.sheet_id),
         asks=pack("sheet.typed", status.sheet_id, "", batch, 0, "", 0, first)

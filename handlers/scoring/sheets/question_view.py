@@ -11,8 +11,9 @@ from handlers.criteria.scoring_words import explain_scoring
 from handlers.formatting import address_as_comrade, describe_highest_points
 from handlers.i18n import Translator
 from handlers.layout import Details, Layout, ProgressBar
+from handlers.navigation import make_back_row
 from handlers.route import pack
-from handlers.scoring.buttons import make_back_row, set_button_role
+from handlers.scoring.buttons import set_button_role
 from handlers.scoring.sheets.item_fields import list_item_fields
 from handlers.scoring.sheets.item_hints_view import (
     KnownTarget,
@@ -330,5 +331,5 @@ def offer_way_back(view: SheetView, state: ItemState, t: Translator) -> tuple[Bu
     """Make the row that leads back to the item's page of its part."""
     label = "◀️ " + t("Part %(code)s", code=state.part)
     return make_back_row(
-        label, "sheet.part", view.status.sheet_id, *find_page(view, state.item.code)
+        t, "sheet.part", view.status.sheet_id, *find_page(view, state.item.code), label=label
     )

@@ -9,14 +9,10 @@ from markupsafe import Markup
 from handlers.formatting import format_deadline, format_standard_points, part_name, quote
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout, Status
+from handlers.navigation import make_back_row, make_home_row
 from handlers.route import pack
 from handlers.scoring.appraising.explanations_view import list_appraisal_buttons
-from handlers.scoring.buttons import (
-    lead_with_primary,
-    make_back_row,
-    make_secondary_button,
-    set_button_role,
-)
+from handlers.scoring.buttons import lead_with_primary, make_secondary_button, set_button_role
 from handlers.scoring.sheets.answer_confirmation_view import explain_how_answer_was_read
 from handlers.scoring.sheets.item_view import lay_out_item, list_note_lines
 from handlers.scoring.sheets.next_step import (
@@ -84,7 +80,7 @@ def render_sheet(
         (
             *lead_with_primary(steps),
             *_offer_secondary(view, now, offer_missing_papers(view, papers, t), t),
-            make_back_row(t("🏠 Home"), "home.show"),
+            make_home_row(t),
         ),
         route=pack("sheet.show", status.sheet_id),
         topic=sheet_topic(status.sheet_id),
@@ -132,7 +128,7 @@ def list_parts(view: SheetView, t: Translator) -> Screen:
     back = "sheet.check" if view.status.editable else "sheet.show"
     return compose(
         layout,
-        (make_back_row(t("◀️ Back"), back, sheet_id),),
+        (make_back_row(t, back, sheet_id, label=t("◀️ Back")),),
         route=pack("sheet.parts", sheet_id),
         topic=sheet_topic(sheet_id),
     )
@@ -307,7 +303,7 @@ def list_downloads(view: SheetView, t: Translator) -> Screen:
         replace(lay_out_sheet(status, t), section=t("Downloads")),
         (
             *set_button_role("menu", (files, [table])),
-            make_back_row(t("📋 Sheet"), "sheet.show", sheet_id),
+            make_back_row(t, "sheet.show", sheet_id, label=t("📋 Sheet")),
         ),
         route=pack("sheet.downloads", sheet_id),
         takes=pack("workbook.take", sheet_id) if status.editable else "",
@@ -378,7 +374,7 @@ def ask_note(view: SheetView, code: str, t: Translator) -> Screen:
         rows.append(
             (make_secondary_button(t("Remove the note"), "sheet.unnote", sheet_id, state.number),)
         )
-    rows.append(make_back_row(t("◀️ Back"), "sheet.item", sheet_id, state.number))
+    rows.append(make_back_row(t, "sheet.item", sheet_id, state.number))
     return compose(
         layout,
         tuple(rows),

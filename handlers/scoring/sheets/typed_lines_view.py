@@ -7,8 +7,9 @@ from markupsafe import Markup
 from handlers.formatting import format_with_code
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
+from handlers.navigation import make_back_row
 from handlers.route import pack
-from handlers.scoring.buttons import make_back_row, set_button_role
+from handlers.scoring.buttons import set_button_role
 from handlers.scoring.sheets.item_view import format_scored_answer
 from handlers.screen import Screen, button, compose, join_lines, to_plain_text
 from models.criteria.refusals import CountsNeeded, TargetNeeded
@@ -50,7 +51,7 @@ def ask_meaning(
         layout,
         (
             *set_button_role("choice", [choices]),
-            make_back_row(t("📋 Sheet"), "sheet.show", sheet_id),
+            make_back_row(t, "sheet.show", sheet_id, label=t("📋 Sheet")),
         ),
         route=pack("sheet.numbers", sheet_id),
         asks=pack("sheet.typed", sheet_id),

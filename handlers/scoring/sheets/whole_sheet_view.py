@@ -8,6 +8,7 @@ from markupsafe import Markup
 from handlers.formatting import format_standard_points, format_with_code
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure
+from handlers.navigation import make_back_row
 from handlers.route import pack
 from handlers.scoring.appraising.appraisal_view import (
     explain_typing,
@@ -15,7 +16,7 @@ from handlers.scoring.appraising.appraisal_view import (
     list_changes,
     warn_unreachable,
 )
-from handlers.scoring.buttons import make_back_row, set_button_role
+from handlers.scoring.buttons import set_button_role
 from handlers.scoring.sheets.item_view import format_stated_answer, is_in_points
 from handlers.scoring.sheets.on_behalf.proxy_words import offer_files
 from handlers.scoring.sheets.sheet_view import render_collapsed_part_points
@@ -81,7 +82,7 @@ def render_whole_sheet(
     links: list[Button] = [button(t("📋 Item by item"), "appraisal.sheet", status.sheet_id)]
     if following:
         links.append(button(t("⏭ Later"), "appraisal.whole", following))
-    back = make_back_row(t("◀️ All units"), "appraisal.show", status.period.period_id)
+    back = make_back_row(t, "appraisal.show", status.period.period_id)
     return compose(
         layout,
         (
@@ -110,7 +111,7 @@ def _render_without_items(view: AppraisalView, following: int | None, t: Transla
         t("Your items have no points of their own here; the head appraises the total."),
     )
     skip = ((button(t("⏭ Later"), "appraisal.whole", following),),) if following else ()
-    back = make_back_row(t("◀️ All units"), "appraisal.show", status.period.period_id)
+    back = make_back_row(t, "appraisal.show", status.period.period_id)
     return compose(layout, (*skip, back), route=pack("appraisal.whole", status.sheet_id))
 
 

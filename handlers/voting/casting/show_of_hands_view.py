@@ -9,6 +9,7 @@ from markupsafe import Markup
 from handlers.formatting import bold
 from handlers.i18n import Translator
 from handlers.layout import Layout
+from handlers.navigation import back_button, make_back_row
 from handlers.route import pack
 from handlers.screen import (
     LABEL_LIMIT,
@@ -141,7 +142,7 @@ def render_hands(
         for key in likely
     ]
     done = button(t("Done"), "voting.follow", motion_id, style="" if enter_remaining else "primary")
-    back = button(t("◀️ Back"), "voting.follow", motion_id, role="back")
+    back = back_button(t, "voting.follow", motion_id)
     departure = state.meeting_id and button(
         t("A unit has left"), "rollcall.there", state.meeting_id, 0
     )
@@ -172,7 +173,7 @@ def read_hands_back(
     enter = button(t("Enter these hands"), "hands.enter", *args, typed, style="primary")
     return compose(
         Layout("", context=title, body=body, section=t("Show of hands")),
-        ((enter,), (button(t("◀️ Back"), "hands.show", *args, role="back"),)),
+        ((enter,), make_back_row(t, "hands.show", *args)),
         route=pack("hands.show", *args, typed),
         asks=pack("hands.typed", *args),
         kept={"hands": typed},  # so that a remark leaves the read-back in place

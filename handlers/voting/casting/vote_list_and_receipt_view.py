@@ -7,9 +7,10 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.criteria.version_words import summarize_criteria_changes
-from handlers.formatting import bold, home_button
+from handlers.formatting import bold
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout, Status
+from handlers.navigation import home_button, make_home_row
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -123,7 +124,7 @@ def list_secondary_ballot_buttons(
 ) -> Rows:
     """Return the secondary actions: what is voted on, what secrecy means, other motions, home."""
     back = button(t("◀️ All motions"), "ballot.list", state.session_id, role="back")
-    exits = (replace(home_button(t), role="back"),) if state.is_quick else (back, home_button(t))
+    exits = make_home_row(t) if state.is_quick else (back, home_button(t))
     return (*list_subject_links(state, t, line), exits)
 
 
@@ -392,7 +393,7 @@ def render_ballots(
         *onward[:1],
         *current_page.turning,
         *as_links(results),
-        (replace(home_button(t), role="back"),),
+        make_home_row(t),
     )
     return compose(layout, rows, route=current_page.route)
 

@@ -6,9 +6,10 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import bold, home_button
+from handlers.formatting import bold
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, ProgressBar, Status
+from handlers.navigation import back_button, make_home_row
 from handlers.paging import page_menu
 from handlers.route import pack
 from handlers.screen import (
@@ -71,7 +72,7 @@ def _compose_screen(
     layout: Layout, rows: Rows, route: str, reader: WitnessReader, t: Translator
 ) -> Screen:
     layout = replace(layout, section=layout.section or t("Named vote"))
-    rows = (*rows, (replace(home_button(t), role="back"),))
+    rows = (*rows, make_home_row(t))
     # This topic changes with every vote, hand and count of the cluster.
     topic = group_topic(reader.cluster_id)
     return compose(layout, rows, route=pack(route, reader.session_id), topic=topic)
@@ -490,7 +491,7 @@ def confirm_denying_own_hand(
     )
     args = (hand.motion.id, hand.unit_id)
     deny = button(t("Wrong: vote again"), "hands.dispute", *args, NO_OPTION, style="danger")
-    back = button(t("◀️ Back"), "hands.counted", reader.session_id, role="back")
+    back = back_button(t, "hands.counted", reader.session_id)
     return compose(layout, ((deny,), (back,)), route=pack("hands.disputing", *args))
 
 
@@ -526,7 +527,7 @@ def confirm_dispute(
     record = button(
         t("Record the objection"), "hands.dispute", *args, answer or NO_OPTION, style="primary"
     )
-    back = button(t("◀️ Back"), "hands.counted", reader.session_id, role="back")
+    back = back_button(t, "hands.counted", reader.session_id)
     return compose(layout, (*current_page.turning, (record,), (back,)), route=current_page.route)
 
 

@@ -6,9 +6,9 @@ from dataclasses import replace
 from markupsafe import Markup
 
 from handlers import on
-from handlers.formatting import home_button
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status, warn
+from handlers.navigation import make_home_row
 from handlers.route import get_route_name, pack
 from handlers.screen import (
     Button,
@@ -200,7 +200,7 @@ def render_conference_step(context: StepContext) -> Screen:
         (button(t("The whole programme"), "chair.steps", conference.meeting_id, role="menu"),),
         *_list_tools(context, panel),
     )
-    rows = (*panel.list_rows(), *menu, (replace(home_button(t), role="back"),))
+    rows = (*panel.list_rows(), *menu, make_home_row(t))
     if ended and context.turn.by_page:
         voted = next(held for held in conference.steps if ended[-1] in held.motions)
         rows = move_to_notice(rows, pack("revote.list", conference.meeting_id, voted.kind))

@@ -13,6 +13,7 @@ from handlers.honours.honour_plan_view import abbreviate_code
 from handlers.honours.honour_words import format_honour_name
 from handlers.i18n import Translator, translator
 from handlers.layout import Entry, Layout
+from handlers.navigation import make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines, to_plain_text
@@ -74,10 +75,6 @@ def _read_mistake(name: str) -> Mistake:
         raise UnknownButton from None
 
 
-def _offer_back(t: Translator, route: str, *args: object) -> tuple[Button, ...]:
-    return (button(t("◀️ Back"), route, *args, role="back"),)
-
-
 @on.show("revote.list")
 def ask_vote(turn: Turn, meeting_id: int, kind: str, page: PageNumber = 0) -> Screen:
     """Ask which of a step's votes is to be held again."""
@@ -100,7 +97,7 @@ def ask_vote(turn: Turn, meeting_id: int, kind: str, page: PageNumber = 0) -> Sc
     )
     section = name_revote(motions[0].kind, t)
     layout = Layout(t("Which vote is to be held again?"), entries=entries, section=section)
-    rows = (*current_page.turning, _offer_back(t, "chair.show", meeting_id))
+    rows = (*current_page.turning, make_back_row(t, "chair.show", meeting_id, label=t("◀️ Back")))
     return compose(layout, rows, route=current_page.route)
 
 
@@ -131,7 +128,7 @@ def ask_mistake(turn: Turn, motion_id: int) -> Screen:
         placeholder=t("Type the reason"),
         section=name_revote(vote.motion.kind, t),
     )
-    rows = (*((choice,) for choice in choices), _offer_back(t, "results.show", motion_id))
+    rows = (*((choice,) for choice in choices), make_back_row(t, "results.show", motion_id))
     route, asks = pack("revote.ask", motion_id), pack("revote.why", motion_id)
     return compose(layout, rows, route=route, asks=asks)
 
@@ -163,7 +160,7 @@ def ask_replacement(turn: Turn, motion_id: int, name: str, page: PageNumber = 0)
     rows = (
         *current_page.turning,
         *as_links(everybody if vote.is_election and mistake.changes_unit else None),
-        _offer_back(t, "revote.ask", motion_id),
+        make_back_row(t, "revote.ask", motion_id),
     )
     return compose(layout, rows, route=current_page.route, is_dialog=True)
 

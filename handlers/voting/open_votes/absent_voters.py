@@ -3,9 +3,10 @@
 from dataclasses import replace
 
 from handlers import on
+from handlers.navigation import back_button
 from handlers.people.consent import request_consent
 from handlers.people.consent_summary import name_approvers
-from handlers.screen import Button, Screen, button
+from handlers.screen import Button, Screen
 from handlers.turn import Turn
 from handlers.voting.conference.chair_view import show_chair_screen
 from handlers.voting.open_votes import absent_voters_view as view
@@ -51,12 +52,10 @@ def make_back_button(turn: Turn, meeting_id: int) -> Button:
     """Make the button that returns to where the chair was warned of an absent voter."""
     t, kept = turn.t, turn.kept
     if "opening" in kept:
-        return button(t("◀️ Back"), "voting.open", kept["opening"], role="back")
+        return back_button(t, "voting.open", kept["opening"])
     if "quick_minutes" in kept:
-        return button(
-            t("◀️ Back"), "quick.new", kept["quick"][0], kept["quick_minutes"], role="back"
-        )
-    return button(t("Back to the conference"), "chair.show", meeting_id, role="back")
+        return back_button(t, "quick.new", kept["quick"][0], kept["quick_minutes"])
+    return back_button(t, "chair.show", meeting_id)
 
 
 @on.show("absent.show")

@@ -1,6 +1,7 @@
 """The question that stands before a draft about something that the units have decided."""
 
 from handlers.layout import Layout
+from handlers.navigation import make_back_row
 from handlers.route import pack
 from handlers.screen import Screen, button, compose, join_lines
 from handlers.turn import Turn
@@ -35,7 +36,7 @@ def render_reason_question(turn: Turn, motion_id: int) -> Screen:
     )
     rows = (
         (button(t("🗑 Delete"), "agenda.delete", motion_id, role="link"),),
-        (button(t("◀️ Back"), "agenda.show", draft.session_id, role="back"),),
+        make_back_row(t, "agenda.show", draft.session_id),
     )
     route = pack("revote.reason", motion_id)
     return compose(layout, rows, route=route, asks=route)

@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
+from handlers.navigation import list_ways_back
 from handlers.route import pack
 from handlers.screen import (
     NO_WORDS,
@@ -22,12 +23,7 @@ from handlers.voting.open_votes.progress_view import (
     lay_out_turnout,
     warn_of_doubts,
 )
-from handlers.voting.words import (
-    format_deadline,
-    format_numbered_title,
-    join_unit_names,
-    list_ways_back,
-)
+from handlers.voting.words import format_deadline, format_numbered_title, join_unit_names
 from handlers.year.layout_parts import list_warnings
 from models.shared.topic_names import turnout_topic
 from models.voting.queries.open_votes import OnRoll, VoteBoard, VoteProgress

@@ -7,6 +7,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
+from handlers.navigation import list_ways_back
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -21,7 +22,6 @@ from handlers.voting.words import (
     format_numbered_title,
     format_vote_number,
     list_agenda_and_home_links,
-    list_ways_back,
 )
 from models.voting.queries.motion import VotingUnit
 from models.voting.queries.opening import MotionToOpen, Opening

@@ -7,9 +7,9 @@ from datetime import datetime, timedelta
 from markupsafe import Markup
 
 from handlers import layout as parts
-from handlers.formatting import home_button
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Figure, Layout, Status
+from handlers.navigation import list_ways_back, make_home_row
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -35,7 +35,6 @@ from handlers.voting.words import (
     format_title,
     join_unit_names,
     list_agenda_and_home_links,
-    list_ways_back,
     name_form_in_sentence,
     name_voting_form,
 )
@@ -368,7 +367,7 @@ def _takes_written(progress: VoteProgress) -> bool:
 
 def _list_board_exits(progress: VoteProgress, t: Translator) -> tuple[Button, ...]:
     if progress.is_quick:
-        return (replace(home_button(t), role="back"),)
+        return make_home_row(t)
     return list_ways_back(button(t("◀️ All votes"), "voting.run", progress.session_id), t)
 
 

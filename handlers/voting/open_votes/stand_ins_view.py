@@ -7,6 +7,7 @@ from markupsafe import Markup, escape
 
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
+from handlers.navigation import back_button, make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, join_lines, split_into_rows
@@ -22,10 +23,6 @@ def hash_person_name(name: str) -> str:
     return f"{crc32(name.encode()):08x}"
 
 
-def _make_back_button(meeting_id: int, t: Translator) -> Button:
-    return button(t("Back to the conference"), "chair.show", meeting_id, role="back")
-
-
 def ask_unit(state: Roll, page: int, t: Translator) -> Screen:
     """List the invited units other than the chair's own."""
     units = [unit for unit in state.units if unit.unit_id not in state.mine]
@@ -38,7 +35,7 @@ def ask_unit(state: Roll, page: int, t: Translator) -> Screen:
         ),
         section=t("Roll call"),
     )
-    rows = (*current.turning, (_make_back_button(state.meeting_id, t),))
+    rows = (*current.turning, make_back_row(t, "chair.show", state.meeting_id))
     return compose(layout, rows, route=current.route)
 
 
@@ -79,7 +76,7 @@ def ask_name(meeting_id: int, unit: RollUnit, names: Sequence[str], t: Translato
         offers.append(button(t("Correct the roll call"), "rollcall.unit", *args, role="link"))
     return compose(
         layout,
-        (*split_into_rows(offers, 1), (_make_back_button(meeting_id, t),)),
+        (*split_into_rows(offers, 1), make_back_row(t, "chair.show", meeting_id)),
         route=pack("standin.ask", *args),
         asks=pack("standin.named", *args),
     )
@@ -128,7 +125,7 @@ def ask_correct_name(meeting_id: int, unit_id: int, name: str, t: Translator) ->
         section=t("Roll call"),
         placeholder=t("Full name"),
     )
-    back = button(t("◀️ Back"), "absent.show", meeting_id, unit_id, role="back")
+    back = back_button(t, "absent.show", meeting_id, unit_id)
     return compose(
         layout, ((back,),), route=pack("standin.rename", *args), asks=pack("standin.renamed", *args)
     )

@@ -6,9 +6,10 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers.formatting import bold, home_button
+from handlers.formatting import bold
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout, ProgressBar, Status
+from handlers.navigation import home_button, list_ways_back
 from handlers.paging import Page, select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -31,7 +32,7 @@ from handlers.voting.outcome.hands_words import (
     describe_who_counted_ballots,
 )
 from handlers.voting.outcome.result_sentence import state_result_and_sequel
-from handlers.voting.words import as_links, format_vote_number, list_ways_back
+from handlers.voting.words import as_links, format_vote_number
 from models.shared.topic_names import ballot_topic
 from models.voting.queries.minutes import NumberedPaper
 from models.voting.queries.results import Named, NamedVote, Result, SessionResults

@@ -9,6 +9,7 @@ from markupsafe import Markup
 from handlers import layout as parts
 from handlers.i18n import Translator
 from handlers.layout import Details, Layout, Status
+from handlers.navigation import list_ways_back
 from handlers.route import pack
 from handlers.screen import (
     Button,
@@ -22,7 +23,7 @@ from handlers.screen import (
     to_plain_text,
 )
 from handlers.voting.majority_words import describe_required_turnout
-from handlers.voting.words import format_title, list_agenda_and_home_links, list_ways_back
+from handlers.voting.words import format_title, list_agenda_and_home_links
 from models.shared.topic_names import turnout_topic
 from models.voting.queries.tellers import TELLERS, PaperCounts
 from models.voting.refusals import CountsDoNotAddUp

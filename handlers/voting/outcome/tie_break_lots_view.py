@@ -7,10 +7,10 @@ from markupsafe import Markup
 from handlers.formatting import bold
 from handlers.i18n import Translator
 from handlers.layout import Details, Layout, Status
+from handlers.navigation import list_ways_back
 from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, join_lines, join_paragraphs
 from handlers.voting.outcome import results_words
-from handlers.voting.words import list_ways_back
 from models.shared.topic_names import ballot_topic
 from models.voting.queries.results import Result
 

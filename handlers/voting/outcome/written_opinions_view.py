@@ -10,6 +10,7 @@ from handlers import layout as parts
 from handlers.formatting import quote
 from handlers.i18n import Translator
 from handlers.layout import Layout, Status
+from handlers.navigation import list_ways_back
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -23,7 +24,7 @@ from handlers.screen import (
     join_paragraphs,
     to_plain_text,
 )
-from handlers.voting.words import as_links, format_title, list_ways_back
+from handlers.voting.words import as_links, format_title
 from models.shared.topic_names import turnout_topic
 from models.voting.queries.open_votes import OnRoll
 from models.voting.queries.tellers import Opinion, Writing

@@ -6,10 +6,11 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers.formatting import address_as_comrade, home_button, role_name
+from handlers.formatting import address_as_comrade, role_name
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status, Tone, warn
 from handlers.meetings.meeting_view import make_session_button
+from handlers.navigation import list_ways_back, make_home_row
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -28,7 +29,6 @@ from handlers.voting.words import (
     format_title,
     format_vote_number,
     format_warnings,
-    list_ways_back,
     name_motion_state,
     name_voting_form,
 )
@@ -79,7 +79,7 @@ def render_sessions(
         button(t("📖 Record"), "record.show", cluster_id, year),
         button(t("🤝 Handover"), "handover.show", cluster_id, year),
     )
-    rows = (*running[:1], *current_page.turning, *links, (replace(home_button(t), role="back"),))
+    rows = (*running[:1], *current_page.turning, *links, make_home_row(t))
     return compose(layout, rows, route=current_page.route, topic=cluster_topic(cluster_id))
 
 

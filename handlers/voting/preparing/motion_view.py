@@ -9,6 +9,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
+from handlers.navigation import list_ways_back
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -30,7 +31,6 @@ from handlers.voting.words import (
     describe_tie_steps,
     format_vote_number,
     label_motion_kind,
-    list_ways_back,
     name_absent_rule,
     name_motion_state,
     name_own_unit_rule,

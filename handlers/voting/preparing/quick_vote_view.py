@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout
+from handlers.navigation import back_button
 from handlers.route import decode_moment, pack
 from handlers.screen import Screen, button, compose, join_lines, shorten_names, split_into_rows
 from handlers.voting.majority_words import format_share
@@ -134,7 +135,7 @@ def ask_change(
         button(describe_voting_duration(span, t), "quick.new", cluster_id, span, role="choice")
         for span in spans
     ]
-    back = button(t("◀️ Back"), "quick.new", cluster_id, minutes, role="back")
+    back = back_button(t, "quick.new", cluster_id, minutes)
     args = (cluster_id, minutes, int(not spans))
     return compose(
         Layout(question.text.partition("\n")[0], question=prompt, section=t("Quick vote")),
@@ -161,7 +162,7 @@ def ask_quorum(
         for quorum, share in shares.items()
     )
     layout = Layout(t("Quorum"), context=content.title, entries=entries, section=t("Quick vote"))
-    back = button(t("◀️ Back"), "quick.new", *args, role="back")
+    back = back_button(t, "quick.new", *args)
     return compose(
         layout, ((back,),), route=pack("quick.quorum", *args), kept={"quick": list(question)}
     )

@@ -9,9 +9,10 @@ from markupsafe import Markup
 from handlers.formatting import format_with_code
 from handlers.i18n import Translator
 from handlers.layout import Attachment, Details, Entry, Layout, Status
+from handlers.navigation import back_button, make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.scoring.buttons import make_back_row, set_button_role
+from handlers.scoring.buttons import set_button_role
 from handlers.scoring.sheets.attachments.evidence_words import (
     MAX_NAME_LENGTH,
     describe_evidence,
@@ -178,7 +179,7 @@ def render_list(
             *_offer_mending(view, fresh, other, t),
             *set_button_role("link", [links]),
             *_offer_continuing(view, state, t, has_evidence=bool(pieces)),
-            make_back_row(t("◀️ Back to the item"), "sheet.item", *item_args),
+            make_back_row(t, "sheet.item", *item_args, label=t("◀️ Back to the item")),
         ),
         route=pack("evidence.show", *item_args, current_page.number, other)
         if other
@@ -329,7 +330,7 @@ def render_evidence(
         (
             *_offer_viewing(piece, t),
             *_offer_changes(view, piece, t),
-            make_back_row(t("◀️ All evidence"), "evidence.show", status.sheet_id, state.number),
+            make_back_row(t, "evidence.show", status.sheet_id, state.number),
         ),
         route=pack("evidence.piece", piece.evidence_id),
         topic=sheet_topic(status.sheet_id),
@@ -388,7 +389,7 @@ def ask_item_to_move_evidence_to(
     )
     return compose(
         layout,
-        (make_back_row(t("◀️ Back"), "evidence.piece", piece.evidence_id),),
+        (make_back_row(t, "evidence.piece", piece.evidence_id),),
         route=pack("evidence.where", piece.evidence_id, first_id),
         topic=sheet_topic(view.status.sheet_id),
         asks=pack("evidence.moved", piece.evidence_id, "", first_id),
@@ -403,7 +404,7 @@ def render_decision_question(view: SheetView, piece: Piece, number: int, t: Tran
         placeholder=t("Number, date, issuer"),
     )
     item_args = (view.status.sheet_id, view.items[piece.code].number)
-    back = button(t("◀️ All evidence"), "evidence.show", *item_args, role="back")
+    back = back_button(t, "evidence.show", *item_args)
     return compose(
         layout,
         ((back,),),

@@ -8,8 +8,9 @@ from markupsafe import Markup
 from handlers.formatting import name_report
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
+from handlers.navigation import make_back_row
 from handlers.route import pack
-from handlers.scoring.buttons import make_back_row, make_secondary_button
+from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.layouts import join_with_dots, lay_out_sheet_news
 from handlers.screen import Button, Screen, button, compose, join_lines, to_plain_text
 from models.reports.queries.papers import PaperPlace, PaperState, SheetPaper
@@ -115,7 +116,7 @@ def ask_for_paper(
         (
             *((link,) for link in links),
             *([done] if is_present else []),
-            make_back_row(t("◀️ Back"), onward, sheet_id),
+            make_back_row(t, onward, sheet_id, label=t("◀️ Back")),
         ),
         route=pack_paper_route(paper, status),
         topic=sheet_topic(sheet_id),

@@ -6,9 +6,10 @@ from typing import Any, NamedTuple
 from handlers.formatting import format_with_code
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
+from handlers.navigation import make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.scoring.buttons import make_back_row, set_button_role
+from handlers.scoring.buttons import set_button_role
 from handlers.scoring.sheets.attachments.papers_view import name_paper
 from handlers.screen import Rows, Screen, button, compose, to_plain_text
 from models.reports.queries.papers import PaperPlace, SheetPaper
@@ -136,7 +137,7 @@ def ask_part(
     )
     return compose(
         Layout(t("Which item does it prove?"), entries=entries, section=t("Self-assessment")),
-        (make_back_row(t("◀️ Back"), "filing.where", sheet_id),),
+        (make_back_row(t, "filing.where", sheet_id),),
         route=pack("filing.parts", sheet_id),
         topic=question.topic,
         asks=question.asks,

@@ -7,9 +7,10 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, Status
+from handlers.navigation import make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.scoring.buttons import make_back_row, make_secondary_button
+from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.sheet_workbook.reading import WorkbookChange
 from handlers.scoring.sheets.item_view import (
     format_answer,
@@ -75,7 +76,7 @@ def render_instructions(view: SheetView, t: Translator) -> Screen:
     fetch = make_secondary_button(t("📄 Send the workbook"), "workbook.get", status.sheet_id)
     return compose(
         layout,
-        ((fetch,), _offer_back(view, t)),
+        ((fetch,), make_back_row(t, "sheet.show", view.status.sheet_id)),
         route=pack("workbook.show", status.sheet_id),
         topic=sheet_topic(status.sheet_id),
         takes=pack_upload_route(view),
@@ -134,7 +135,7 @@ def render_preview(
     rows = (
         *_offer_applying(view, preview, t),
         *current_page.turning,
-        _offer_back(view, t),
+        make_back_row(t, "sheet.show", view.status.sheet_id),
     )
     return compose(
         layout,
@@ -223,7 +224,3 @@ def _offer_applying(view: SheetView, preview: Preview, t: Translator) -> Rows:
         )
         rows.append((button(label, "workbook.apply", *args, "all"),))
     return tuple(rows)
-
-
-def _offer_back(view: SheetView, t: Translator) -> tuple[Button, ...]:
-    return make_back_row(t("◀️ Back to the sheet"), "sheet.show", view.status.sheet_id)

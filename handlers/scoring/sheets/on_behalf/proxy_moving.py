@@ -5,10 +5,10 @@ from markupsafe import Markup
 from handlers import on
 from handlers.correction_preview import Correction, preview_correction
 from handlers.layout import Entry, Layout
+from handlers.navigation import make_back_row
 from handlers.paging import select_page
 from handlers.people.consent import request_consent
 from handlers.route import pack
-from handlers.scoring.buttons import go_back
 from handlers.scoring.sheets.on_behalf.proxy import show_units
 from handlers.screen import Screen, button, compose
 from handlers.turn import Turn
@@ -58,7 +58,7 @@ def ask_right_unit(turn: Turn, sheet_id: int, page: int = 0) -> Screen:
     )
     return compose(
         layout,
-        (*listed.turning, go_back(t, "proxy.show", sheet_id)),
+        (*listed.turning, make_back_row(t, "proxy.show", sheet_id)),
         route=listed.route,
         is_dialog=True,
     )

@@ -9,9 +9,10 @@ from markupsafe import Markup
 from handlers.formatting import format_highest_points, format_with_code, period_of
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Figure, Layout, Status
+from handlers.navigation import make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.scoring.buttons import make_back_row, set_button_role
+from handlers.scoring.buttons import set_button_role
 from handlers.scoring.sheets.importing.filled_table_view import describe_mismatched_totals
 from handlers.scoring.sheets.item_view import format_answer, format_scored_answer
 from handlers.scoring.sheets.on_behalf.proxy_draft import ProxyDraft
@@ -173,7 +174,7 @@ def render_draft(
             *set_button_role(
                 "menu", split_into_rows([*form, *_offer_changes(status, draft, t)], 2)
             ),
-            make_back_row(t("◀️ Back"), "proxy.units", status.period.period_id),
+            make_back_row(t, "proxy.units", status.period.period_id),
         ),
         route=current_page.route,
         asks=pack("proxy.typed", status.sheet_id),
@@ -287,7 +288,7 @@ def render_form(
         replace(
             _lay_out_entry(status, t), body=t("Fill in the total, or the parts, or the items.")
         ),
-        (make_back_row(t("◀️ Back"), "proxy.show", status.sheet_id),),
+        (make_back_row(t, "proxy.show", status.sheet_id),),
         route=pack("proxy.form", status.sheet_id),
         kept=draft.kept,
         fields=fields,
@@ -312,7 +313,7 @@ def ask_day_sheet_received(
         layout,
         (
             *set_button_role("choice", split_into_rows(offers, 2)),
-            make_back_row(t("◀️ Back"), "proxy.show", status.sheet_id),
+            make_back_row(t, "proxy.show", status.sheet_id),
         ),
         route=pack("proxy.day", status.sheet_id),
         asks=pack("proxy.dated", status.sheet_id),

@@ -8,8 +8,9 @@ from handlers.criteria.sheetbook.layout import compute_sheet_stamp
 from handlers.formatting import format_deadline, quote
 from handlers.i18n import Translator
 from handlers.layout import Layout
+from handlers.navigation import make_back_row
 from handlers.route import pack
-from handlers.scoring.buttons import make_back_row, make_secondary_button
+from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.sheets.attachments.papers_view import list_paper_rows
 from handlers.scoring.sheets.sheet_view import render_collapsed_part_points
 from handlers.scoring.sheets.submitting.submission_view import (
@@ -71,7 +72,7 @@ def ask_return_reason(view: SheetView, t: Translator) -> Screen:
     layout = replace(lay_out_sheet(view.status, t), question=question, placeholder=t("Reason"))
     return compose(
         layout,
-        (make_back_row(t("◀️ Back to the sheet"), "sheet.show", sheet_id),),
+        (make_back_row(t, "sheet.show", sheet_id),),
         route=pack("approval.back", sheet_id),
         topic=sheet_topic(sheet_id),
         asks=pack("approval.why", sheet_id),

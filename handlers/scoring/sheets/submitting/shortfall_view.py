@@ -3,9 +3,9 @@
 from handlers.formatting import format_standard_points, period_of
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
+from handlers.navigation import make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.scoring.buttons import go_back
 from handlers.scoring.layouts import name_item
 from handlers.scoring.sheets.answer_confirmation_view import TO_EDIT
 from handlers.scoring.sheets.item_view import ITEMS_PER_PAGE, format_answer, is_in_points
@@ -71,7 +71,7 @@ def render_shortfalls(view: SheetView, page: int, t: Translator) -> Screen:
         entries=tuple(entries),
         section=t("Self-assessment"),
     )
-    rows = (*listed.turning, go_back(t, "sheet.check", sheet_id))
+    rows = (*listed.turning, make_back_row(t, "sheet.check", sheet_id))
     return compose(layout, rows, route=listed.route, topic=sheet_topic(sheet_id))
 
 

@@ -9,8 +9,9 @@ from markupsafe import Markup
 from handlers.formatting import address_as_comrade, format_deadline, period_of, quote
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, Status, warn
+from handlers.navigation import make_back_row
 from handlers.route import pack
-from handlers.scoring.buttons import make_back_row, make_secondary_button, set_button_role
+from handlers.scoring.buttons import make_secondary_button, set_button_role
 from handlers.scoring.layouts import list_warnings
 from handlers.scoring.period_changes.time_limits_view import format_deadline_day
 from handlers.scoring.sheets.answer_confirmation_view import TO_EDIT
@@ -325,7 +326,7 @@ def _offer_submission(view: SheetView, leader: str, t: Translator) -> Rows:
     if leader:
         return _offer_approval(view, leader, t)
     shown = to_hundredths(view.points)  # only the total that was shown may be submitted
-    back = make_back_row(t("◀️ Back to the sheet"), "sheet.show", sheet_id)
+    back = make_back_row(t, "sheet.show", sheet_id)
     if missing:
         fill = button(
             t("▶️ Complete %(code)s", code=missing[0].item.code),
@@ -349,7 +350,7 @@ def _offer_submission(view: SheetView, leader: str, t: Translator) -> Rows:
 def _offer_approval(view: SheetView, leader: str, t: Translator) -> Rows:
     """Offer to send the sheet to the unit's leader, unless it is waiting there unchanged."""
     sheet_id = view.status.sheet_id
-    back = make_back_row(t("◀️ Back to the sheet"), "sheet.show", sheet_id)
+    back = make_back_row(t, "sheet.show", sheet_id)
     if view.status.handed_up_at is not None:
         return (back,)
     label = t("📨 To %(leader)s for approval", leader=address_as_comrade(leader, t))
@@ -408,7 +409,7 @@ def ask_return_reason(view: SheetView, t: Translator) -> Screen:
     )
     return compose(
         layout,
-        (make_back_row(t("◀️ Back to the unit"), "board.unit", status.sheet_id),),
+        (make_back_row(t, "board.unit", status.sheet_id),),
         route=pack("board.return", status.sheet_id),
         asks=pack("board.reason", status.sheet_id),
     )
@@ -436,7 +437,7 @@ def confirm_returning_sheet(
         )
         for due_at in dates
     ]
-    back = make_back_row(t("◀️ Do not return"), "board.unit", status.sheet_id)
+    back = make_back_row(t, "board.unit", status.sheet_id, label=t("◀️ Do not return"))
     return compose(
         layout,
         (*set_button_role("choice", rows), back),
