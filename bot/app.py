@@ -40,6 +40,7 @@ from bot.sending import cards, outbox
 from bot.sending.card_sender import CardSender
 from bot.sending.channel_router import ChannelRouter
 from bot.sending.file_sender import FileSender, RenderedFile
+from bot.sending.group_letters import follow_group
 from bot.sending.outbox_sender import LetterSender, RateLimiter
 from bot.sending.paper_rendering import store_paper
 from bot.sending.write_batch import GATHER_SECONDS, BatchWriter
@@ -61,7 +62,7 @@ from bot.turns.outcome import (
 from bot.turns.uploads import Uploads
 from handlers.screen import TOAST_LIMIT
 from models.people.actions.channels.reachability import mark_unreachable
-from models.people.actions.channels.telegram_group import migrate_group, record_group_restriction
+from models.people.actions.channels.telegram_group import record_group_restriction
 from models.people.queries.delivery_settings import Bar
 from models.people.queries.push import PUSH
 from models.people.queries.zalo_group import GROUP_INVITATION
@@ -536,4 +537,4 @@ class App:
 
     async def _record_new_chat_id(self, old: int, new: int) -> None:
         self.card_sender.forget_chat(old)
-        await self.database.run(partial(migrate_group, old=old, new=new, now=self.clock()))
+        await self.database.run(partial(follow_group, old=old, new=new, now=self.clock()))

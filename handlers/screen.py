@@ -182,6 +182,8 @@ class Screen:
     unique. The reader's deadline is added to the letter."""
     is_redrawn: bool = False
     """The reader has this screen already, so a chat without edits sends only the notice."""
+    thread: int = 0
+    """The topic of a Telegram forum in which it answers."""
 
     def __post_init__(self) -> None:
         """Leave the style `primary` to the first button that has it."""

@@ -2,13 +2,13 @@
 
 from datetime import datetime
 
-from sqlmodel import Session, select
+from sqlmodel import Session
 
 from bot.admin.admin_request import ROOT, SIGN_IN
 from bot.config import Config
 from models.admin.actions.sign_in import list_keys, make_link, make_spare_link
 from models.admin.tables import AdminRole
-from models.people.tables import Cluster
+from models.people.queries.members import has_any_cluster
 
 
 def create_link(session: Session, config: Config, role: AdminRole, now: datetime) -> str:
@@ -29,6 +29,6 @@ def offer_first_link(session: Session, config: Config, now: datetime, *, watched
     """
     if any(not key.is_link and key.role is AdminRole.ADMIN for key in list_keys(session, now)):
         return ""
-    if not watched and session.exec(select(Cluster.id)).first() is not None:
+    if not watched and has_any_cluster(session):
         return ""
     return create_link(session, config, AdminRole.ADMIN, now)

@@ -6,12 +6,15 @@ from datetime import datetime, timedelta
 from sqlmodel import Session, col, select
 
 from handlers.home.groups.posts import SUBJECT_PARAMS
+from models.people.actions.channels.telegram_group import migrate_group
 from models.people.outbox import GROUP_NEWS, make_group_key
 from models.people.queries.zalo_group import load_group
 from models.people.rules.zalo_posts import POST_RULES, find_daytime, is_post_wanted
 from models.people.tables import Cluster
+from models.scoring.queries.progress_board import cluster_of_group
 from models.shared.messaging_tables import IS_WAITING, Letter, LetterState
 from models.shared.topic_names import list_topic_ids, turnout_topic
+from models.voting.actions.vote_messages import repost_open_calls
 from models.voting.tables import Motion
 
 EDIT_PAUSE = timedelta(seconds=5)
@@ -61,6 +64,14 @@ def replace_pointer(session: Session, letter: Letter) -> None:
     if pointer := session.exec(pointers.limit(1)).first():
         letter.params = {**letter.params, "replaces": [pointer.chat_id, pointer.message_id]}
         pointer.message_id = None
+
+
+def follow_group(session: Session, old: int, new: int, now: datetime) -> None:
+    """Follow a group that has become a supergroup, and post the cards of its open votes there."""
+    cluster = cluster_of_group(session, old)
+    migrate_group(session, old, new, now)
+    if cluster is not None:
+        repost_open_calls(session, cluster.id, now)
 
 
 def requeue_vote_cards(session: Session, topics: Iterable[str], now: datetime) -> set[str]:

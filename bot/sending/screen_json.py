@@ -23,6 +23,8 @@ def serialize_screen(screen: Screen, *, with_layout: bool = True) -> StoredScree
         stored["under_finger"] = screen.under_finger
     if screen.drawn_notice:
         stored["drawn_notice"] = str(screen.drawn_notice)
+    if screen.thread:
+        stored["thread"] = screen.thread
     stored["text"] = truncate_to_message(screen.text)
     stored["rows"] = [[_serialize_button(button) for button in row] for row in screen.rows]
     return stored

@@ -179,6 +179,7 @@ class Telegram:
                 shown["text"],
                 parse_mode=ParseMode.HTML,
                 disable_notification=silent,
+                message_thread_id=shown.get("thread"),
                 reply_markup=_build_keyboard(shown),
                 link_preview_options=_NO_PREVIEW,
             )

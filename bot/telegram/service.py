@@ -9,7 +9,7 @@ from datetime import datetime
 from typing import Any
 from urllib.parse import urlparse
 
-from telegram import Bot, BotCommand, BotCommandScopeAllPrivateChats
+from telegram import Bot, BotCommand, BotCommandScopeAllGroupChats, BotCommandScopeAllPrivateChats
 from telegram.error import BadRequest, InvalidToken, RetryAfter, TelegramError
 
 from bot.jobs.webhook_watch import WebhookWatch
@@ -103,14 +103,12 @@ class Connection:
 
 
 async def set_commands(bot: Bot) -> None:
-    """Register the bot's command menu in each language."""
+    """Register the bot's command menu in each language, for private chats and groups."""
     for locale in LOCALES:
         menu = [BotCommand(name, words) for name, words in list_commands(translator(locale))]
-        await bot.set_my_commands(
-            menu,
-            scope=BotCommandScopeAllPrivateChats(),
-            language_code=None if locale == LOCALES[0] else locale,
-        )
+        language = None if locale == LOCALES[0] else locale
+        for scope in (BotCommandScopeAllPrivateChats(), BotCommandScopeAllGroupChats()):
+            await bot.set_my_commands(menu, scope=scope, language_code=language)
 
 
 async def connect_and_poll(bot: Bot, callbacks: Callbacks, stop: asyncio.Event) -> None:

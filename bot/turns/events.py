@@ -61,7 +61,7 @@ class Event:
     """The typed text, a command's argument, or a button's payload."""
     command: str = ""
     mention: str = ""
-    """The bot that a command addresses, as in `/start@our_bot`."""
+    """The bot that a command addresses, as in `/start@our_bot`, or that a message replies to."""
     callback_id: str = ""
     new_chat_id: int = 0
     file: FileRef | None = None
@@ -89,6 +89,8 @@ class Event:
     """It was written in a group, so it answers no question of the private chat."""
     is_timed: bool = False
     """Zalo has given `sent_at`; otherwise that is only the time of arrival."""
+    thread: int = 0
+    """The topic of a forum in which it was written; 0 for none."""
 
 
 # -- updates --------------------------------------------------------------------------------------
@@ -132,10 +134,11 @@ def strip_quoted_messages(raw: Mapping[str, Any]) -> Mapping[str, Any]:
     if isinstance(raw_message := raw.get("message"), Mapping) and not _QUOTING_FIELDS.isdisjoint(
         raw_message
     ):
-        raw_message = {
-            key: value for key, value in raw_message.items() if key not in _QUOTING_FIELDS
-        }
-        return {**raw, "message": raw_message}
+        kept = {key: value for key, value in raw_message.items() if key not in _QUOTING_FIELDS}
+        author = raw_message.get("reply_to_message", {}).get("from", {})
+        if author.get("is_bot"):
+            kept["replies_to"] = author.get("username", "")
+        return {**raw, "message": kept}
     query = raw.get("callback_query")
     if not isinstance(query, Mapping) or not isinstance(query.get("message"), Mapping):
         return raw
@@ -219,29 +222,30 @@ def _parse_message(message: Json) -> Event | None:
         return Event(
             "migrated", chat["id"], private=False, new_chat_id=message["migrate_to_chat_id"]
         )
-    if user is None or user.get("is_bot") or "sender_chat" in message:
+    if "sender_chat" in message and not message.get("is_automatic_forward"):
+        user = {"id": 0, "first_name": ""}  # an admin who writes as the group is nobody we know
+    elif user is None or user.get("is_bot") or "sender_chat" in message:
         return None
-    text, place = message.get("text"), (chat, user, message["message_id"])
-    seen = message.get("seen", "")
-    if text is None:
-        return _parse_form_or_file(message, place, seen)
-    if text.startswith("/"):
+    thread = message["message_thread_id"] if message.get("is_topic_message") else 0
+    event = _make_event("text", chat, user, message["message_id"], thread=thread)
+    text = message.get("text")
+    if text is not None and text.startswith("/"):
         word = text.split(maxsplit=1)[0]
-        rest = text.removeprefix(word)
+        rest = text.removeprefix(word).strip()
         command, _, mention = word[1:].partition("@")
-        return _make_event(
-            "command", *place, text=rest.strip(), command=command.lower(), mention=mention
-        )
-    return _make_event("text", *place, text=text, seen=seen)
+        return replace(event, kind="command", text=rest, command=command.lower(), mention=mention)
+    event = replace(event, seen=message.get("seen", ""), mention=message.get("replies_to", ""))
+    return _parse_form_or_file(message, event) if text is None else replace(event, text=text)
 
 
-def _parse_form_or_file(message: Json, place: tuple[Json, Json, int], seen: str) -> Event | None:
+def _parse_form_or_file(message: Json, event: Event) -> Event | None:
     """Parse a message without text; None unless it is a page's form or an attachment."""
     if "filled" in message:
-        return _make_event("filled", *place, filled=message["filled"], seen=seen)
+        return replace(event, kind="filled", filled=message["filled"])
     if not _ATTACHMENTS & message.keys():
         return None
-    return _make_event("file", *place, file=_find_file(message), seen=seen)
+    caption = "" if event.private else message.get("caption", "")
+    return replace(event, kind="file", file=_find_file(message), text=caption)
 
 
 def _find_file(message: Json) -> FileRef | None:

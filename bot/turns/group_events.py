@@ -8,15 +8,14 @@ from sqlmodel import Session
 
 from bot.turns import inbox
 from bot.turns.events import Event
+from bot.turns.group_requests import pass_to_private_chat, read_question, read_request
 from bot.turns.outcome import Effects
 from handlers.route import get_route_name, unpack
 from handlers.routing_tables import IDEMPOTENT_ACTS
 from handlers.screen import TOAST_LIMIT, to_plain_text
 from handlers.turn import Turn
 from models.people import access
-from models.people.actions.preferences import switch_to_head_seat
 from models.people.outbox import enqueue_telegram_news
-from models.people.rules.zalo_posts import GroupQuestion, read_question, read_request
 from models.scoring.queries.progress_board import cluster_of_group
 from models.shared.dates import local_date
 from models.shared.refusals import Refusal
@@ -56,54 +55,32 @@ def answer_presser(event: Event, update_id: int, text: str, *, is_alert: bool = 
     )
 
 
-def forward_request(session: Session, event: Event, bot_name: str, now: datetime) -> Event:
-    """Move a personal request, or the head's for a vote, to the private chat, and say so."""
-    question = _read_event(event, bot_name)
-    if question not in (GroupQuestion.NEW_VOTE, GroupQuestion.PERSONAL):
-        return event
-    cluster = cluster_of_group(session, event.chat_id)
-    writer = access.find_actor(session, event.user_id, local_date(now))
-    if cluster is None or writer is None or not writer.reachable:
-        return event
-    is_head = switch_to_head_seat(session, writer, cluster.id)
-    is_seated = writer.seat is not None and writer.seat.cluster_id == cluster.id
-    if not (is_head or (is_seated and question is GroupQuestion.PERSONAL)):
-        return event
-    key = f"forwarded:{writer.person_id}:{question}:{now:%F %R}"
-    enqueue_telegram_news(
-        session, now, "answer", key, cluster.id, question=question, forwarded=True
-    )
-    return replace(
-        event,
-        chat_id=event.user_id,
-        private=True,
-        from_group=True,
-        message_id=0,
-        text=_drop_mention(event.text, bot_name),
-    )
+def route_message(session: Session, event: Event, bot_name: str, now: datetime) -> Event | None:
+    """Queue the answer to a group's message, once a minute for each question.
 
-
-def answer_question(session: Session, event: Event, bot_name: str, now: datetime) -> bool:
-    """Queue a linked group's answer, once a minute for each question; False if none was asked."""
-    question = _read_event(event, bot_name)
-    cluster = cluster_of_group(session, event.chat_id) if question else None
-    if question is None or cluster is None:
-        return False
-    key = f"{question}:{now:%F %R}"
-    enqueue_telegram_news(session, now, "answer", key, cluster.id, question=question.value)
-    return True
-
-
-def _read_event(event: Event, bot_name: str) -> GroupQuestion | None:
-    """Classify a group's message. An admin bot hears all talk, and must keep out of most of it."""
-    if event.private or event.kind not in ("command", "text"):
+    Returns what is left for a handler: the message in its writer's private chat, or a command that
+    shows the group's card. An admin bot hears all talk, and keeps out of most of it.
+    """
+    is_ours = event.mention.lower() == bot_name.lower()
+    if event.kind == "command" and event.mention and not is_ours:
         return None
-    if event.kind == "command":
-        is_ours = event.mention.lower() in ("", bot_name.lower())
-        return read_request(f"/{event.command}") if is_ours else None
-    text = _drop_mention(event.text, bot_name)
-    return read_request(text) if text == event.text else read_question(text, is_mention=True)
-
-
-def _drop_mention(text: str, bot_name: str) -> str:
-    return re.sub(rf"@{re.escape(bot_name)}\b[ ,:]*", "", text, flags=re.IGNORECASE)
+    text = re.sub(rf"@{re.escape(bot_name)}\b[ ,:]*", "", event.text, flags=re.IGNORECASE)
+    is_asked = event.kind == "command" or text != event.text
+    is_addressed, cluster = is_asked or is_ours, cluster_of_group(session, event.chat_id)
+    if cluster is None or (event.command == "start" and not event.thread):
+        return replace(event, kind="command", text="") if is_addressed else None
+    typed = f"/{event.command}" if event.kind == "command" else text
+    question = read_question(typed, is_mention=is_asked) if is_addressed else read_request(typed)
+    if question is None:
+        return None
+    may_forward = event.user_id and typed.strip() and event.kind != "file"
+    writer = access.find_actor(session, event.user_id, local_date(now)) if may_forward else None
+    is_private = pass_to_private_chat(session, question, writer, cluster.id)
+    key = f"{question}:{is_private}:{is_asked}:{event.thread}:{now:%F %R}"
+    params = {"question": question.value, "forwarded": is_private, "asked": is_asked}
+    enqueue_telegram_news(session, now, "answer", key, cluster.id, thread=event.thread, **params)
+    if not is_private:
+        return None
+    return replace(
+        event, chat_id=event.user_id, private=True, from_group=True, message_id=0, text=text
+    )

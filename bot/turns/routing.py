@@ -54,7 +54,7 @@ from models.shared.refusals import (
     StaleCard,
     UnknownButton,
 )
-from models.shared.stored_screen import is_encrypted
+from models.shared.stored_screen import StoredScreen, is_encrypted
 
 CRITERIA_HANDLER = "criteria.take"
 WORKBOOK_HANDLER = "workbook.take"
@@ -144,7 +144,8 @@ def _handle_tap(turn: Turn, event: Event, card: Card) -> HandlerResult:
 
 def _handle_command(turn: Turn, event: Event) -> HandlerResult:
     if not event.private:
-        return HandlerResult(telegram_group.show_group_status(turn), below=True)
+        status = telegram_group.show_group_status(turn)
+        return HandlerResult(replace(status, thread=event.thread), below=True)
     handler = COMMANDS.get(event.command, COMMANDS["start"])  # a stranger can only join
     return HandlerResult(handler(replace(turn, text=event.text)), below=True)
 
@@ -153,7 +154,7 @@ def _handle_typed_request(turn: Turn, event: Event, card: Card) -> HandlerResult
     """Serve a text that asks for something; None for a code or the answer to the open question."""
     if turn.person is None or not turn.person.everywhere:
         return None
-    may_be_secret_choice = not card.asks and is_encrypted(card.screen) and not event.from_group
+    may_be_secret_choice = not card.asks and is_encrypted(_get_screen(event, card))
     if may_be_secret_choice:  # never read it
         sentence = Markup("⚠️ ") + turn.t("On a secret ballot, use the buttons.")
         return HandlerResult(
@@ -161,7 +162,7 @@ def _handle_typed_request(turn: Turn, event: Event, card: Card) -> HandlerResult
         )
     if not card.asks and home.looks_like_invitation_code(event.text):
         return None
-    typed, place = replace(turn, text=event.text), _describe_place(turn, card)
+    typed, place = replace(turn, text=event.text), _describe_place(turn, event, card)
     try:
         reply = interpret_text(typed, place)
     except NotUnderstood:
@@ -182,14 +183,16 @@ def _handle_unknown_command(turn: Turn, event: Event, card: Card) -> HandlerResu
         return None
     if home.looks_like_invitation_code(event.text):
         return None
-    text = "" if is_encrypted(card.screen) else event.text  # it may be the secret choice
-    place = _describe_place(turn, card)
+    text = "" if is_encrypted(_get_screen(event, card)) else event.text  # it may be the choice
+    place = _describe_place(turn, event, card)
     reply = serve_unknown_command(replace(turn, text=text), event.command, place)
     return _serve_reply(turn, event, card, reply)
 
 
 def _serve_reply(turn: Turn, event: Event, card: Card, reply: Reply | TypedPress) -> HandlerResult:
     if isinstance(reply, TypedPress):
+        if event.from_group and get_route_name(reply.route) not in ROUTES:
+            raise NotUnderstood  # the group is told that its messages cast no vote
         press = replace(event, kind="tap", text=reply.route, message_id=card.message_id or 0)
         return replace(handle_event(turn, press, card), below=True)
     if isinstance(reply, Screen):
@@ -216,15 +219,21 @@ def _open_screen(
     return HandlerResult(screen, below=True)
 
 
-def _describe_place(turn: Turn, card: Card) -> TypingPlace:
-    buttons = restore_buttons(card.screen)
+def _get_screen(event: Event, card: Card) -> StoredScreen:
+    """Return the screen that the writer had before her; none if she wrote in a group."""
+    return {} if event.from_group else card.screen
+
+
+def _describe_place(turn: Turn, event: Event, card: Card) -> TypingPlace:
+    screen = _get_screen(event, card)
+    buttons = restore_buttons(screen)
     showing = [button for button in buttons if get_route_name(button.to) in ROUTES]
     return TypingPlace(
         card.route,
         card.asks,
         showing,
         [button.label for button in buttons if button not in showing],
-        takes_date=card.screen.get("expects") in ("date", "moment"),
+        takes_date=screen.get("expects") in ("date", "moment"),
         holds_input=bool(strip_return_route(turn).kept.keys() - CONVERSATION_KEYS - {"cast"}),
         redraw=partial(render_card_route, turn, card),
         actions=[button for button in buttons if button not in showing],

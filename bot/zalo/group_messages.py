@@ -8,19 +8,19 @@ from typing import NamedTuple
 
 from sqlmodel import Session
 
+from bot.turns.group_requests import pass_to_private_chat, read_question
 from bot.zalo.incoming_messages import ZaloMessage
 from handlers.home.groups.posts_view import explain_linking
 from handlers.i18n import translator
 from handlers.people.exposed_codes import say_code_spent
 from models.people import access
 from models.people.actions.channels.zalo_group import link_group
-from models.people.actions.preferences import switch_to_head_seat
 from models.people.actions.signing_in.exposed_codes import spend_exposed_codes
 from models.people.outbox import enqueue_group_post
 from models.people.queries.zalo_consent import find_link, number_chat
 from models.people.queries.zalo_group import find_group_cluster
 from models.people.refusals import GroupTaken
-from models.people.rules.zalo_posts import GroupQuestion, read_question
+from models.people.rules.zalo_posts import GroupQuestion
 from models.shared.dates import local_date
 
 ANSWERED_FOR = 300
@@ -51,40 +51,26 @@ def handle_group_message(
         return Heard(say_code_spent(t).striptags(), is_rationed=False)
     if linking is not None:
         return linking
-    question = read_question(message.text, is_mention=message.is_mention)
-    if question is None or not may_reply:
+    if not may_reply:
         return Heard()
     cluster_id = find_group_cluster(session, message.group)
     if cluster_id is None:
         return Heard(explain_linking(t).striptags())
-    return _answer_question(session, message, question, cluster_id, now)
+    return Heard(is_private=_answer_question(session, message, cluster_id, now))
 
 
 def _answer_question(
-    session: Session, message: ZaloMessage, question: GroupQuestion, cluster_id: int, now: datetime
-) -> Heard:
-    """Queue the group's answer. The head's request for a vote gets only its private preview."""
-    writer = _find_writer(session, message, cluster_id, now)
-    asks_for_vote = question is GroupQuestion.NEW_VOTE
-    if asks_for_vote and writer and switch_to_head_seat(session, writer, cluster_id):
-        return Heard(is_private=True)
-    is_private = (
-        question in (GroupQuestion.PERSONAL, GroupQuestion.UNKNOWN)
-        and bool(message.text)
-        and writer is not None
-    )
-    key = f"{'forwarded' if is_private else question}:{int(now.timestamp()) // ANSWERED_FOR}"
-    enqueue_group_post(
-        session, now, "answer", key, cluster_id, question=question.value, forwarded=is_private
-    )
-    return Heard(is_private=is_private)
-
-
-def _find_writer(
     session: Session, message: ZaloMessage, cluster_id: int, now: datetime
-) -> access.Actor | None:
-    """Return the writer, if she has a seat in this cluster and has agreed to work in Zalo."""
+) -> bool:
+    """Queue the group's answer, and say whether the writer's private chat serves the message."""
+    question = read_question(message.text, is_mention=message.is_mention)
     chat = number_chat(message.kind, message.address)
-    person = access.find_actor(session, chat, local_date(now)) if find_link(session, chat) else None
-    is_member = person and any(seat.cluster_id == cluster_id for seat in person.everywhere)
-    return person if is_member else None
+    may_forward = message.text and find_link(session, chat)
+    writer = access.find_actor(session, chat, local_date(now)) if may_forward else None
+    is_private = pass_to_private_chat(session, question, writer, cluster_id)
+    # Every post costs one of the month's messages, and a new vote is soon posted itself.
+    if not (is_private and question is GroupQuestion.NEW_VOTE):
+        key = f"{question}:{is_private}:{int(now.timestamp()) // ANSWERED_FOR}"
+        params = {"question": question.value, "forwarded": is_private, "asked": message.is_mention}
+        enqueue_group_post(session, now, "answer", key, cluster_id, **params)
+    return is_private

@@ -33,6 +33,7 @@ from models.people.actions.channels.notification_addresses import (
 from models.people.actions.channels.zalo_guests import admit_guest, renew_guest
 from models.people.actions.channels.zalo_plan import count_writer
 from models.people.actions.signing_in.invitation_codes import count_wrong_code
+from models.people.queries.members import has_any_cluster
 from models.people.queries.zalo_consent import find_link, is_bound, number_chat
 from models.people.refusals import WrongInvitation
 from models.people.tables import AddressKind
@@ -177,8 +178,10 @@ class Doorway:
         elif is_known:
             reply = write_zalo_reply(self._page, t, bound=False)
             reply += "\n" + zalo_view.explain_zalo_chat_consent(self._page, t)
-        else:
+        elif has_any_cluster(session):
             reply = welcome_view.ask_for_invitation_in_zalo(t)
+        else:
+            reply = welcome_view.say_no_cluster_exists(t).unescape()
         return _ration_reply(session, message, reply, period, now)
 
     def _may_answer(self, session: Session, message: ZaloMessage, now: datetime) -> bool:

@@ -31,6 +31,14 @@ def render_welcome(t: Translator) -> Screen:
     return compose(layout, route="home.show")
 
 
+def say_no_cluster_exists(t: Translator) -> Markup:
+    """Tell the first writer, who is likely the bot's owner, how to set it up."""
+    return t(
+        "No cluster has been set up yet. If you run this bot, open the set-up link that it printed "
+        "when it started. The command “thidua admin” prints another."
+    )
+
+
 def confirm_joining(state: InvitationState, t: Translator) -> Screen:
     """Say whom an invitation is for, and ask to confirm before it is used."""
     title = (

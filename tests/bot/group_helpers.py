@@ -2,6 +2,7 @@
 
 import pytest
 
+from bot.playground.telegram.update_builder import queue_message_update
 from bot.playground.telegram.user_actions import new_group, press_button, send_user_text
 from tests.remembered import remembered_conversation
 
@@ -20,8 +21,14 @@ class Group:
             new_group(stage.world, "Nhóm của cụm", members, bot_admin=bot_admin)
         ]
 
-    async def says(self, phone, text):
-        send_user_text(self.stage.world, phone.person, self.chat, text)
+    async def says(self, phone, text, reply_to=None):
+        send_user_text(self.stage.world, phone.person, self.chat, text, reply_to)
+        await self.stage.settle()
+
+    async def gets(self, phone, text, **fields):
+        """A message with further fields of the Bot API."""
+        post = self.stage.world.post(self.chat, phone.user_id, {"text": text, **fields})
+        queue_message_update(self.stage.world, self.chat, post)
         await self.stage.settle()
 
     async def press(self, phone, label=LINK):

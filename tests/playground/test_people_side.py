@@ -68,7 +68,7 @@ async def test_a_group_tells_the_bot_only_what_is_meant_for_it(telegram, an):
         "my_chat_member",
         "message",
     ]
-    assert heard == ["/bang", f"chào @{name}", "đúng"]
+    assert heard == ["/bang", "đúng"]
     assert [message["from"] for message in seen["messages"][-2:]] == ["Bình", "me"]
     assert seen["messages"][-1]["reply_to"] == card["message_id"]
 

@@ -3,7 +3,6 @@
 import re
 from datetime import UTC, datetime, timedelta
 
-import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from markupsafe import escape
@@ -15,7 +14,6 @@ from models.meetings.actions import meeting as meeting_act
 from models.meetings.actions import rollcall
 from models.meetings.rules import MeetingField
 from models.meetings.tables import Meeting
-from models.people.rules.zalo_posts import GroupQuestion, read_question
 from models.people.tables import Account, AddressKind, Cluster
 from models.scoring.actions import period as period_act
 from models.scoring.actions.cancelling import cancel_period
@@ -212,7 +210,7 @@ async def test_the_head_asks_for_a_vote_in_the_group_and_others_learn_who_can(st
     stage.address = ""
     await zalo.restart()
 
-    assert "Cụm trưởng là Cục Thuế" in await group.ask("/bieuquyet Họp ngày 9/12?")
+    assert "tin nhắn riêng" in await group.ask("/bieuquyet Họp ngày 9/12?")
 
     for day, request in enumerate(("/bieuquyet", "/poll", "biểu quyết:", "mở biểu quyết:"), 10):
         assert await group.ask(f"{request} Họp ngày {day}/12?", chat.address) == ""
@@ -302,7 +300,7 @@ async def test_news_waits_for_the_morning_but_a_question_is_answered_at_night(st
     Gathering(stage)
 
     assert await group.wait(minutes=5) == ""
-    assert "Hiện không có" in await group.ask("có bỏ phiếu không")
+    assert "Hiện không có" in await group.ask("ai chưa bỏ phiếu")
 
     await until(stage, 10, 7)
 
@@ -418,7 +416,7 @@ async def test_a_question_gets_what_every_member_may_know(stage):
     assert await group.ask("hạn nộp khi nào") == "", "the answer stands just above"
     assert "15/12" in await group.ask("khi nào họp ạ?")
     assert "Chưa có kết quả" in await group.ask("cho xem kết quả xếp hạng")
-    assert "không nêu trong nhóm" in await group.ask("Kho bạc được bao nhiêu điểm")
+    assert "việc này trong tin nhắn riêng" in await group.ask("Kho bạc được bao nhiêu điểm")
     assert "có thể hỏi" in await group.ask("xin chào")
     assert await group.deliver(group.write("Đã nhận, sẽ nộp đúng hạn", mention=False)) == ""
     assert not [row for row in stage.rows(Inbox) if row.body]
@@ -449,22 +447,16 @@ async def test_questions_leave_the_months_last_messages_to_the_reminders(stage):
     assert await group.ask("hạn nộp khi nào") == ""
 
 
-@pytest.mark.parametrize(
-    ("text", "question"),
-    [
-        ("cho em hỏi hạn nộp là hôm nào", GroupQuestion.DUE),
-        ("don vi nao chua nop", GroupQuestion.DUE),
-        ("bảng tổng hợp khi nào xong", GroupQuestion.DUE),
-        ("hội nghị họp ở đâu", GroupQuestion.MEETINGS),
-        ("kết quả bỏ phiếu", GroupQuestion.RESULTS),
-        ("đơn vị tôi đã nộp chưa", GroupQuestion.PERSONAL),
-        ("tôi quên mã", GroupQuestion.PERSONAL),
-        ("nộp bài", GroupQuestion.PERSONAL),
-        ("", GroupQuestion.UNKNOWN),
-    ],
-)
-def test_a_mention_is_classified(text, question):
-    assert read_question(text, is_mention=True) is question
+async def test_a_reminder_asked_for_in_the_group_is_set_in_the_writers_own_chat(stage):
+    zalo, _, group = await link_group(stage)
+    chat = await zalo.join("Kho bạc")
+    stage.open_period()
+    await group.wait(minutes=1)
+    answer = await group.ask("9h mai nhắc tôi gửi báo cáo", chat.address)
+
+    assert "tin nhắn riêng" in answer
+    assert "báo cáo" not in answer
+    assert "Sẽ nhắc lúc 09:00 thứ Ba 10/11" in chat.last
 
 
 @settings(max_examples=60, derandomize=True)

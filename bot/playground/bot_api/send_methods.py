@@ -66,6 +66,8 @@ def _send(world: World, params: Params, content: Json, stored: StoredFile | None
         content["reply_markup"] = inline
     if params.flag("protect_content"):
         content["has_protected_content"] = True
+    if thread := params.integer("message_thread_id"):
+        content |= {"message_thread_id": thread, "is_topic_message": True}
     _show_keyboard(chat, other)
     return _post(world, chat, content, stored).data
 

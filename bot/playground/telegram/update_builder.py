@@ -48,16 +48,15 @@ def queue_message_update(world: World, chat: Chat, post: Post) -> None:
 
 
 def _seen(world: World, chat: Chat, post: Post) -> bool:
-    """Apply privacy mode, which lets through commands, replies, mentions and service messages."""
+    """Apply privacy mode, which lets through commands, replies and service messages: no mention."""
     if not world.privacy or post.is_service or chat.members[world.bot_id] == "administrator":
         return True
     answered = post.data.get("reply_to_message", {})
     if answered.get("from", {}).get("id") == world.bot_id:
         return True
-    text = post.data.get("text") or post.data.get("caption", "")
-    name = f"@{world.bot['username']}".lower()
-    command = text.split(maxsplit=1)[0].lower() if text.startswith("/") else ""
-    return name in text.lower() or (bool(command) and "@" not in command)
+    text = post.data.get("text", "").lower()
+    addressee = text.split(maxsplit=1)[0].partition("@")[2] if text.startswith("/") else None
+    return addressee in ("", world.bot["username"].lower())
 
 
 def describe_membership(world: World, chat: Chat, user_id: int) -> Json:

@@ -19,10 +19,9 @@ from handlers.screen import Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
 from models.meetings.queries.notices import list_coming_meetings, load_meeting_notice
 from models.people.outbox import GROUP_NEWS
-from models.people.queries.members import member_units
 from models.people.queries.zalo_group import load_group
 from models.people.rules.zalo_posts import GroupQuestion, PostTopic
-from models.people.tables import Cluster, Office
+from models.people.tables import Cluster
 from models.record.queries import find_chain_head
 from models.reminders.queries import list_public_duties
 from models.reminders.rules.group_reminders import find_topic
@@ -46,7 +45,8 @@ def write_news_letter(turn: Turn, params: Params) -> Screen | None:
         return write_call(turn, news)
     text = write_post(turn, cluster_id, kind, news)
     rows = ((bot_button(turn.bot_name, turn.t),),)
-    return Screen(text, rows, silent=bool(params.get("forwarded"))) if text else None
+    is_silent, thread = bool(params.get("forwarded")), params.get("thread", 0)
+    return Screen(text, rows, silent=is_silent, thread=thread) if text else None
 
 
 def write_post(turn: Turn, cluster_id: int, kind: str, params: Params) -> Markup:
@@ -121,17 +121,14 @@ def _write_answer(turn: Turn, cluster_id: int, params: Params) -> Markup:
     warning = question is GroupQuestion.UNKNOWN and _warn_of_typed_choice(turn, cluster_id)
     if params.get("forwarded"):
         return join_paragraphs(warning, view.say_answered_privately(t))
-    if question is GroupQuestion.PERSONAL:
+    if question in (GroupQuestion.PERSONAL, GroupQuestion.NEW_VOTE):
         return view.refer_personal_matter(turn.page, t)
     if question in (GroupQuestion.UNKNOWN, GroupQuestion.HELP):
-        return join_paragraphs(warning, view.explain_questions(turn.page, t))
-    if question is GroupQuestion.NEW_VOTE:
-        units = member_units(turn.session, cluster_id, turn.today)
-        return view.say_who_opens_votes(
-            [unit.name for unit in units if Office.HEAD in unit.offices], t
-        )
+        ways = view.explain_questions(turn.page, t, is_telegram=is_in_telegram(turn))
+        return join_paragraphs(warning, ways)
     if question is GroupQuestion.CHOICE:
-        return _warn_of_typed_choice(turn, cluster_id)
+        no_vote = params.get("asked") and view.say_nothing_about(PostTopic.VOTES, t)
+        return _warn_of_typed_choice(turn, cluster_id) or join_lines(no_vote)
     topic = PostTopic.REMINDERS if question is GroupQuestion.DUE else PostTopic(question.value)
     return describe_topic(turn, cluster_id, topic) or view.say_nothing_about(topic, t)
 

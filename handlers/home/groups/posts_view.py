@@ -1,6 +1,5 @@
 """The wording of the posts and answers in a cluster's groups."""
 
-from collections.abc import Sequence
 from datetime import datetime
 
 from markupsafe import Markup
@@ -96,31 +95,22 @@ def say_answered_privately(t: Translator) -> Markup:
 
 
 def refer_personal_matter(page: str, t: Translator) -> Markup:
-    """Say why a personal question gets no answer in the group."""
-    if not page:
-        return t("Please do this in the private chat with the bot.")
+    """Say where to go with a request that neither the group nor the writer's own chat can serve."""
     return join_lines(
-        t("A unit's points, codes and ballots are not told in the group. They are on your page."),
-        format_link(page, "", t),
+        t("Please do this in the private chat with the bot."), format_link(page, "", t)
     )
 
 
-def explain_questions(page: str, t: Translator) -> Markup:
-    """Say what can be asked in the group."""
+def explain_questions(page: str, t: Translator, *, is_telegram: bool) -> Markup:
+    """Say what can be asked in the group. Telegram delivers a mention only to a group's admin."""
     return join_lines(
         t("To open a vote, the head writes /bieuquyet and the question. /ketqua shows results."),
         t("The head gets the vote's preview in a private message."),
-        t("To ask about deadlines or meetings, type @ and choose the bot."),
-        t("Here you can ask: “what is due”, “when is the meeting”, “votes” or “results”."),
+        t("To ask, reply to one of the bot's messages, or send /hannop.")
+        if is_telegram
+        else t("To ask about deadlines or meetings, type @ and choose the bot."),
+        t("Here you can ask: “deadline”, “when is the meeting” or “who has not voted”."),
         format_link(page, "", t),
-    )
-
-
-def say_who_opens_votes(head_units: Sequence[str], t: Translator) -> Markup:
-    """Answer somebody whose request for a vote cannot be served."""
-    return join_lines(
-        t("Only the head opens a vote, from an account that also chats with the bot privately."),
-        *(t("The head is %(unit)s.", unit=unit) for unit in head_units),
     )
 
 

@@ -5,11 +5,12 @@ from dataclasses import dataclass
 from datetime import date
 
 from sqlalchemy import Integer, bindparam, func
-from sqlmodel import Session, col
+from sqlmodel import Session, col, select
 
 from models.people.access import Actor, map_outgoing_heads
 from models.people.tables import (
     Account,
+    Cluster,
     Mandate,
     Membership,
     Office,
@@ -259,3 +260,8 @@ def find_namesake(people: Iterable[Speaker], name: str) -> Speaker | None:
     """Find the person of this name. Accents tell Hùng from Hưng, unless none were typed."""
     spell = fold_text if name.isascii() else str.casefold
     return next((person for person in people if spell(person.name) == spell(name)), None)
+
+
+def has_any_cluster(session: Session) -> bool:
+    """Say whether the installation has a cluster, even an archived one."""
+    return session.exec(select(Cluster.id).limit(1)).first() is not None

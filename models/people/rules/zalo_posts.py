@@ -8,7 +8,6 @@ from typing import NamedTuple
 
 from models.people.rules.quiet_hours import skip_quiet_hours
 from models.shared.dates import ZONE
-from models.shared.text import fold_text
 
 QUIET_FROM, QUIET_TO = 21, 7
 
@@ -89,7 +88,7 @@ class GroupQuestion(StrEnum):
     VOTES = "votes"
     RESULTS = "results"
     PERSONAL = "personal"
-    """It concerns the asker or their unit alone, so it is not answered in the group."""
+    """Any request that has no answer which the whole group may know."""
     UNKNOWN = "unknown"
     HELP = "help"
     NEW_VOTE = "new-vote"
@@ -97,59 +96,7 @@ class GroupQuestion(StrEnum):
     """The writer seems to vote by a message in the group, which counts nothing."""
 
 
-_ME = "(?:toi|minh|em|chi|anh|chau|ta)"
-_PATTERNS = {
-    GroupQuestion.PERSONAL: (
-        r"dang nhap|mat khau|pin|(?:lay|xin|quen|gui|cap)(?: lai)? ma|ma (?:moi|tham gia)"
-        rf"|(?:may|bao nhieu) diem|diem cua|(?:cua|don vi|co quan|ben) {_ME}|xin vang"
-        r"|^(?:nop bai|nop bang|tu cham|cham diem|du hop|menu)(?: diem)?(?: a| nhe)?$|sign in|my"
-    ),
-    GroupQuestion.RESULTS: r"ket qua|xep hang|cong bo|dung (?:dau|nhat)|results?|ranking",
-    GroupQuestion.VOTES: r"bieu quyet|bo phieu|bau|votes?|voting",
-    GroupQuestion.MEETINGS: r"(?<!tong )(?<!phu )(?<!truong )hop|hoi nghi|meeting",
-    GroupQuestion.DUE: (
-        r"han|khi nao|bao gio|(?:chua|da) (?:nop|xong|ky)|con thieu|tien do|viec gi|nhac"
-        r"|deadline|due|missing"
-    ),
-}
-_ASKS = re.compile(r"\?|\b(?:nao|bao gio|o dau|may gio|ai|gi|hoi (?!nghi))\b")
-_VOTE = "(?:bieu quyet|binh chon|bo phieu)"
-_AGREE = "(?:dong y|nhat tri|tan thanh)"
-_REQUESTS = {
-    GroupQuestion.NEW_VOTE: (
-        r"/(?:bieuquyet|binhchon|bophieukin|poll|vote)\b"
-        rf"|(?:(?:{_ME}|xin|hay|muon|de nghi) ){{0,3}}(?:mo|tao|lay) (?:mot )?(?:cuoc )?{_VOTE}\b"
-        rf"|(?:{_VOTE}|lay y kien)(?: nhanh)? ?:.*\?|(?:open|start|create) a (?:vote|poll)\b"
-    ),
-    GroupQuestion.RESULTS: r"/(?:ketqua|results?)\b",
-    GroupQuestion.HELP: r"/help\b",
-    GroupQuestion.PERSONAL: r"/(?:huy|chot|kiemphieu|bophieu|giahan|nop|tucham|nhacviec)\b",
-    GroupQuestion.CHOICE: rf"(?:(?!ai |chua |nhung )\w+ ){{0,6}}{_AGREE}(?: a| nhe)?[^\w?]*$",
-}
 CALLS_FOR_VOTE = re.compile(
-    rf"cho (?:anh (?:chi )?em|moi nguoi|cac don vi|ca cum|ca khoi) {_VOTE}:?(?= \w)"
+    r"cho (?:anh (?:chi )?em|moi nguoi|cac don vi|ca cum|ca khoi)"
+    r" (?:bieu quyet|binh chon|bo phieu):?(?= \w)"
 )
-_CHOOSES = re.compile(rf"\b(?:{_AGREE}|{_ME} (?:chon|bau)|(?:bau|bo phieu) cho)\b")
-
-
-def read_request(text: str) -> GroupQuestion | None:
-    """Classify a command or a sentence that concerns the bot even without a mention."""
-    folded = fold_text(text)
-    return next((kind for kind, pattern in _REQUESTS.items() if re.match(pattern, folded)), None)
-
-
-def read_question(text: str, *, is_mention: bool) -> GroupQuestion | None:
-    """Classify a message to the bot. None is for a mere remark in reply to a post, such as “ok”."""
-    if request := read_request(text):
-        return request
-    folded = fold_text(text)
-    if CALLS_FOR_VOTE.match(folded):
-        return GroupQuestion.NEW_VOTE
-    if _CHOOSES.search(folded) and not _ASKS.search(folded):
-        return GroupQuestion.CHOICE
-    if not is_mention and not _ASKS.search(folded):
-        return None
-    for question, pattern in _PATTERNS.items():
-        if re.search(rf"\b(?:{pattern})\b", folded):
-            return question
-    return GroupQuestion.UNKNOWN if is_mention else None

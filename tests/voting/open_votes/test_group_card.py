@@ -2,11 +2,8 @@
 
 from random import Random
 
-import pytest
-
-from bot.playground.telegram.user_actions import press_button
+from bot.playground.telegram.user_actions import migrate_to_supergroup, press_button
 from bot.sending.group_letters import requeue_vote_cards
-from models.people.rules.zalo_posts import GroupQuestion, read_question, read_request
 from models.people.tables import Role
 from models.shared.messaging_tables import Letter, LetterState
 from models.shared.topic_names import turnout_topic
@@ -149,6 +146,39 @@ async def test_a_group_that_is_linked_during_a_vote_gets_its_card(stage):
     assert [vote.marks for vote in stage.rows(OpenVote)] == [["yes"]]
 
 
+async def test_an_open_votes_card_follows_the_group_into_a_supergroup(stage):
+    head, group = await linked(stage)
+    await open_named_vote(stage)
+    group.chat = stage.world.chats[migrate_to_supergroup(stage.world, group.chat)]
+    await stage.later(seconds=5)
+    (call,) = (post for post in group.posts if len(list_buttons(post)) == len(MARKS))
+    press_button(stage.world, head.person, group.chat, call.id, "Đồng ý")
+    await stage.settle()
+
+    assert [vote.marks for vote in stage.rows(OpenVote)] == [["yes"]]
+
+
+async def test_a_members_bare_command_opens_her_ballot_and_words_in_the_group_cast_nothing(stage):
+    member = await stage.joins("Hải quan")
+    head, group = await linked(stage, member)
+    SessionDriver(stage)
+    await group.says(head, "/bieuquyet Họp ở đâu?\nSầm Sơn\nPù Luông")
+    await group.says(head, f"{BOT} {OPEN}")
+
+    assert stage.rows(Motion, state=MotionState.OPEN) == [], "her private button was not pressed"
+
+    await group.says(head, "/bieuquyet Họp ở đâu?\nSầm Sơn\nPù Luông")
+    await head.tap(OPEN)
+    await group.says(member, f"{BOT} Sầm Sơn")
+
+    assert "không tính là phiếu" in group.last
+    assert stage.rows(OpenVote) == []
+
+    await group.says(member, "/bieuquyet")
+
+    assert "Họp ở đâu?" in member.card
+
+
 async def test_whoever_votes_for_two_units_is_sent_to_the_private_chat(stage):
     head, group = await linked(stage)
     sitting, motion = await open_named_vote(stage)
@@ -186,7 +216,8 @@ async def test_a_sentence_with_options_is_previewed_whatever_the_private_chat_as
     SessionDriver(stage)
     await group.says(member, f"/vote {QUESTION}")
 
-    assert "Cụm trưởng là Cục Thuế" in group.last
+    assert "nhắn riêng" in group.last
+    assert "Cục Thuế" in member.card
 
     await head.tap_data("settings.name")
     await group.says(head, "@thidua_playground_bot mở biểu quyết: Họp ở đâu?\nSầm Sơn\nPù Luông")
@@ -234,32 +265,6 @@ async def test_a_card_under_way_is_edited_later_and_a_released_notice_never(stag
     assert requeue(state=LetterState.WAITING, held_until=stage.clock()) == {topic}
     assert requeue(state=LetterState.SENT, params={"agenda": sitting.id, "opening": 1}) == set()
     assert stage.rows(Letter, id=call.id)[0].state is LetterState.SENT
-
-
-@pytest.mark.parametrize(
-    ("opening", "meaning"),
-    [
-        ("/BieuQuyet", GroupQuestion.NEW_VOTE),
-        ("Tôi muốn tạo một cuộc bình chọn", GroupQuestion.NEW_VOTE),
-        ("bieu quyet: hop ngay mai?", GroupQuestion.NEW_VOTE),
-        ("/ketqua", GroupQuestion.RESULTS),
-        ("Chưa mở biểu quyết", None),
-        ("Đồng ý nhưng", None),
-        ("/voters", None),
-    ],
-)
-def test_only_the_beginning_of_a_message_makes_it_a_request(opening, meaning):
-    rng = Random(opening)  # noqa: S311 - the same words each time
-    words = ["mở biểu quyết", "/help", "đồng ý", "\n", "?", "<b>", "18/12"]
-    texts = (" ".join([opening, *rng.choices(words, k=4)]) for _ in range(50))
-
-    assert {read_request(text) for text in texts} == {meaning}
-
-
-@pytest.mark.parametrize("text", ["Xây dựng nhất trí", "tôi chọn Sầm Sơn", "em bầu Sở Y tế"])
-def test_a_choice_is_told_from_a_question_about_it(text):
-    assert read_question(text, is_mention=True) is GroupQuestion.CHOICE
-    assert read_question(f"{text}?", is_mention=True) is not GroupQuestion.CHOICE
 
 
 async def test_the_pointer_to_the_preview_gives_way_to_the_call(either_stage):

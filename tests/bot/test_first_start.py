@@ -1,0 +1,25 @@
+"""What the bot says before any cluster exists."""
+
+from tests.stage import Stage
+from tests.zalo.platforms import Chat
+from tests.zalo.zalo_chat_helpers import start
+
+
+async def test_the_owner_is_told_where_the_set_up_link_is(empty_url):
+    stage = Stage(empty_url, "")
+    await stage.begin()
+    owner, chat = stage.stranger(), Chat(await start(stage), "owner")
+    await owner.send("/start")
+    await chat.send("/start")
+    await stage.end()
+
+    assert "liên kết thiết lập" in owner.card
+    assert "liên kết thiết lập" in chat.last
+
+
+async def test_once_a_cluster_exists_a_stranger_is_asked_for_her_code(stage):
+    stranger = stage.stranger()
+    await stranger.send("/start")
+
+    assert "mã tham gia" in stranger.card
+    assert "liên kết thiết lập" not in stranger.card
