@@ -11,7 +11,6 @@ from handlers.home import (
     draft_kinds,
     feature_switches,
     home,
-    menu_targets,
     menus,
     next_year,
     recent_decisions,

@@ -8,6 +8,8 @@ from handlers.home.tasks.task import strip_leading_emoji
 
 CONFIRMING = ("ask.confirm", "appraisal.save", "appraisal.reply", "cross.save")
 
+_LINKING = ("menu.", "board.show", "settings.show", "announce.list")
+
 
 class Phone:
     """A person at a phone: types, presses by label, reads."""
@@ -60,7 +62,7 @@ class Phone:
             await self.stage.settle()
 
     async def seeks(self, label):
-        """Press the button of the home card, or the one behind its menus."""
+        """Press the button of the home card, or the one behind its menus and `_LINKING` screens."""
         wanted, paths, seen = strip_leading_emoji(label), [()], set()
         fold = str.lower if wanted.islower() else str
         await self.stage.settle()  # a letter on its way would cover the menu
@@ -74,7 +76,7 @@ class Phone:
                 await self.tap(min(labels, key=len))
                 return
             for button_label in self.buttons:
-                if (route := self.data(button_label)).startswith("menu.") and route not in seen:
+                if (route := self.data(button_label)).startswith(_LINKING) and route not in seen:
                     seen.add(route)
                     paths.append((*path, button_label))
         raise LookupError(f"no way to {label!r} from the home card")

@@ -27,6 +27,7 @@ from models.announcements.queries import (
 from models.announcements.refusals import AnnouncementWithdrawn, NotAddressed
 from models.people import access
 from models.people.access import Right, list_own_unit_ids, may
+from models.people.queries.features import load_features
 from models.people.queries.members import member_units
 from models.people.tables import Cluster
 from models.scoring.actions.sheets.evidence import NewEvidence
@@ -43,9 +44,9 @@ def list_announcements(turn: Turn, cluster_id: int, page: int = 0) -> Screen:
     rows = list_cluster_announcements(
         turn.session, cluster_id, list_own_unit_ids(turn.me, cluster_id), everything=sees_all
     )
-    may_run = may(turn.me, cluster_id, Right.RUN)
+    may_run, features = may(turn.me, cluster_id, Right.RUN), load_features(turn.session, cluster_id)
     return view.render_list(
-        cluster_id, name, rows, page, turn.t, may_run=may_run, sees_all=sees_all
+        cluster_id, name, rows, page, turn.t, may_run=may_run, sees_all=sees_all, features=features
     )
 
 

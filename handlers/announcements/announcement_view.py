@@ -16,6 +16,7 @@ from handlers.route import pack
 from handlers.screen import Button, File, Rows, Screen, button, join_paragraphs, to_plain_text
 from handlers.year.layout_parts import collect, make_rows
 from models.announcements.queries import Announced, Confirmed, ListedAnnouncement, unread_key
+from models.people.rules.features import Feature
 from models.people.tables import Office
 from models.shared.topic_names import announcement_topic
 
@@ -35,18 +36,30 @@ def render_list(
     *,
     may_run: bool,
     sees_all: bool,
+    features: frozenset[Feature] = frozenset(),
 ) -> Screen:
-    """List the announcements, the newest first: all for office holders, else the unit's own."""
+    """List the announcements, the newest first, and the activities among these `features`."""
     pager = select_page(rows, page, PER_PAGE, "announce.list", cluster_id)
     layout = Layout(
-        t("Announcements"),
+        t("Announcements, activities"),
         context=cluster_name,
         body="" if rows else t("There is no announcement yet."),
         entries=tuple(_make_entry(listed, t, sees_all=sees_all) for listed in pager.rows),
         section=t("Announcements"),
     )
     new = button(t("✍️ New announcement"), "announce.new", cluster_id, style="primary")
-    buttons = make_rows(may_run and new, *pager.turning, home_button(t))
+    optional = {
+        Feature.MOVEMENTS: (t("Movements"), "movement.list"),
+        Feature.REGISTRATION: (t("Registration and targets"), "registration.year"),
+        Feature.CONSULTATION: (t("Comments on drafts"), "consult.list"),
+        Feature.PRACTICES: (t("Good practices"), "practice.list"),
+    }
+    places = [place for feature, place in optional.items() if feature in features]
+    places.append((t("Questions and replies"), "ask.list"))
+    if may_run:
+        places.append((t("Optional features"), "features.list"))
+    links = (button(*place, cluster_id, role="menu") for place in places)
+    buttons = make_rows(may_run and new, *pager.turning, *links, home_button(t))
     return screen.compose(layout, buttons, route=pager.route)
 
 

@@ -44,6 +44,7 @@ SECTIONS = (
             "ballot",
             "results",
             "revote",
+            "agreement",
         ),
     ),
     MenuLine(N_("Outcomes"), "section.results", subjects=("ranking", "objections")),
@@ -51,7 +52,7 @@ SECTIONS = (
         N_("More sections"),
         "section.more",
         "menu.all",
-        ("menu", "announce", "calendar", "report", "consult", "agreement", "people", "settings"),
+        ("menu", "announce", "calendar", "report", "consult", "people", "settings"),
     ),
 )
 

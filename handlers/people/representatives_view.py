@@ -73,6 +73,7 @@ def render_units(
         *((_make_invite_all_row(cluster_id, uninvited, t),) if uninvited else ()),
         *current.turning,
         (button(t("Add a unit"), "units.ask", cluster_id, ChangeKind.ADD.value, role="menu"),),
+        (button(t("Add a secretary"), "secretary.ask", cluster_id, role="menu"),),
         *(((changes,),) if has_changes else ()),
         (_make_approval_button(cluster_id, t, on=approve),),
         (button(t("Bodies from outside"), "outside.show", cluster_id, role="menu"),),

@@ -138,7 +138,7 @@ def _find_task(
         YearStep.REGISTRATION: t("📝 Registration"),
         YearStep.HANDOVER: t("🤝 Handover list"),
     }
-    if reader.may_run:
+    if reader.may_run or state.done:
         labels[YearStep.DOSSIER] = t("🗂 Dossier")
         if not state.done:
             labels[YearStep.PLAN] = t("Begin the year %(year)s", year=calendar.year)

@@ -72,7 +72,7 @@ async def test_a_dossier_is_sent_and_received_and_its_step_is_done(stage):
     key = {"cluster_id": honours.cluster_id, "year": 2026}
     stage.do(lambda s: s.merge(EmulationYear(**key, planned_at=stage.clock())) and None)
     head, unit = await stage.head(), await stage.joins("Kho bạc")
-    await head.seeks("Văn bản, hồ sơ")
+    await head.seeks("Hội nghị, bình xét")
     await head.tap("Hồ sơ đề nghị khen thưởng năm 2026")
     await head.tap("Đã gửi hồ sơ")
     assert "Báo cáo tổng kết · ⏳ Thiếu " in head.card
@@ -104,7 +104,8 @@ async def test_a_dossier_is_sent_and_received_and_its_step_is_done(stage):
         submission = words_of(archive.read(archive.namelist()[1]))
     assert "ngày 09 tháng 11 năm 2026" in submission, "the day on which it went"
 
-    await unit.tap_data(f"menu.papers:{honours.cluster_id}")
-    await unit.tap("Hồ sơ 2026: gửi 09/11/2026, số 125/BN-SNV")
+    await unit.seeks("Lịch năm")
+    await unit.tap("Hồ sơ gửi cơ quan thường trực")
+    await unit.tap("Hồ sơ")
     assert "Đã gửi ngày 09/11/2026" in unit.card
     assert unit.buttons == ["🏅 Các đề nghị", "🏠 Trang chính"]

@@ -100,7 +100,7 @@ async def test_the_score_table_says_what_is_withheld_and_what_is_unchecked(stage
         row.name, row.short_name = read_unit_names(LONG_NAME)
 
     stage.do(rename)
-    await head.tap(HOME, "Chấm điểm", "Bảng tổng hợp điểm")
+    await head.tap(HOME, "Kết quả")
     assert "Chữ thập đỏ · đã nộp, chờ công bố kết quả" in head.phone.card
     await open_table(stage, head)
     assert head.phone.card.count("chưa xét mức tối thiểu") == 1

@@ -59,7 +59,6 @@ async def test_the_next_agreement_is_signed_at_the_year_end_conference(stage):
     await unit.tap("Giao ước thi đua năm 2027")
     await unit.tap("Ký giao ước")
     await unit.tap("✅ Ký")
-    await unit.seeks("Văn bản, hồ sơ")
-    await unit.tap("Giao ước thi đua năm 2027")
+    await unit.seeks("Giao ước thi đua")
 
     assert "Kho bạc Nhà nước · ✅ Đã ký" in unit.card

@@ -134,7 +134,7 @@ class Cluster:
         """Let the head type its day into the calendar. Everything else must follow from that."""
         head = self.users[0]
         await head.go_home()
-        await head.tap("Hội nghị, bình xét", "Lịch năm", "Họp trù bị", "Đổi ngày")
+        await head.tap("Thêm", "Lịch năm", "Họp trù bị", "Đổi ngày")
         await head.send(self.plan.preparatory)
         await head.press(head.browser.main_button)
 

@@ -32,7 +32,7 @@ async def prepare(cluster):
     await head.send(head.mind.name)
     await head.tap("Mở đợt", "Mở đợt")
     await head.go_home()
-    await head.tap("Thêm", "Cụm (khối)", "Thêm thư ký")
+    await head.tap("Thêm", "Đơn vị, đại diện", "Thêm thư ký")
     await head.send("Lê Thị Hoa")
     await head.go_home()
     await head.tap("Mời họp", "Theo lịch năm")

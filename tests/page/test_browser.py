@@ -78,7 +78,6 @@ async def test_on_a_pc_a_list_is_a_table_and_on_a_phone_it_is_text(stage):
         await page.get_by_role("button", name="Đúng, xác nhận").click()
         await expect(page.locator("#offer")).to_be_visible()
         await page.locator('#card [value^="menu.all"]').click()
-        await page.get_by_role("button", name="Cụm (khối)").click()
         await page.locator('#card button[value^="people.show"]').click()
         listed = page.locator("#card").locator("li", has_text="Kho bạc")
 

@@ -193,7 +193,7 @@ async def test_a_whole_sheet_is_one_table_and_a_wrong_line_stays_in_its_field(st
 async def test_a_form_is_saved_together_and_each_wrong_line_is_named(stage, visitor):
     head = await visitor.joins("Cục Thuế")
     await head.tap("Thêm")
-    await head.tap("Hoạt động thi đua")
+    await head.tap("Thông báo, hoạt động")
     await head.tap("Phong trào")
     await head.tap("Phát động")
     kinds = {

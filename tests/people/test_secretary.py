@@ -11,7 +11,7 @@ NAME = "Đặng Thu Hà"
 async def test_three_taps_and_a_name_give_the_secretarys_invitation(stage):
     head = await stage.head()
     await head.tap_data("home.show")
-    for label in ("Thêm", "Cụm (khối)", "Thêm thư ký"):
+    for label in ("Thêm", "Đơn vị, đại diện", "Thêm thư ký"):
         await head.tap(label)
     await head.send(NAME)
 

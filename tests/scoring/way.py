@@ -24,9 +24,9 @@ from tests.remembered import remembered
 class PeriodDriver:
     """A period of a cluster, moved along by its people without their phones."""
 
-    def __init__(self, stage, cluster=CLUSTER):
+    def __init__(self, stage, cluster=CLUSTER, **period):
         self.stage, self.cluster = stage, cluster
-        self.period_id = stage.open_period(cluster=cluster)
+        self.period_id = stage.open_period(cluster=cluster, **period)
 
     def _in(self, work):
         return self.stage.do(work)

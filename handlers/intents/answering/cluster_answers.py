@@ -129,7 +129,7 @@ def tell_offices(facts: Facts) -> Answer:
     members = t(
         "Units (%(count)s): %(names)s.", count=len(facts.units), names=to_plain_text(names, 900)
     )
-    link = button(t("The cluster"), "menu.cluster", facts.cluster)
+    link = button(t("Calendar"), "calendar.show", facts.cluster)
     return join_lines(*holders, *_name_successors(facts), members), link
 
 

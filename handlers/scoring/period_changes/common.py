@@ -6,14 +6,16 @@ from datetime import datetime
 
 from markupsafe import Markup
 
+from handlers.scoring.cross_scoring.cross_view import list_menu_rows
 from handlers.scoring.periods import progress_board_view
 from handlers.scoring.periods.schedule_words import warn_of_conference_conflict
-from handlers.screen import Screen
+from handlers.screen import Rows, Screen, button
 from handlers.turn import Turn
 from models.people.access import seat_in
 from models.scoring import access
+from models.scoring.queries.cross_scores import summarize_cross_scoring
 from models.scoring.queries.period import PeriodState, period_state
-from models.scoring.queries.progress_board import load_board
+from models.scoring.queries.progress_board import Board, list_cluster_periods, load_board
 from models.scoring.queries.sheets.sheet import SheetStatus, sheet_status
 from models.scoring.tables import Period
 from models.year.queries.review_deadlines import load_schedule
@@ -35,10 +37,21 @@ def show_board(turn: Turn, period_id: int, page: int = 0) -> Screen:
     period = access.period_for(turn.session, turn.me, period_id)
     state = load_board(turn.session, period, turn.me, turn.now, turn.today)
     unit_id = find_own_unit(turn, period.cluster_id)
-    screen = progress_board_view.render_board(state, page, turn.now, turn.t, unit_id)
+    links = _list_board_links(turn, period, state)
+    screen = progress_board_view.render_board(state, page, turn.now, turn.t, unit_id, links)
     if not turn.by_page:
         return screen
     return replace(screen, table=progress_board_view.tabulate_board(state, turn.t, unit_id))
+
+
+def _list_board_links(turn: Turn, period: Period, board: Board) -> Rows:
+    """Offer the period's cross-scoring, and the cluster's other periods."""
+    session, t, name = turn.session, turn.t, board.period.cluster_name
+    crossing = summarize_cross_scoring(session, turn.me, period, name, turn.now, turn.today)
+    rows = list_menu_rows(crossing, appraises=board.may_appraise, t=t) if crossing else []
+    if list_cluster_periods(session, period.cluster_id)[1:]:
+        rows.append((button(t("All periods"), "period.all", period.cluster_id),))
+    return tuple(rows)
 
 
 def find_own_unit(turn: Turn, cluster_id: int) -> int | None:

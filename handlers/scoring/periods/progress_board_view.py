@@ -53,15 +53,20 @@ SHEET_PAGE = 12
 
 
 def render_board(
-    state: Board, page: int, now: datetime, t: Translator, own_unit_id: int | None = None
+    state: Board,
+    page: int,
+    now: datetime,
+    t: Translator,
+    own_unit_id: int | None = None,
+    links: Rows = (),
 ) -> Screen:
-    """Show who has submitted, is under way, has not begun or has never joined."""
+    """Show who has submitted, is under way, has not begun or has never joined; `links` go last."""
     period = state.period
     listed = select_page(state.rows, page, PER_PAGE, "board.show", period.period_id)
     entries = (_list_unit(row, t, is_own=row.unit_id == own_unit_id) for row in listed.rows)
     layout = replace(_lay_out_board(state, now, t), context="", entries=tuple(entries))
     actions = lead_with_primary(
-        (*_list_period_actions(state, now, t), *_list_adjustments(state, t))
+        (*_list_period_actions(state, now, t), *_list_adjustments(state, t), *links)
     )
     rows = (*listed.turning, *actions, make_home_row(t))
     return compose(layout, rows, route=listed.route, topic=board_topic(period.period_id))

@@ -296,6 +296,6 @@ async def test_home_leads_from_the_mid_year_review_to_its_report(stage):
     assert "Số: 01/BC-CTĐ10" in read_text(content)
     assert not is_dotted(content)
     assert "report.review" not in draw(stage, head, "home.show").rows[0][0].to
-    await head.tap_data("menu.papers:1")
+    await head.tap_data("menu.meetings:1")
     await head.tap("Soạn báo cáo sơ kết")
     assert "Sẵn sàng" in head.card

@@ -13,7 +13,7 @@ async def head(stage):
         visitor = await Visitor(stage, url).joins("Cục Thuế")
         for label in (
             "Thêm",
-            "Hoạt động thi đua",
+            "Thông báo, hoạt động",
             "Góp ý dự thảo",
             "Soạn dự thảo mới",
             "Quy chế hoạt động",

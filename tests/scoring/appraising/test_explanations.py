@@ -425,7 +425,8 @@ async def test_the_result_without_differences_is_told_shortly(stage):
 
     assert any("được công nhận theo điểm đơn vị tự chấm" in text for text in unit.texts)
 
-    await unit.seeks("0 mục khác")
+    await unit.seeks("Bảng tự chấm điểm")
+    await unit.tap("0 mục khác")
 
     assert "Không giải trình" not in " ".join(unit.buttons)
     assert stage.rows(Sheet, id=way.sheet_of(UNIT))[0].explain_until is not None
