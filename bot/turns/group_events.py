@@ -61,7 +61,7 @@ def route_message(session: Session, event: Event, bot_name: str, now: datetime) 
     Returns what is left for a handler: the message in its writer's private chat, or a command that
     shows the group's card. An admin bot hears all talk, and keeps out of most of it.
     """
-    is_ours = event.mention.lower() == bot_name.lower()
+    is_ours = bool(event.mention) and event.mention.lower() == bot_name.lower()
     if event.kind == "command" and event.mention and not is_ours:
         return None
     text = re.sub(rf"@{re.escape(bot_name)}\b[ ,:]*", "", event.text, flags=re.IGNORECASE)

@@ -1,6 +1,6 @@
 """Functions and values of `models` that only the scripts of released versions use."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date, datetime
 
@@ -11,6 +11,7 @@ from models.criteria.queries import Loaded
 from models.criteria.rules.plausibility import find_doubt
 from models.criteria.rules.setting_origins import RULE_KEYS
 from models.criteria.rules.settings import Honour
+from models.criteria.rules.transcript.model import FileRow
 from models.honours.queries.honours import _ground, list_proposals
 from models.honours.rules.honours import judge_unit
 from models.meetings.queries.meeting import ROLL_AFTER, ROLL_BEFORE
@@ -21,6 +22,7 @@ from models.people.rules.unit_change import SHORT_NAME_LIMIT
 from models.people.tables import NotificationAddress
 from models.scoring.actions.sheets.sheet import Saved, _answer, lock_sheet_for_editing
 from models.scoring.queries.sheets.evidence import count_evidence, find_items_lacking_evidence
+from models.scoring.rules.score_column import list_columns
 from models.scoring.tables import Exchange, ExchangeKind
 from models.shared.tables import CLUSTERS, YEARS, fetch_prepared, select_columns
 from models.shared.topic_names import cluster_topic
@@ -238,3 +240,10 @@ def answer_if_plausible(
     if item and find_doubt(item, text, desk.targets.get(item.code)):
         return None
     return _answer(desk, key, text, expected_version)
+
+
+def list_unnamed_columns(rows: Sequence[FileRow]) -> Iterator[tuple[str, str]]:
+    """Yield corrections that take for the scores a column of numbers that names no scorer."""
+    return (
+        key for column in list_columns(rows) if not column.is_self_score for key in column.choice
+    )

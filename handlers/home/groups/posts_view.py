@@ -105,7 +105,6 @@ def explain_questions(page: str, t: Translator, *, is_telegram: bool) -> Markup:
     """Say what can be asked in the group. Telegram delivers a mention only to a group's admin."""
     return join_lines(
         t("To open a vote, the head writes /bieuquyet and the question. /ketqua shows results."),
-        t("The head gets the vote's preview in a private message."),
         t("To ask, reply to one of the bot's messages, or send /hannop.")
         if is_telegram
         else t("To ask about deadlines or meetings, type @ and choose the bot."),

@@ -8,9 +8,8 @@ import re
 from bisect import bisect_right
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from decimal import Decimal
-from itertools import islice
 
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.items import (
@@ -22,7 +21,13 @@ from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.table import CriteriaTable, Group, Item
 from models.criteria.rules.transcript.structure.tables import FileRow
 from models.scoring.refusals import NoSelfScores
-from models.scoring.rules.score_column import SKIP, ScannedRow, list_unnamed_columns, scan_rows
+from models.scoring.rules.score_column import (
+    SKIP,
+    ScannedRow,
+    has_chosen_column,
+    list_columns,
+    scan_rows,
+)
 from models.scoring.rules.totals_only import WHOLE, list_scorable
 from models.shared.points import MINUS, ZERO, parse_points
 from models.shared.refusals import Refusal
@@ -39,9 +44,9 @@ _WORDS_AT_LEAST = 3
 _WORDS_TELLING = 6
 """How many words must agree for a row that is not where its criterion is expected."""
 _SHOWN = 80
-_COLUMNS_TRIED = 4
 
 Words = tuple[str, ...]
+Corrections = Sequence[tuple[str, str]]
 
 
 @dataclass(slots=True)
@@ -67,9 +72,16 @@ class FilledTable:
     refused: list[tuple[str, str, Refusal]] = field(default_factory=list)
     file: Sequence[FileRow] = ()
     rows: dict[int, FilledRow] = field(default_factory=dict)
-    """The file's rows, and by their positions those that stand below a self-score heading."""
-    guessed: Sequence[tuple[str, str]] = ()
-    """The choice of a column in a file without such a heading, as a correction."""
+    """The file's rows, and by their positions those that were read."""
+    guessed: Corrections = ()
+    """The corrections that choose the column, if the sender has chosen none."""
+    rivals: Sequence["FilledTable"] = ()
+    """The readings of several columns that fit. Until one is chosen, nothing else is filled in."""
+
+    @property
+    def heading(self) -> str:
+        """What the column that was read is called."""
+        return ", ".join(dict.fromkeys(row.scanned.heading for row in self.rows.values()))
 
 
 def needs_result(item: Item, answer: Answer) -> bool:
@@ -78,7 +90,7 @@ def needs_result(item: Item, answer: Answer) -> bool:
 
 
 def read_self_scores(
-    rows: Sequence[FileRow], table: CriteriaTable, corrections: Sequence[tuple[str, str]] = ()
+    rows: Sequence[FileRow], table: CriteriaTable, corrections: Corrections = ()
 ) -> FilledTable:
     """Match the rows of a file to the criteria. Raises NoSelfScores if no points fit any.
 
@@ -86,37 +98,49 @@ def read_self_scores(
     code that a row stands for (`kind.<row>`) and its points (`points.<row>`).
     """
     rows = [row for row in rows if any(row.cells)]
-    scanned, guessed = scan_rows(rows, corrections), []
-    if not scanned and not corrections:
-        guessed = _guess_column(rows, table)
-        scanned = scan_rows(rows, guessed)
-    matcher = _Matcher(table, dict(corrections))
-    for row in scanned:
-        matcher.take_row(row)
-    filled_table = matcher.finish()
-    if not corrections and (
-        matcher.at < 0 or not (filled_table.answers or filled_table.totals or filled_table.refused)
-    ):
+    if has_chosen_column(corrections):
+        return _match_rows(rows, table, (), corrections)
+    fitting = _read_fitting_columns(rows, table, corrections)
+    if not fitting and not corrections:
         raise NoSelfScores
-    filled_table.file, filled_table.guessed = rows, guessed
-    return filled_table
+    return fitting[0] if len(fitting) == 1 else FilledTable(file=rows, rivals=fitting)
 
 
-def _guess_column(rows: Sequence[FileRow], table: CriteriaTable) -> list[tuple[str, str]]:
-    """Without a heading, take the first column that scores most items, and not all in full."""
-    for choice in islice(list_unnamed_columns(rows), _COLUMNS_TRIED):
-        scanned, matcher = scan_rows(rows, [choice]), _Matcher(table, {})
-        for row in scanned:
-            matcher.take_row(row)
-        filled_table = matcher.finish()
-        points = {
-            code: x.actual if x.points is None else x.points
-            for code, x in filled_table.answers.items()
-        }
-        falls_short = any(value != table.item(code).max for code, value in points.items())
-        if 2 * len(points) > len(table.codes) and falls_short and not filled_table.refused[1:]:
-            return [choice]
-    return []
+def _match_rows(
+    rows: Sequence[FileRow], table: CriteriaTable, choice: Corrections, corrections: Corrections
+) -> FilledTable:
+    matcher = _Matcher(table, dict(corrections))
+    for row in scan_rows(rows, [*choice, *corrections]):
+        matcher.take_row(row)
+    filled = matcher.finish() if matcher.at >= 0 or corrections else FilledTable()
+    return replace(filled, file=rows, guessed=choice)
+
+
+def _read_fitting_columns(
+    rows: Sequence[FileRow], table: CriteriaTable, corrections: Corrections
+) -> list[FilledTable]:
+    """Read each column that could hold the sender's points; none if the table is not filled in.
+
+    It is filled in if a self-score column has points, or without one, if another column scores most
+    items and not all in full. A column without a name fits only in that way: it may be the maxima.
+    """
+    columns, fitting, is_filled_in = list_columns(rows), [], False
+    has_own_column = any(column.is_self_score for column in columns)
+    for column in columns:
+        filled = _match_rows(rows, table, column.choice, corrections)
+        is_scored = 2 * len(filled.answers) > len(table.codes) and any(
+            (answer.actual if answer.points is None else answer.points) != table.item(code).max
+            for code, answer in filled.answers.items()
+        )
+        if column.is_self_score:
+            has_figure = any(re.search("[0-9]", cell) for _, cell, _ in filled.refused)
+            fits = bool(filled.answers or filled.totals or has_figure)
+        else:
+            is_named = fold_text(column.heading) not in ("", "diem", "so diem")
+            fits = is_scored or (is_named and len(filled.answers) > len(filled.refused))
+        is_filled_in |= fits and column.is_self_score if has_own_column else is_scored
+        fitting += [filled] if fits else []
+    return fitting if is_filled_in else []
 
 
 def _split_words(text: str) -> Words:

@@ -1,25 +1,36 @@
-"""Find the self-score column of a filled table, and read each row's words and its cell in it."""
+"""List the columns of a filled table, and read each row's words and its cell in one of them."""
 
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import groupby, pairwise
+from itertools import groupby, pairwise, takewhile, zip_longest
 from typing import NamedTuple
 
-from models.criteria.rules.transcript.structure.columns import get_cell, holds_self_scores
+from models.criteria.rules.transcript.structure.columns import (
+    get_cell,
+    may_hold_scores,
+    read_headings,
+)
 from models.criteria.rules.transcript.structure.tables import FileRow
 from models.criteria.rules.transcript.wording import cell_points
 from models.shared.text import fold_text
 
 NAME, SCORE, SKIP = "name", "self", "skip"
 """The roles of a column. SKIP is also the kind of a row that is left out."""
-_HEADINGS = (
-    re.compile(r"\btu (cham|danh gia|cho diem|nhan)\b|self.?score"),
-    re.compile(r"^(so )?diem (dat|thuc hien|don vi|cham$)|^don vi cham$"),
+_SELF_SCORES = re.compile(
+    r"\btu (cham|danh gia|cho diem|nhan)\b|self.?score"
+    r"|^(so )?diem (dat|thuc hien|don vi|cham$)|^don vi cham$"
 )
-"""Headings of the self-score column; the second counts only in a file without the first."""
-_NOT_POINTS = re.compile(r"giai trinh|thuyet minh|can cu|ly do|tai lieu|minh chung|^bang ")
+_NOT_POINTS = re.compile(r"giai trinh|thuyet minh|can cu|ly do|tai lieu|minh chung|^bang |ket qua$")
+_EXTRAS = re.compile(r"^[^(]*(diem|cham|gia) (thuong|cong|tru)($| ?\()")
+_NOT_OWN = re.compile(
+    r"chuan|toi da|quy dinh|(thang|khung) diem$|tham dinh|cham cheo|(cum|khoi|hoi dong) cham"
+)
+"""Headings of the maxima, and of the points that others give."""
+_YEAR = re.compile(r"^(?=20[0-9]{2}$)")
+"""A bare year is a heading, and must not pass for points."""
 _HEADING_AT_MOST = 60
+_FEWEST_REPEATED = 3
 
 
 class ScannedRow(NamedTuple):
@@ -33,6 +44,29 @@ class ScannedRow(NamedTuple):
     cell: str
     is_hidden: bool = False
     is_extra: bool = False
+    heading: str = ""
+    """What a reader would call the column."""
+
+
+class ScoreColumn(NamedTuple):
+    """A column that may hold a unit's points, through all tables that continue each other."""
+
+    heading: str
+    is_self_score: bool
+    """Its heading says so."""
+    choice: list[tuple[str, str]]
+    """The corrections that have it read."""
+
+
+class _Table(NamedTuple):
+    start: int
+    body: range
+    headings: Sequence[str]
+    """Its own, or those of the table that it continues."""
+    names: int
+    """The column with the most different texts."""
+    copy: int
+    """Counts the tables that began the criteria again, as a sheet for another period does."""
 
 
 def find_table_starts(rows: Sequence[FileRow]) -> list[int]:
@@ -41,71 +75,113 @@ def find_table_starts(rows: Sequence[FileRow]) -> list[int]:
     return [run[0] for run in (list(places) for _, places in runs) for _ in run]
 
 
-def list_unnamed_columns(rows: Sequence[FileRow]) -> Iterator[tuple[str, str]]:
-    """Yield corrections that take for the scores a column of numbers that names no scorer."""
-    starts = find_table_starts(rows)
-    start = max(set(starts), key=starts.count, default=0)
-    own = [row.cells for row, first in zip(rows, starts, strict=True) if first == start]
-    for at in range(1, max(map(len, own), default=0)):
-        cells = [get_cell(row, at) for row in own]
-        has_numbers = 3 * sum(bool(cell_points(cell)) for cell in cells) > len(cells)
-        if has_numbers and not any(map(holds_self_scores, cells)):
-            yield f"role.{start}.{at}", SCORE
+def _split_tables(rows: Sequence[FileRow]) -> Iterator[_Table]:
+    starts, headings, copy, seen = find_table_starts(rows), tuple[str, ...](), 0, set[str]()
+    for start, end in pairwise([*dict.fromkeys(starts), len(rows)]):
+        cells = [[_YEAR.sub("Năm ", cell.strip()) for cell in row.cells] for row in rows[start:end]]
+        column = _find_wordiest_column(cells)
+        names = {get_cell(row, column) for row in cells if any(map(cell_points, row[1:]))}
+        if 2 * len(names & seen) > max(len(names), _FEWEST_REPEATED):
+            headings, copy, seen = (), copy + 1, set()
+        seen |= names
+        own, first = _find_headings(cells)
+        if own and (
+            any(map(_names_self_scores, own)) or not any(map(_names_self_scores, headings))
+        ):
+            headings = own
+        yield _Table(start, range(start + first, end), headings, column, copy)
+
+
+def _find_wordiest_column(rows: Sequence[Sequence[str]]) -> int:
+    texts = (
+        {cell for cell in column if _has_words(cell) and not cell_points(cell)}
+        for column in zip_longest(*rows, fillvalue="")
+    )
+    return min(((-len(own), at) for at, own in enumerate(texts)), default=(0, 0))[1]
+
+
+def _find_headings(rows: Sequence[Sequence[str]]) -> tuple[tuple[str, ...], int]:
+    """Return a table's headings, each joined with those below it, and the first row after them."""
+    top = list(takewhile(lambda row: sum(bool(cell_points(cell)) for cell in row) <= 1, rows))
+    for is_known in (False, True):  # a criterion or a title may mention self-scoring too
+        for at, row in enumerate(top):
+            is_named = any(_names_self_scores(x) for x in row if len(x) <= _HEADING_AT_MOST)
+            if found := read_headings(rows, at, is_known=is_known and is_named):
+                return found[0].labels, at + found[1]
+    return (), 0
+
+
+def _names_self_scores(heading: str) -> bool:
+    text = fold_text(heading)
+    return bool(_SELF_SCORES.search(text)) and not (_NOT_POINTS.search(text) or _EXTRAS.match(text))
+
+
+def list_columns(rows: Sequence[FileRow]) -> list[ScoreColumn]:
+    """List the columns headed as self-scores, and those of numbers headed as nothing else."""
+    columns: dict[tuple[int, bool, int], ScoreColumn] = {}
+    for table in _split_tables(rows):
+        headed = [at for at, heading in enumerate(table.headings) if _names_self_scores(heading)]
+        body = [rows[at].cells for at in table.body]
+        for at in range(max(map(len, (table.headings, *body)))):
+            heading = get_cell(table.headings, at)
+            is_other = any(x.search(fold_text(heading)) for x in (_NOT_POINTS, _EXTRAS, _NOT_OWN))
+            is_open = (at or heading) and may_hold_scores(heading) and not is_other
+            if at in headed or (is_open and any(cell_points(get_cell(row, at)) for row in body)):
+                key = table.copy, at in headed, headed.index(at) if at in headed else at
+                column = columns.setdefault(key, ScoreColumn(heading, at in headed, []))
+                column.choice.append((f"role.{table.start}.{at}", SCORE))
+    return list(columns.values())
 
 
 def scan_rows(rows: Sequence[FileRow], corrections: Sequence[tuple[str, str]]) -> list[ScannedRow]:
-    """Return the rows below a self-score heading, or in a table whose column has been chosen."""
-    roles: dict[str, dict[int, str]] = {}
+    """Return the rows of the tables whose column is chosen, or is the only one of self-scores."""
+    if not has_chosen_column(corrections):
+        headed = [column.choice for column in list_columns(rows) if column.is_self_score]
+        corrections = [*(headed[0] if len(headed) == 1 else ()), *corrections]
+    roles: dict[int, dict[int, str]] = defaultdict(dict)
     for key, role in corrections:
         if match := re.fullmatch(r"role\.([0-9]{1,5})\.([0-9]{1,3})", key):
-            own = roles.setdefault(match[1], {})
+            own = roles[int(match[1])]
             own.pop(int(match[2]), None)  # the latest choice comes last
             own[int(match[2])] = role
-    scans = (list(_scan(rows, heading, roles, dict(corrections))) for heading in _HEADINGS)
-    return next(filter(None, scans), [])
+    tables, typed, scanned = list(_split_tables(rows)), dict(corrections), list[ScannedRow]()
+    for table in tables:
+        if chosen := [at for at, role in roles[table.start].items() if role == SCORE]:
+            heading = get_cell(table.headings, chosen[-1]) or chr(ord("A") + chosen[-1] % 26)
+            if tables[-1].copy:
+                heading += f" ({rows[table.start].sheet or table.copy + 1})"
+            found = _scan(rows, table, chosen[-1], roles[table.start], typed)
+            scanned += (row._replace(heading=" ".join(heading.split())) for row in found)
+    return scanned
+
+
+def has_chosen_column(corrections: Sequence[tuple[str, str]]) -> bool:
+    """Say whether corrections name the column of points."""
+    return any(key.startswith("role.") and role == SCORE for key, role in corrections)
 
 
 def _scan(
     rows: Sequence[FileRow],
-    heading: re.Pattern[str],
-    roles: Mapping[str, Mapping[int, str]],
+    table: _Table,
+    column: int,
+    roles: Mapping[int, str],
     typed: Mapping[str, str],
 ) -> Iterator[ScannedRow]:
-    column, table, extras, spanned = None, None, list[int](), list[int]()
-    starts, wordiest = find_table_starts(rows), _find_wordiest_columns(rows)
-    for at, (row, below) in enumerate(pairwise([*rows, FileRow(())])):
-        named = [n for n, cell in enumerate(row.cells) if _is_heading(cell, heading)]
-        if named == [0] and sum(map(bool, row.cells)) < len("ab"):
-            named = []  # a title
-        # Inside a table a criterion or a remark may mention self-scoring too.
-        is_new = (row.sheet, row.table) != table or column in named
-        if named and is_new and not any(cell.strip().isdigit() for cell in row.cells):
-            column = next((n for n in named if "diem" in fold_text(row.cells[n])), named[0])
-            column, extras, spanned = _divide_column(row, below, column)
-            table = (row.sheet, row.table)
-            continue
-        own = roles.get(str(starts[at]), {})
-        chosen = [n for n, role in own.items() if role == SCORE]
-        place = chosen[-1] if chosen else column
-        last = wordiest.get(starts[at], 0)
-        if place is None or (score_row := _read_row(at, row, place, own, last)) is None:
-            continue
-        yield score_row._replace(
-            cell=typed.get(f"points.{at}", score_row.cell if own.get(place, SCORE) == SCORE else "")
-        )
-        for other in () if chosen else (*extras, *(() if score_row.cell else spanned)):
-            if re.search("[1-9]", cell := get_cell(row.cells, other)) and other not in own:
-                yield score_row._replace(column=other, cell=cell, is_extra=True)
-
-
-def _find_wordiest_columns(rows: Sequence[FileRow]) -> dict[int, int]:
-    """Map each table's first row to its column with the most different texts: that of the names."""
-    texts: dict[int, dict[int, set[str]]] = defaultdict(lambda: defaultdict(set))
-    for row, start in zip(rows, find_table_starts(rows), strict=True):
-        for at, cell in enumerate(row.cells):
-            if _has_words(cell) and not cell_points(cell):
-                texts[start][at].add(cell)
-    return {start: min((-len(x), at) for at, x in own.items())[1] for start, own in texts.items()}
+    """Read a table's rows, with the bonuses and the stray numbers under the same heading."""
+    extras = [
+        at
+        for at, heading in enumerate(map(fold_text, table.headings))
+        if _SELF_SCORES.search(heading) and _EXTRAS.match(heading)
+    ]
+    is_spanned = get_cell(table.headings, column) and not get_cell(table.headings, column + 1)
+    for at in table.body:
+        row = _read_row(at, rows[at], column, roles, table.names)
+        if row is None or (_has_words(row.cell) and row.cell in get_cell(table.headings, column)):
+            continue  # the headings are repeated on each printed page
+        yield row._replace(cell=typed.get(f"points.{at}", row.cell))
+        for other in (*extras, *([column + 1] if is_spanned and not row.cell else ())):
+            if re.search("[1-9]", cell := get_cell(rows[at].cells, other)) and other not in roles:
+                yield row._replace(column=other, cell=cell, is_extra=True)
 
 
 def _read_row(
@@ -117,7 +193,11 @@ def _read_row(
     names = [
         n for n in places if roles.get(n, NAME if n <= max(column, wordiest) else SKIP) == NAME
     ]
-    if not roles and not any(_has_words(row.cells[n]) for n in names) and column < len("ab"):
+    if (
+        NAME not in roles.values()
+        and not any(_has_words(row.cells[n]) for n in names)
+        and column < len("ab")
+    ):
         names = places  # the scores stand before the names
     labels = [row.cells[n] for n in names if _has_words(row.cells[n])]
     is_named = any(row.cells[:2]) or (wordiest > column and get_cell(row.cells, wordiest))
@@ -131,24 +211,3 @@ def _read_row(
 
 def _has_words(cell: str) -> bool:
     return re.search(r"[^\W\dIVX]{2}", cell) is not None
-
-
-def _divide_column(
-    heading: FileRow, below: FileRow, column: int
-) -> tuple[int, list[int], list[int]]:
-    """Return the column of points under a heading, those of extras, and those without a title."""
-    titles = {}
-    for at in range(column, max(len(below.cells), column + 2)):
-        if at > column and get_cell(heading.cells, at):
-            break
-        titles[at] = fold_text(get_cell(below.cells, at))
-    if not titles[column] or re.search("[0-9]", titles[column]):
-        return column, [], list(titles)[1:]
-    extras = [at for at, title in titles.items() if re.search(r"\b(thuong|cong|tru)\b", title)]
-    points = (at for at, title in titles.items() if "diem" in title and at not in extras)
-    return next(points, column), extras, []
-
-
-def _is_heading(cell: str, heading: re.Pattern[str]) -> bool:
-    text = fold_text(cell) if len(cell) <= _HEADING_AT_MOST else ""
-    return bool(heading.search(text)) and not _NOT_POINTS.search(text)

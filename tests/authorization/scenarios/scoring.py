@@ -125,6 +125,7 @@ def play_sheet(play):
     leader.type("sheet.noted:2:2")
     leader.press("sheet.unnote:2:2")
     leader.upload("workbook.take:2", make_filled_table(), "xlsx")
+    leader.press("workbook.column:2:0")
     leader.fill("workbook.correct:2", {"points.1": "1"})
     leader.press("workbook.apply:*")
 
@@ -154,8 +155,8 @@ def play_sheet(play):
 
 def make_filled_table():
     items = make_criteria()["sections"][0]["children"]
-    rows = [(item["code"], item["name_vi"], item["max"], item["max"]) for item in items]
-    return make_xlsx([("TT", "Nội dung", "Điểm chuẩn", "Tự chấm"), *rows])
+    rows = [(item["code"], item["name_vi"], *[item["max"]] * 3) for item in items]
+    return make_xlsx([("TT", "Nội dung", "Điểm chuẩn", "Tự chấm 6 tháng", "Tự chấm cả năm"), *rows])
 
 
 def play_proxy(play):
@@ -164,6 +165,7 @@ def play_proxy(play):
     play.secretary.type("proxy.typed:1", ANSWERS, case="heads-sheet")
     with play.preparing():
         head.upload("proxy.take:2", make_filled_table(), "xlsx")
+    head.press("proxy.column:2:0")
     head.fill("proxy.correct:2", {"points.1": "1"})
     head.fill("proxy.filled:2", {"I.2": "30"})
     head.press("proxy.workbook:2", "proxy.clear:2:0", "proxy.dated:2:2026-11-09")

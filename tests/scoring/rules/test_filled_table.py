@@ -227,3 +227,71 @@ def test_the_columns_may_stand_in_any_order():
             [],
             86,
         ), order
+
+
+SCALE = ("TT", "Nội dung", "Điểm tối đa")
+FULL = [row[2] if fill()[at][3] else "" for at, row in enumerate(ROWS)]
+OWN, LOWER, BLANK = [row[3] for row in fill()], [row[3] for row in fill({10: "2"})], [""] * 17
+
+
+def lay_out(headings, *columns, **place):
+    """A file's rows: rows of headings, and the criteria with these columns beside them."""
+    body = [(*row, *cells) for row, *cells in zip(ROWS, *columns, strict=True)]
+    return [FileRow(tuple(cells), **place) for cells in (*headings, *body)]
+
+
+@pytest.mark.parametrize(
+    ("rows", "headings"),
+    [
+        (
+            lay_out([(*SCALE, "Tự chấm 6 tháng", "Tự chấm cả năm")], LOWER, OWN),
+            ["Tự chấm 6 tháng", "Tự chấm cả năm"],
+        ),
+        (
+            lay_out([(*SCALE, "Tự chấm", ""), ("", "", "", "6 tháng", "Cả năm")], LOWER, OWN),
+            ["Tự chấm 6 tháng", "Tự chấm Cả năm"],
+        ),
+        (
+            lay_out([(*SCALE, "Cục Thuế", "Đơn vị B", "Hải quan")], FULL, LOWER, OWN),
+            ["Cục Thuế", "Đơn vị B", "Hải quan"],
+        ),
+        (lay_out([(*SCALE, "Tự chấm", "Chính thức")], LOWER, OWN), ["Tự chấm", "Chính thức"]),
+        (lay_out([(*SCALE, "2025", "2026")], LOWER, OWN), ["Năm 2025", "Năm 2026"]),
+        (lay_out([], LOWER, OWN), ["D", "E"]),
+        (
+            lay_out([(*SCALE, "Tự chấm")], LOWER, sheet="2025")
+            + lay_out([(*SCALE, "Tự chấm")], OWN, sheet="2026"),
+            ["Tự chấm (2025)", "Tự chấm (2026)"],
+        ),
+    ],
+)
+def test_of_several_columns_that_fit_none_is_read_until_one_is_chosen(rows, headings):
+    asked = read_self_scores(rows, TABLE)
+    chosen = read_self_scores(rows, TABLE, asked.rivals[-1].guessed)
+
+    assert (asked.answers, [rival.heading for rival in asked.rivals]) == ({}, headings)
+    assert (chosen.answers, chosen.unmatched) == (read(fill()).answers, [])
+    assert chosen.heading == headings[-1]
+
+
+@pytest.mark.parametrize(
+    ("heading", "cells"),
+    [
+        ("Tự chấm 6 tháng", BLANK),
+        ("Điểm thẩm định", LOWER),
+        ("Điểm cộng", ["1"] * 17),
+        ("Tự đánh giá", ["Tốt"] * 17),
+    ],
+)
+def test_a_column_that_is_empty_or_headed_as_something_else_is_no_rival(heading, cells):
+    filled = read_self_scores(lay_out([(*SCALE, heading, "Điểm tự chấm")], cells, OWN), TABLE)
+
+    assert (filled.answers, filled.heading) == (read(fill()).answers, "Điểm tự chấm")
+
+
+def test_tables_that_continue_each_other_are_one_column():
+    first, second = (*SCALE, "Tự chấm"), (*SCALE, "Ghi chú", "Điểm tự chấm")
+    rows = [FileRow(tuple(row), table=1) for row in (first, *fill()[:8])]
+    rows += [FileRow(row, table=2) for row in (second, *((*x[:3], "", x[3]) for x in fill()[8:]))]
+
+    assert read_self_scores(rows, TABLE).answers == read(fill()).answers

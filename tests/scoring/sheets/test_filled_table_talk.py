@@ -27,9 +27,9 @@ def open_with(stage, document):
     return PeriodDriver(stage).sheet_of(UNIT)
 
 
-def excel_file(rows):
+def excel_file(rows, headings=HEADINGS):
     book, out = Workbook(), BytesIO()
-    for row in (*HEADINGS, *rows):
+    for row in (*headings, *rows):
         book.active.append(row)
     book.save(out)
     return out.getvalue()
@@ -96,6 +96,28 @@ async def test_a_unit_hands_in_its_filled_table(stage, name, make):
 
     assert [submission.points for submission in stage.rows(Submission)] == [86]
     assert [file.name for file in stage.rows(SheetFile)] == [name]
+
+
+@pytest.mark.by_page_too
+@pytest.mark.parametrize(("route", "save"), [("workbook", "8 thay đổi"), ("proxy", "Lưu 86")])
+async def test_a_file_with_two_periods_gets_a_question_and_its_column_is_named(stage, route, save):
+    sheet_id = open_with(stage, own_document())
+    phone = await (stage.head() if route == "proxy" else stage.joins(UNIT))
+    rows = [(*early, late[3]) for early, late in zip(fill({10: "2"}), fill(), strict=True)]
+    headings = [("TT", "Nội dung", "Điểm tối đa", "Tự chấm 6 tháng", "Tự chấm cả năm")]
+    await phone.tap_data(f"{route}.show:{sheet_id}")
+    await phone.send_file("hai-ky.xlsx", excel_file(rows, headings))
+
+    assert "nhiều cột điểm" in phone.card
+    assert "Tự chấm 6 tháng: 79" in phone.buttons
+
+    await phone.tap("Tự chấm cả năm: 86")
+
+    assert "cột “Tự chấm cả năm”" in phone.card
+
+    await phone.tap(save)
+
+    assert stage.rows(Sheet, id=sheet_id)[0].points == 86
 
 
 @pytest.mark.parametrize("by_page", [EVERYBODY])

@@ -23,10 +23,14 @@ from handlers.file_grid import (
     shorten_cell,
 )
 from handlers.i18n import Translator
-from handlers.layout import Status
+from handlers.layout import Layout, Status
+from handlers.route import pack
 from handlers.scoring.sheets.importing.filled_table import sum_points
-from handlers.scoring.sheets.importing.filled_table_view import describe_mismatched_totals
-from handlers.screen import Screen, to_plain_text
+from handlers.scoring.sheets.importing.filled_table_view import (
+    HEADING_SHOWN,
+    describe_mismatched_totals,
+)
+from handlers.screen import Screen, button, compose, to_plain_text
 from handlers.turn import Turn
 from models.criteria.rules.table import CriteriaTable
 from models.criteria.rules.transcript.model import restore_rows
@@ -46,15 +50,20 @@ NEIGHBOURS, MOST_OFFERED = 2, 30
 def keep_file(sheet_id: int, table: FilledTable) -> dict[str, Any]:
     """Return what a screen keeps for the grid."""
     rows = [asdict(row) for row in table.file]
-    return {"file": {"sheet": sheet_id, "rows": rows, "corrections": []}}
+    return {"file": {"sheet": sheet_id, "rows": rows, "corrections": [*table.guessed]}}
+
+
+def get_kept_file(kept: Mapping[str, Any], sheet_id: int) -> Mapping[str, Any]:
+    """Return the file that a screen keeps for this sheet; empty if it keeps none."""
+    file = kept.get("file")
+    return file if isinstance(file, dict) and file.get("sheet") == sheet_id else {}
 
 
 def read_kept_file(
     kept: Mapping[str, Any], sheet_id: int, table: CriteriaTable
 ) -> FilledTable | None:
     """Read the file that a screen keeps for this sheet, with its corrections."""
-    file = kept.get("file")
-    if not isinstance(file, dict) or file.get("sheet") != sheet_id:
+    if not (file := get_kept_file(kept, sheet_id)):
         return None
     corrections = list(map(tuple, file["corrections"]))
     return read_self_scores(restore_rows(file["rows"]), table, corrections)
@@ -62,47 +71,52 @@ def read_kept_file(
 
 def find_sent_file(turn: Turn, sheet_id: int, kind: str) -> Mapping[str, Any]:
     """Return what is kept with the file that the reader has open in any chat; `kind` is a key."""
-    for kept in list_unconfirmed_input(turn.session, turn.me.person_id):
-        file = kept.get("file")
-        if kind in kept and isinstance(file, dict) and file.get("sheet") == sheet_id:
-            return kept
-    return {}
-
-
-def add_link(screen: Screen, route: str, turn: Turn) -> Screen:
-    """Return a chat's screen with a link to its file's grid, above the last row of buttons."""
-    if turn.by_page or not turn.page or "file" not in screen.kept:
-        return screen
-    needs_code = "page" not in list_channels(turn.session, turn.me.person_id, signed_in=True)
-    link = offer_grid_link(turn, route, needs_code=needs_code)
-    return replace(screen, rows=(*screen.rows[:-1], *link, *screen.rows[-1:]))
+    inputs = list_unconfirmed_input(turn.session, turn.me.person_id)
+    return next((kept for kept in inputs if kind in kept and get_kept_file(kept, sheet_id)), {})
 
 
 def correct_file(
-    turn: Turn, sheet_id: int, table: CriteriaTable
+    turn: Turn, sheet_id: int, table: CriteriaTable, rival: int | None
 ) -> tuple[dict[str, Any], FilledTable]:
-    """Add the submitted changes to the kept file. Return what to keep, and the new reading."""
+    """Add the grid's changes, or the choice of a rival column. Return what to keep and is read."""
     before, changes = read_kept_file(turn.kept, sheet_id, table), list_changes(turn.filled)
-    if before is None:
+    if before is None or rival not in (None, *range(len(before.rivals))):
         raise StaleCard
     if any(len(value) > LONGEST_VALUE for _, value in changes):
         raise TextTooLong(LONGEST_VALUE)
-    file = turn.kept["file"]
-    corrections = [*(file["corrections"] or before.guessed), *changes]
-    kept = {"file": {**file, "corrections": corrections}}
+    file, chosen = turn.kept["file"], before if rival is None else before.rivals[rival]
+    kept = {"file": {**file, "corrections": [*chosen.guessed, *file["corrections"], *changes]}}
     return kept, read_kept_file(kept, sheet_id, table) or before
 
 
+def add_file(turn: Turn, preview: Screen, sheet_id: int, table: CriteriaTable, way: str) -> Screen:
+    """Give a preview its file's grid, or in a chat a link to it; if several columns fit, ask first.
+
+    The `way`, “workbook” or “proxy”, has the routes `.column`, `.correct` and `.grid`.
+    """
+    filled_table, t = read_kept_file(preview.kept, sheet_id, table), turn.t
+    if filled_table and filled_table.rivals:
+        labels = (
+            f"{shorten_cell(rival.heading, HEADING_SHOWN)}: {t.points(sum_points(table, rival))}"
+            for rival in filled_table.rivals
+        )
+        rows = [(button(label, f"{way}.column", sheet_id, at),) for at, label in enumerate(labels)]
+        layout = Layout(t("The file has several columns of points. Which one is to be read?"))
+        question = compose(layout, (*rows, preview.rows[-1]), route=preview.route)
+        return replace(question, topic=preview.topic, takes=preview.takes, kept=preview.kept)
+    if filled_table and turn.by_page:
+        return add_grid(preview, filled_table, table, pack(f"{way}.correct", sheet_id), t)
+    if filled_table is None or not turn.page:
+        return preview
+    needs_code = "page" not in list_channels(turn.session, turn.me.person_id, signed_in=True)
+    link = offer_grid_link(turn, pack(f"{way}.grid", sheet_id), needs_code=needs_code)
+    return replace(preview, rows=(*preview.rows[:-1], *link, *preview.rows[-1:]))
+
+
 def add_grid(
-    screen: Screen,
-    filled_table: FilledTable | None,
-    table: CriteriaTable,
-    fills: str,
-    t: Translator,
+    screen: Screen, filled_table: FilledTable, table: CriteriaTable, fills: str, t: Translator
 ) -> Screen:
     """Return the screen with the file's grid, whose changes go to the route `fills`."""
-    if filled_table is None:
-        return screen
     starts = find_table_starts(filled_table.file)
     sections = (
         _build_section(filled_table, table, list(places), t)

@@ -13,7 +13,13 @@ from models.criteria.rules.table import CriteriaTable
 from models.scoring.rules.filled_table import FilledTable
 from models.scoring.rules.totals_only import WHOLE, collapse_parts
 
-CELL_SHOWN = 20
+CELL_SHOWN, HEADING_SHOWN = 20, 50
+
+
+def name_column(heading: str, t: Translator) -> Markup:
+    """Say from which column of a file the points were read; nothing if they come from none."""
+    shown = to_plain_text(heading, HEADING_SHOWN)
+    return t("Read from the column “%(heading)s”.", heading=shown) if heading else Markup()
 
 
 def describe_refused_cells(table: FilledTable, t: Translator) -> dict[str, Markup]:

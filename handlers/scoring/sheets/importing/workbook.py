@@ -9,9 +9,7 @@ from markupsafe import Markup
 
 from handlers import on
 from handlers.criteria import transcript
-from handlers.criteria.sheetbook.file import open_workbook
 from handlers.criteria.sheetbook.layout import compute_sheet_stamp
-from handlers.route import pack
 from handlers.scoring.sheet_workbook.book import build_sheet_workbook, name_sheet_workbook
 from handlers.scoring.sheet_workbook.reading import Filled, WorkbookChange, compare_workbook
 from handlers.scoring.sheets import sheet_view as view
@@ -19,12 +17,10 @@ from handlers.scoring.sheets.attachments import unassigned_files
 from handlers.scoring.sheets.attachments.unassigned_files_view import FileOrigin
 from handlers.scoring.sheets.importing import workbook_view
 from handlers.scoring.sheets.importing.filled_grid import (
-    add_grid,
-    add_link,
+    add_file,
     correct_file,
     find_sent_file,
     keep_file,
-    read_kept_file,
 )
 from handlers.scoring.sheets.importing.filled_table import (
     compare_filled_table_to_sheet,
@@ -123,7 +119,7 @@ def _preview_table(turn: Turn, sheet_id: int) -> Screen | None:
     except Refusal:
         return None
     kept = _serialize_table(turn, sheet, table)
-    if not kept["changes"] and not kept["faults"]:
+    if not (kept["changes"] or kept["faults"] or table.rivals):
         if upload.kind == "xlsx":
             raise NoWorkbookChanges
         return None
@@ -138,14 +134,16 @@ def _serialize_table(turn: Turn, sheet: SheetView, table: FilledTable) -> dict[s
             ["", label, to_plain_text(reason, MAX_REASON_LENGTH)] for label, reason in warnings
         ],
         "total": turn.t.points(sum_points(sheet.loaded.table, table)),
+        "heading": table.heading,
     }
 
 
 @on.form("workbook.correct")
-def correct_reading(turn: Turn, sheet_id: int) -> Screen:
-    """Read the filled table again with what was changed in its grid."""
+@on.act("workbook.column", light=True)
+def correct_reading(turn: Turn, sheet_id: int, rival: int | None = None) -> Screen:
+    """Read the filled table again with what was changed in its grid, or with a chosen column."""
     sheet = _load_sheet(turn, sheet_id)
-    file, table = correct_file(turn, sheet_id, sheet.loaded.table)
+    file, table = correct_file(turn, sheet_id, sheet.loaded.table, rival)
     kept = {**turn.kept, **file, **_serialize_table(turn, sheet, table)}
     return _render_preview(replace(turn, kept=kept), sheet, 0)
 
@@ -160,11 +158,9 @@ def _import_criteria(turn: Turn) -> Screen:
 
 def is_own_editable_workbook(turn: Turn, upload: Upload) -> bool:
     """Return whether the file is the workbook of the unit's editable sheet, and so no evidence."""
-    if upload.kind != "xlsx":
-        return False
     try:
-        sheet_id = turn.parse(open_workbook, upload.content).sheet_id
-        return _load_sheet(turn, sheet_id).status.editable
+        book = find_workbook(turn, upload)
+        return book is not None and _load_sheet(turn, book.sheet_id).status.editable
     except Refusal:
         return False
 
@@ -219,13 +215,12 @@ def _render_preview(turn: Turn, sheet: SheetView, page: int) -> Screen:
     )
     faults = tuple(workbook_view.CellFault(*error) for error in kept["faults"])
     preview = workbook_view.Preview(
-        kept["stamp"], changes, faults, conflicts, kept.get("total", "")
+        kept["stamp"], changes, faults, conflicts, kept.get("total", ""), kept.get("heading", "")
     )
+    has_grid = turn.by_page and "file" in kept
+    screen = workbook_view.render_preview(sheet, preview, page, turn.t, has_grid=has_grid)
     sheet_id, table = sheet.status.sheet_id, sheet.loaded.table
-    filled_table = read_kept_file(kept, sheet_id, table) if turn.by_page else None
-    screen = workbook_view.render_preview(sheet, preview, page, turn.t, has_grid=bool(filled_table))
-    screen = add_link(replace(screen, kept=kept), pack("workbook.grid", sheet_id), turn)
-    return add_grid(screen, filled_table, table, pack("workbook.correct", sheet_id), turn.t)
+    return add_file(turn, replace(screen, kept=kept), sheet_id, table, "workbook")
 
 
 def _render_expired(turn: Turn, sheet: SheetView) -> Screen:

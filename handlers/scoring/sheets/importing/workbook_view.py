@@ -12,6 +12,7 @@ from handlers.paging import select_page
 from handlers.route import pack
 from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.sheet_workbook.reading import WorkbookChange
+from handlers.scoring.sheets.importing.filled_table_view import name_column
 from handlers.scoring.sheets.item_view import (
     format_answer,
     format_resulting_points,
@@ -59,6 +60,8 @@ class Preview:
     """Changes to items that were also changed in the sheet after the workbook was made."""
     total: str = ""
     """What the points of a filled table add up to; empty for our own workbook."""
+    heading: str = ""
+    """That of the filled table's column."""
 
 
 def render_instructions(view: SheetView, t: Translator) -> Screen:
@@ -120,6 +123,7 @@ def render_preview(
         else Status(t("Not saved yet"), "waiting"),
         figure=Figure(preview.total, t("self-scored points")) if preview.total else None,
         body=join_lines(
+            name_column(preview.heading, t),
             full
             and t.n("%(count)s item has full points.", "%(count)s items have full points.", full),
             invalid

@@ -12,17 +12,15 @@ from handlers.criteria.sheetbook.file import OpenedWorkbook
 from handlers.criteria.sheetbook.layout import compute_sheet_stamp
 from handlers.field_kinds import OwnDraft
 from handlers.people.consent import request_consent
-from handlers.route import pack
 from handlers.scoring.sheet_workbook.book import build_sheet_workbook, name_sheet_workbook
 from handlers.scoring.sheet_workbook.reading import compare_workbook
 from handlers.scoring.sheets import sheet
 from handlers.scoring.sheets.importing.filled_grid import (
-    add_grid,
-    add_link,
+    add_file,
     correct_file,
     find_sent_file,
+    get_kept_file,
     keep_file,
-    read_kept_file,
 )
 from handlers.scoring.sheets.importing.filled_table import find_workbook, read_filled_table
 from handlers.scoring.sheets.on_behalf import proxy_view as view
@@ -148,21 +146,26 @@ def _render_with_file(
     turn: Turn, opened: OpenSheet, draft: ProxyDraft, kept: Mapping[str, Any], page: int = 0
 ) -> Screen:
     """Show the draft above the grid of the file that its points were just read from."""
-    screen, table = _render_draft(turn, opened, draft, page), _load_table(turn, opened)
-    if filled_table := read_kept_file(kept, draft.sheet_id, table):
+    screen = _render_draft(turn, opened, draft, page)
+    if get_kept_file(kept, draft.sheet_id):
         screen = replace(screen, kept={**kept, **screen.kept})
-        screen = add_link(screen, pack("proxy.grid", draft.sheet_id), turn)
-    filled_table = filled_table if turn.by_page else None
-    return add_grid(screen, filled_table, table, pack("proxy.correct", draft.sheet_id), turn.t)
+    return add_file(turn, screen, draft.sheet_id, _load_table(turn, opened), "proxy")
 
 
 @on.form("proxy.correct")
-def correct_reading(turn: Turn, sheet_id: int) -> Screen:
-    """Read the unit's filled table again with what was changed in its grid."""
+@on.act("proxy.column", light=True)
+def correct_reading(turn: Turn, sheet_id: int, rival: int | None = None) -> Screen:
+    """Read the unit's filled table again with its grid's changes, or with a chosen column."""
     opened, draft = open_draft(turn, sheet_id)
-    file, filled = correct_file(turn, sheet_id, _load_table(turn, opened))
+    file, filled = correct_file(turn, sheet_id, _load_table(turn, opened), rival)
+    return _take_file(turn, opened, draft, file, filled)
+
+
+def _take_file(
+    turn: Turn, opened: OpenSheet, draft: ProxyDraft, kept: Mapping[str, Any], filled: FilledTable
+) -> Screen:
     draft.take_table(filled, turn.t)
-    return _render_with_file(turn, opened, draft, file)
+    return _render_with_file(turn, opened, draft, kept)
 
 
 @on.text("proxy.typed", kind=OwnDraft())
@@ -171,9 +174,9 @@ def enter_typed_points(turn: Turn, sheet_id: int) -> Screen:
     opened, draft = open_draft(turn, sheet_id)
     table = _load_table(turn, opened)
     if "\t" in turn.text and "\n" in turn.text:
-        draft.take_table(turn.parse(read_filled_table, turn.text.encode(), "txt", table), turn.t)
-    else:
-        draft.take_pairs(table, split_typed_points(table, turn.text), opened.targets, turn.t)
+        filled = turn.parse(read_filled_table, turn.text.encode(), "txt", table)
+        return _take_file(turn, opened, draft, keep_file(sheet_id, filled), filled)
+    draft.take_pairs(table, split_typed_points(table, turn.text), opened.targets, turn.t)
     return _render_draft(turn, opened, draft)
 
 
@@ -206,8 +209,7 @@ def attach_original(turn: Turn, sheet_id: int) -> Screen:
             notice = turn.t("📎 The file is attached as the original; no points were read from it.")
             reason = not (draft.answers or draft.totals) and refusal.said(turn.t)
             return _render_draft(turn, opened, draft).with_notice(join_lines(notice, reason))
-        draft.take_table(filled, turn.t)
-        return _render_with_file(turn, opened, draft, keep_file(sheet_id, filled))
+        return _take_file(turn, opened, draft, keep_file(sheet_id, filled), filled)
     return _render_draft(turn, opened, draft)
 
 

@@ -52,11 +52,13 @@ class ProxyDraft(BaseModel):
     files: dict[str, str] = {}
     warnings: dict[str, str] = {}
     """Why points were not accepted, by item code or by the label of an unmatched row."""
+    heading: str = ""
+    """That of the file's column from which the points were read."""
 
     @property
     def checksum(self) -> str:
         """A digest for the save button, so that only what was read back is saved."""
-        return sha256(self.model_dump_json().encode()).hexdigest()[:12]
+        return sha256(self.model_dump_json(exclude={"heading"}).encode()).hexdigest()[:12]
 
     @property
     def kept(self) -> dict[str, str]:
@@ -65,7 +67,7 @@ class ProxyDraft(BaseModel):
 
     def clear_points(self) -> None:
         """Forget all points; the files and the day stay."""
-        self.answers, self.totals, self.notes, self.warnings = {}, {}, {}, {}
+        self.answers, self.totals, self.notes, self.warnings, self.heading = {}, {}, {}, {}, ""
 
     def put(self, table: CriteriaTable, code: str, answer: Answer) -> None:
         """Set an item's answer, or the total of a part or of the whole sheet."""
@@ -78,7 +80,7 @@ class ProxyDraft(BaseModel):
     def take_table(self, table: FilledTable, t: Translator) -> None:
         """Replace all points by those of a filled table."""
         self.clear_points()
-        self.answers, self.totals = dict(table.answers), dict(table.totals)
+        self.answers, self.totals, self.heading = {**table.answers}, {**table.totals}, table.heading
         self._warn(table, t)
 
     def take_pairs(

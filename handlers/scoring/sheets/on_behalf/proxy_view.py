@@ -13,7 +13,10 @@ from handlers.navigation import make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.scoring.buttons import set_button_role
-from handlers.scoring.sheets.importing.filled_table_view import describe_mismatched_totals
+from handlers.scoring.sheets.importing.filled_table_view import (
+    describe_mismatched_totals,
+    name_column,
+)
 from handlers.scoring.sheets.item_view import format_answer, format_scored_answer
 from handlers.scoring.sheets.on_behalf.proxy_draft import ProxyDraft
 from handlers.scoring.sheets.sheet_view import make_part_entry
@@ -131,7 +134,9 @@ def render_draft(
             due=t("Received on %(day)s", day=t.date(draft.received_on)),
             figure=Figure(t.points(view.points), t("self-scored points")),
             body=join_lines(
-                describe_lateness(status, t), not is_saved and _warn_of_saving(status, draft, t)
+                name_column(draft.heading, t),
+                describe_lateness(status, t),
+                not is_saved and _warn_of_saving(status, draft, t),
             ),
             footnote=join_lines(
                 pages > 1

@@ -167,3 +167,17 @@ def test_words_behind_the_points_explain_the_item():
 )
 def test_figures_of_a_report_are_no_criteria(rows):
     assert find_criteria_tables(make_rows(rows)) == ()
+
+
+@pytest.mark.parametrize("heading", ["Điều kiện chấm điểm", "Cách chấm"])
+def test_levels_that_state_their_points_need_no_column_of_points(heading):
+    data = read(f"""
+        TT | Nội dung | {heading} | Điểm tự chấm
+        1 | Kế hoạch thi đua | 10 điểm: Ban hành trong tháng 1.¶6 điểm: Ban hành muộn hơn. |
+        2 | Hội thao của cụm | 0 điểm: Không dự.¶3 điểm: Dự một số môn.¶6 điểm: Dự đủ các môn. |
+        3 | Gương điển hình | 4 điểm: Có giới thiệu.¶0 điểm: Không giới thiệu. |
+    """)
+    items = [item for section in data["sections"] for item in section.get("children", [section])]
+
+    assert [(item["max"], item["kind"]) for item in items[:2]] == [(10, "tiered"), (6, "tiered")]
+    assert data["scale"]["base_max"] == 20

@@ -280,7 +280,16 @@ def _read_points(entries: Sequence[UnplacedLine], cells: Cells, columns: Columns
             if points is None and entry.number.style and columns.points is None:
                 points = find_closing_points(name)
             name = drop_closing_points(name, points) if has_words(name) else entry.line.name
+            # A blank in a column of points is no maximum; levels that stand for that column are.
+            rule = entry.line.more if filled or columns.points is None else ""
+            points = _find_highest_level(rule) if points is None else points
             entry.line = replace(entry.line, name=name, points=points)
+
+
+def _find_highest_level(text: str) -> Decimal | None:
+    """Return the most that a rule gives, if it consists of levels alone."""
+    levels = [level.points if (level := parse_level(rule)) else None for rule in split_rules(text)]
+    return max(filter(None, levels), default=None) if levels[1:] and None not in levels else None
 
 
 def _has_terms(rate: str) -> bool:

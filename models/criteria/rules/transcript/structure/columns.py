@@ -130,10 +130,12 @@ def _purpose(label: str) -> str:
     return next((purpose for test, purpose in tests if test(text)), "")
 
 
-def read_headings(rows: Sequence[Cells], at: int) -> tuple[Columns, int] | None:
+def read_headings(
+    rows: Sequence[Cells], at: int, *, is_known: bool = False
+) -> tuple[Columns, int] | None:
     """Return the columns and the number of heading rows, if headings begin in this row."""
     labels = list(rows[at])
-    if sum(map(bool, labels)) < len("ab") or not _is_heading(labels):
+    if sum(map(bool, labels)) < len("ab") or not (is_known or _is_heading(labels)):
         return None
     taken = 1
     while at + taken < len(rows) and _goes_on(labels, rows[at + taken]):
@@ -374,6 +376,11 @@ def are_scores(values: Sequence[Decimal], maxima: Sequence[Decimal]) -> bool:
 def holds_self_scores(label: str) -> bool:
     """Tell whether a heading announces points that somebody fills in later."""
     return _purpose(label) == OTHER
+
+
+def may_hold_scores(label: str) -> bool:
+    """Tell whether a heading leaves open that a unit's points stand below it."""
+    return _purpose(label) in ("", POINTS, OTHER, NAMES)
 
 
 def _choose_points(named: Columns, amounts: Sequence[int]) -> list[int]:
