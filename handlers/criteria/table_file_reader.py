@@ -40,3 +40,11 @@ def read_file(
     if not tables and not is_announced:
         raise NoTableFound
     return rows, tables or [read_corrected(rows).transcript]
+
+
+def read_tables(content: bytes, kind: str) -> tuple[Transcript, ...]:
+    """Return the criteria tables of a file. Raises NoTableFound, and what `read_rows` raises."""
+    tables = find_criteria_tables(read_rows(content, kind))
+    if not tables:
+        raise NoTableFound
+    return tables

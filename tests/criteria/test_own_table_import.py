@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from bot.files.criteria_conversion import convert_own_table, report_import
-from handlers.criteria.table_file_reader import read_file
+from handlers.criteria.table_file_reader import read_tables
 from handlers.i18n import translator
 from tests.criteria.rules.own_rows import (
     HEADINGS,
@@ -22,7 +22,7 @@ from tests.criteria.rules.own_rows import (
 @pytest.mark.parametrize("separator", ["\t", " | ", " ", ";", "; ", "\n"])
 def test_pasted_cells_may_be_separated_in_any_usual_way(separator):
     text = f"BẢNG ĐIỂM\n{HEADINGS}{PARTS}{TOTAL}".replace(" | ", separator)
-    data, doubts = write_document(*read_file(text.encode(), "txt", False)[1])
+    data, doubts = write_document(*read_tables(text.encode(), "txt"))
 
     assert (data["title_vi"], shape(data), doubts) == ("BẢNG ĐIỂM", SHAPE, ())
     assert data["source"]["total"] == 100
