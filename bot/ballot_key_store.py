@@ -112,7 +112,7 @@ class KeyStore:
         """Pad and encrypt a screen that shows an uncast choice. Raises KeyLost, StoreAway."""
         length = -(-(len(plain) + 1) // PADDING_BLOCK) * PADDING_BLOCK
         padded = (plain + _END).ljust(length, b"\0")
-        return bytes(SecretBox(self._read(seal, "veil")).encrypt(padded))
+        return bytes(SecretBox(self._read_veil(seal)).encrypt(padded))
 
     def decrypt_choice(self, seal: str, encrypted: bytes) -> bytes:
         """Decrypt what `encrypt_choice` has encrypted.
@@ -120,10 +120,15 @@ class KeyStore:
         Raises KeyLost, StoreAway, and ValueError if it was not encrypted with this vote's key.
         """
         try:
-            padded = bytes(SecretBox(self._read(seal, "veil")).decrypt(encrypted))
+            padded = bytes(SecretBox(self._read_veil(seal)).decrypt(encrypted))
         except CryptoError as error:
             raise ValueError("not encrypted with this ballot's key") from error
         return padded.rstrip(b"\0").removesuffix(_END)
+
+    def _read_veil(self, seal: str) -> bytes:
+        """Return the key of uncast choices; for seals joined by `+`, one that needs all theirs."""
+        keys = [self._read(part, "veil") for part in seal.split("+")]
+        return hashlib.sha256(b"".join(keys)).digest() if keys[1:] else keys[0]
 
     # -- files ------------------------------------------------------------------------------------
 

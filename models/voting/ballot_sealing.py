@@ -46,7 +46,10 @@ class Keys(Protocol):
         """
 
     def encrypt_choice(self, seal: str, plain: bytes) -> bytes:
-        """Pad and encrypt a screen that shows an uncast choice. Raises KeyLost, StoreAway."""
+        """Pad and encrypt a screen that shows an uncast choice. Raises KeyLost, StoreAway.
+
+        Under several seals joined by `+`, it is lost with the first of their keys.
+        """
 
     def decrypt_choice(self, seal: str, encrypted: bytes) -> bytes:
         """Undo `encrypt_choice`. Raises KeyLost, StoreAway; ValueError for other data."""

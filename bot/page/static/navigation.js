@@ -46,7 +46,8 @@ function submitNatively({ form, name, value }) {
 function showPressed(fresh, button) {
   // A mark on a long ballot or list must not scroll back to its top.
   const isMark = button.matches(".option") && fresh.querySelector("#card .option") && !fresh.querySelector('[role="alert"]');
-  if (isMark && (isPrivate() || questionOf(fresh) === questionOf())) refresh(fresh);
+  const identify = isPrivate() ? (root) => root.querySelector("#card h1")?.textContent : questionOf;
+  if (isMark && identify(fresh) === identify(document)) refresh(fresh);
   else show(fresh);
   moveConfirmOffFinger();
 }

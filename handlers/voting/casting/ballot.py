@@ -17,6 +17,7 @@ from handlers.voting.casting.ballot_call import acknowledge_choice, render_call,
 from handlers.voting.casting.choice import (
     NOTHING,
     BallotPaper,
+    Choices,
     Uncast,
     apply_rank,
     apply_toggle,
@@ -147,17 +148,16 @@ def _require_own_line(turn: Turn, state: BallotState, unit_id: int) -> RollLine:
 
 
 def _show_paper_or_receipt(turn: Turn, state: BallotState, line: RollLine) -> Screen:
-    if line.by_hand and line.mine and state.takes(turn.now):
-        return _add_hand_notice(BallotPaper(turn, state, line).choosing(), turn, state, line)
-    return (
-        _show_receipt(turn, state, line)
-        if line.voted
-        else BallotPaper(turn, state, line).choosing()
-    )
+    if line.voted and not line.by_hand:
+        return _show_receipt(turn, state, line)
+    return _show_paper(BallotPaper(turn, state, line), NOTHING)
 
 
-def _add_hand_notice(ballot: Screen, turn: Turn, state: BallotState, line: RollLine) -> Screen:
-    return ballot.with_notice(_describe_hand(turn, state, line)) if line.by_hand else ballot
+def _show_paper(paper: BallotPaper, uncast: Uncast) -> Screen:
+    ballot, line = paper.choosing(uncast), paper.line
+    if not line.by_hand:
+        return ballot
+    return ballot.with_notice(_describe_hand(paper.turn, paper.state, line))
 
 
 def _describe_hand(turn: Turn, state: BallotState, line: RollLine) -> Markup:
@@ -209,23 +209,22 @@ def acknowledge_secrecy(turn: Turn, motion_id: int, unit_id: int | None = None) 
 @on.show("ballot.vote")
 def resume_ballot(turn: Turn, motion_id: int, unit_id: int) -> Screen:
     """Show the ballot paper with the choice so far, also to somebody who votes again."""
+    paper = _resume_paper(turn, motion_id, unit_id)
+    if paper is None:
+        return show_ballot(turn, motion_id, unit_id)
+    return _show_paper(paper, replace(paper.so_far() or NOTHING, nonce=""))
+
+
+def _resume_paper(turn: Turn, motion_id: int, unit_id: int) -> BallotPaper | None:
+    """Load a ballot paper; None if its vote has ended, or a redraw finds it cast elsewhere.
+
+    A button press never does the latter: whoever presses wants the ballot, to vote again.
+    """
     state = _load_ballot(turn, motion_id)
     if not state.takes(turn.now):
-        return _show_ended(turn, state)
-    line = _require_own_line(turn, state, unit_id)
-    if _is_overtaken(turn, state, line):
-        return _show_receipt(turn, state, line)
-    paper = BallotPaper(turn, state, line)
-    ballot = paper.choosing(replace(paper.so_far() or NOTHING, nonce=""))
-    return _add_hand_notice(ballot, turn, state, line)
-
-
-def _is_overtaken(turn: Turn, state: BallotState, line: RollLine) -> bool:
-    """Return whether this is a redraw of a ballot that its voter has since cast elsewhere.
-
-    A button press never is: whoever presses wants the ballot, to vote again.
-    """
-    return not turn.user_id and BallotPaper(turn, state, line).overtaken
+        return None
+    paper = BallotPaper(turn, state, _require_own_line(turn, state, unit_id))
+    return paper if turn.user_id or not paper.overtaken else None
 
 
 @on.show("ballot.page")
@@ -261,7 +260,7 @@ def cast_tapped_choice(turn: Turn, motion_id: int, unit_id: int, token: str) -> 
     paper = BallotPaper(turn, state, state.line(unit_id))
     choice = paper.meant("pick", list_pick_choices(state), token)
     marks = () if choice == choice_view.NONE else (choice,)
-    states = _cast_marks(turn, states, state, unit_id, marks)
+    states = _cast_marks(turn, states, unit_id, {motion_id: marks})
     is_head = may(turn.me, state.cluster_id, Right.RUN, review_year(turn.today))
     if len(votes_to_cast(states, turn.now)) == 1 and is_head:
         chair = find_chair_screen(turn, state.session_id)
@@ -275,18 +274,18 @@ def cast_tapped_choice(turn: Turn, motion_id: int, unit_id: int, token: str) -> 
 
 
 def _cast_marks(
-    turn: Turn,
-    states: Sequence[BallotState],
-    state: BallotState,
-    unit_id: int,
-    marks: Sequence[str],
+    turn: Turn, states: Sequence[BallotState], unit_id: int, choices: Choices
 ) -> tuple[BallotState, ...]:
-    """Cast a vote, and return the session's ballots as they stand after it."""
-    fingerprint = act.cast_vote(
-        turn.session, turn.me, state.motion_id, unit_id, marks, turn.now, turn.rng, informed=True
-    )
-    updated = state.once_cast(unit_id, fingerprint, marks)
-    return tuple(updated if other is state else other for other in states)
+    """Cast the marks of each motion, and return the session's ballots as they stand after it."""
+    for key in sorted(choices) if len(choices) > 1 else ():
+        _check_casting(turn, key, unit_id)  # all locks come first, in the order of a count
+    ballots = {state.motion_id: state for state in states}
+    for key, marks in sorted(choices.items()):
+        fingerprint = act.cast_vote(
+            turn.session, turn.me, key, unit_id, marks, turn.now, turn.rng, informed=True
+        )
+        ballots[key] = ballots[key].once_cast(unit_id, fingerprint, marks)
+    return tuple(ballots.values())
 
 
 @on.act("ballot.pick", light=True)
@@ -349,15 +348,11 @@ def read_back_typed_opinion(turn: Turn, motion_id: int, unit_id: int) -> Screen:
 @on.show("ballot.sure")
 def confirm_choice(turn: Turn, motion_id: int, unit_id: int) -> Screen:
     """Read the choice so far back; without a complete one, show the ballot or its receipt."""
-    state = _load_ballot(turn, motion_id)
-    if not state.takes(turn.now):
-        return _show_ended(turn, state)
-    line = _require_own_line(turn, state, unit_id)
-    paper = BallotPaper(turn, state, line)
-    so_far = None if _is_overtaken(turn, state, line) else paper.so_far()
-    if so_far is None or not (so_far.nonce or so_far.marks):
-        return _show_paper_or_receipt(turn, state, line)
-    if state.method is Method.RANK and len(so_far.marks) < len(state.keys):
+    paper = _resume_paper(turn, motion_id, unit_id)
+    so_far = paper.so_far() if paper else None
+    if paper is None or so_far is None or not (so_far.nonce or so_far.marks):
+        return show_ballot(turn, motion_id, unit_id)
+    if paper.state.method is Method.RANK and len(so_far.marks) < len(paper.state.keys):
         return paper.choosing(so_far)
     return paper.confirming(so_far)
 
@@ -368,9 +363,9 @@ def cast_vote(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
     states = list_ballots_beside(turn.session, turn.me, motion_id, turn.now)
     state = _get_ballot(states, motion_id)
     try:
-        line = state.line(unit_id)
-        is_repeated = line.has_own_vote and turn.kept.get("cast") == token
-        uncast = None if is_repeated else BallotPaper(turn, state, line).to_cast(token)
+        paper = BallotPaper(turn, state, state.line(unit_id))
+        is_repeated = paper.line.has_own_vote and turn.kept.get("cast") == token
+        uncast = None if is_repeated else paper.to_cast(token)
     except Refusal:
         # An ended vote, or one that is not the reader's, is reported before a stale button.
         _check_casting(turn, motion_id, unit_id)
@@ -382,7 +377,7 @@ def cast_vote(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
         act.store_named_answer(turn.session, turn.me, motion_id, unit_id, uncast.said, turn.now)
         states = list_ballots_beside(turn.session, turn.me, motion_id, turn.now)
     else:
-        states = _cast_marks(turn, states, state, unit_id, uncast.marks)
+        states = _cast_marks(turn, states, unit_id, paper.map_choices(uncast))
     return _render_receipt(turn, states, motion_id, unit_id, token)
 
 

@@ -3,12 +3,17 @@
 The buttons of a secret ballot carry opaque tokens ("words"). The choice so far, and the screen that
 shows it, are stored with the card as ciphertext. Named votes take the same steps without
 encryption.
+
+Secret honours that were opened together share one paper: each choice leads to the next honour, and
+one confirmation casts them all, each into its own envelope.
 """
 
 import base64
 import json
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field, replace
+from functools import cached_property
 from hashlib import sha256
 from hmac import compare_digest
 from typing import Any
@@ -23,13 +28,22 @@ from handlers.voting.casting.vote_list_and_receipt_view import (
     render_public_ballot,
 )
 from models.voting.ballot_sealing import KeyLost, StoreAway
-from models.voting.queries.ballot import BallotState, RollLine
+from models.voting.queries.ballot import (
+    BallotState,
+    RollLine,
+    Vote,
+    list_ballots_beside,
+    list_joint_votes,
+    votes_to_cast,
+)
 from models.voting.refusals import BallotUnavailable, StaleBallot
 from models.voting.rules.motion import Method, is_single_choice
 
 TOKEN_LENGTH = 16
 """Characters of a button's token, as many as the key store's 96 bits have in base64."""
 NONCE_BITS = 64
+Choices = Mapping[int, Sequence[str]]
+"""Complete marks by motion id."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,13 +59,34 @@ class Uncast:
 NOTHING = Uncast()
 
 
-@dataclass(frozen=True, slots=True)
+@contextmanager
+def _require_keys() -> Iterator[None]:
+    try:
+        yield
+    except (KeyLost, StoreAway):
+        raise BallotUnavailable from None
+
+
+@dataclass(frozen=True)
 class BallotPaper:
-    """One unit's ballot paper, as its voter fills it in."""
+    """One unit's ballot paper, as its voter fills it in. `state` is the motion on screen."""
 
     turn: Turn
     state: BallotState
     line: RollLine
+
+    @cached_property
+    def _votes(self) -> list[Vote]:
+        turn, state = self.turn, self.state
+        if not state.is_secret_honour:
+            return [(state, self.line)]
+        states = list_ballots_beside(turn.session, turn.me, state.motion_id, turn.now)
+        return list_joint_votes(votes_to_cast(states, turn.now), state, self.line)
+
+    @property
+    def _seal(self) -> str:
+        """The seals of all its votes, so that no choice can be read once its own vote has ended."""
+        return "+".join(state.seal for state, _ in self._votes)
 
     # -- what buttons mean --------------------------------------------------------------------
 
@@ -64,10 +99,8 @@ class BallotPaper:
                 choice: sha256(f"{context}\n{choice}".encode()).hexdigest()[:TOKEN_LENGTH]
                 for choice in choices
             }
-        try:
+        with _require_keys():
             return self.turn.keys.tokens(state.seal, context, choices)
-        except (KeyLost, StoreAway):
-            raise BallotUnavailable from None
 
     def meant(self, step: str, choices: Collection[str], word: str) -> str:
         """Return the choice that a button's token stands for. Raises StaleBallot if none does."""
@@ -84,10 +117,20 @@ class BallotPaper:
 
     def so_far(self) -> Uncast | None:
         """Return the uncast choice that the card keeps for this ballot, if there is one."""
-        stored = self._read_uncast()
-        if stored is None or stored.get("of") != self._owner_key:
+        stored = self._stored
+        if stored.get("of") != self._owner_key:
             return None
         return Uncast(tuple(stored["marks"]), stored["said"], stored["nonce"], stored["page"])
+
+    def map_choices(self, uncast: Uncast) -> Choices:
+        """Map the paper's motions to their complete choices, with `uncast` as this motion's."""
+        return {**self._earlier_choices, self.state.motion_id: uncast.marks}
+
+    @property
+    def _earlier_choices(self) -> Choices:
+        person_id, _, unit_id = self._stored.get("of", (0, 0, 0))
+        is_own = (person_id, unit_id) == (self.turn.me.person_id, self.line.unit_id)
+        return dict(self._stored["chosen"] if is_own and self._votes[1:] else ())
 
     @property
     def _present_vote(self) -> str:
@@ -98,7 +141,7 @@ class BallotPaper:
     @property
     def overtaken(self) -> bool:
         """Whether the vote was cast elsewhere since this paper was drawn."""
-        stored = self._read_uncast() or {}
+        stored = self._stored
         vote_when_drawn = stored.get("before") if stored.get("of") == self._owner_key else None
         return self.line.has_own_vote and vote_when_drawn not in (None, self._present_vote)
 
@@ -107,25 +150,18 @@ class BallotPaper:
         """The only browser that may see the choice: the last one that pressed on this ballot."""
         return self.turn.device or self.turn.kept_text("device")
 
-    def _read_uncast(self) -> dict[str, Any] | None:
-        stored = self.turn.kept
+    @cached_property
+    def _stored(self) -> dict[str, Any]:
+        kept = self.turn.kept
         if not self.state.secret:
-            plain = stored.get("uncast")
-            return dict(plain) if isinstance(plain, Mapping) else None
-        chosen_elsewhere = stored.get("device", self._device) != self._device
-        if chosen_elsewhere or not isinstance(stored.get("veiled"), str):
-            return None
-        try:
-            plaintext = self.turn.keys.decrypt_choice(
-                self.state.seal, base64.b64decode(stored["veiled"])
-            )
-        except (KeyLost, StoreAway):
-            raise BallotUnavailable from None
-        except ValueError:  # another ballot's
-            return None
-        return dict(json.loads(plaintext))
+            return dict(kept.get("uncast") or {})
+        if "veiled" in kept and kept.get("device", self._device) == self._device:
+            with _require_keys(), suppress(ValueError):  # another paper's
+                encrypted = base64.b64decode(kept["veiled"])
+                return dict(json.loads(self.turn.keys.decrypt_choice(self._seal, encrypted)))
+        return {}
 
-    def _encode_uncast(self, uncast: Uncast) -> dict[str, Any]:
+    def _encode_uncast(self, uncast: Uncast, chosen: Choices) -> dict[str, Any]:
         plain = {
             "of": self._owner_key,
             "marks": list(uncast.marks),
@@ -136,37 +172,32 @@ class BallotPaper:
         }
         if not self.state.secret:
             return {"uncast": plain}
-        try:
-            encrypted = self.turn.keys.encrypt_choice(self.state.seal, json.dumps(plain).encode())
-        except (KeyLost, StoreAway):
-            raise BallotUnavailable from None
+        plain["chosen"] = [*chosen.items()]
+        with _require_keys():
+            encrypted = self.turn.keys.encrypt_choice(self._seal, json.dumps(plain).encode())
         stored = {"veiled": base64.b64encode(encrypted).decode()}
         return stored | {"device": self._device} if self._device else stored
 
-    def _finish_screen(self, shown: Screen, uncast: Uncast, route: str, asks: str = "") -> Screen:
+    def _finish_screen(self, shown: Screen, uncast: Uncast, name: str, chosen: Choices) -> Screen:
         """Add the route and the choice; a secret ballot is stored in clear only without it."""
-        storable = shown = (
-            shown if self.turn.by_page or self.turn.by_zalo else view.list_cut_names(shown)
-        )
-        if self.state.secret:
-            storable = replace(
-                render_public_ballot(self.state, self.line, self.turn.t),
-                secret_version=(self.state.seal, shown),
-            )
-        stored = self._encode_uncast(uncast)
-        return replace(
-            storable, route=route, asks=asks, topic=make_ballot_topic(self.state), kept=stored
-        )
+        turn, state, args = self.turn, self.state, (self.state.motion_id, self.line.unit_id)
+        screen = shown if turn.by_page or turn.by_zalo else view.list_cut_names(shown)
+        if state.secret:
+            public = render_public_ballot(state, self.line, turn.t)
+            screen = replace(public, secret_version=(self._seal, screen))
+        asks = pack("ballot.said", *args) if state.method is Method.COMMENT else ""
+        topic, kept = make_ballot_topic(state), self._encode_uncast(uncast, chosen)
+        return replace(screen, route=pack(name, *args), asks=asks, topic=topic, kept=kept)
 
     # -- screens ------------------------------------------------------------------------------
 
-    def choosing(self, uncast: Uncast = NOTHING) -> Screen:
-        """Render the ballot with the choice so far."""
-        screen, asks = self._render_options(uncast.marks, uncast.page), ""
-        motion_id, unit_id = self.state.motion_id, self.line.unit_id
-        if self.state.method is Method.COMMENT:
-            asks = pack("ballot.said", motion_id, unit_id)
-        return self._finish_screen(screen, uncast, pack("ballot.vote", motion_id, unit_id), asks)
+    def choosing(self, uncast: Uncast = NOTHING, chosen: Choices | None = None) -> Screen:
+        """Render the ballot with the choice so far; `chosen` replaces the kept complete ones."""
+        screen = self._render_options(uncast.marks, uncast.page)
+        if self._votes[1:]:
+            number = [x.motion_id for x, _ in self._votes].index(self.state.motion_id) + 1
+            screen = screen.with_notice(view.say_place(number, len(self._votes), self.turn.t))
+        return self._finish_screen(screen, uncast, "ballot.vote", chosen or self._earlier_choices)
 
     def _render_options(self, marks: Sequence[str], page: int) -> Screen:
         state, line, t = self.state, self.line, self.turn.t
@@ -179,50 +210,40 @@ class BallotPaper:
         if is_single(state):
             words = {**self.words("pick", list_pick_choices(state)), **pages}
             return view.render_single_choice(state, line, words, page, t)
-        words = {
-            **self.words("toggle", list_toggle_choices(state)),
-            **self._make_blank_token(),
-            **pages,
-        }
+        words = {**self.words("toggle", list_toggle_choices(state)), **pages}
+        words |= self.words("pick", [view.NONE])
         return view.render_multiple_choice(state, line, words, marks, page, t)
 
-    def _make_blank_token(self) -> Mapping[str, str]:
-        return self.words("pick", [view.NONE])
-
     def confirming(self, uncast: Uncast) -> Screen:
-        """Read the choice back, with a button that can cast it once."""
+        """Go on to a motion without a choice, or read all back with a button that casts once."""
+        state, line, t, chosen = self.state, self.line, self.turn.t, self.map_choices(uncast)
+        for other, own in self._votes:
+            if other.motion_id not in chosen:
+                return BallotPaper(self.turn, other, own).choosing(NOTHING, chosen)
         if not uncast.nonce:
-            nonce = f"{self.turn.rng.getrandbits(NONCE_BITS):016x}"
-            uncast = replace(uncast, nonce=nonce)
-        word = self.words(*self._describe_cast_step(uncast))[_serialise_choice(uncast)]
-        state, line, t = self.state, self.line, self.turn.t
-        if is_single(state) and view.fits_one_screen(state):
+            uncast = replace(uncast, nonce=f"{self.turn.rng.getrandbits(NONCE_BITS):016x}")
+        (word,) = self.words(*_describe_cast_step(uncast)).values()
+        if self._votes[1:]:
+            choices = [(other, chosen[other.motion_id]) for other, _ in self._votes]
+            screen = view.confirm_choices(state, line, choices, word, t)
+        elif is_single(state) and view.fits_one_screen(state):
             words = self.words("pick", list_pick_choices(state))
             screen = view.mark_choice(state, line, words, uncast.marks, word, t)
         else:
             screen = view.confirm_choice(state, line, uncast.marks, uncast.said, word, t)
-        motion_id, unit_id = self.state.motion_id, self.line.unit_id
-        asks = (
-            pack("ballot.said", motion_id, unit_id) if self.state.method is Method.COMMENT else ""
-        )
-        return self._finish_screen(screen, uncast, pack("ballot.sure", motion_id, unit_id), asks)
+        return self._finish_screen(screen, uncast, "ballot.sure", chosen)
 
     def to_cast(self, word: str) -> Uncast:
         """Return the choice that a press on “Confirm” casts. Raises StaleBallot."""
         uncast = self.so_far()
         if uncast is None or not uncast.nonce:
             raise StaleBallot
-        step, choices = self._describe_cast_step(uncast)
-        self.meant(step, choices, word)
+        self.meant(*_describe_cast_step(uncast), word)
         return uncast
 
-    @staticmethod
-    def _describe_cast_step(uncast: Uncast) -> tuple[str, list[str]]:
-        return f"cast:{uncast.nonce}", [_serialise_choice(uncast)]
 
-
-def _serialise_choice(uncast: Uncast) -> str:
-    return json.dumps([*uncast.marks, uncast.said])
+def _describe_cast_step(uncast: Uncast) -> tuple[str, list[str]]:
+    return f"cast:{uncast.nonce}", [json.dumps([*uncast.marks, uncast.said])]
 
 
 # -- what a press may mean ------------------------------------------------------------------------

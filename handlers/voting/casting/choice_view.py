@@ -10,6 +10,7 @@ from markupsafe import Markup
 
 from handlers.formatting import bold, quote
 from handlers.i18n import Translator
+from handlers.layout import Entry
 from handlers.paging import select_page_by_route
 from handlers.route import pack
 from handlers.screen import (
@@ -27,6 +28,7 @@ from handlers.voting.casting.vote_list_and_receipt_view import (
     describe_ballot,
     format_ballot_choice,
     list_secondary_ballot_buttons,
+    name_joint_vote,
     name_option,
     shorten_label,
 )
@@ -319,6 +321,37 @@ def confirm_choice(
     return _compose_ballot(
         state, line, question, ((_make_confirm(state, line, marks, word, t),), (choose_again,)), t
     )
+
+
+def say_place(number: int, count: int, t: Translator) -> Markup:
+    """Say which of a ballot paper's motions is on screen, and that none is cast yet."""
+    return t("Item %(number)s of %(all)s. You confirm once, at the end.", number=number, all=count)
+
+
+def confirm_choices(
+    state: BallotState,
+    line: RollLine,
+    choices: Sequence[tuple[BallotState, Marks]],
+    word: str,
+    t: Translator,
+) -> Screen:
+    """Read back the choice on each of a paper's motions; one more press casts them all."""
+    entries = tuple(
+        Entry(
+            name_joint_vote(number, motion, t),
+            note=format_ballot_choice(motion, marks, t),
+            to=pack("ballot.vote", motion.motion_id, line.unit_id),
+            short=f"{t('Choose again')} {number}",
+        )
+        for number, (motion, marks) in enumerate(choices, 1)
+    )
+    unsent = bold(t("Not sent yet. Press “Confirm” to send it."))
+    layout = replace(
+        describe_ballot(state, line, t), title=t("Choice of honours"), body=unsent, entries=entries
+    )
+    args = state.motion_id, line.unit_id, word
+    confirm = button(t("✅ Confirm"), "ballot.cast", *args, style="primary")
+    return compose(layout, ((confirm,), *list_secondary_ballot_buttons(state, t, line)))
 
 
 def _mention_standing_vote(state: BallotState, line: RollLine, t: Translator) -> Markup:

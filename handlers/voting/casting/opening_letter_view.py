@@ -1,23 +1,19 @@
 """The letter that announces opened votes, and what it says once they have ended."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
-from handlers.screen import (
-    Button,
-    Screen,
-    button,
-    compose,
-    join_lines,
-)
+from handlers.route import pack
+from handlers.screen import Screen, button, compose, join_lines
 from handlers.voting.casting.vote_list_and_receipt_view import (
     PER_PAGE,
     describe_voting_method,
     summarize_own_votes,
 )
 from handlers.voting.words import format_numbered_title
-from models.voting.queries.ballot import BallotState, Vote
+from models.voting.queries.ballot import BallotState, Vote, list_joint_votes
 
 
 def render_opening_letter(
@@ -29,7 +25,12 @@ def render_opening_letter(
 ) -> Screen:
     """Announce opened votes: which motions, until when, and a button to vote."""
     closes_at = min(state.closes_at for state in states if state.closes_at)
-    done = sum(line.voted for _, line in votes)
+    is_done = all(line.voted for _, line in votes)
+    vote = button(t("🗳 Vote"), "ballot.list", states[0].session_id, style="primary")
+    if is_done:
+        vote = button(t("🗳 See the motions"), "ballot.list", states[0].session_id)
+    elif len(list_joint_votes(votes, *votes[0])) == len(votes):  # one ballot paper
+        vote = replace(vote, to=pack("ballot.show", votes[0][0].motion_id))
     entries = [
         Entry(
             format_numbered_title(ballot, ballot.title, ballot.round, t, 300),
@@ -49,17 +50,9 @@ def render_opening_letter(
             entries=tuple(entries),
             footnote=join_lines(until, summarize_own_votes(votes, t)),
         ),
-        ((_make_vote_button(states, done == len(votes), t),),),
+        ((vote,),),
         tells=tuple(tells.items()),
     )
-
-
-def _make_vote_button(states: Sequence[BallotState], done: bool, t: Translator) -> Button:
-    label = t("🗳 See the motions") if done else t("🗳 Vote")
-    style = "" if done else "primary"
-    if len(states) == 1:
-        return button(label, "ballot.show", states[0].motion_id, style=style)
-    return button(label, "ballot.list", states[0].session_id, style=style)
 
 
 def render_ended_letter(title: str, session_id: int, t: Translator) -> Screen:

@@ -26,7 +26,7 @@ from handlers.voting.casting.score_words import describe_voted_points
 from handlers.voting.corrections.correction_words import state_reason
 from handlers.voting.words import as_links, format_numbered_title, format_title
 from models.shared.topic_names import ballot_topic
-from models.voting.queries.ballot import BallotState, RollLine, Vote
+from models.voting.queries.ballot import BallotState, RollLine, Vote, list_joint_votes
 from models.voting.rules.motion import ABSTAIN, NO, YES, BallotReceipt, Method, VotingForm
 from models.voting.tables import MotionState
 
@@ -94,6 +94,11 @@ def _describe_repeat(state: BallotState, t: Translator) -> Markup:
         title=to_plain_text(state.replaced_title, _CITED_LENGTH),
     )
     return join_lines(repeat, state.replaces_why and state_reason(state.replaces_why, t))
+
+
+def name_joint_vote(number: int, state: BallotState, t: Translator) -> Markup:
+    """Name one of the motions that share a ballot paper."""
+    return Markup("{}. {}").format(number, format_title(state.title, state.round, t, 200))
 
 
 def name_option(state: BallotState, key: str, t: Translator) -> Markup:
@@ -168,18 +173,30 @@ def render_receipt(
     state: BallotState, line: RollLine, votes: Sequence[Vote], now: datetime, t: Translator
 ) -> Screen:
     """Render the receipt of a vote. Nothing on it shows that a secret vote was cast again."""
-    done = sum(own_line.voted for _, own_line in votes)
+    paper = [vote for vote in list_joint_votes(votes, state, line) if vote[1].voted]
+    state, line = paper[0] if paper else (state, line)
     layout = replace(
         describe_motion(state, t),
         kind="success",
         body=join_lines(
             bold(describe_recording(state, line, t)),
-            _describe_vote(state, line, t),
+            len(paper) <= 1 and _describe_vote(state, line, t),
             len(votes) > 1 and summarize_own_votes(votes, t),
         ),
         footnote=_explain_voting_again(state, t),
     )
-    rows = [*_offer_next_vote(state, line, votes, done, t)]
+    if paper[1:]:
+        codes = tuple(
+            Entry(name_joint_vote(number, motion, t), note=_format_check_code(motion, own, t))
+            for number, (motion, own) in enumerate(paper, 1)
+        )
+        layout = replace(layout, title=t("Choice of honours"), entries=codes)
+    rows: list[tuple[Button, ...]] = []
+    if following := find_next_vote(state, line, votes):
+        number = sum(own.voted for _, own in votes) + 1
+        label = t("▶️ Next motion (%(number)s/%(all)s)", number=number, all=len(votes))
+        args = following[0].motion_id, following[1].unit_id
+        rows.append((button(label, "ballot.show", *args, style="primary"),))
     if state.takes(now):
         label = t("↩️ Vote again")
         rows.append((button(label, "ballot.vote", state.motion_id, line.unit_id, role="link"),))
@@ -245,19 +262,6 @@ def find_next_vote(state: BallotState, line: RollLine, votes: Sequence[Vote]) ->
         vote for vote in uncast if (vote[0].place, vote[0].motion_id, vote[1].unit_id) > position
     ]
     return next(iter(later or uncast), None)
-
-
-def _offer_next_vote(
-    state: BallotState, line: RollLine, votes: Sequence[Vote], done: int, t: Translator
-) -> Rows:
-    next_vote = find_next_vote(state, line, votes)
-    if next_vote is None:
-        return ()
-    label = t("▶️ Next motion (%(number)s/%(all)s)", number=done + 1, all=len(votes))
-    next_state, next_line = next_vote
-    return (
-        (button(label, "ballot.show", next_state.motion_id, next_line.unit_id, style="primary"),),
-    )
 
 
 def ask_unit(state: BallotState, votes: Sequence[RollLine], t: Translator) -> Screen:

@@ -39,12 +39,16 @@ def keep_way_back(turn: Turn, screen: Screen) -> Screen:
     has_arrow = any(link.role == "back" for row in screen.rows for link in row)
     role: Role = "link" if has_arrow else "back"
     back = button(turn.t("Back to the conference"), "chair.show", meeting_id, role=role)
+    rows = (*screen.rows, (back,))
+    is_receipt = screen.layout and screen.layout.kind == "success"
+    if is_receipt and all(link.style != "primary" for link in screen.buttons):
+        rows = ((replace(back, style="primary", role=""),), *screen.rows)
     # A show of hands has its own way back.
     has_link = any(link.to == back.to for row in screen.rows for link in row)
     if not (has_link or screen.route.startswith("hands.") or _is_over(turn, meeting_id)):
         secret = screen.secret_version
         secret = secret and (secret[0], keep_way_back(turn, secret[1]))
-        screen = replace(screen, rows=(*screen.rows, (back,)), secret_version=secret)
+        screen = replace(screen, rows=rows, secret_version=secret)
     return set_meeting_to_return_to(turn, screen, meeting_id)
 
 

@@ -21,6 +21,7 @@ from models.voting.queries.criteria_changes import CriteriaChanges, find_voted_c
 from models.voting.queries.motion import list_units_present_now, session_for
 from models.voting.queries.standing_changes import drop_slips
 from models.voting.refusals import NotAnElector, NotOpenYet
+from models.voting.rules.conference import StepKind, classify_motion
 from models.voting.rules.motion import (
     Absent,
     BallotReceipt,
@@ -48,6 +49,8 @@ from models.voting.tables import (
 
 PRINT_DIGITS = 10
 """How many digits of an envelope's fingerprint are shown; the record has all of them."""
+MOST_JOINT_VOTES = 12
+"""More honours go on a further ballot paper: one message could not read them back."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -113,6 +116,7 @@ class BallotState:
     score_motion: ScoreMotion | None = None
     score_changes: tuple[ListedChange, ...] = ()
     """For a vote on the score table: what was changed since the table was presented."""
+    is_secret_honour: bool = False
 
     def takes(self, now: datetime) -> bool:
         """Return whether the vote is open and its closing time has not passed."""
@@ -244,6 +248,18 @@ def votes_to_cast(states: Iterable[BallotState], now: datetime) -> tuple[Vote, .
     )
 
 
+def list_joint_votes(votes: Iterable[Vote], state: BallotState, line: RollLine) -> list[Vote]:
+    """List the votes on one ballot paper with this one: the secret honours of its opening."""
+    honours = [
+        (other, own)
+        for other, own in votes
+        if other.is_secret_honour and (other.opening, own.unit_id) == (state.opening, line.unit_id)
+    ]
+    papers = (honours[x : x + MOST_JOINT_VOTES] for x in range(0, len(honours), MOST_JOINT_VOTES))
+    own_papers = (paper for paper in papers for x, _ in paper if x.motion_id == state.motion_id)
+    return next(own_papers, [(state, line)])
+
+
 def _join_vote(table: type[Envelope | Turnout | OpenVote]) -> ColumnElement[bool]:
     return (col(table.motion_id) == Elector.motion_id) & (col(table.unit_id) == Elector.unit_id)
 
@@ -370,4 +386,6 @@ def _read_state(
         replaced_title=motion.replaced_title or "",
         replaced_at=motion.replaced_at,
         score_motion=read_score_motion(motion.subject),
+        is_secret_honour=motion.form is VotingForm.SECRET
+        and classify_motion(motion.kind, motion.subject) is StepKind.HONOURS,
     )
