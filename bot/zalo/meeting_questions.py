@@ -145,4 +145,6 @@ def ask_next_question(turn: Turn, answer: str, receipt: Screen, waiting: Iterabl
     if get_route_name(answer) == "hands.confirm" and following.route == receipt.route:
         return receipt
     brief = receipt.notice or write_unkeyed_text(receipt)
+    title = following.layout and following.layout.title  # the screen below says it already
+    brief = join_lines(*(line for line in brief.split("\n") if line != title))
     return replace(following, unasked=True).with_notice(join_paragraphs(brief, secret))

@@ -57,6 +57,8 @@ ALBUM_PAUSE = timedelta(seconds=3)
 """An album comes photo by photo; the reply waits this long for the next one."""
 READINGS = 3
 """A reply within so many reading times may have been on its way before the message was seen."""
+REPEATS = 4
+"""Within so many times that long, a verb may only repeat the one before it."""
 WORDS = {
     "menu": allowed_routes.HOME,
     "trang chinh": allowed_routes.HOME,
@@ -119,7 +121,7 @@ def _serve_text(turn: Turn, event: Event, card: Card, prompt: Prompt, reading: t
     if screen := (
         (vote and vote.serve(was_read=was_read and event.is_timed))
         or _serve_code(turn, event, card, prompt)
-        or _serve_option(turn, event, card, prompt, was_read=was_read)
+        or _serve_option(turn, event, card, prompt, reading)
         or _serve_word(turn, event, card, prompt)
     ):
         return screen
@@ -159,7 +161,7 @@ def _serve_code(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen 
 
 
 def _serve_option(
-    turn: Turn, event: Event, card: Card, prompt: Prompt, *, was_read: bool
+    turn: Turn, event: Event, card: Card, prompt: Prompt, reading: timedelta
 ) -> Screen | None:
     """Serve a text that chooses among the last message's options; None if it does not."""
     if not (key := prompt.find_key(event.text)):
@@ -177,8 +179,12 @@ def _serve_option(
     if prompt.version and allowed_routes.is_binding(route):
         if key not in VERBS:
             return _read_act_back(turn, card, route, label)
-        if not was_read:
+        if _is_late(event, card, reading):
             raise LateReply
+        # The chair's steps share a verb, so one that is sent twice must not close the meeting.
+        is_closing = get_route_name(route) == "chair.close" and not card.screen.get("dialog")
+        if is_closing and _is_late(event, card, reading * REPEATS):
+            return _read_act_back(turn, card, route, label)
     return _follow_option(turn, event, card, route, label)
 
 

@@ -36,7 +36,7 @@ from handlers.paging import MENU_LIMIT
 from handlers.reminders.duty_view import QUESTION_SHOWN
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines, split_into_rows
 from handlers.voting.casting.ballot_call import fits_other_message, list_choice_buttons
-from handlers.voting.casting.vote_list_and_receipt_view import describe_voting_method
+from handlers.voting.words import name_voting_form
 from handlers.year.review_deadlines_view import make_edit_button
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import SheetState
@@ -102,7 +102,7 @@ def render_home_screen(here: Situation, seats: Mapping[int, str]) -> Screen:
     free_rows = max((HEAD_ROWS if here.is_head else UNIT_ROWS) - taken, 1)
     rows = (*above, *split_into_rows(personal, ceil(len(personal) / free_rows) or 1), *below)
     if choices:
-        layout = replace(layout, footnote=describe_voting_method(VotingForm.OPEN, t))
+        layout = replace(layout, footnote=name_voting_form(VotingForm.OPEN, t))
     layout = _add_overview(here, layout, write_overview(here, first.layout, others))
     return compose(layout, rows, route="home.show", topic=cluster_topic(here.cluster_id))
 

@@ -83,7 +83,7 @@ def _describe_period(situation: Situation, card: Layout) -> str:
         situation.final is not None
         and t("🏆 <b>Final points: %(points)s</b>", points=t.points(situation.final)),
         Markup(" ").join(standing),
-        describe_objection_deadline(period, t),
+        describe_objection_deadline(period, t, situation.now),
     )
 
 

@@ -11,8 +11,8 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.conference.chair_view import (
     load_meeting_step,
-    redraw_step,
     render_conference_step,
+    show_step,
 )
 from handlers.voting.open_votes import opening
 from handlers.voting.words import make_motion_wording
@@ -81,7 +81,7 @@ def _show_result(turn: Turn, cluster_id: int, year: int, meeting_id: int) -> Scr
     """Return to the ranking on which the change began."""
     if meeting_id:
         # The ranking's main button opens votes, so it ignores the second tap of a double tap.
-        return replace(redraw_step(turn, meeting_id, StepKind.HONOURS), unasked=True)
+        return replace(show_step(turn, meeting_id, StepKind.HONOURS), unasked=True)
     return show_honours(turn, cluster_id, year)
 
 
@@ -154,7 +154,7 @@ def prepare_votes(turn: Turn, cluster_id: int, year: int) -> Screen:
     cluster = load_own_cluster(turn.session, turn.me, cluster_id)
     plan = _require_plan(turn, cluster_id, year)
     if meeting_id := find_due_review(turn.session, cluster_id, year, turn.now):
-        return redraw_step(turn, meeting_id, StepKind.HONOURS)
+        return show_step(turn, meeting_id, StepKind.HONOURS)
     words, source = make_motion_wording(cluster.locale, cluster.kind, year)
     t = translator(cluster.locale)
     title = t("Proposals for honours in %(year)s", year=year).unescape()

@@ -37,7 +37,9 @@ def describe_voter_exceptions(
         t("One person votes for %(units)s.", units=t.joined(units)) for units in shared.values()
     ]
     if changed:
-        sentences.append(t("The voter has changed lately: %(units)s.", units=t.joined(changed)))
+        # Without a PIN nothing shows that whoever uses a new code is the same person.
+        units = t.joined(changed)
+        sentences.append(t("New voter, or signed in by a new code: %(units)s.", units=units))
     if proxies:
         sentences.append(t("Voting by a proxy: %(units)s.", units=t.joined(proxies)))
     sentences += [_describe_proxy(note, t) for note in named]

@@ -81,19 +81,12 @@ def make_motion_wording(locale: str, cluster: ClusterKind, year: int) -> tuple[W
     def write_title(draft: MotionDraft) -> str:
         return make_usual_title(draft, cluster, year, t)
 
-    return write_title, _name_default_source(year, t)
-
-
-def _name_default_source(year: int, t: Translator) -> str:
-    return t("The criteria table of %(year)s", year=year).unescape()
+    return write_title, t("The criteria table of %(year)s", year=year).unescape()
 
 
 def make_session_title(locale: str, year: int) -> str:
     """Return a session's default title in the given language."""
-    return _format_session_title(year, translator(locale))
-
-
-def _format_session_title(year: int, t: Translator) -> str:
+    t = translator(locale)
     return t("Scoring session of %(year)s", year=year).unescape()
 
 
@@ -142,7 +135,7 @@ def _format_honour_title(draft: MotionDraft, t: Translator) -> Markup:
 def name_voting_form(form: VotingForm, t: Translator) -> Markup:
     """Name a form of voting, as a label."""
     return {
-        VotingForm.OPEN: t("Open vote, by name"),
+        VotingForm.OPEN: t("Open vote by name"),
         VotingForm.SECRET: t("Secret ballot"),
         VotingForm.PAPER: t("Paper ballots"),
     }[form]

@@ -202,7 +202,9 @@ class Hall:
         route, motion_id, *_ = phone.data(phone.buttons[0]).split(":")
         place = self.stage.rows(Motion, id=int(motion_id))[0].place
         await self.tap(phone, route, choices.get(place, "Đồng ý"))
-        if route == "ballot.pick":
+        if "xác nhận một lần" in phone.card:  # the next honour of the same paper
+            await self._cast(phone, choices)
+        elif route == "ballot.pick":
             await self.tap(phone, "ballot.cast")
         assert "Đã ghi" in phone.card, phone.card
 

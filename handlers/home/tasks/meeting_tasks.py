@@ -9,6 +9,7 @@ from sqlalchemy import Row
 from handlers.home.reader_facts import Situation
 from handlers.home.tasks.dossier_tasks import list_review_wrap_up_tasks
 from handlers.home.tasks.task import Task, make_duty_task, make_task_from_button
+from handlers.i18n import Translator
 from handlers.layout import Layout, ProgressBar, Status
 from handlers.meetings.rollcall_view import make_present_button
 from handlers.people.consent_summary import describe_change
@@ -22,9 +23,11 @@ from models.meetings.queries.rollcall import list_reopenings, load_roll_call
 from models.people.access import Right, has_right
 from models.people.queries.consent import find_approvers, find_hall_request, list_waiting
 from models.people.tables import Role
+from models.scoring.tables import SheetState
 from models.shared.dates import local_date
 from models.shared.duties import DutyKind
 from models.voting.queries.agenda import find_running_meeting
+from models.voting.queries.conferences.scoring_session import is_in_scoring_session
 from models.voting.queries.corrections import find_waiting_revote
 from models.voting.queries.latecomers import list_latecomers
 from models.voting.queries.motion import find_rights_year
@@ -32,6 +35,7 @@ from models.voting.queries.open_votes import list_finished_votes, list_open_vote
 from models.voting.queries.provisional_results import list_provisional
 from models.voting.queries.show_of_hands import list_own_hands
 from models.voting.queries.tellers import paper_counts
+from models.voting.queries.voters import find_missed_vote
 from models.voting.queries.witnessing import find_session_to_witness, list_hand_lists
 from models.voting.rules.conference import StepKind
 from models.voting.rules.paper_count_and_lots import is_counted_by_hand
@@ -68,7 +72,21 @@ def list_hall_tasks(here: Situation) -> Iterator[Task]:
         yield from _list_office_tasks(here)
     if not here.is_head and here.survey.has.open_vote:
         yield from _list_entered_hands(here)
+    if here.survey.has.open_vote and (here.seat.role == Role.LEADER or not here.is_head):
         yield from _list_missed_vote(here)
+    yield from _list_scoring_session(here)
+
+
+def _list_scoring_session(situation: Situation) -> Iterator[Task]:
+    """Offer a unit in the room to propose a change while its meeting agrees the scores."""
+    turn, t, period, sheet = situation.turn, situation.t, situation.period, situation.sheet
+    if period is None or situation.leads(period.year):
+        return
+    if is_in_scoring_session(turn.session, turn.me, period, turn.now):
+        is_ranked = sheet and sheet.state == SheetState.SUBMITTED
+        place = ("ranking.unit", sheet.id) if sheet and is_ranked else ("ranking.show", period.id)
+        action = button(t("Propose a change of points"), *place, 0)
+        yield Task(Layout(t("The meeting is agreeing the scores")), action)
 
 
 def _list_office_tasks(situation: Situation) -> Iterator[Task]:
@@ -115,36 +133,35 @@ def _list_corrections_to_confirm(situation: Situation) -> Iterator[Task]:
             find_approvers(turn.session, request, turn.today) if request.kind.is_about_vote else {}
         )
         if turn.me.person_id in approvers:
-            layout = Layout(
-                t("Your confirmation is needed"),
-                status=Status(t("New"), "waiting"),
-                body=describe_vote_request(turn.session, request, t),
-            )
-            yield Task(layout, button(t("Read and answer"), "consent.show", request.id))
+            yield _ask_to_confirm(request.id, describe_vote_request(turn.session, request, t), t)
+
+
+def _ask_to_confirm(request_id: int, body: str, t: Translator) -> Task:
+    layout = Layout(t("Your confirmation is needed"), status=Status(t("New"), "waiting"), body=body)
+    return Task(layout, button(t("Read and answer"), "consent.show", request_id))
 
 
 def _list_newcomer_to_confirm(situation: Situation) -> Iterator[Task]:
     turn, t = situation.turn, situation.t
     if request := find_hall_request(turn.session, turn.me, turn.now):
-        layout = Layout(
-            t("Your confirmation is needed"),
-            status=Status(t("New"), "waiting"),
-            body=describe_change(turn.session, request, t),
-        )
-        yield Task(layout, button(t("Read and answer"), "consent.show", request.id))
+        yield _ask_to_confirm(request.id, describe_change(turn.session, request, t), t)
 
 
 def _list_missed_vote(situation: Situation) -> Iterator[Task]:
-    """Tell a substitute who has no ballot in the open vote how her unit can still vote."""
-    turn, t = situation.turn, situation.t
-    if situation.seat.role not in (Role.OFFICER, Role.SUBSTITUTE):
-        return
-    latecomers = list_latecomers(turn.session, turn.me, situation.cluster_id, turn.now)
-    if late := next((x for x in latecomers if x.person_id == turn.me.person_id), None):
-        layout = Layout(
-            t("You have no ballot in this vote"), context=late.title, body=advise_latecomer(late, t)
-        )
-        yield Task(layout, button(t("See the vote"), "ballot.show", late.motion_id))
+    """Tell somebody who came after a vote was opened how her unit can still vote."""
+    turn, t, seat = situation.turn, situation.t, situation.seat
+    missed = []
+    if seat.role in (Role.OFFICER, Role.SUBSTITUTE):
+        latecomers = list_latecomers(turn.session, turn.me, seat.cluster_id, turn.now)
+        own = (late for late in latecomers if late.person_id == turn.me.person_id)
+        missed = [(late.motion_id, late.title, advise_latecomer(late, t)) for late in own]
+    elif seat.unit_id and all(duty.kind is not DutyKind.BALLOT for duty in situation.duties):
+        vote = find_missed_vote(turn.session, seat.cluster_id, seat.unit_id, turn.now)
+        advice = t("The voters were fixed when it was opened. Ask the head to open it again.")
+        missed = [(*vote[:2], advice)] if vote else []
+    for motion_id, title, advice in missed[:1]:
+        layout = Layout(t("You have no ballot in this vote"), context=title, body=advice)
+        yield Task(layout, button(t("See the vote"), "ballot.show", motion_id))
 
 
 def _list_waiting_revote(situation: Situation) -> Iterator[Task]:

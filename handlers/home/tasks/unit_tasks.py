@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
+from datetime import datetime
 from decimal import Decimal
 
 from markupsafe import Markup
@@ -18,15 +19,12 @@ from handlers.screen import Button, button, join_lines
 from models.announcements.queries import count_unconfirmed_announcements
 from models.people.access import Right, has_right
 from models.people.queries.consent import find_approvers, list_hall_people, list_waiting
-from models.people.tables import Role
 from models.scoring.queries.appraisal_overview import AppraisalSummary
 from models.scoring.queries.latest_period import Glance
 from models.scoring.queries.period import is_of_periods
 from models.scoring.queries.sheet_deadlines import is_sheet_closed, sheet_due
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet, SheetState
-from models.shared.duties import DutyKind
-from models.voting.queries.voters import find_missed_vote
 
 CHANGES_SHOWN = 2
 
@@ -70,38 +68,6 @@ def list_unit_tasks(here: Situation) -> Iterator[Task]:
             is_listed = appraisal and appraisal.questions and duty.about.get("what") == "question"
             if not is_listed:
                 yield make_duty_task(here, duty)
-    yield from _explain_missed_vote(here)
-
-
-def _explain_missed_vote(situation: Situation) -> Iterator[Task]:
-    """Tell a leader who joined after a vote was opened why there is no ballot."""
-    seat, t = situation.seat, situation.t
-    if not (situation.survey.has.open_vote and seat.unit_id and seat.role == Role.LEADER):
-        return
-    if any(duty.kind is DutyKind.BALLOT for duty in situation.duties):
-        return
-    if vote := find_missed_vote(
-        situation.turn.session, situation.cluster_id, seat.unit_id, situation.now
-    ):
-        motion_id, title, former_voter = vote
-        layout = Layout(
-            t("Your unit has no ballot in this secret vote"),
-            context=title,
-            body=t(
-                "The voters were fixed when it was opened, and your unit had none. To take part, "
-                "ask the head to void it and open it again."
-            ),
-        )
-        if former_voter:
-            layout = Layout(
-                t("Your unit can no longer cast this vote"),
-                context=title,
-                body=t(
-                    "The voters were fixed before your unit's representative changed. To take "
-                    "part, ask the head to void it and open it again."
-                ),
-            )
-        yield Task(layout, button(t("See the vote"), "ballot.show", motion_id))
 
 
 def find_announcement_task(here: Situation) -> Task | None:
@@ -131,7 +97,7 @@ def list_results(here: Situation) -> Iterator[Task]:
             t("Points, %(period)s", period=period_name(period.code, period.year, t)),
             status=Status(period.stage.said(t), "good" if period.stage.is_fixed else "waiting"),
             figure=None if here.final is None else Figure(t.points(here.final), t("final points")),
-            body=describe_objection_deadline(period, t),
+            body=describe_objection_deadline(period, t, here.now),
         )
         yield Task(layout, _make_result_button(here, period))
     if here.sheet:
@@ -214,11 +180,12 @@ def _make_scoring_button(situation: Situation, period: Period, sheet: Sheet) -> 
     return button(words, "sheet.next", sheet.id)
 
 
-def describe_objection_deadline(period: Period, t: Translator) -> str:
-    """Say until when the units may object to the open table."""
-    if period.stage is not Stage.REVIEW or period.review_due_at is None:
+def describe_objection_deadline(period: Period, t: Translator, now: datetime | None = None) -> str:
+    """Say until when the units may object to the open table, unless that time is past."""
+    due_at = period.review_due_at
+    if period.stage is not Stage.REVIEW or due_at is None or (now and now > due_at):
         return ""
-    return t("Objections are received until %(when)s.", when=t.moment(period.review_due_at))
+    return t("Objections are received until %(when)s.", when=t.moment(due_at))
 
 
 def describe_appraisal(told: AppraisalSummary | None, t: Translator) -> Markup | str:

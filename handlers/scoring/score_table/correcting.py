@@ -7,7 +7,7 @@ from typing import Any
 from handlers import on
 from handlers.documents.stored_editions import in_cluster_language
 from handlers.scoring.score_table import correcting_view as view
-from handlers.scoring.score_table.ranking import leads_period, show_table
+from handlers.scoring.score_table.ranking import get_numbered_item, leads_period, show_table
 from handlers.scoring.score_table.stage_changes import load_period_state, load_unit_scores
 from handlers.scoring.typed_points import ANSWER_FIELD, check_reason, load_ruling, read_own_part
 from handlers.scoring.typed_points_view import say_unchanged
@@ -37,12 +37,13 @@ from models.scoring.rules.stages import Stage, TableApproval, read_verdict
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points
 from models.scoring.tables import Period, PeriodCode, Reopening
 from models.scoring.visibility import build_reader
-from models.shared.refusals import Refusal, UnknownButton
+from models.shared.refusals import Refusal
 from models.voting.actions.corrections.table_corrections import confirm_correction
 from models.voting.queries.conferences.scoring_session import (
+    find_open_score_vote,
     find_scoring_meeting,
 )
-from models.voting.queries.score_table_votes import find_approval
+from models.voting.queries.score_table_votes import find_approval, find_open_table_vote
 from models.voting.queries.standing_changes import find_retractable_change
 from models.year.queries.half_years import find_dossier_sent_day
 
@@ -60,10 +61,7 @@ def load_editable_item(
     if not period.stage.is_open:
         raise WrongStage(period.stage)
     state, row = load_unit_scores(turn, opened)
-    if not 0 < number <= len(row.items):
-        raise UnknownButton
-    table = state.table_for(row)
-    item = table.items[number - 1]
+    table, item = state.table_for(row), get_numbered_item(state, row, number)
     return opened, row, JudgedItem(table, item, row.items[item.code].final)
 
 
@@ -76,6 +74,8 @@ def weigh_change(
     tables = review.preview_change(session, reader, opened, code, ruling.value, turn.now)
     is_year_end, is_head = period.code is PeriodCode.YEAR_END, leads_period(turn, period)
     last = find_retractable_change(session, period, opened.sheet.id, code, turn.today)
+    meeting = find_scoring_meeting(session, period, turn.now) if is_head else None
+    running = find_open_score_vote(session, meeting) if meeting else None
     return view.ChangeEffect(
         *tables,
         opened.sheet.id,
@@ -90,8 +90,10 @@ def weigh_change(
         is_alone=may_correct_alone(session, asker, period.cluster_id, period.year),
         needs_approval=review.needs_approval(session, asker, opened, code, tables),
         is_head=is_head,
-        is_chairing=is_head and find_scoring_meeting(session, period, turn.now) is not None,
+        is_chairing=meeting is not None,
         earlier_points=last.old_points if last else None,
+        running_vote=running.kind if running else None,
+        outdates_vote=find_open_table_vote(session, period) is not None,
     )
 
 

@@ -27,6 +27,7 @@ from models.scoring.queries.score_table.scores import ScoreTable, TableRow
 from models.scoring.rules.typed_points import Ruling
 from models.scoring.tables import Reopening
 from models.shared.topic_names import cluster_topic
+from models.voting.rules.motion import MotionKind
 
 OTHERS_SHOWN = 4
 """Other units whose new rank gets a row; the rest are counted."""
@@ -54,6 +55,10 @@ class ChangeEffect:
     is_chairing: bool = False
     earlier_points: Decimal | None = None
     """The item's points before its last change, if that can be taken back."""
+    running_vote: MotionKind | None = None
+    """The vote on the scores that the reader is chairing; no other can be opened beside it."""
+    outdates_vote: bool = False
+    """The units are voting on the table as it is before the change."""
 
     @property
     def item_args(self) -> tuple[int, int]:
@@ -158,11 +163,13 @@ def _describe(change: ChangeEffect, t: Translator, confirming: Entry | None = No
 
 
 def list_moves(change: ChangeEffect, t: Translator, others: int = OTHERS_SHOWN) -> Iterator[Entry]:
-    """Yield the unit's new total, and every honour, rank and grade that moves."""
+    """Yield the unit's new total, and every honour, rank, grade and running vote that moves."""
     pairs = change.pair_rows()
     old, new = pairs[0]
     totals = f"{format_points(old.final, t)} → {format_points(new.final, t)}"
     yield Entry(t("Total of %(unit)s", unit=old.short_name), totals)
+    if change.outdates_vote:
+        yield Entry(t("The running vote on the table has to be held again"), warns=True)
     for old, new in pairs:
         if old.grade != new.grade:
             yield Entry(t("Grade of %(unit)s", unit=old.short_name), f"{old.grade} → {new.grade}")
@@ -171,7 +178,7 @@ def list_moves(change: ChangeEffect, t: Translator, others: int = OTHERS_SHOWN) 
     for old, new in pairs:
         if old.honour != new.honour and not change.has_honours:
             yield Entry(_describe_honour(change.after, old, new, t), warns=True)
-    moved = [(old, new) for old, new in pairs if (old.rank, old.tied) != (new.rank, new.tied)]
+    moved = [(old, new) for old, new in pairs if old.rank != new.rank]
     for old, new in moved[: others + 1]:
         ranks = f"{_format_rank(old, t)} → {_format_rank(new, t)}"
         yield Entry(t("Rank of %(unit)s", unit=old.short_name), ranks)
@@ -218,7 +225,7 @@ def name_approval(change: ChangeEffect, t: Translator) -> Entry | None:
             t("This item was put to the vote. Only the head can propose to change it."),
             warns=True,
         )
-    if change.is_chairing and change.confirmers:
+    if change.is_chairing and change.confirmers and not change.running_vote:
         units = t(" or ").join(change.confirmers)
         return Entry(t("It needs a vote, or the confirmation of %(units)s", units=units))
     return _name_confirmers(change, t)
@@ -230,6 +237,8 @@ def list_change_buttons(
     """List the ways to make a change, the usual one first; `exchange_id` is its objection."""
     args = (*change.item_args, *((exchange_id, int(is_as_proposed)) if exchange_id else ()))
     is_requested = change.needs_approval and change.is_head
+    if change.running_vote is MotionKind.SCORE_TABLE and not is_requested:
+        return [button(t("Change it and vote again"), "scores.restart", *args)]
     if is_as_proposed:
         label = t("Accept it")
     elif is_requested and not change.is_alone:
@@ -239,7 +248,7 @@ def list_change_buttons(
     else:
         label = t("Change now, for the minutes") if change.is_chairing else t("Make the correction")
     make = button(label, "agreeing.request" if is_requested else "objections.record", *args)
-    if not change.is_chairing:
+    if change.running_vote or not change.is_chairing:
         return [make]
     vote = button(t("Put the change to the vote"), "scores.vote", *args)
     is_disputable = is_as_proposed or (is_requested and not change.is_alone)

@@ -12,7 +12,7 @@ from handlers.field_kinds import OwnDraft
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.score_table import objections_view as view
 from handlers.scoring.score_table.correcting import read_proposal, weigh_change, weigh_proposal
-from handlers.scoring.score_table.ranking import leads_period
+from handlers.scoring.score_table.ranking import get_numbered_item, leads_period
 from handlers.scoring.score_table.ranking_view import label_score_layer
 from handlers.scoring.score_table.stage_changes import load_unit_scores
 from handlers.scoring.typed_points import ANSWER_FIELD, load_ruling, read_answer
@@ -32,7 +32,7 @@ from models.scoring.refusals import PointsNeeded
 from models.scoring.rules.appraiser_replies import asks_for_vote, strip_own_request
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_answer
 from models.scoring.visibility import build_reader
-from models.shared.refusals import Refusal, UnknownButton
+from models.shared.refusals import Refusal
 from models.shared.text import checked_reason
 from models.shared.topic_names import cluster_topic
 from models.voting.actions.conferences.scoring_session import propose_change
@@ -42,9 +42,7 @@ def _load_item(turn: Turn, sheet_id: int, number: int) -> tuple[TableRow, Item]:
     """Return a unit's row and its item counted from 1, if the reader may see its appraisal."""
     opened = access.readable_sheet(turn.session, turn.me, sheet_id, turn.today, Layer.STANDING)
     state, row = load_unit_scores(turn, opened)
-    if not 0 < number <= len(row.items):
-        raise UnknownButton
-    return row, state.table_for(row).items[number - 1]
+    return row, get_numbered_item(state, row, number)
 
 
 @on.show("objections.object")

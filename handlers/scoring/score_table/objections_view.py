@@ -26,6 +26,7 @@ from handlers.scoring.typed_points_view import ask_for_points, store_ruling
 from handlers.screen import (
     NO_WORDS,
     Button,
+    Rows,
     Screen,
     button,
     compose,
@@ -234,27 +235,31 @@ def confirm_answer(
     effects = filter(None, [*list_moves(change, t), name_approval(change, t)] if change else [])
     layout = replace(
         _lay_out_dispute(objection, item, t),
-        body=quote(objection.said),
         entries=(Entry(verdict, typed, note=why), *effects),
         question="" if why else t("Please type the reason, which the unit will read."),
         footnote=_explain_correcting(t) if typed else _explain_answering(item, t),
-        placeholder=t("Correction and reason"),
     )
     send = button(
         t("📨 Send the answer"), "objections.send", objection.exchange_id, style="primary"
     )
-    back = make_back_row(t, "objections.objection", objection.exchange_id)
     others: list[Button] = []
     if change and change.is_head:
         first, *others = list_change_buttons(change, t, objection.exchange_id)
-        if change.needs_approval and not change.is_alone:
+        if change.running_vote or (change.needs_approval and not change.is_alone):
             send = replace(first, style="primary")
+    rows = tuple((way,) for way in (send, *others) if why)
+    return _compose_answer(layout, rows, objection, Ruling(typed, why), t)
+
+
+def _compose_answer(
+    layout: Layout, rows: Rows, objection: Objection, ruling: Ruling, t: Translator
+) -> Screen:
     return compose(
-        layout,
-        ((send,), *((other,) for other in others), back) if why else (back,),
+        replace(layout, body=quote(objection.said), placeholder=t("Correction and reason")),
+        (*rows, make_back_row(t, "objections.objection", objection.exchange_id)),
         route=pack("objections.answered", objection.exchange_id),
         asks=pack("objections.answer", objection.exchange_id),
-        kept=store_ruling(Ruling(typed, why)),
+        kept=store_ruling(ruling),
     )
 
 
@@ -269,19 +274,11 @@ def ask_accepted_points(objection: Objection, item: Item, why: str, t: Translato
     """Ask for the points of an answer that accepts the objection without naming them."""
     layout = replace(
         _lay_out_dispute(objection, item, t),
-        body=quote(objection.said),
         entries=(Entry(t("Reason"), note=why),) if why else (),
         question=ask_for_points(item, t),
         footnote=t("To keep the points, type “giữ nguyên vì …”."),
-        placeholder=t("Correction and reason"),
     )
-    return compose(
-        layout,
-        (make_back_row(t, "objections.objection", objection.exchange_id),),
-        route=pack("objections.answered", objection.exchange_id),
-        asks=pack("objections.answer", objection.exchange_id),
-        kept=store_ruling(Ruling("", why, lacks_points=True)),
-    )
+    return _compose_answer(layout, (), objection, Ruling("", why, lacks_points=True), t)
 
 
 def render_objection_letter(objection: Objection, t: Translator) -> Screen:
@@ -327,7 +324,7 @@ def render_points_letter(
     t: Translator,
 ) -> Screen:
     """Tell a unit how the review has changed its points for an item, and why."""
-    before, after = ("–" if value is None else t.points(value) for value in points)
+    before, after = (format_points(value, t) for value in points)
     earlier = points[0] is not None and t("before: %(points)s", points=before)
     layout = Layout(
         t("The unit's points have changed in the review"),

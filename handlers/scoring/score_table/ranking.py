@@ -298,7 +298,8 @@ def list_other_items(turn: Turn, sheet_id: int, page: PageNumber = 0) -> Screen:
     return unit_result_view.render_other_items(state, row, page, turn.t)
 
 
-def _get_item(state: ScoreTable, row: TableRow, number: int) -> Item:
+def get_numbered_item(state: ScoreTable, row: TableRow, number: int) -> Item:
+    """Return a unit's item, counted from 1. Raises UnknownButton."""
     items = state.table_for(row).items
     if not 0 < number <= len(items):
         raise UnknownButton
@@ -309,7 +310,7 @@ def _get_item(state: ScoreTable, row: TableRow, number: int) -> Item:
 def show_item(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Show one item of a unit: its answer, its layers of points and what can be done."""
     state, row, reader = _load_unit(turn, sheet_id)
-    item = _get_item(state, row, number)
+    item = get_numbered_item(state, row, number)
     actions = _list_item_actions(turn, state, sheet_id, number, reader)
     declared = _format_answer(turn, sheet_id, item, reader)
     waiting = waiting_objections(turn.session, sheet_id, item.code) if actions else 0
@@ -354,7 +355,7 @@ def _list_item_actions(
 def show_history(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Show every change of an item's numbers, in the layers that the reader may see."""
     state, row, reader = _load_unit(turn, sheet_id)
-    item = _get_item(state, row, number)
+    item = get_numbered_item(state, row, number)
     opened = access.any_sheet(turn.session, turn.me, sheet_id, turn.today)
     layers = frozenset(layer for layer in Layer if reader.sees(opened.sheet, layer))
     if opened.entry:  # the unit's own changes are those of a draft that it never handed in
@@ -419,7 +420,7 @@ def _load_trial_item(turn: Turn, sheet_id: int, number: int) -> tuple[ScoreTable
     state, row, reader = _load_unit(turn, sheet_id)
     if not any(has_right(seat, Right.RUN) for seat in reader.seats) or not state.ranked:
         raise NotForYou
-    return state, row, _get_item(state, row, number)
+    return state, row, get_numbered_item(state, row, number)
 
 
 @on.show("ranking.imagine")

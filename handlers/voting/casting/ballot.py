@@ -78,7 +78,8 @@ def show_ballot(turn: Turn, motion_id: int, unit_id: int | None = None) -> Scree
     if not state.takes(turn.now):
         return _show_ended(turn, state)
     if unit_id is not None:
-        return _show_paper_or_receipt(turn, state, _require_own_line(turn, state, unit_id))
+        _check_casting(turn, motion_id, unit_id)
+        return _show_paper_or_receipt(turn, state, state.line(unit_id))
     if len(state.mine) > 1 and state.form is not VotingForm.PAPER:
         return view.ask_unit(state, state.mine, turn.t)
     if len(state.mine) == 1 and state.form is not VotingForm.PAPER:
@@ -141,15 +142,10 @@ def _check_casting(turn: Turn, motion_id: int, unit_id: int) -> None:
     check_casting(turn.session, turn.me, motion_id, unit_id, turn.now, lock=bool(turn.user_id))
 
 
-def _require_own_line(turn: Turn, state: BallotState, unit_id: int) -> RollLine:
-    """Return the unit's line; refuse unless the reader may cast its vote now."""
-    _check_casting(turn, state.motion_id, unit_id)
-    return state.line(unit_id)
-
-
 def _show_paper_or_receipt(turn: Turn, state: BallotState, line: RollLine) -> Screen:
     if line.voted and not line.by_hand:
-        return _show_receipt(turn, state, line)
+        states = list_ballots_beside(turn.session, turn.me, state.motion_id, turn.now)
+        return _render_receipt(turn, states, state.motion_id, line.unit_id)
     return _show_paper(BallotPaper(turn, state, line), NOTHING)
 
 
@@ -163,12 +159,6 @@ def _show_paper(paper: BallotPaper, uncast: Uncast) -> Screen:
 def _describe_hand(turn: Turn, state: BallotState, line: RollLine) -> Markup:
     answer = view.format_ballot_choice(state, line.marks or (), turn.t)
     return turn.t("Your unit's raised hand was entered: <b>%(answer)s</b>.", answer=answer)
-
-
-def _show_receipt(turn: Turn, state: BallotState, line: RollLine) -> Screen:
-    """Show the receipt of the unit's present vote."""
-    states = list_ballots_beside(turn.session, turn.me, state.motion_id, turn.now)
-    return _render_receipt(turn, states, state.motion_id, line.unit_id)
 
 
 def _render_receipt(
@@ -223,7 +213,8 @@ def _resume_paper(turn: Turn, motion_id: int, unit_id: int) -> BallotPaper | Non
     state = _load_ballot(turn, motion_id)
     if not state.takes(turn.now):
         return None
-    paper = BallotPaper(turn, state, _require_own_line(turn, state, unit_id))
+    _check_casting(turn, motion_id, unit_id)
+    paper = BallotPaper(turn, state, state.line(unit_id))
     return paper if turn.user_id or not paper.overtaken else None
 
 
@@ -236,18 +227,15 @@ def turn_page(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
     return paper.choosing(replace(so_far, nonce="", page=int(choice.partition("=")[2])))
 
 
-def _load_paper(turn: Turn, motion_id: int, unit_id: int) -> BallotPaper:
+def _load_paper(
+    turn: Turn, motion_id: int, unit_id: int, method: Method | None = None
+) -> BallotPaper:
     """Load the unit's ballot paper; refuse whatever casting it would refuse."""
     _check_casting(turn, motion_id, unit_id)
     state = _load_ballot(turn, motion_id)
-    return BallotPaper(turn, state, state.line(unit_id))
-
-
-def _load_paper_of_method(turn: Turn, motion_id: int, unit_id: int, method: Method) -> BallotPaper:
-    paper = _load_paper(turn, motion_id, unit_id)
-    if paper.state.method is not method:
+    if method not in (None, state.method):
         raise UnknownButton
-    return paper
+    return BallotPaper(turn, state, state.line(unit_id))
 
 
 @on.act("ballot.tap", idempotent=True)
@@ -303,20 +291,15 @@ def _read_back(paper: BallotPaper, uncast: Uncast) -> Screen:
 
     A repeated press keeps the nonce, so that the button of either screen confirms.
     """
-    previous = paper.so_far()
-    if (
-        previous
-        and previous.nonce
-        and (previous.marks, previous.said) == (uncast.marks, uncast.said)
-    ):
-        uncast = previous
-    return paper.confirming(uncast)
+    previous = paper.so_far() or NOTHING
+    is_same = (previous.marks, previous.said) == (uncast.marks, uncast.said)
+    return paper.confirming(previous if previous.nonce and is_same else uncast)
 
 
 @on.act("ballot.toggle", light=True)
 def toggle_option(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
     """Mark or unmark one of several options; never more than there are seats."""
-    paper = _load_paper_of_method(turn, motion_id, unit_id, Method.CHOOSE)
+    paper = _load_paper(turn, motion_id, unit_id, Method.CHOOSE)
     choice = paper.meant("toggle", list_toggle_choices(paper.state), token)
     previous = paper.so_far() or NOTHING
     marks = apply_toggle(previous.marks, choice)
@@ -329,7 +312,7 @@ def toggle_option(turn: Turn, motion_id: int, unit_id: int, token: str) -> Scree
 @on.act("ballot.rank", light=True)
 def rank_option(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
     """Put an option at the next place, or take the last one back; read a full ranking back."""
-    paper = _load_paper_of_method(turn, motion_id, unit_id, Method.RANK)
+    paper = _load_paper(turn, motion_id, unit_id, Method.RANK)
     ranked = (paper.so_far() or NOTHING).marks
     choice = paper.meant("rank", list_rank_choices(paper.state, ranked), token)
     marks = apply_rank(ranked, choice)
@@ -341,7 +324,7 @@ def rank_option(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
 @on.text("ballot.said", kind=ForOthers(takes_questions=True))
 def read_back_typed_opinion(turn: Turn, motion_id: int, unit_id: int) -> Screen:
     """Read the typed opinion back; nothing is cast yet."""
-    paper = _load_paper_of_method(turn, motion_id, unit_id, Method.COMMENT)
+    paper = _load_paper(turn, motion_id, unit_id, Method.COMMENT)
     return _read_back(paper, Uncast(said=many_lines(turn.text)))
 
 
@@ -385,19 +368,16 @@ def cast_vote(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
 
 
 def _load_opening(turn: Turn, params: Mapping[str, Any]) -> tuple[str, list[BallotState]]:
-    """Return the session's title, and the opening's motions on which the reader can vote now."""
+    """Return the session's title, and the motions that were opened together."""
     review, states = session_ballots(turn.session, turn.me, params["agenda"], turn.now)
-    opened_together = (state for state in states if state.opening == params["opening"])
-    castable = [state for state in opened_together if votes_to_cast([state], turn.now)]
-    return review.title, castable
+    return review.title, [state for state in states if state.opening == params["opening"]]
 
 
 @on.letter("ballot-open")
 def write_opening_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Announce opened votes, unless they are over or the reader has cast them all."""
     title, states = _load_opening(turn, params)
-    votes = votes_to_cast(states, turn.now)
-    if all(line.voted for _, line in votes):
+    if all(line.voted for _, line in votes_to_cast(states, turn.now)):
         return None
     return replace(_render_letter(turn, title, states, params), silent="notify_within" in params)
 
@@ -405,6 +385,7 @@ def write_opening_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
 def _render_letter(
     turn: Turn, title: str, states: Sequence[BallotState], params: Mapping[str, Any]
 ) -> Screen:
+    states = [state for state in states if votes_to_cast([state], turn.now)]
     votes = votes_to_cast(states, turn.now)
     session_id, subject = params["agenda"], make_duty_subject(params["agenda"], params["opening"])
     tells = {
@@ -427,10 +408,8 @@ def update_opening_letter(
 ) -> Screen:
     """Rewrite the sent announcement with the present state of the reader's votes."""
     title, states = _load_opening(turn, params)
-    if states:
+    if votes_to_cast(states, turn.now):
         return _render_letter(turn, title, states, params)
-    _, ballots = session_ballots(turn.session, turn.me, params["agenda"], turn.now)
-    ended = [state for state in ballots if state.opening == params["opening"]]
-    if len(ended) == 1:
-        return render_ended_call(ended[0], _state_outcome(turn, ended[0]), turn.t)
+    if len(states) == 1:
+        return render_ended_call(states[0], _state_outcome(turn, states[0]), turn.t)
     return render_ended_letter(title, params["agenda"], turn.t)

@@ -196,7 +196,9 @@ class BallotPaper:
         screen = self._render_options(uncast.marks, uncast.page)
         if self._votes[1:]:
             number = [x.motion_id for x, _ in self._votes].index(self.state.motion_id) + 1
-            screen = screen.with_notice(view.say_place(number, len(self._votes), self.turn.t))
+            t, place = self.turn.t, {"number": number, "all": len(self._votes)}
+            notice = t("Item %(number)s of %(all)s. You confirm once, at the end.", **place)
+            screen = screen.with_notice(notice)
         return self._finish_screen(screen, uncast, "ballot.vote", chosen or self._earlier_choices)
 
     def _render_options(self, marks: Sequence[str], page: int) -> Screen:

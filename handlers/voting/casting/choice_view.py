@@ -5,6 +5,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from typing import Any
 
 from markupsafe import Markup
 
@@ -60,9 +61,9 @@ def encode_undo(length: int) -> str:
 
 
 def _compose_ballot(
-    state: BallotState, line: RollLine, question: Markup, rows: Rows, t: Translator
+    state: BallotState, line: RollLine, question: str, rows: Rows, t: Translator, **parts: Any
 ) -> Screen:
-    layout = replace(describe_ballot(state, line, t), question=question)
+    layout = replace(describe_ballot(state, line, t), question=question, **parts)
     if state.method is Method.COMMENT:  # it needs the composer, which a ballot lacks
         layout = replace(layout, kind="question")
     return compose(layout, (*rows, *list_secondary_ballot_buttons(state, t, line)))
@@ -171,19 +172,10 @@ def _paginate_options(
         lambda to: pack("ballot.page", state.motion_id, line.unit_id, words[encode_page(to)]),
     )
     remaining = len(options) - current_page.first - len(current_page.rows) + 1
-    back = (
-        replace(turner, label=to_plain_text(t("◀️ Earlier options")), role="choice")
-        for turner in current_page.back
-    )
-    forward = (
-        replace(
-            turner,
-            label=to_plain_text(t("▶️ %(count)s more options", count=remaining)),
-            role="choice",
-        )
-        for turner in current_page.on
-    )
-    return current_page.rows, ((*back, *forward),) if current_page.last else ()
+    back = [(turner, t("◀️ Earlier options")) for turner in current_page.back]
+    on = [(turner, t("▶️ %(count)s more options", count=remaining)) for turner in current_page.on]
+    turners = tuple(replace(x, label=to_plain_text(label), role="choice") for x, label in back + on)
+    return current_page.rows, (turners,) if current_page.last else ()
 
 
 # -- several --------------------------------------------------------------------------------------
@@ -286,18 +278,10 @@ def mark_choice(
 ) -> Screen:
     """Return the ballot with one option marked, and below it the button that casts it."""
     rows = list_picks(state, line, words, state.keys, t, marks or (NONE,))
-    ballot = describe_ballot(state, line, t)
+    rows += ((_make_confirm(state, line, marks, word, t),),)
     unsent = bold(t("Not sent yet. Press “Confirm” to send it."))
     footnote = join_lines(unsent, _mention_standing_vote(state, line, t))
-    layout = replace(ballot, question=ask_for_one(state, t), footnote=footnote)
-    return compose(
-        layout,
-        (
-            *rows,
-            (_make_confirm(state, line, marks, word, t),),
-            *list_secondary_ballot_buttons(state, t, line),
-        ),
-    )
+    return _compose_ballot(state, line, ask_for_one(state, t), rows, t, footnote=footnote)
 
 
 def confirm_choice(
@@ -323,11 +307,6 @@ def confirm_choice(
     )
 
 
-def say_place(number: int, count: int, t: Translator) -> Markup:
-    """Say which of a ballot paper's motions is on screen, and that none is cast yet."""
-    return t("Item %(number)s of %(all)s. You confirm once, at the end.", number=number, all=count)
-
-
 def confirm_choices(
     state: BallotState,
     line: RollLine,
@@ -345,13 +324,10 @@ def confirm_choices(
         )
         for number, (motion, marks) in enumerate(choices, 1)
     )
-    unsent = bold(t("Not sent yet. Press “Confirm” to send it."))
-    layout = replace(
-        describe_ballot(state, line, t), title=t("Choice of honours"), body=unsent, entries=entries
-    )
+    title, unsent = t("Choice of honours"), bold(t("Not sent yet. Press “Confirm” to send it."))
     args = state.motion_id, line.unit_id, word
-    confirm = button(t("✅ Confirm"), "ballot.cast", *args, style="primary")
-    return compose(layout, ((confirm,), *list_secondary_ballot_buttons(state, t, line)))
+    rows = ((button(t("✅ Confirm"), "ballot.cast", *args, style="primary"),),)
+    return _compose_ballot(state, line, "", rows, t, title=title, body=unsent, entries=entries)
 
 
 def _mention_standing_vote(state: BallotState, line: RollLine, t: Translator) -> Markup:

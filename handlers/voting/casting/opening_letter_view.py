@@ -9,7 +9,6 @@ from handlers.route import pack
 from handlers.screen import Screen, button, compose, join_lines
 from handlers.voting.casting.vote_list_and_receipt_view import (
     PER_PAGE,
-    describe_voting_method,
     summarize_own_votes,
 )
 from handlers.voting.words import format_numbered_title
@@ -35,7 +34,7 @@ def render_opening_letter(
         Entry(
             format_numbered_title(ballot, ballot.title, ballot.round, t, 300),
             status=Status(t("Repeated vote")) if ballot.replaced_at else None,
-            note=describe_voting_method(ballot.form, t) if ballot.secret else "",
+            note=t("Secret ballot") if ballot.secret else "",
         )
         for ballot in states[:PER_PAGE]
     ]

@@ -24,7 +24,7 @@ from handlers.screen import (
 )
 from handlers.voting.casting.score_words import describe_voted_points
 from handlers.voting.corrections.correction_words import state_reason
-from handlers.voting.words import as_links, format_numbered_title, format_title
+from handlers.voting.words import as_links, format_numbered_title, format_title, name_voting_form
 from models.shared.topic_names import ballot_topic
 from models.voting.queries.ballot import BallotState, RollLine, Vote, list_joint_votes
 from models.voting.rules.motion import ABSTAIN, NO, YES, BallotReceipt, Method, VotingForm
@@ -44,20 +44,9 @@ def make_ballot_topic(state: BallotState) -> str:
     return ballot_topic(state.motion_id)
 
 
-def describe_voting_method(form: VotingForm, t: Translator) -> Markup:
-    """Say whether a vote is named, secret or on paper."""
-    return {
-        VotingForm.OPEN: t("Named vote: each unit's choice is recorded with its name"),
-        VotingForm.SECRET: t("Secret ballot"),
-        VotingForm.PAPER: t("Voting on paper"),
-    }[form]
-
-
 def describe_motion(state: BallotState, t: Translator) -> Layout:
     """Return what every screen of a motion begins with: its title, and how it is voted on."""
-    section = (
-        t("Named vote") if state.form is VotingForm.OPEN else describe_voting_method(state.form, t)
-    )
+    section = t("Named vote") if state.form is VotingForm.OPEN else name_voting_form(state.form, t)
     return Layout(format_title(state.title, state.round, t, len(state.title)), section=section)
 
 
@@ -169,6 +158,14 @@ def shorten_label(sign: str, words: str) -> str:
 # -- one motion: the receipt, the unit, the end ----------------------------------------------------
 
 
+def _compose_motion(
+    state: BallotState, layout: Layout, rows: Rows, t: Translator, line: RollLine | None = None
+) -> Screen:
+    route = pack("ballot.show", state.motion_id, *((line.unit_id,) if line else ()))
+    rows += list_secondary_ballot_buttons(state, t, line)
+    return compose(layout, rows, route=route, topic=make_ballot_topic(state))
+
+
 def render_receipt(
     state: BallotState, line: RollLine, votes: Sequence[Vote], now: datetime, t: Translator
 ) -> Screen:
@@ -200,12 +197,7 @@ def render_receipt(
     if state.takes(now):
         label = t("↩️ Vote again")
         rows.append((button(label, "ballot.vote", state.motion_id, line.unit_id, role="link"),))
-    return compose(
-        layout,
-        (*rows, *list_secondary_ballot_buttons(state, t, line)),
-        route=pack("ballot.show", state.motion_id, line.unit_id),
-        topic=make_ballot_topic(state),
-    )
+    return _compose_motion(state, layout, tuple(rows), t, line)
 
 
 def describe_recording(state: BallotState, line: RollLine, t: Translator) -> Markup:
@@ -219,21 +211,14 @@ def describe_recording(state: BallotState, line: RollLine, t: Translator) -> Mar
     return t("The vote of %(unit)s has been recorded.", unit=line.name)
 
 
-def _describe_written_opinion(state: BallotState, line: RollLine, t: Translator) -> Markup:
-    """Say that the office has entered a unit's written opinion, and what it has entered."""
-    entered = describe_recording(state, line, t)
-    if state.method is Method.COMMENT:
-        return join_lines(entered, to_plain_text(line.said, _CITED_LENGTH))
-    return join_lines(entered, format_ballot_choice(state, line.marks or (), t))
-
-
 def _describe_vote(state: BallotState, line: RollLine, t: Translator) -> Markup:
     """Give a secret ballot's check code, or the content of a named vote."""
     if state.secret:
         return _format_check_code(state, line, t)
     if state.method is Method.COMMENT:
         return Markup("<blockquote>{}</blockquote>").format(line.said)
-    return join_lines(t("Present choice:"), format_ballot_choice(state, line.marks or (), t))
+    heading = t("Present choice:") if state.state is MotionState.OPEN else t("Choice:")
+    return join_lines(heading, format_ballot_choice(state, line.marks or (), t))
 
 
 def _format_check_code(state: BallotState, line: RollLine, t: Translator) -> Markup:
@@ -282,29 +267,16 @@ def ask_unit(state: BallotState, votes: Sequence[RollLine], t: Translator) -> Sc
         if not line.voted
     ]
     body = t("Each unit has a vote of its own. Please choose the unit.")
-    return compose(
-        replace(describe_motion(state, t), body=body, entries=entries),
-        (*onward[:1], *_offer_tellers_count(state, t), *list_secondary_ballot_buttons(state, t)),
-        route=pack("ballot.show", state.motion_id),
-        topic=make_ballot_topic(state),
-    )
-
-
-def _offer_tellers_count(state: BallotState, t: Translator) -> Rows:
-    """Return the button to the tellers' counts while a paper vote is open."""
-    if state.form is not VotingForm.PAPER or state.state is not MotionState.OPEN:
-        return ()
-    return ((button(t("🧮 Counts of the tellers"), "tellers.show", state.motion_id),),)
+    layout = replace(describe_motion(state, t), body=body, entries=entries)
+    return _compose_motion(state, layout, tuple(onward[:1]), t)
 
 
 def render_no_vote(state: BallotState, why: Sequence[Markup], t: Translator) -> Screen:
     """Show a motion on which the reader cannot vote, with the reason for each of their units."""
-    return compose(
-        replace(describe_motion(state, t), body=join_paragraphs(*why)),
-        (*_offer_tellers_count(state, t), *list_secondary_ballot_buttons(state, t)),
-        route=pack("ballot.show", state.motion_id),
-        topic=make_ballot_topic(state),
-    )
+    layout = replace(describe_motion(state, t), body=join_paragraphs(*why))
+    counts = button(t("🧮 Counts of the tellers"), "tellers.show", state.motion_id)
+    is_counted = state.form is VotingForm.PAPER and state.state is MotionState.OPEN
+    return _compose_motion(state, layout, ((counts,),) if is_counted else (), t)
 
 
 def render_ended(state: BallotState, t: Translator, outcome: str = "") -> Screen:
@@ -322,12 +294,8 @@ def render_ended(state: BallotState, t: Translator, outcome: str = "") -> Screen
         _describe_end(state, t),
         *(_describe_own_vote(state, line, t) for line in state.lines),
     )
-    return compose(
-        replace(describe_motion(state, t), status=Status(t("Voting has ended")), body=body),
-        (*rows, *list_secondary_ballot_buttons(state, t)),
-        route=pack("ballot.show", state.motion_id),
-        topic=make_ballot_topic(state),
-    )
+    layout = replace(describe_motion(state, t), status=Status(t("Voting has ended")), body=body)
+    return _compose_motion(state, layout, tuple(rows), t)
 
 
 def _describe_end(state: BallotState, t: Translator) -> Markup:
@@ -345,22 +313,10 @@ def _describe_own_vote(state: BallotState, line: RollLine, t: Translator) -> Mar
         return Markup("")  # what was cast on a void vote was destroyed unread
     if not line.voted:
         return t("%(unit)s: no vote recorded", unit=line.name)
-    if line.by_hand:
-        answer = format_ballot_choice(state, line.marks or (), t)
-        return t("%(unit)s: entered by raised hand, %(answer)s", unit=line.name, answer=answer)
-    if line.written:
-        return _describe_written_opinion(state, line, t)
-    return _describe_cast_vote(state, line, t)
-
-
-def _describe_cast_vote(state: BallotState, line: RollLine, t: Translator) -> Markup:
-    if line.mine and line.marks is not None and state.is_one_tap:
-        answer = format_ballot_choice(state, line.marks, t)
-        return t("%(unit)s: voted “%(answer)s”", unit=line.name, answer=answer)
-    code = line.fingerprint if state.receipt is not BallotReceipt.NOTHING else ""
-    if not code:
-        return t("%(unit)s: vote recorded", unit=line.name)
-    return t("%(unit)s: vote recorded, check code <code>%(code)s</code>", unit=line.name, code=code)
+    is_shown = state.secret or line.mine or not line.has_own_vote
+    return join_lines(
+        describe_recording(state, line, t), is_shown and _describe_vote(state, line, t)
+    )
 
 
 # -- a session's motions ---------------------------------------------------------------------------

@@ -12,7 +12,7 @@ from handlers.turn import Turn
 from handlers.voting.casting import witnessing_view as view
 from handlers.voting.casting.show_of_hands_view import NO_OPTION
 from handlers.voting.conference.back_to_chair import get_meeting_to_return_to
-from handlers.voting.conference.chair_view import redraw_step
+from handlers.voting.conference.chair_view import show_step
 from handlers.voting.next_screen import find_chair_screen
 from handlers.voting.outcome import results
 from handlers.voting.outcome.hands_words import list_reservations
@@ -113,7 +113,7 @@ def _show_step(turn: Turn, session_id: int, step: str) -> Screen | None:
     meeting_id = meeting_id or session_for(turn.session, turn.me, session_id).meeting_id
     if not (step and meeting_id):
         return None
-    return replace(redraw_step(turn, meeting_id, step), unasked=True)
+    return replace(show_step(turn, meeting_id, step), unasked=True)
 
 
 @on.act("hands.confirm", idempotent=True)

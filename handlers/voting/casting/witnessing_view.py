@@ -425,7 +425,7 @@ def render_counted_hands(
         layout = replace(layout, body=body)
     onward = button(t("See the results"), "results.list", reader.session_id, style="primary")
     if can_vote:
-        onward = button(t("🗳 Cast my vote"), "ballot.list", reader.session_id, style="primary")
+        onward = button(t("🗳 Vote"), "ballot.list", reader.session_id, style="primary")
     # An empty list gives way to whatever is entered next.
     route = "hands.counted" if hands else "hands.check"
     return _compose_screen(layout, ((onward,),), route, reader, t)

@@ -41,7 +41,7 @@ from handlers.voting.open_votes.absent_voters_view import (
     make_absent_units_row,
 )
 from handlers.voting.open_votes.latecomers_view import list_latecomer_rows
-from handlers.voting.words import format_vote_number
+from handlers.voting.words import as_links, format_vote_number
 from models.meetings.queries.meeting import meeting_for
 from models.meetings.refusals import MeetingCancelled
 from models.meetings.tables import MeetingKind
@@ -107,11 +107,6 @@ def show_moved_on(turn: Turn, meeting_id: int) -> Screen:
     return show_chair_screen(turn, meeting_id).with_notice(moved_on)
 
 
-def redraw_step(turn: Turn, meeting_id: int, kind: str) -> Screen:
-    """Show a step again, in place, after a choice was made on it."""
-    return render_conference_step(load_meeting_step(turn, meeting_id, kind))
-
-
 def show_chair_screen(turn: Turn, meeting_id: int) -> Screen:
     """Show the current step after an act. Its buttons ignore the second tap of a double tap."""
     # In a chat, the messages about each vote would push the card out of sight.
@@ -134,25 +129,22 @@ def show_steps(turn: Turn, meeting_id: int) -> Screen:
     context, t = load_meeting_step(turn, meeting_id), turn.t
     conference = context.conference
     hint = t("Choose a step to look at it, take it first or leave it for later.")
-    panel = Panel(
-        Layout(context.conference.meeting.title, body=hint if context.may(Right.RUN) else ""),
-        links=(
-            context.offer_act(t("Add a vote"), "chair.add", Right.PREPARE),
-            button(t("All motions"), "agenda.of", meeting_id) if conference.motions else None,
-            context.offer(
-                t("Note the discussion"), "rollcall.notes", meeting_id, right=Right.REMIND
-            ),
-            _offer_next_criteria(context),
-        ),
+    links = as_links(
+        context.offer_act(t("Add a vote"), "chair.add", Right.PREPARE),
+        button(t("All motions"), "agenda.of", meeting_id) if conference.motions else None,
+        context.offer(t("Note the discussion"), "rollcall.notes", meeting_id, right=Right.REMIND),
+        _offer_next_criteria(context),
     )
-    back = _offer_back(context)
     programme = tuple(
         entry
         for step in conference.steps
         for entry in (_describe_step(context, step), *_list_votes(step, t))
     )
-    layout, rows = replace(panel.layout, entries=programme), (*panel.list_rows(), (back,))
-    return _compose(context, layout, rows, pack("chair.steps", meeting_id))
+    body = hint if context.may(Right.RUN) else ""
+    layout = Layout(conference.meeting.title, body=body, entries=programme)
+    return _compose(
+        context, layout, (*links, (_offer_back(context),)), pack("chair.steps", meeting_id)
+    )
 
 
 def _offer_next_criteria(context: StepContext) -> Button | None:
@@ -174,18 +166,18 @@ def render_conference_step(context: StepContext) -> Screen:
     if context.is_left_to_successor(step) and step.state is not StepProgress.DONE:
         panel = step_panels.render_successors_panel(context)
     elif step.open_motions:
-        panel = _warn_of_latecomers(context, render_open_vote_panel(context))
+        panel = render_open_vote_panel(context)
     else:
         panel = add_results(context, _PANELS[step.kind](context), ended)
     if (skip := step_panels.offer_skip(context)) != panel.action:
         panel = replace(panel, links=(*panel.links, skip))
     if step is not conference.current:
         return _render_aside(context, panel)
-    panel = _warn_of_waiting_people(context, _warn_of_absent_voters(context, panel))
-    panel = explain_voting_method(context, panel)
+    entries = [*_list_warnings(context, panel), *panel.layout.entries]
     if context.turn.by_zalo:  # which numbers all lines, so a warning must not shift the ranks
-        entries = tuple(sorted(panel.layout.entries, key=lambda entry: entry.warns))
-        panel = replace(panel, layout=replace(panel.layout, entries=entries))
+        entries.sort(key=lambda entry: entry.warns)
+    panel = replace(panel, layout=replace(panel.layout, entries=tuple(entries)))
+    panel = explain_voting_method(context, panel)
     position = conference.steps.index(step)
     before, after = conference.steps[:position], conference.steps[position + 1 :]
     if conference.meeting.closed_at is not None:
@@ -226,44 +218,13 @@ def list_attendance_warnings(turn: Turn, conference: Conference) -> list[Entry]:
     return rows
 
 
-def _warn_of_absent_voters(context: StepContext, panel: Panel) -> Panel:
-    """Name the units whose voter is not in the room: all before a vote, else the easy cases."""
-    if panel.action and get_route_name(panel.action.to) == "chair.open":
-        rows = list_attendance_warnings(context.turn, context.conference)
-    else:
-        rows = _list_handovers(context)
-    return replace(panel, layout=replace(panel.layout, entries=(*rows, *panel.layout.entries)))
-
-
-def _list_handovers(context: StepContext) -> list[Entry]:
-    """Return a row for the first units whose vote can go to somebody in the room right now."""
-    turn, conference = context.turn, context.conference
-    if conference.meeting.closed_at or context.step.open_motions or not context.may(Right.RUN):
-        return []
-    absent = list_absent_voters(
-        turn.session, turn.me, conference.meeting, conference.voters, turn.now
-    )
-    ready = [unit for unit in absent if unit.attendees and not unit.is_kept]
-    return list_absent_voter_rows(ready[:_HANDOVERS_SHOWN], turn.t)
-
-
-def _warn_of_latecomers(context: StepContext, panel: Panel) -> Panel:
-    """Name the units whose person in the room has no ballot in an open vote."""
-    if not context.may(Right.RUN):
-        return panel
-    turn = context.turn
-    latecomers = list_latecomers(turn.session, turn.me, context.conference.cluster.id, turn.now)
-    entries = (*list_latecomer_rows(latecomers, turn.t), *panel.layout.entries)
-    return replace(panel, layout=replace(panel.layout, entries=entries))
-
-
-def _warn_of_waiting_people(context: StepContext, panel: Panel) -> Panel:
-    """Name the units for which somebody can take part only after another person's consent."""
+def _list_warnings(context: StepContext, panel: Panel) -> Iterator[Entry]:
+    """Tell the chair who cannot vote: all before a vote, else those who can be helped right now."""
     turn, t, conference = context.turn, context.turn.t, context.conference
     if conference.meeting.closed_at or not context.may(Right.RUN):
-        return panel
+        return
     names = {unit.unit_id: unit.short_name for unit in conference.units}
-    rows = [
+    yield from [
         warn(
             t("%(unit)s: a new representative waits to be confirmed.", unit=names[unit_id]),
             t("See the request"),
@@ -272,9 +233,18 @@ def _warn_of_waiting_people(context: StepContext, panel: Panel) -> Panel:
         for request in list_waiting(turn.session, conference.cluster.id, turn.now)
         for unit_id in request.units
         if request.kind in (ConsentKind.TAKE, ConsentKind.PROXY) and unit_id in names
-    ]
-    entries = (*rows[-_REQUESTS_SHOWN:], *panel.layout.entries)
-    return replace(panel, layout=replace(panel.layout, entries=entries))
+    ][-_REQUESTS_SHOWN:]
+    if context.step.open_motions:
+        latecomers = list_latecomers(turn.session, turn.me, conference.cluster.id, turn.now)
+        yield from list_latecomer_rows(latecomers, t)
+    elif panel.action and get_route_name(panel.action.to) == "chair.open":
+        yield from list_attendance_warnings(turn, conference)
+    else:
+        absent = list_absent_voters(
+            turn.session, turn.me, conference.meeting, conference.voters, turn.now
+        )
+        ready = [unit for unit in absent if unit.attendees and not unit.is_kept]
+        yield from list_absent_voter_rows(ready[:_HANDOVERS_SHOWN], t)
 
 
 def move_to_notice(rows: Rows, route: str) -> Rows:
@@ -317,7 +287,9 @@ def _list_tools(context: StepContext, panel: Panel) -> Rows:
     quick = context.offer(t("Quick vote"), "quick.new", meeting.cluster_id)
     hall = context.offer(t("Hall screen"), "hall.link", meeting.id, right=Right.PREPARE)
     tools = (quick if has_roll(meeting) else None, None if context.turn.by_zalo else hall)
-    return split_into_rows([replace(x, role="tool") for x in tools if x and x != panel.action], 2)
+    # Above a table with a warning, they would push every unit off a phone.
+    role: Role = "menu" if panel.table and any(x.warns for x in panel.layout.entries) else "tool"
+    return split_into_rows([replace(x, role=role) for x in tools if x and x != panel.action], 2)
 
 
 def _list_steps(context: StepContext, steps: Iterable[Step], role: Role) -> Rows:
@@ -351,7 +323,7 @@ def _list_votes(step: Step, t: Translator) -> Iterator[Entry]:
         elif motion.state is MotionState.VOID:
             status, route = Status(t("Vote void")), "results.show"
         else:
-            status, route = Status(t("Vote ended")), "results.show"
+            status, route = Status(t("Voting has ended")), "results.show"
         yield Entry(label, status=status, to=pack(route, motion.id))
 
 

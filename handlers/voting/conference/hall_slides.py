@@ -23,7 +23,7 @@ from handlers.scoring.score_table.session_view import (
 from handlers.screen import WideTable, join_lines, to_plain_text
 from handlers.voting.casting.score_words import describe_score_motion
 from handlers.voting.conference.hall_scores import tabulate_shown_items
-from handlers.voting.conference.words import name_step
+from handlers.voting.conference.words import lay_out_count, name_step
 from handlers.voting.outcome import results_words
 from handlers.voting.outcome.hands_words import describe_entered_vote_count
 from handlers.voting.outcome.results_view import list_votes, name_verdict
@@ -118,12 +118,15 @@ def render_hall_slide(
     if unit := _render_shown_unit(session, conference, now, t):
         return unit
     ended = list_last_ended(conference)
-    # The session goes on from a single change, so its result stands above the table.
-    if ended and CHANGE in ended[0].subject and step.kind is StepKind.TABLE:
+    # The session goes on from a change or a void vote, so their result stands above the table.
+    is_at_table = step.kind is StepKind.TABLE
+    if is_at_table and any(CHANGE in x.subject or x.state is MotionState.VOID for x in ended):
         ended = []
-    is_fresh = any(vote.closed_at and now < vote.closed_at + RESULT_STAYS for vote in ended)
-    is_decisive = ended and ended[0] in step.motions and step.state is StepProgress.PENDING
-    own = None if is_fresh or is_decisive else _render_step(session, conference, now, t)
+    is_decisive = step.state is StepProgress.PENDING and any(
+        vote in step.motions and vote.state is MotionState.CLOSED for vote in ended
+    )
+    stays = _select_fresh(ended, now) or (is_decisive and not is_at_table)
+    own = None if stays else _render_step(session, conference, now, t)
     if own is None and ended:
         last = max(ended, key=lambda vote: vote.closed_at or now)
         kind = next(held.kind for held in conference.steps if last in held.motions)
@@ -135,7 +138,7 @@ def _render_step(
     session: Session, conference: Conference, now: datetime, t: Translator
 ) -> Slide | None:
     """Draw the current step, if it has anything to show. Members see no names of who is here."""
-    kind, quorum, agreement = conference.current.kind, conference.quorum, conference.agreement
+    kind = conference.current.kind
     title = name_step(conference, kind, t)
     if kind in _RANKING_STEPS:
         return _render_ranking(session, conference, title, now, t)
@@ -143,17 +146,8 @@ def _render_step(
         return _render_decisions(session, conference, title, now, t)
     if kind is StepKind.CRITERIA:  # guests see no draft
         return Slide(Layout(title))
-    if kind is StepKind.ROLL:
-        layout = Layout(
-            title,
-            figure=Figure(str(quorum.present), t("/%(all)s units present", all=quorum.units)),
-            progress=ProgressBar(quorum.present, quorum.units),
-        )
-        return Slide(layout)
-    if kind is StepKind.AGREEMENT and agreement:
-        total = len(agreement.units)
-        figure = Figure(str(agreement.signed), t("/%(all)s units have signed", all=total))
-        return Slide(Layout(title, figure=figure, progress=ProgressBar(agreement.signed, total)))
+    if kind is StepKind.ROLL or (kind is StepKind.AGREEMENT and conference.agreement):
+        return Slide(lay_out_count(conference, kind, title, t))
     return None
 
 
@@ -196,8 +190,10 @@ def _render_ranking(
         return Slide(layout)
     objections = objections_in(session, table.period.period_id, local_date(now))
     objection = next((objection for objection in objections if objection.waits), None)
+    fresh = _select_fresh(list_last_ended(conference), now)
+    results = load_motion_results(session, fresh) if fresh else ()
     body = join_lines(
-        *_list_fresh_results(session, conference, now, t),
+        *(_summarize_result(result, t).to_text() for result in results),
         objection and _describe_objection(objection, table, t),
     )
     if len(entries) > _UNITS_BY_PARTS:
@@ -210,16 +206,8 @@ def _render_ranking(
     return Slide(replace(layout, body=body, entries=()), table=by_parts)
 
 
-def _list_fresh_results(
-    session: Session, conference: Conference, now: datetime, t: Translator
-) -> list[Markup]:
-    fresh = [
-        vote
-        for vote in list_last_ended(conference)
-        if vote.closed_at and now < vote.closed_at + RESULT_STAYS
-    ]
-    results = load_motion_results(session, fresh) if fresh else ()
-    return [_summarize_result(result, t).to_text() for result in results]
+def _select_fresh(votes: list[Motion], now: datetime) -> list[Motion]:
+    return [vote for vote in votes if vote.closed_at and now < vote.closed_at + RESULT_STAYS]
 
 
 def _describe_objection(objection: Objection, table: ScoreTable, t: Translator) -> Markup:
@@ -274,10 +262,8 @@ def _render_open_votes(
     context = [results_words.name_voting_form(vote.form, t)]
     if len(on_phones) > 1:
         context.append(t("Item %(number)s of %(all)s", number=number, all=len(on_phones)))
-    criteria, change = (
-        find_voted_changes(session, motion.subject),
-        read_score_motion(motion.subject),
-    )
+    criteria = find_voted_changes(session, motion.subject)
+    change = read_score_motion(motion.subject)
     layout = Layout(
         format_title(vote.title, vote.round, t),
         context=Markup(" · ").join(context),
@@ -333,10 +319,8 @@ def _render_results(results: tuple[Result, ...], t: Translator) -> Slide:
         entries = tuple(_summarize_result(result, t) for result in results)
         return Slide(Layout(t("Results of the votes"), entries=entries))
     (result,) = results
-    entries, body = (
-        list_votes(result, _MAX_NAME_LENGTH, t),
-        results_words.describe_outcome(result, t),
-    )
+    entries = list_votes(result, _MAX_NAME_LENGTH, t)
+    body = results_words.describe_outcome(result, t)
     names_winner = result.kind in OFFICE_OF and result.passed
     # The chart says the outcome, except who was elected.
     if entries and result.method in (Method.APPROVE, Method.RANK) and not names_winner:

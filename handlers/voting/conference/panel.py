@@ -7,18 +7,20 @@ from markupsafe import Markup
 
 from handlers.i18n import translator
 from handlers.layout import Layout
-from handlers.screen import Button, Rows, WideTable, button, join_lines, split_into_rows
+from handlers.screen import Button, Rows, WideTable, button, join_lines
 from handlers.turn import Turn
 from handlers.voting.conference.words import name_step
-from handlers.voting.words import make_motion_wording
+from handlers.voting.words import as_links, make_motion_wording
 from models.consultation.queries import find_consultation
 from models.consultation.rules.consultation import ConsultedKind
 from models.meetings.tables import MeetingKind
 from models.people.access import Right, may
 from models.voting.queries.conferences.conference import Conference, Step
 from models.voting.queries.conferences.conference_plan import NextVotes, plan_votes
+from models.voting.queries.score_table_votes import is_table_changed
 from models.voting.rules.conference import StepKind
 from models.voting.rules.usual_motions import MotionDraft
+from models.voting.tables import Motion
 
 _NAMES_ABOVE_ACTION = 130
 """Characters: about four lines on a small phone."""
@@ -44,9 +46,7 @@ class Panel:
 
     def list_rows(self) -> Rows:
         """Return the action as the primary button, and the links two in a row."""
-        links = split_into_rows(
-            [replace(link, role="link", style="") for link in self.links if link], 2
-        )
+        links = as_links(*(link and replace(link, style="") for link in self.links))
         action = (replace(self.action, style="primary", role=""),) if self.action else ()
         return tuple(
             row for row in (*self.nominees, self.choices, action, *self.rows, *links) if row
@@ -78,6 +78,12 @@ class StepContext:
         turn, cluster = self.turn, self.conference.cluster
         _, source = make_motion_wording(cluster.locale, cluster.kind, self.conference.meeting.year)
         return plan_votes(turn.session, self.conference, self.step, source, turn.now)
+
+    @property
+    def outdated_vote(self) -> Motion | None:
+        """The step's open vote on a score table that has changed since."""
+        changed = (x for x in self.step.open_motions if is_table_changed(self.turn.session, x))
+        return next(changed, None)
 
     def word_title(self, draft: MotionDraft) -> str:
         """Return a new motion's title in the cluster's language."""

@@ -1,4 +1,4 @@
-"""Put one change of points to the meeting's vote."""
+"""Put one change of points to the meeting's vote, or make it during the vote on the table."""
 
 from handlers import on
 from handlers.documents.stored_editions import in_cluster_language
@@ -7,17 +7,24 @@ from handlers.scoring.layouts import name_item
 from handlers.scoring.score_table.correcting import (
     load_editable_item,
     load_pressed_ruling,
+    record_change,
     weigh_change,
 )
 from handlers.scoring.score_table.correcting_view import ChangeEffect, format_points
 from handlers.screen import Screen, to_plain_text
 from handlers.turn import Turn
-from handlers.voting.conference.chair import open_step_votes
-from handlers.voting.conference.chair_view import load_meeting_step
+from handlers.voting.conference.chair import open_step_votes, restart_table_vote
+from handlers.voting.conference.chair_view import load_meeting_step, show_chair_screen
 from handlers.voting.next_screen import follow_vote
 from models.criteria.rules.kinds.rule import Compared
+from models.people.access import Right
 from models.voting.actions.conferences.scoring_session import draft_score_motion
-from models.voting.queries.motion import session_for
+from models.voting.queries.conferences.scoring_session import (
+    find_open_score_vote,
+    find_scoring_meeting,
+)
+from models.voting.queries.motion import motion_for, session_for
+from models.voting.rules.conference import StepKind
 from models.voting.rules.motion_edits import TITLE_LIMIT
 from models.voting.rules.score_motion import ScoreMotion
 
@@ -50,6 +57,22 @@ def open_vote_on_change(
     meeting_id = session_for(turn.session, turn.me, motion.session_id).meeting_id or 0
     context = load_meeting_step(turn, meeting_id)
     return open_step_votes(turn, context, [motion]) or follow_vote(turn, motion.id)
+
+
+@on.act("scores.restart")
+def change_points_and_restart_vote(
+    turn: Turn, sheet_id: int, number: int, exchange_id: int = 0, is_as_proposed: bool = False
+) -> Screen:
+    """Make the change on screen, and hold the running vote on the table again."""
+    opened, _, _ = load_editable_item(turn, sheet_id, number)
+    meeting = find_scoring_meeting(turn.session, opened.period, turn.now)
+    if meeting and (vote := find_open_score_vote(turn.session, meeting)):
+        motion_for(turn.session, turn.me, vote.id, Right.RUN, lock=True)  # first, as a count does
+    table = record_change(turn, sheet_id, number, exchange_id, is_as_proposed)
+    if meeting is None:
+        return table
+    asked = restart_table_vote(turn, load_meeting_step(turn, meeting.id, StepKind.TABLE))
+    return (asked or show_chair_screen(turn, meeting.id)).with_notice(table.notice)
 
 
 def _word_title(change: ChangeEffect, unit: str, typed: str, t: Translator) -> str:

@@ -4,6 +4,7 @@ from markupsafe import Markup
 
 from handlers.formatting import office_name
 from handlers.i18n import Translator
+from handlers.layout import Figure, Layout, ProgressBar
 from models.people.tables import ClusterKind, Office
 from models.voting.queries.conferences.conference import Conference
 from models.voting.rules.conference import StepKind
@@ -12,6 +13,21 @@ from models.voting.rules.conference import StepKind
 def name_step(conference: Conference, kind: StepKind, t: Translator) -> Markup:
     """Return a step's title, without its number."""
     return list_step_names(conference.cluster.kind, conference.agreement_year, t)[kind]
+
+
+def lay_out_count(conference: Conference, kind: StepKind, title: str, t: Translator) -> Layout:
+    """Show how many units have signed the agreement; at any other step, how many are present."""
+    done, total = conference.quorum.present, conference.quorum.units
+    caption = t("/%(all)s units present", all=total)
+    if kind is StepKind.AGREEMENT and conference.agreement:
+        done, total = conference.agreement.signed, len(conference.agreement.units)
+        caption = t("/%(all)s units have signed", all=total)
+    return Layout(title, figure=Figure(str(done), caption), progress=ProgressBar(done, total))
+
+
+def name_table_change(t: Translator) -> Markup:
+    """Say why a running vote on the score table can approve nothing."""
+    return t("The table was changed during the vote")
 
 
 def list_step_names(

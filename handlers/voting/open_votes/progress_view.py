@@ -423,7 +423,7 @@ def render_open_votes(
         if ended_count
         else "",
     )
-    cast = button(t("🗳 Cast my vote"), "ballot.list", session_id, style="" if to_end else "primary")
+    cast = button(t("🗳 Vote"), "ballot.list", session_id, style="" if to_end else "primary")
     label = t.n(
         "⏹ Count %(count)s finished vote",
         "⏹ Count %(count)s finished votes",

@@ -5,6 +5,7 @@ from sqlmodel import delete, select
 from handlers.voting.open_votes.stand_ins_view import hash_person_name
 from models.meetings.tables import Presence
 from models.people.tables import Charge, Mandate, Person, Role
+from models.scoring.tables import Period
 from tests.authorization.scenarios import scoring
 from tests.authorization.scenarios.voting import cast_votes, list_motions
 from tests.honours.honour_years import edit_honours, tie_all_units
@@ -83,6 +84,13 @@ def play_chair(play):
     head.press("chair.rules:*", keep=False)
     head.press("chair.lock:*", keep=False)
     head.press("chair.open:*")
+    with play.preparing():
+        head.type("agreeing.corrected:2:2", "20 vì thiếu minh chứng")
+    head.press("scores.restart:2:2", keep=False)
+    play.edit(Period, 1, version=2)
+    head.press("chair.show:1")
+    head.press("chair.restart:*", keep=False)
+    play.edit(Period, 1, version=1)
     cast_votes(play, 1)
     head.press("chair.show:1", "chair.count:*")
     play.database.do(tie_all_units)

@@ -6,9 +6,10 @@ from playwright.async_api import expect
 
 from models.voting.actions.conferences.hall_codes import make_code
 from models.voting.actions.conferences.scoring_session import propose_change
+from models.voting.actions.open_votes import void_vote
 from tests.browser import open_browser
 from tests.page.browsing import press, sign_in
-from tests.page.tour import PC
+from tests.page.tour import PC, PHONE
 from tests.page.visitor import served
 from tests.voting.conference.sitting_helpers import WHY, Sitting
 
@@ -36,12 +37,22 @@ async def test_a_change_is_struck_out_and_a_proposal_shows_its_effect(stage, tmp
             await expect(last.locator("del").first).to_have_text("590")
             await expect(last.locator(".status")).to_have_text("đã sửa")
 
+        cancelled = room.draft("99")
+        room.open(cancelled)
+        room.by(void_vote, cancelled, "Mở nhầm")
         room.by(propose_change, room.sheet_id, "I.1.1", "97", WHY, who="Hải quan")
         await stage.later(seconds=2)
         await expect(hall.locator(".marked")).to_contain_text("Kho bạc")
         await hall.screenshot(path=tmp_path / "hall-proposal.png")
         await expect(page.locator("#card .warns")).to_contain_text("100 → 97")
         await page.screenshot(path=tmp_path / "proposal.png")
+        await page.set_viewport_size(PHONE)
+        await page.reload()
+        await page.screenshot(path=tmp_path / "proposal-phone.png")
+        unit = await page.locator("button.item[value^='ranking.unit']").first.bounding_box()
+        assert (
+            unit["y"] + unit["height"] <= (await page.locator(".main-action").bounding_box())["y"]
+        )
         await press(page, "scores.vote")
 
         await expect(hall.locator(".tiles li").last).to_be_in_viewport(ratio=0.99)

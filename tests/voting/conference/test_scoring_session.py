@@ -416,6 +416,7 @@ async def test_the_hall_reads_a_proposal_and_the_chair_sees_its_tie(stage):
         return render_hall_slide(session, conference, now, translator("vi"))
 
     assert "2 → 1 (đồng hạng)" in hall.text
+    assert "1 → 1" not in hall.text
     slide = stage.do(look)
     assert f"<b>100 → 98</b> · “{WHY}”" in slide.layout.body
     assert [row.cells[0] for row in slide.table.rows if row.mine] == ["1. Kho bạc Nhà nước"]

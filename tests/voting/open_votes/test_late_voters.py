@@ -71,7 +71,7 @@ async def test_in_a_secret_vote_home_says_why_not_and_what_to_do(stage):
     for phone in (head, leader):
         await phone.send("/start")
 
-    assert "không có phiếu trong cuộc bỏ phiếu kín" in leader.card
+    assert "Danh sách người bỏ phiếu đã chốt lúc mở" in leader.card
     assert "hủy và mở lại" in leader.card
     assert "không có phiếu" not in head.card
     assert not stage.rows(RecordEntry, kind="voter-admitted")
@@ -170,5 +170,5 @@ async def test_a_person_who_replaces_a_voter_reads_why_the_unit_cannot_vote_unle
     sitting.cast(motion, "Hải quan", "yes")
     late, other = [await use(stage.stranger(), stage.code_for(x)) for x in (LATE, "Hải quan")]
 
-    assert "trước khi đơn vị đổi người đại diện" in late.card
+    assert "Danh sách người bỏ phiếu đã chốt lúc mở" in late.card
     assert "hủy và mở lại" not in other.card

@@ -77,7 +77,7 @@ async def test_a_new_voter_is_named_until_the_cluster_has_voted_and_a_month_has_
     people = await gather(stage)
     await use(stage.stranger(), stage.code_for("Kho bạc"))
     stage.clock.advance(timedelta(days=35))
-    sentence, named = "Mới đổi người bỏ phiếu: Kho bạc Nhà nước (09/11/2026)", []
+    sentence, named = "hoặc đăng nhập lại bằng mã mới: Kho bạc Nhà nước (09/11/2026)", []
     for _ in range(2):
         sitting = SessionDriver(stage)
         motion = sitting.add()

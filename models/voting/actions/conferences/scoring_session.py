@@ -16,11 +16,11 @@ from models.voting.actions.corrections.revoting import tighten_draft
 from models.voting.queries.conferences.conference import load_conference
 from models.voting.queries.conferences.conference_plan import NextVotes, fit_to_hall
 from models.voting.queries.conferences.scoring_session import (
+    find_open_score_vote,
     find_scoring_meeting,
     is_in_scoring_session,
 )
 from models.voting.refusals import AlreadyBeingVoted, NoScoringSession
-from models.voting.rules.conference import StepKind, classify_motion
 from models.voting.rules.motion import MotionKind, VotingForm, usual_terms
 from models.voting.rules.score_motion import CHANGE, ScoreMotion
 from models.voting.rules.usual_motions import MotionDraft
@@ -60,11 +60,9 @@ def draft_score_motion(
     )
     change = change._replace(typed=request.typed, why=request.why, version=period.version)
     subject = {CHANGE: change._asdict()}
+    if running_vote := find_open_score_vote(session, meeting):
+        raise AlreadyBeingVoted(running_vote.title)
     conference = load_conference(session, meeting, now)
-    for motion in conference.motions:
-        is_about_scores = classify_motion(motion.kind, motion.subject) is StepKind.TABLE
-        if is_about_scores and motion.state is MotionState.OPEN:
-            raise AlreadyBeingVoted(motion.title)
     for motion in conference.motions:
         if (motion.state, motion.subject, motion.title) == (MotionState.DRAFT, subject, title):
             tighten_draft(session, motion, now)
