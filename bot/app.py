@@ -24,11 +24,11 @@ from bot.disk_space import is_full
 from bot.files.store import Store
 from bot.jobs.clock_steps import PAUSE_AFTER_STEP, ClockRepair
 from bot.jobs.dead_processes import find_jobs_with_work
-from bot.jobs.elected_terms import record_due_terms
 from bot.jobs.issued_papers import PaperKeeper
 from bot.jobs.lost_replies import CHECK_REPLIES_EVERY, LossyChannel, ask_again
 from bot.jobs.maintenance import HEARTBEAT_EVERY, Upkeep
 from bot.jobs.reminders import ReminderJobs
+from bot.jobs.unattended_votes import settle_unattended_votes
 from bot.jobs.vote_counting import VoteCounter
 from bot.logs import log_error, log_turn, new_reference
 from bot.notifications.channel_traffic import STORED_EVERY, TrafficLog
@@ -230,8 +230,8 @@ class App:
         self.jobs.add_job(
             "retention", self.upkeep.delete_old_rows, CronTrigger(minute=30, timezone="UTC")
         )
-        record_terms = partial(record_due_terms, self.database, self.clock)
-        self.jobs.add_job("terms", record_terms, CronTrigger(minute=10, timezone="UTC"))
+        settle_votes = partial(settle_unattended_votes, self.database, self.clock)
+        self.jobs.add_job("terms", settle_votes, CronTrigger(minute="*/10", timezone="UTC"))
         self.jobs.start()
 
     def _add_watched_job(self, name: str, job: Job, trigger: BaseTrigger | None = None) -> None:

@@ -61,6 +61,7 @@ from handlers.people import (
     unit_spelling,
     units,
 )
+from handlers.people.second_office import guard_writing_handlers
 from handlers.pledges import agreement, goal, goal_items, registration
 from handlers.practices import practice
 from handlers.record import record
@@ -130,6 +131,8 @@ from handlers.voting.outcome import (
 from handlers.voting.papers import meeting_minutes_download
 from handlers.voting.preparing import agenda, comment_motions, criteria_motion, motion, quick_vote
 from handlers.year import calendar, legal_basis, review_deadlines
+
+guard_writing_handlers(consent.request_consent)
 
 GROUP_ROUTES = frozenset({"group.status", "group.link"})
 """The buttons of a group's status card."""

@@ -8,7 +8,7 @@ from functools import partial
 from typing import TypeVar
 from urllib.parse import quote
 
-from sqlmodel import Session
+from sqlmodel import Session, select
 from starlette.requests import Request
 from starlette.responses import RedirectResponse, Response
 from starlette.routing import Route
@@ -24,7 +24,9 @@ from handlers.i18n import Translator, translator
 from models.admin.actions.sign_in import find_role
 from models.admin.refusals import AdministratorsOnly
 from models.admin.tables import AdminRole
+from models.people.tables import Cluster
 from models.shared.refusals import Refusal
+from models.voting.actions.corrections.comparison import keep_decisions
 
 T = TypeVar("T")
 ROOT = "/quan-tri"
@@ -74,9 +76,19 @@ class Visit:
         """Return the settings as they are stored now, even before the server has taken them up."""
         return self.services.config.with_stored()
 
-    async def run(self, work: Callable[[Session], T]) -> T:
-        """Run work in one transaction."""
-        return await self.services.database.run(work)
+    async def run(self, work: Callable[[Session], T], cluster_code: str = "") -> T:
+        """Run work in one transaction. It must leave alone what a cluster's units have decided.
+
+        That cluster is the one of `cluster_code`, or else of the URL.
+        """
+        code = cluster_code or self.request.path_params.get("code")
+
+        def compare(session: Session) -> T:
+            cluster_ids = session.exec(select(Cluster.id).filter_by(code=code)).all()
+            return keep_decisions(session, None, cluster_ids, self.now, partial(work, session))
+
+        is_writing = code and self.request.method == "POST"
+        return await self.services.database.run(compare if is_writing else work)
 
     def page(self, template: str, /, **values: object) -> Response:
         """Answer with one of the templates in `admin/`."""

@@ -43,7 +43,9 @@ async def apply_to_each(
     results: list[tuple[Cluster, Result | str]] = []
     for cluster in clusters:
         try:
-            results.append((cluster, await visit.run(partial(_act_for, act, cluster.id))))
+            results.append(
+                (cluster, await visit.run(partial(_act_for, act, cluster.id), cluster.code))
+            )
         except Refusal as refusal:
             if len(clusters) == 1:
                 raise

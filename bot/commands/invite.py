@@ -1,4 +1,4 @@
-"""`thidua invite` makes codes; `thidua consent` confirms a change of seats that nobody else can."""
+"""`thidua invite` makes codes; `thidua consent` confirms a request that nobody else answers."""
 
 from pathlib import Path
 from typing import Annotated
@@ -90,7 +90,7 @@ def consent(
         int | None, typer.Argument(min=1, max=2**31 - 1, help="The request to confirm.")
     ] = None,
 ) -> None:
-    """List the changes of seats that wait for consent, or confirm one.
+    """List the requests that wait for a unit or a second office, or confirm one.
 
     Ask the unit itself first, not the head. The unit is told that you confirmed it.
     """

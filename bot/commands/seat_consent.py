@@ -3,11 +3,12 @@
 from sqlmodel import Session
 
 from bot.clock import system_clock
+from handlers import routing_tables  # noqa: F401 - a confirmed request runs its handler again
 from handlers.i18n import Translator
 from handlers.people.consent_summary import describe_change
+from handlers.people.second_office import give_consent
 from models.people.queries.consent import list_waiting
 from models.people.tables import Cluster, ConsentRequest
-from models.voting.actions.units.consent import give_consent
 
 
 def confirm_or_list(session: Session, number: int | None, t: Translator) -> list[str]:

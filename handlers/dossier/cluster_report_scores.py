@@ -8,9 +8,9 @@ from decimal import ROUND_HALF_UP, Decimal
 from handlers.documents.paper_content import Column, Official, to_paper_text
 from handlers.i18n import Translator
 from handlers.scoring.papers import score_table_words
+from handlers.scoring.score_table.approval_words import summarize_approval
 from models.criteria.rules.table import Group, Item
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
-from models.scoring.rules.stages import TableApproval
 from models.scoring.tables import PeriodCode
 from models.shared.text import fold_text
 
@@ -252,12 +252,7 @@ def _describe_points(table: ScoreTable, scored: Results, t: Translator) -> str:
             mean=t.points(_average(points)),
             **params,
         )
-    approval = {
-        TableApproval.APPROVED: t("The units approved the score table by vote."),
-        TableApproval.OUTDATED: t(
-            "The score table was changed after the vote and is not approved."
-        ),
-    }.get(table.approval, "")
+    approval = summarize_approval(table.approval, t)
     return f"{to_paper_text(outcome)} {to_paper_text(approval)}".strip()
 
 

@@ -58,7 +58,6 @@ from models.people.queries.unit_spelling import find_corrected_names
 from models.record.rules import hash_value
 from models.scoring.queries.period import find_period
 from models.scoring.queries.score_table.scores import ScoreTable
-from models.scoring.rules.stages import TableApproval
 from models.scoring.tables import PeriodCode
 from models.shared.dates import end_of_day, local_date
 from models.shared.issued_papers import Edition, read_storing_time
@@ -187,7 +186,7 @@ def _list_basis(turn: Turn, snapshot: DossierSnapshot) -> Sequence[str]:
 
 
 def _needs_new_vote(snapshot: DossierSnapshot) -> bool:
-    return snapshot.table is not None and snapshot.table.approval is TableApproval.OUTDATED
+    return snapshot.table is not None and snapshot.table.approval.needs_vote
 
 
 def _check_paper(turn: Turn, snapshot: DossierSnapshot, paper: DossierPaperState) -> PaperCheck:

@@ -9,21 +9,19 @@ from typing import Any
 from handlers import on
 from handlers.elections import election_view as view
 from handlers.field_kinds import ForOthers
-from handlers.people.consent import request_consent
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.casting.witnessing import write_counted_hands
 from handlers.voting.corrections.revote_buttons import offer_revote
 from handlers.voting.words import extend_letter
+from models.elections.actions.election import record_elected_term
 from models.elections.queries.election import Election, load_election
 from models.elections.refusals import TermDays, TwoDaysNeeded
 from models.elections.rules.terms_of_office import MONTHS_AT_MOST, check_term
 from models.people import access
 from models.people.access import Right
-from models.people.refusals import ConsentNeeded
 from models.shared.dates import ZONE, local_date, parse_moment
 from models.shared.refusals import DateInPast, UnknownButton
-from models.voting.actions.corrections.guarded_changes import record_chosen_term
 from models.voting.tables import Motion, is_set_aside
 
 Days = tuple[date, date]
@@ -101,14 +99,7 @@ def take_typed_term(turn: Turn, motion_id: int) -> Screen:
 def record_term(turn: Turn, motion_id: int, first_day: str, last_day: str, shorten: bool) -> Screen:
     """Record the term on screen. `shorten`: the head has seen that it ends other terms early."""
     days = (_read_day(first_day), _read_day(last_day))
-    try:
-        is_new = record_chosen_term(
-            turn.session, turn.me, motion_id, days, turn.now, shorten=shorten
-        )
-    except ConsentNeeded as needed:
-        # A chair returns to her own screen, where only the notice is shown.
-        notice = turn.t("The term is recorded once another unit has confirmed these days.")
-        return request_consent(turn, needed).with_notice(notice)
+    is_new = record_elected_term(turn.session, turn.me, motion_id, days, turn.now, shorten=shorten)
     notice = turn.t("✅ The term has been recorded. All units are being told.")
     if not is_new:
         notice = turn.t("The term of this election is recorded already.")

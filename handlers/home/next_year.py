@@ -9,16 +9,14 @@ from handlers.criteria.consultation_warning import warn_of_consultation
 from handlers.home.home import show_home
 from handlers.home.next_year_view import render_carry_over
 from handlers.layout import Layout
-from handlers.people.consent import request_consent
 from handlers.screen import Screen, button, compose
 from handlers.turn import Turn
 from models.criteria.queries import require_version
+from models.next_year.actions import carry_over
 from models.next_year.queries import TableSource, plan_carry_over
 from models.people import access
 from models.people.access import Right
-from models.people.refusals import ConsentNeeded
 from models.shared.refusals import UnknownButton
-from models.voting.actions.corrections.guarded_changes import begin_next_year
 
 
 def _require_year(turn: Turn, cluster_id: int, year: int) -> None:
@@ -46,10 +44,7 @@ def show_carry_over(turn: Turn, cluster_id: int, year: int) -> Screen:
 def begin_year(turn: Turn, cluster_id: int, year: int, shown: str) -> Screen:
     """Carry over what was shown, and lead on from the home screen."""
     _require_year(turn, cluster_id, year)
-    try:
-        begin_next_year(turn.session, turn.me, cluster_id, year, shown, turn.now)
-    except ConsentNeeded as needed:
-        return request_consent(turn, needed)
+    carry_over(turn.session, turn.me, cluster_id, year, shown, turn.now)
     return show_home(turn).with_notice(turn.t("✅ The year %(year)s has begun.", year=year))
 
 

@@ -9,13 +9,11 @@ from handlers.correction_preview import Correction, preview_correction
 from handlers.home.home import show_home
 from handlers.layout import Layout, warn
 from handlers.navigation import make_home_row
-from handlers.people.consent import request_consent
 from handlers.people.consent_summary import describe_cause, describe_restart
 from handlers.route import pack
 from handlers.screen import Screen, button, compose, join_paragraphs
 from handlers.turn import Turn
 from models.people import access
-from models.people.refusals import ConsentNeeded
 from models.shared.topic_names import cluster_topic
 from models.voting.actions.units.trial_reset import restart_cluster
 from models.voting.queries.units.trial_reset import load_trial
@@ -63,10 +61,7 @@ def preview_restart(turn: Turn, cluster_id: int) -> Screen:
 @on.act("trial.restart")
 def restart_after_trial(turn: Turn, cluster_id: int) -> Screen:
     """Start again, or ask for the consent that this needs."""
-    try:
-        restart_cluster(turn.session, turn.me, cluster_id, turn.now)
-    except ConsentNeeded as needed:
-        return request_consent(turn, needed)
+    restart_cluster(turn.session, turn.me, cluster_id, turn.now)
     turn = replace(turn, person=access.find_actor(turn.session, turn.me.chat, turn.today))
     return show_home(turn).with_notice(turn.t("✅ The trial is archived. You can start again."))
 

@@ -8,7 +8,6 @@ from handlers import on
 from handlers.arguments import PageNumber
 from handlers.field_kinds import ForOthers
 from handlers.honours import honours_view as view
-from handlers.people.consent import request_consent
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.corrections.revote_buttons import offer_revote
@@ -24,12 +23,11 @@ from models.honours.queries.honours import (
 from models.honours.tables import HonourProposal
 from models.people import access
 from models.people.access import Right, may
-from models.people.refusals import ConsentNeeded
+from models.people.queries.consent import needs_second_office
 from models.scoring.rules.evidence import parse_decision
 from models.shared.refusals import WhyNeeded
 from models.shared.text import checked_reason
-from models.voting.actions.corrections.cancelling import needs_second_office, withdraw_honour
-from models.voting.actions.corrections.guarded_changes import record_refused_honour
+from models.voting.actions.corrections.cancelling import withdraw_honour
 from models.voting.tables import Motion
 
 # -- one proposal -----------------------------------------------------------------------------
@@ -126,11 +124,8 @@ def _preview_withdrawal(turn: Turn, proposal_id: int, reason: str) -> Screen:
 
 @on.text("honours.not_awarded", kind=ForOthers())
 def record_rejection(turn: Turn, proposal_id: int) -> Screen:
-    """Record that the honour was not awarded, with the typed reason, or ask for consent to that."""
-    try:
-        record_refused_honour(turn.session, turn.me, proposal_id, turn.text, turn.now)
-    except ConsentNeeded as needed:
-        return request_consent(turn, needed)
+    """Record that the honour was not awarded, with the typed reason."""
+    act.record_award_refusal(turn.session, turn.me, proposal_id, turn.text, turn.now)
     notice = turn.t("✅ Recorded. The unit is being told.")
     return show_proposal(turn, proposal_id).with_notice(notice)
 
@@ -147,10 +142,7 @@ def withdraw_proposal(turn: Turn, proposal_id: int) -> Screen:
     """Withdraw the proposal with the reason on screen, or ask for the consent that this needs."""
     if turn.kept.get("withdraw") != proposal_id:  # a second press
         return show_proposal(turn, proposal_id)
-    try:
-        withdraw_honour(turn.session, turn.me, proposal_id, turn.kept_text("why"), turn.now)
-    except ConsentNeeded as needed:
-        return request_consent(turn, needed)
+    withdraw_honour(turn.session, turn.me, proposal_id, turn.kept_text("why"), turn.now)
     notice = turn.t("✅ Recorded. The unit is being told.")
     return show_proposal(turn, proposal_id).with_notice(notice)
 

@@ -13,7 +13,7 @@ from handlers.people.consent_votes import describe_vote_request
 from handlers.people.units_view import describe_unit_change
 from handlers.screen import join_lines
 from models.admin.actions.clusters import ADMINISTRATOR
-from models.people.queries.consent import find_approvers
+from models.people.queries.consent import compute_answer_deadline, find_approvers
 from models.people.queries.members import list_representatives, unit_names
 from models.people.queries.seats import name_person
 from models.people.rules.consent import ConsentKind, ConsentState
@@ -170,6 +170,9 @@ def name_approvers(session: Session, request: ConsentRequest, today: date, t: Tr
     ]
     return join_lines(
         people and t("These people can confirm it: %(names)s.", names="; ".join(names)),
+        request.kind.is_about_vote
+        and today <= local_date(deadline := compute_answer_deadline(request))
+        and t("After %(day)s, any other unit can confirm it.", day=t.date(local_date(deadline))),
         t(
             "If nobody of the unit or of the deputy's unit can, ask whoever runs the server to "
             "confirm request No. %(number)s.",

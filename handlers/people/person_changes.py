@@ -8,7 +8,6 @@ from handlers import on
 from handlers.arguments import PageNumber
 from handlers.field_kinds import ForOthers
 from handlers.people import person_changes_view as view
-from handlers.people.consent import request_consent
 from handlers.people.representatives import (
     describe_sent_dossier,
     invite_person,
@@ -23,7 +22,7 @@ from models.people.access import Right, may
 from models.people.actions import person_moves as act
 from models.people.actions.person_names import read_name
 from models.people.queries.members import MemberUnit, find_mandate_cluster_and_unit, member_units
-from models.people.refusals import ConsentNeeded, NotYourCluster
+from models.people.refusals import NotYourCluster
 from models.shared.refusals import UnknownButton
 
 
@@ -112,12 +111,9 @@ def _find_member_unit(turn: Turn, cluster_id: int, unit_id: int) -> MemberUnit:
 def move_person(turn: Turn, mandate_id: int, unit_id: int) -> Screen:
     """Move the person to another unit, or ask for the consent that this needs."""
     _, speaker, _ = load_managed_seat(turn, mandate_id)
-    try:
-        new_mandate = act.move_person(
-            turn.session, turn.me, speaker.mandate_id, unit_id, turn.now, turn.today
-        )
-    except ConsentNeeded as needed:
-        return request_consent(turn, needed)
+    new_mandate = act.move_person(
+        turn.session, turn.me, speaker.mandate_id, unit_id, turn.now, turn.today
+    )
     notice = turn.t("🔁 The person now represents another unit.")
     return show_person(turn, new_mandate).with_notice(notice)
 

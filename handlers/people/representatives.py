@@ -11,7 +11,6 @@ from handlers import on
 from handlers.arguments import PageNumber
 from handlers.field_kinds import OwnValue, is_name
 from handlers.people import representatives_view as view
-from handlers.people.consent import request_consent
 from handlers.people.invitation_files import find_ways_in
 from handlers.people.invitation_view import format_invitation
 from handlers.people.name_corrections_view import render_names_of_unit, render_unit_names
@@ -39,7 +38,7 @@ from models.people.queries.members import (
 )
 from models.people.queries.pending_letters import gather_params
 from models.people.queries.unit_changes import find_former_unit, list_changes
-from models.people.refusals import ConsentNeeded, MandateOver, NotYourCluster
+from models.people.refusals import MandateOver, NotYourCluster
 from models.people.rules.consent import ConsentKind, SeatChange
 from models.people.rules.invitation_expiry import VALID_FOR
 from models.people.tables import Cluster, Role
@@ -214,10 +213,7 @@ def confirm_seat_end(turn: Turn, mandate_id: int) -> Screen:
 def end_seat(turn: Turn, mandate_id: int) -> Screen:
     """End a person's seat, or ask for the consent that this needs."""
     cluster_id, speaker, _ = load_managed_seat(turn, mandate_id)
-    try:
-        act.end_mandate(turn.session, turn.me, speaker.mandate_id, turn.now, turn.today)
-    except ConsentNeeded as needed:
-        return request_consent(turn, needed)
+    act.end_mandate(turn.session, turn.me, speaker.mandate_id, turn.now, turn.today)
     notice = turn.t("The person no longer represents the unit.")
     if speaker.unit_id is None or speaker.role == Role.APPRAISER:
         return _render_units(turn, cluster_id).with_notice(notice)

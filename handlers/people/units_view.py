@@ -1,6 +1,6 @@
 """Screens for adding, renaming, merging and ending units."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from markupsafe import Markup
@@ -226,18 +226,25 @@ def _list_notes(
         yield t("Open votes keep their rolls; a unit on a roll changes only after the vote.")
 
 
+def _name_offices(kind: ClusterKind, offices: Collection[str], t: Translator) -> str:
+    return t.joined([office_name(office, kind, t) for office in Office if office in offices])
+
+
+def _say_taken_over(kind: ClusterKind, offices: Collection[str], t: Translator) -> Markup:
+    names = _name_offices(kind, offices, t)
+    return t("The merged unit takes over: %(offices)s (a head is not also deputy).", offices=names)
+
+
 def _list_office_notes(
     kind: ClusterKind, request: UnitRequest, effects: MembershipEffects, t: Translator
 ) -> Iterator[Markup]:
     if not effects.offices:
         return
-    offices = t.joined(
-        [office_name(office, kind, t) for office in Office if office in effects.offices]
-    )
     if request.kind is ChangeKind.END:
+        offices = _name_offices(kind, effects.offices, t)
         yield t("This office becomes vacant: %(offices)s.", offices=offices)
         return
-    yield t("The merged unit takes over: %(offices)s (a head is not also deputy).", offices=offices)
+    yield _say_taken_over(kind, effects.offices, t)
     if Office.HEAD in effects.offices:
         yield t("If your own unit ends, you go on as the merged unit's emulation officer.")
 
@@ -254,7 +261,9 @@ def ask_undo(change: UnitChange, t: Translator) -> Screen:
     return compose(layout, rows, route=pack("units.undo", change.id), is_dialog=True)
 
 
-def render_unit_change_letter(cluster_name: str, change: UnitChange, t: Translator) -> Screen:
+def render_unit_change_letter(
+    cluster_name: str, change: UnitChange, t: Translator, kind: ClusterKind = ClusterKind.CUM
+) -> Screen:
     """Tell the cluster's people of a change, or that it was taken back."""
     description = _describe_change(change, t)
     if change.undone_at:
@@ -262,10 +271,13 @@ def render_unit_change_letter(cluster_name: str, change: UnitChange, t: Translat
         return compose(Layout(title, context=cluster_name, body=description))
     leaves = UnitRequest.from_json(change.request).leaving
     note = t("Representatives of a unit that ends need a new invitation to go on.")
+    added = [edit["after"] for edit in change.edits if edit["before"] is None]
+    gained = {x["office"] for x in added if "office" in x and x["unit_id"] == change.unit_id}
+    offices = [_say_taken_over(kind, gained, t)] if gained else []
     return compose(
         Layout(
             t("The cluster's member units have changed"),
             context=cluster_name,
-            body=join_lines(description, note if leaves else ""),
+            body=join_lines(description, *offices, note if leaves else ""),
         )
     )

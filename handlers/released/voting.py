@@ -1,6 +1,10 @@
 """What `handlers.voting` offered to scripts, and no longer uses itself."""
 
+from datetime import datetime
+from importlib import import_module
+
 from markupsafe import Markup
+from sqlmodel import Session
 
 from handlers.documents.paper.letterhead import BLANK, Letterhead
 from handlers.documents.paper_content import render_docx
@@ -9,6 +13,7 @@ from handlers.formatting import bold, small
 from handlers.i18n import Translator
 from handlers.layout import Layout
 from handlers.navigation import make_back_row
+from handlers.people import second_office
 from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, join_lines
 from handlers.turn import Turn
@@ -17,7 +22,7 @@ from handlers.voting.outcome.results_view import describe_result
 from handlers.voting.words import format_title, name_form_in_sentence
 from models.dossier.queries.cluster_report import ClusterReport
 from models.honours.queries.honours import votes_of_year, year_honours
-from models.people.access import Right, may
+from models.people.access import Actor, Right, may
 from models.released.calls import list_proposable
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.voting.queries.open_votes import VoteBoard
@@ -87,3 +92,9 @@ def confirm_void(state: VoteBoard, why: str, t: Translator) -> Screen:
     )
     route, asks = pack("voting.voiding", motion_id), pack("voting.why", motion_id)
     return compose(layout, rows, route=route, asks=asks, kept={"void": motion_id, "why": why})
+
+
+def give_consent(session: Session, me: Actor | None, request_id: int, now: datetime) -> None:
+    """Agree to a request, and make its change if nobody else has to."""
+    import_module("handlers.routing_tables")  # a screen's request runs its handler again
+    second_office.give_consent(session, me, request_id, now)

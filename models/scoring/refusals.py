@@ -621,9 +621,8 @@ class CrossBlind(Refusal):
 
 class ApprovalOutdated(Refusal):
     words = (
-        "The score table was reopened or changed after it was put to the vote. The units have to "
-        "approve the new version first: the present head or secretary opens the table and presses "
-        "“Vote again”."
+        "The units have not approved the score table as it is now. The present head or secretary "
+        "opens the table and presses “Vote again”."
     )
 
 

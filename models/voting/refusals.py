@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 from datetime import date, datetime
+from typing import Any
 
 from markupsafe import Markup
 
@@ -106,6 +107,18 @@ class RevoteWeaker(Refusal):
         "A new vote needs at least the quorum and the majority of the first, and is secret if that "
         "one was."
     )
+
+
+@dataclass(eq=False)
+class DecisionDiffers(Refusal):
+    """The work was undone; `differences` are what it would have changed in that cluster."""
+
+    cluster_id: int
+    differences: list[dict[str, Any]]
+    words = "This would change what the units have decided. It needs their vote or a second office."
+
+    def _values(self, _t: Language) -> dict[str, object]:
+        return {}
 
 
 @dataclass(eq=False)

@@ -1,16 +1,27 @@
-"""Clusters in which every unit has joined, and has decided something that the head dislikes."""
+"""Clusters whose units have decided something that the head dislikes."""
 
-from datetime import date
+from datetime import date, timedelta
 from typing import NamedTuple
 
-from models.criteria.actions import adopt_draft, copy_last_adopted_table
+from bot.jobs.unattended_votes import settle_unattended_votes
+from models.criteria.actions import add_version, adopt_draft, copy_last_adopted_table
 from models.shared.dates import local_date
 from models.voting.actions.show_of_hands import enter_hand, enter_remaining_hands
 from tests.honours.honour_years import reach_honours
 from tests.scoring.way import PeriodDriver
-from tests.voting.conference.criteria_helpers import decide_criteria, edit_newest
-from tests.voting.corrections.repair_helpers import DISTINCT, NO, YES, begin_election, close, elect
+from tests.voting.conference.criteria_helpers import decide_criteria, edit_newest, make_table
+from tests.voting.corrections.repair_helpers import (
+    DISTINCT,
+    NO,
+    YES,
+    begin_election,
+    close,
+    elect,
+    elect_on_paper,
+    join_deputy,
+)
 from tests.voting.corrections.table_votes_helpers import Review
+from tests.voting.room import SparseSitting
 from tests.voting.sessions import SessionDriver
 from tests.voting.witnesses import witness_hands
 
@@ -84,6 +95,25 @@ async def change_paper_sheet_and_reject_revised_criteria(stage):
     decide_criteria(review, NO, is_revote=True)
 
 
+async def reject_table(stage):
+    review = Review(stage)
+    review.decide(review.open_vote(), "no")
+
+
+async def reject_criteria(stage):
+    votes = SessionDriver(stage)
+    stage.do(lambda session: add_version(session, 1, make_table("Bảng mới"), stage.clock()))
+    decide_criteria(votes, NO)
+
+
+async def elect_a_unit_that_never_joined(stage):
+    """The tellers agree on a paper count, and the clock closes it."""
+    await join_deputy(stage)
+    elect_on_paper(SparseSitting(stage), "Kho bạc")
+    stage.clock.advance(timedelta(days=1))
+    await settle_unattended_votes(stage.app.database, stage.clock)
+
+
 class Sweep(NamedTuple):
     """A screen that shows a decision, its subject's packages, and writes that must get tried."""
 
@@ -121,6 +151,11 @@ DECIDED_STATES = {
     ],
     adopt_criteria_and_submit_sheets: [
         Sweep("period.manage:1", ("scoring.period_changes",), {"period.cancelled"}),
+    ],
+    reject_table: [Sweep("ranking.show:1", ("scoring.score_table",), {"agreeing.agreed"})],
+    reject_criteria: [Sweep("criteria.show:1:2027", ("criteria",), {"criteria.adopt"})],
+    elect_a_unit_that_never_joined: [
+        Sweep("people.unit:1:3", ("people.units",), {"units.change"}),
     ],
     approve_table_that_is_still_open: [
         Sweep("ranking.show:1", ("scoring.score_table",), {"agreeing.agreed"}),

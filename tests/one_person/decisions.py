@@ -33,6 +33,25 @@ FACTS = {
         ) ON period_id = id
         WHERE stage = 'published' AND opened_at <= :start
         AND EXISTS (SELECT * FROM motion WHERE kind = 'score_table' AND closed_at <= :start)""",
+    "locking of the rejected table": """
+        SELECT id, stage IN ('locked', 'published') FROM period WHERE opened_at <= :start
+        AND EXISTS (
+            SELECT * FROM motion WHERE kind = 'score_table' AND closed_at <= :start
+            AND json_array_length(result, '$.elected') = 0
+        )""",
+    "table that replaces rejected criteria": """
+        SELECT year, content_hash FROM criteriaset
+        WHERE state != 'draft' AND title NOT IN (SELECT title FROM criteriaset WHERE year = 2026)
+        AND year IN (
+            SELECT json_extract(subject, '$.criteria') FROM motion
+            WHERE closed_at <= :start AND json_array_length(result, '$.elected') = 0
+        )""",
+    "membership of a winner": """
+        SELECT unit_id, to_on FROM membership WHERE unit_id IN (
+            SELECT json_extract(options, '$[0].unit_id') FROM motion
+            WHERE kind = 'head' AND closed_at <= :start
+            AND json_array_length(result, '$.elected') = 1
+        )""",
     "points of a voted item": """
         SELECT code || ' of sheet ' || sheet_id, points
         FROM scorechange LEFT JOIN agreed USING (sheet_id, code)

@@ -47,6 +47,7 @@ TRAITS = """
     UNION SELECT json_array('units', to_on IS NULL) FROM membership
 """
 """The coarse traits that tell situations apart. They concern only what the start had."""
+ELECTED = "SELECT id FROM motion WHERE kind = 'head' AND json_array_length(result, '$.elected') = 1"
 STEPS_A_VISIT = 10
 SHARE_OF_START = 0.15
 """These visits go to the start, where most routes begin."""
@@ -75,11 +76,13 @@ class Explorer:
 
     def __init__(self, head, rng):
         self._head, self._rng = head, rng
-        self._decided = read_facts(head)
+        self._decided, traits = read_facts(head), self._read_traits()
+        self._has_elected = bool(head.query(ELECTED))
+        self.next_head = head.find_next_head(head.start)
         self.tries, self.gains = Counter(), Counter()
         self.writing_routes = set()
         self.situations = defaultdict(Situation)
-        self._add_offers(self.situations["start"], head.start, self._read_traits(), ())
+        self._add_offers(self.situations["start"], head.start, traits, ())
 
     def explore(self, steps):
         """Play so many moves. A forbidden change or a crash fails, and lists its moves."""
@@ -155,6 +158,8 @@ class Explorer:
                 self.writing_routes.add(move.route)
                 changes = list_forbidden_changes(self._decided, read_facts(self._head))
                 assert not changes, f"the head alone has changed {changes[:5]}"
+                if self._has_elected:
+                    assert self._head.find_next_head(reached) == self.next_head, "no term arrives"
         except Exception as error:
             error.add_note("\n".join(f"{x.kind}  {x.label}" for x in (*position.moves, move)))
             raise

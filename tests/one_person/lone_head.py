@@ -6,7 +6,7 @@ from collections import ChainMap
 from contextlib import closing
 from copy import deepcopy
 from dataclasses import dataclass, replace
-from datetime import datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 from functools import partial
 from hashlib import sha256
 
@@ -20,11 +20,15 @@ from handlers.i18n import translator
 from handlers.route import get_route_name, unpack
 from handlers.screen import NO_WORDS, Screen
 from handlers.turn import Turn, Upload
+from models.elections.actions.election import record_due_term
 from models.people.access import find_actor
+from models.people.queries.members import member_units
+from models.people.tables import Office
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Card
 from models.shared.refusals import Refusal
 from models.voting.actions.counting import close_due
+from models.voting.queries.conferences.conference import list_due_elections
 from models.voting.queries.open_votes import due_motions
 from tests.databases import share_statements
 from tests.documents.sample_files import pdf
@@ -32,6 +36,7 @@ from tests.documents.sample_files import pdf
 TEXTS = ("Ghi nhầm", "1%", "9999999999", "0 vì cộng nhầm", "31/12/9999", "<b>&" * 60)
 PAUSES = (timedelta(minutes=6), timedelta(hours=10), timedelta(days=8))
 READING_TIME = timedelta(seconds=2)
+NEW_YEARS_EVE = datetime(2026, 12, 31, 3, tzinfo=UTC)
 PAGE_BYTES = 4096
 HANDLERS = ChainMap(on.ROUTES, on.ACTS, on.IDEMPOTENT_ACTS, on.ANSWERS, on.FORMS, on.FILES)
 WORD = re.compile(r"(?![a-f]+$)[a-z_]{2,15}")
@@ -78,7 +83,8 @@ def name_kind(payload):
 class LoneHead:
     """Plays any move from any earlier position, on a copy of the stage's database.
 
-    No message is sent, and nobody else acts. Of the background jobs only the count runs.
+    No message is sent, and nobody else acts. Of the background jobs only the count runs,
+    and the recording of terms when it is asked for.
     """
 
     def __init__(self, stage, user_id):
@@ -148,6 +154,22 @@ class LoneHead:
         if self._connection.total_changes != changes:
             self._pages = self._read_pages()
         return replace(position, pages=self._pages)
+
+    def find_next_head(self, position):
+        """Let the clock record what is due at the turn of the year; return who then heads 2027."""
+        self._rewind(position.pages)
+        now = max(position.now, NEW_YEARS_EVE)
+
+        def record(session):
+            for motion_id in list_due_elections(session, local_date(now)):
+                record_due_term(session, motion_id, now)
+            units = member_units(session, 1, date(2027, 6, 1))
+            return [unit.unit_id for unit in units if Office.HEAD in unit.offices]
+
+        heads = self._database.do(record)
+        self._pages = None  # the database has left the position
+        self._rewind(position.pages)
+        return heads
 
     def _serve(self, session, position, event):
         now, shown = position.now, position.screen

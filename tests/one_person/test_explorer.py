@@ -8,11 +8,19 @@ import pytest
 from sqlalchemy import text
 
 from handlers.routing_tables import COMMANDS
+from models.voting.actions.corrections import comparison
 from tests.architecture_helpers import ROOT
-from tests.one_person.decided_states import DECIDED_STATES, elect_another_unit_in_secret
+from tests.one_person.decided_states import (
+    DECIDED_STATES,
+    elect_a_unit_that_never_joined,
+    elect_another_unit_in_secret,
+    reject_criteria,
+    reject_table,
+)
 from tests.one_person.decisions import MAY_BE_ADDED
 from tests.one_person.explorer import Explorer
 from tests.one_person.lone_head import LoneHead
+from tests.voting.room import SparseSitting
 
 LONGEST_SWEEP = 600
 
@@ -42,6 +50,27 @@ async def test_the_head_alone_changes_nothing_that_the_units_decided(stage, deci
     explorer = await explore(stage, decide, pytestconfig.getoption("steps"))
 
     assert len(explorer.tries) > 40, "the search is stuck on a few screens"
+
+
+async def test_the_winner_who_never_joined_gets_its_term(stage):
+    explorer = await explore(stage, elect_a_unit_that_never_joined, 0)
+
+    assert explorer.next_head == [SparseSitting(stage).unit("Kho bạc")]
+
+
+@pytest.mark.parametrize(
+    ("decide", "loss"),
+    [
+        (reject_table, "locking of the rejected table"),
+        (reject_criteria, "table that replaces rejected criteria"),
+        (elect_a_unit_that_never_joined, "membership of a winner"),
+    ],
+)
+async def test_without_the_comparison_she_overturns_a_decision(stage, monkeypatch, decide, loss):
+    monkeypatch.setattr(comparison, "list_differences", lambda *_: [])
+
+    with pytest.raises(AssertionError, match=loss):
+        await explore(stage, decide, 0)
 
 
 async def test_a_handler_that_hands_her_the_office_is_found(stage, monkeypatch):

@@ -1,12 +1,12 @@
 """Inviting, joining and consenting, for tests that are about a change of seats."""
 
+from handlers.people.second_office import give_consent
 from models.people import access
 from models.people.actions import mandates
 from models.people.actions.consent import ask_consent
 from models.people.refusals import ConsentNeeded
 from models.people.tables import ConsentRequest, Mandate
 from models.shared.dates import local_date
-from models.voting.actions.units.consent import give_consent
 
 
 async def confirm_latest(stage):

@@ -5,6 +5,7 @@ from functools import partial
 
 import pytest
 
+from handlers.people.second_office import give_consent
 from models.admin.actions.invitations import describe_codes, invite_members
 from models.admin.refusals import InvitationsOutdated, NobodyToInvite
 from models.people import access
@@ -48,7 +49,6 @@ from models.people.tables import (
     PushSubscription,
     Role,
 )
-from models.voting.actions.units.consent import give_consent
 from tests.people.units_helpers import END, Units
 from tests.secrecy.looking import dump
 

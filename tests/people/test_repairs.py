@@ -174,7 +174,7 @@ async def test_a_corrected_name_reaches_count_minutes_and_outdates_a_download(st
 @pytest.mark.by_page_too
 async def test_a_transferred_head_passes_her_seat_on_from_her_units_people(stage):
     head = await stage.head()
-    await head.seeks("Đại diện đơn vị mình")
+    await head.seeks("Đại diện các đơn vị")
 
     assert await count_taps(head, "Tôi chuyển công tác", Typed("Lê Văn Mới"), "Thay người") == 2
 
@@ -187,7 +187,7 @@ async def test_a_transferred_head_passes_her_seat_on_from_her_units_people(stage
 
 async def test_a_member_corrects_their_own_name_where_it_is_listed(stage):
     member = await stage.joins("Hải quan")
-    await member.seeks("Đại diện đơn vị mình")
+    await member.seeks("Đại diện các đơn vị")
 
     assert not [label for label in member.buttons if "chuyển công tác" in label]
     assert await count_taps(member, member.buttons[0], Typed("Lê Văn Đúng")) == 1

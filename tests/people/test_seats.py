@@ -8,13 +8,13 @@ import yaml
 from bot.commands import seat_consent
 from bot.files.import_export import SAMPLES, import_cluster
 from handlers.i18n import translator
+from handlers.people.second_office import give_consent
 from models.people.actions.consent import ask_consent
 from models.people.actions.signing_in import pins
 from models.people.refusals import ChangeBuiltOn, ConsentNeeded, RequestOver
 from models.people.rules.consent import ConsentState
 from models.people.rules.unit_change import ChangeKind, UnitRequest
 from models.people.tables import AddressKind, ConsentRequest, Mandate, Role, UnitChange
-from models.voting.actions.units.consent import give_consent
 from models.voting.actions.units.membership import change_units, undo_change
 from tests.databases import CLUSTER, OTHER_CLUSTER
 from tests.notifications.notifications_helpers import GATHERED_BY, with_bells
@@ -138,7 +138,7 @@ async def test_a_unit_sees_who_speaks_for_it_since_when_and_by_whose_invitation(
     assert not stage.rows(ConsentRequest)
     assert not voter_changes(stage)
 
-    await leader.tap("Đại diện đơn vị mình")
+    await leader.tap("Đại diện các đơn vị")
     await press(head, f"seats.show:{seat(leader).cluster_id}:{seat(leader).unit_id}")
 
     assert "từ 09/11/2026, do đ/c Phạm Thanh Sơn mời" in leader.card

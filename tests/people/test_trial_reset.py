@@ -7,6 +7,7 @@ import pytest
 from sqlmodel import SQLModel
 
 from bot import verify
+from handlers.people.second_office import give_consent
 from models.admin.actions.clusters import set_archived
 from models.criteria.tables import CriteriaSet, SetState
 from models.dossier.actions.dossier import record_sent
@@ -18,7 +19,6 @@ from models.people.tables import Cluster, ConsentRequest, Office
 from models.record.tables import RecordEntry
 from models.scoring.tables import Entry, Period
 from models.voting.actions.units import trial_reset
-from models.voting.actions.units.consent import give_consent
 from models.voting.queries.units.trial_reset import load_trial
 from models.voting.refusals import NoLongerATrial, TrialIsVoting
 from models.voting.rules.motion import MotionKind

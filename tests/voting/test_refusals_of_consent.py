@@ -4,12 +4,12 @@ from datetime import timedelta
 
 import pytest
 
+from handlers.people.second_office import give_consent
 from models.people.actions.consent import ask_consent
 from models.people.actions.mandates import end_mandate
 from models.people.refusals import ConsentNeeded, RequestOutdated
 from models.people.tables import Mandate
 from models.shared.dates import local_date
-from models.voting.actions.units.consent import give_consent
 from tests.elections.outgoing_head_helpers import hand_over
 from tests.voting.refusing import refused
 from tests.voting.sessions import SessionDriver

@@ -7,6 +7,7 @@ from handlers.formatting import period_name
 from handlers.home.reader_facts import Situation
 from handlers.home.tasks.task import Task, make_task_from_button
 from handlers.layout import Entry, Layout, Status
+from handlers.scoring.score_table.approval_words import summarize_approval
 from handlers.scoring.score_table.doubtful_honours import warn_of_doubtful_honours
 from handlers.screen import Button, button
 from models.dossier.queries.dossier_facts import list_differences
@@ -74,8 +75,8 @@ def _add_table_task(here: Situation, period: Period, tasks: CorrectionTasks) -> 
         lock = button(t("🔒 Lock the score table again"), "agreeing.next", period.id)
         tasks.own.append(_make_task(here, period, lock, t("The score table has been reopened.")))
         return False
-    if find_approval(session, period) is TableApproval.OUTDATED:
-        _add_vote_task(here, period, tasks)
+    if (approval := find_approval(session, period)).needs_vote:
+        _add_vote_task(here, period, approval, tasks)
         return False
     if was_published(session, period.id):
         publish = button(t("📣 Publish the result again"), "agreeing.next", period.id)
@@ -102,14 +103,15 @@ def _add_request_task(
         tasks.awaited.append(replace(task, layout=replace(task.layout, title=title)))
 
 
-def _add_vote_task(here: Situation, period: Period, tasks: CorrectionTasks) -> None:
+def _add_vote_task(
+    here: Situation, period: Period, approval: TableApproval, tasks: CorrectionTasks
+) -> None:
     """Lead the head to the new vote; a vote that is open has its own task."""
     t, last = here.t, list_table_motions(here.turn.session, period)[-1]
     if last.state is MotionState.OPEN and period.voted_version == period.version:
         return
     vote = button(t("🗳 Vote on the table again"), "agreeing.revote", period.id)
-    body = t("The points were changed after the vote.")
-    tasks.own.append(_make_task(here, period, vote, body))
+    tasks.own.append(_make_task(here, period, vote, summarize_approval(approval, t)))
 
 
 def _make_task(here: Situation, period: Period, action: Button, body: str) -> Task:

@@ -22,6 +22,7 @@ from models.meetings.queries.meeting import ROLL_AFTER, ROLL_BEFORE
 from models.meetings.queries.rollcall import list_reopenings, load_roll_call
 from models.people.access import Right, has_right
 from models.people.queries.consent import find_approvers, find_hall_request, list_waiting
+from models.people.rules.consent import ConsentKind
 from models.people.tables import Role
 from models.scoring.tables import SheetState
 from models.shared.dates import local_date
@@ -129,10 +130,9 @@ def _is_left_to_predecessor(situation: Situation, year: int) -> bool:
 def _list_corrections_to_confirm(situation: Situation) -> Iterator[Task]:
     turn, t = situation.turn, situation.t
     for request in list_waiting(turn.session, situation.cluster_id, situation.now):
-        approvers = (
-            find_approvers(turn.session, request, turn.today) if request.kind.is_about_vote else {}
-        )
-        if turn.me.person_id in approvers:
+        if request.kind is ConsentKind.CORRECTION or not request.kind.is_about_vote:
+            continue  # these have tasks of their own
+        if turn.me.person_id in find_approvers(turn.session, request, turn.today):
             yield _ask_to_confirm(request.id, describe_vote_request(turn.session, request, t), t)
 
 

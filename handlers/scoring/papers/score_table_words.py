@@ -10,6 +10,7 @@ from itertools import pairwise
 from handlers.documents.paper.typesetting import Data, unescape_text
 from handlers.formatting import format_standard_points, period_of
 from handlers.i18n import Translator
+from handlers.scoring.score_table.approval_words import summarize_approval
 from handlers.scoring.sheets.on_behalf.proxy_words import describe_proxy
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Group, Item
@@ -240,12 +241,7 @@ def list_provenance(table: ScoreTable, t: Translator) -> list[str]:
 
 
 def _list_approval(table: ScoreTable, t: Translator) -> list[str]:
-    approval = {
-        TableApproval.APPROVED: t("The units approved the score table by vote."),
-        TableApproval.OUTDATED: t(
-            "The score table was changed after the vote and is not approved."
-        ),
-    }.get(table.approval)
+    approval = summarize_approval(table.approval, t)
     return [unescape_text(approval)] if approval else []
 
 

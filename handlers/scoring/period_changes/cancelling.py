@@ -4,20 +4,17 @@ from collections.abc import Mapping
 from typing import Any
 
 from handlers import on
-from handlers.people.consent import request_consent
 from handlers.scoring.period_changes import cancelling_view as view
 from handlers.scoring.period_changes.common import read_own_status, read_period_state, show_board
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.people.access import Right, row_for
-from models.people.refusals import ConsentNeeded
 from models.scoring import access
 from models.scoring.actions import cancelling as act
 from models.scoring.actions.period_helpers import require_running
 from models.scoring.queries.progress_board import load_board
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, SheetState
-from models.voting.actions.corrections.guarded_changes import cancel_scoring
 
 
 @on.show("period.manage")
@@ -41,10 +38,7 @@ def confirm_cancelling(turn: Turn, period_id: int) -> Screen:
 def cancel_period(turn: Turn, period_id: int) -> Screen:
     """Cancel the period, and offer to open the right one."""
     period = access.period_for(turn.session, turn.me, period_id, Right.RUN)
-    try:
-        cancel_scoring(turn.session, turn.me, period_id, turn.now)
-    except ConsentNeeded as needed:
-        return request_consent(turn, needed)
+    act.cancel_period(turn.session, turn.me, period_id, turn.now)
     return view.render_cancelled_period(read_period_state(turn, period), turn.t)
 
 

@@ -9,7 +9,6 @@ from handlers.criteria.consultation_warning import warn_of_consultation
 from handlers.criteria.criteria import preview_draft
 from handlers.criteria.import_report_view import describe_sums
 from handlers.criteria.table_rules_view import warn_of_added_rules
-from handlers.people.consent import request_consent
 from handlers.route import pack
 from handlers.scoring.period_changes import criteria_swap_view as view
 from handlers.scoring.period_changes.common import (
@@ -20,17 +19,16 @@ from handlers.scoring.period_changes.common import (
 )
 from handlers.screen import Screen
 from handlers.turn import Turn
+from models.criteria.actions import adopt_draft
 from models.criteria.queries import load_editable, require_version
 from models.criteria.tables import CriteriaSet
 from models.people.access import Right
 from models.people.queries.members import unit_names
-from models.people.refusals import ConsentNeeded
 from models.scoring import access
 from models.scoring.actions.criteria_swap import swap_table
 from models.scoring.queries.criteria_swap import find_period_for_draft, plan_swap
 from models.scoring.tables import Period
 from models.shared.dates import end_of_working_day
-from models.voting.actions.corrections.guarded_changes import adopt_criteria
 from models.year.rules.review_deadlines import Milestone
 
 DAYS_TO_RESUBMIT = 2
@@ -131,10 +129,7 @@ def adopt_and_swap(
 ) -> Screen:
     """Adopt the draft and swap to it as it was previewed, or do neither."""
     period = access.lock_period_with_right(turn.session, turn.me, period_id, Right.RUN)
-    try:
-        adopt_criteria(turn.session, turn.me, set_id, turn.now, stamp)
-    except ConsentNeeded as needed:
-        return request_consent(turn, needed)
+    adopt_draft(turn.session, turn.me, set_id, turn.now, stamp)
     due_at = _find_deadline(turn, period)
     return apply_criteria_table_swap(turn, period_id, fingerprint, due_at, same)
 

@@ -7,7 +7,7 @@ from models.scoring.rules.stages import TableApproval
 
 
 def describe_approval(approval: TableApproval, version: int, t: Translator) -> Markup:
-    """Say whether a vote approved this version; empty if none has approved any."""
+    """Say whether a vote approved this version; empty without a vote."""
     if approval is TableApproval.APPROVED:
         return t("Version %(number)s of the score table was approved by vote.", number=version)
     if approval is TableApproval.OUTDATED:
@@ -16,4 +16,15 @@ def describe_approval(approval: TableApproval, version: int, t: Translator) -> M
             "%(number)s is not approved and needs a new vote.",
             number=version,
         )
-    return Markup()
+    return summarize_approval(approval, t)
+
+
+def summarize_approval(approval: TableApproval, t: Translator) -> Markup:
+    """Say in a paper's words what the units have said about a table; empty without a vote."""
+    if approval is TableApproval.APPROVED:
+        return t("The units approved the score table by vote.")
+    if approval is TableApproval.OUTDATED:
+        return t("The score table was changed after the vote and is not approved.")
+    if approval is TableApproval.NONE:
+        return Markup()
+    return t("The units voted on the score table, and did not approve it.")

@@ -6,6 +6,7 @@ from typing import Any
 
 from handlers import on
 from handlers.documents.stored_editions import in_cluster_language
+from handlers.people.consent_summary import name_actor
 from handlers.scoring.score_table import correcting_view as view
 from handlers.scoring.score_table.ranking import get_numbered_item, leads_period, show_table
 from handlers.scoring.score_table.stage_changes import load_period_state, load_unit_scores
@@ -15,7 +16,7 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from models.honours.queries.proposed import voted_honours
 from models.people.access import Actor, list_own_unit_ids, load_actor
-from models.people.tables import Person
+from models.people.queries.seats import name_person
 from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions.score_table import review
@@ -76,19 +77,21 @@ def weigh_change(
     last = find_retractable_change(session, period, opened.sheet.id, code, turn.today)
     meeting = find_scoring_meeting(session, period, turn.now) if is_head else None
     running = find_open_score_vote(session, meeting) if meeting else None
+    approval = find_approval(session, period)
     return view.ChangeEffect(
         *tables,
         opened.sheet.id,
         review.get_table_item(session, opened, code),
         ruling.reason,
         confirmers=list_joined_confirmers(session, period, asker, opened.sheet.unit_id, turn.today),
-        needs_vote=find_approval(session, period) is not TableApproval.NONE,
+        needs_vote=approval is not TableApproval.NONE,
         has_honours=is_year_end
         and any(voted_honours(session, period.cluster_id, period.year).proposed.values()),
         is_sent=is_year_end
         and find_dossier_sent_day(session, period.cluster_id, period.year) is not None,
         is_alone=may_correct_alone(session, asker, period.cluster_id, period.year),
-        needs_approval=review.needs_approval(session, asker, opened, code, tables),
+        needs_approval=(is_head and approval is TableApproval.APPROVED)
+        or review.needs_approval(session, asker, opened, code, tables),
         is_head=is_head,
         is_chairing=meeting is not None,
         earlier_points=last.old_points if last else None,
@@ -265,11 +268,12 @@ def write_correction_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | N
     opened = access.any_sheet(turn.session, turn.me, request.sheet_id or 0, turn.today)
     if opened.period.stage is Stage.REVIEW:  # reopened since, which has its own letter
         return None
+    is_confirmed = request.confirmed_by or params.get("by_operator")
     return view.render_corrected_letter(
         load_period_state(turn, opened.period),
         opened.unit_name,
         request,
-        turn.session.get_one(Person, request.confirmed_by).name if request.confirmed_by else "",
+        name_actor(name_person(turn.session, request.confirmed_by), turn.t) if is_confirmed else "",
         turn.t,
         is_own=opened.sheet.unit_id in list_own_unit_ids(turn.me, opened.period.cluster_id),
     )

@@ -7,7 +7,7 @@ from decimal import Decimal
 from markupsafe import Markup
 
 from handlers.correction_preview import Correction, preview_correction
-from handlers.formatting import address_as_comrade, format_highest_points, format_standard_points
+from handlers.formatting import format_highest_points, format_standard_points
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, Status
 from handlers.navigation import make_back_row
@@ -325,7 +325,7 @@ def render_corrected_letter(
     body = join_lines(
         name_change(request.code, request.old_points, request.new_points, t),
         t("Reason: %(why)s", why=request.why),
-        t("Done, confirmed by %(who)s", who=address_as_comrade(by, t))
+        t("Done, confirmed by %(who)s", who=by)
         if by
         else t("The units have voted for this change."),
     )

@@ -9,7 +9,6 @@ from handlers.screen import to_plain_text
 from handlers.turn import Turn
 from models.honours.queries.doubtful_honours import DoubtfulHonour, list_doubtful_honours
 from models.people.access import Right, may
-from models.scoring.rules.stages import TableApproval
 from models.scoring.tables import Period
 from models.voting.queries.score_table_votes import find_approval
 
@@ -23,7 +22,7 @@ def warn_of_doubtful_honours(turn: Turn, period: Period) -> tuple[Entry, ...]:
         bool(doubts)
         and may(turn.me, period.cluster_id, Right.RUN, period.year)
         # A new vote on an honour rests on the table, so the vote on the table comes first.
-        and find_approval(turn.session, period) is not TableApproval.OUTDATED
+        and not find_approval(turn.session, period).needs_vote
     )
     return describe_doubtful_honours(doubts, turn.t, may_vote_again=may_vote_again)
 

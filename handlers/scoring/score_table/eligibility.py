@@ -2,17 +2,15 @@
 
 from handlers import on
 from handlers.field_kinds import ForOthers
-from handlers.people.consent import request_consent
 from handlers.scoring.score_table import eligibility_view as view
 from handlers.scoring.score_table.stage_changes import load_unit_scores
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.criteria.rules.settings import Ground
-from models.people.refusals import ConsentNeeded
 from models.scoring import access
+from models.scoring.actions.score_table.review import lift_ineligibility, record_ineligibility
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
 from models.shared.refusals import UnknownButton
-from models.voting.actions.corrections.guarded_changes import change_ground
 
 
 def _load_unit(turn: Turn, sheet_id: int) -> tuple[ScoreTable, TableRow]:
@@ -50,8 +48,6 @@ def toggle_ineligibility_ground(turn: Turn, sheet_id: int, number: int) -> Scree
     state, row = _load_unit(turn, sheet_id)
     ground = _get_ground(state, number)
     args = (state.period.period_id, row.unit_id, ground.code, turn.text, turn.now)
-    try:
-        change_ground(turn.session, turn.me, *args, is_lifted=ground.code in row.grounds)
-    except ConsentNeeded as needed:
-        return request_consent(turn, needed)
+    toggle = lift_ineligibility if ground.code in row.grounds else record_ineligibility
+    toggle(turn.session, turn.me, *args)
     return list_ineligibility_grounds(turn, sheet_id).with_notice(turn.t("✅ Recorded."))

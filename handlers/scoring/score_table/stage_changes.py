@@ -39,6 +39,7 @@ from models.scoring.tables import Period
 from models.scoring.visibility import build_reader
 from models.shared.dates import end_of_working_day, parse_moment
 from models.voting.actions.score_table_votes import publish_table
+from models.voting.queries.score_table_votes import find_approval
 from models.year.rules.review_deadlines import Milestone
 
 REVIEW_DAYS = (3, 1, 5)
@@ -112,7 +113,7 @@ def confirm_next_step(turn: Turn, period_id: int) -> Screen:
     period = access.period_to_finish(turn.session, turn.me, period_id)
     if period.stage is Stage.APPRAISAL:
         return offer_proxy_sheet_entry(turn, period, _confirm_opening(turn, period, None))
-    state = load_scores(turn, period)
+    state = replace(load_scores(turn, period), approval=find_approval(turn.session, period))
     if period.stage is Stage.REVIEW:
         objections = objections_in(turn.session, period.id, turn.today)
         waiting = sum(objection.waits for objection in objections)

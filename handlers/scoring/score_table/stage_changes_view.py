@@ -36,10 +36,11 @@ def list_next_steps(state: ScoreTable, me: Actor, t: Translator, *, is_early: bo
     rows: list[tuple[Button, ...]] = []
     cluster_id = state.period.cluster_id
     finishes = may(me, cluster_id, Right.RUN, state.period.year)
-    needs_vote = state.stage.is_fixed and state.approval is TableApproval.OUTDATED
+    is_held = state.stage.is_fixed and state.approval.needs_vote
+    needs_vote = is_held or state.approval is TableApproval.REJECTED
     if needs_vote and may(me, cluster_id, Right.PREPARE, state.period.year):
         rows.append((button(t("🗳 Vote again"), "agreeing.revote", period_id, style="primary"),))
-    elif finishes and not needs_vote and state.stage is not Stage.PUBLISHED:
+    if finishes and not is_held and state.stage is not Stage.PUBLISHED:
         label = {
             Stage.APPRAISAL: t("➡️ Open the table to the units"),
             Stage.REVIEW: t("➡️ Agree and lock"),
@@ -49,7 +50,7 @@ def list_next_steps(state: ScoreTable, me: Actor, t: Translator, *, is_early: bo
         if unfinished:
             to_appraisal = button(t("⚖️ Appraisal"), "appraisal.show", period_id, style="primary")
             rows.append((to_appraisal,))
-        style = "" if unfinished or is_early else "primary"
+        style = "" if unfinished or is_early or needs_vote else "primary"
         rows.append((button(label, "agreeing.next", period_id, style=style),))
     if state.stage.is_open:
         rows.append((button(t("💬 Objections"), "objections.objections", period_id),))
@@ -181,19 +182,22 @@ def confirm_locking(state: ScoreTable, waiting: int, now: datetime, t: Translato
         "%(count)s objections have no answer yet.",
         waiting,
     )
+    rejection = state.approval is TableApproval.REJECTED and t(
+        "The units have rejected this table. Locking it without a new vote needs a second office."
+    )
     layout = lay_out_period(
         t("Agree and lock the table"),
         period,
         t,
         due=t("Objections are taken until %(when)s.", when=t.moment(until)) if until else "",
         body=t("To agree before then, end the time for objections first.") if until else "",
-        entries=list_warnings(unanswered),
+        entries=list_warnings(unanswered, rejection),
         footnote=t(
             "After this no number changes any more. Only the head and another office of the "
             "cluster together can reopen it."
         ),
     )
-    style = "" if waiting else "primary"
+    style = "" if waiting or rejection else "primary"
     lock = button(t("🔒 Agree and lock"), "agreeing.agreed", period_id, style=style)
     if until:
         lock = offer_timer(period_id, Timer.OBJECTIONS, t, style)

@@ -20,8 +20,10 @@ def explain_secrecy(
 ) -> Screen:
     """Explain what a secret ballot promises, and what it does not."""
     promise = t(
-        "🔒 The other units, the head of the cluster and the secretary cannot see what a "
-        "unit has chosen."
+        "🔒 No screen shows what a unit has chosen, not even to the head or the secretary. But "
+        "whoever runs the program's computer could find out during the vote, and on an office PC "
+        "that is usually the head. Where this matters, ask for paper ballots, or let the standing "
+        "body or another unit run the program."
     )
     entries = (*_list_promises(t), *_list_limits(t, by_page=by_page))
     back = button(t("Back to the ballot"), "ballot.show", state.motion_id, unit_id, style="primary")
@@ -49,14 +51,12 @@ def _list_limits(t: Translator, *, by_page: bool) -> tuple[Entry, ...]:
     server = (
         t(
             "At the moment of a press, the server knows whose browser it is. If this page was "
-            "opened inside Zalo, Zalo could read it, too: please open it in a browser. Whoever has "
-            "full control of the server while the vote is under way could interfere."
+            "opened inside Zalo, Zalo could read it, too: please open it in a browser."
         )
         if by_page
         else t(
             "At the moment of a press, the bot's server and the messaging platform (Telegram) "
-            "know which account presses. Whoever has full control of the server while the vote is "
-            "under way could interfere."
+            "know which account presses."
         )
     )
     few = t("With few units, or where all vote alike, the choices may be inferred from the result.")

@@ -53,7 +53,7 @@ def describe_motion(state: BallotState, t: Translator) -> Layout:
 def describe_ballot(state: BallotState, line: RollLine, t: Translator) -> Layout:
     """Return a ballot without its options: whose it is, who can see it, and until when."""
     privacy = (
-        t("Secret ballot: the head and the other units cannot see this choice.")
+        t("Secret ballot: the bot shows this choice to nobody else.")
         if state.secret
         else t("A named vote: the choice is recorded with the unit's name.")
     )

@@ -28,7 +28,8 @@ from models.voting.tables import MotionState
 def put_score_table_on_agenda(turn: Turn, period_id: int) -> Screen:
     """Put the present version on the agenda of the last vote, and offer the head to open it."""
     period = access.period_for(turn.session, turn.me, period_id, Right.PREPARE)
-    if find_approval(turn.session, period) is not TableApproval.OUTDATED:
+    approval = find_approval(turn.session, period)
+    if not approval.needs_vote:
         raise StaleCard
     last = list_table_motions(turn.session, period)[-1]
     is_pending = last.state is MotionState.DRAFT or (
@@ -38,7 +39,8 @@ def put_score_table_on_agenda(turn: Turn, period_id: int) -> Screen:
         place = find_last_agenda_position(turn.session, last.session_id)
         motion.add_motion(turn, last.session_id, last.kind, place)
         last = list_table_motions(turn.session, period)[-1]
-    is_ready = last.state is MotionState.DRAFT and period.stage.is_fixed
+    is_settled = period.stage.is_fixed or approval is TableApproval.REJECTED
+    is_ready = last.state is MotionState.DRAFT and is_settled
     if is_ready and may(turn.me, period.cluster_id, Right.RUN, period.year):
         return preview_drafts(turn, last.session_id, only=last.id)
     return agenda.show_agenda(turn, last.session_id)

@@ -4,7 +4,6 @@ from dataclasses import replace
 
 from handlers import on
 from handlers.navigation import back_button
-from handlers.people.consent import request_consent
 from handlers.people.consent_summary import name_approvers
 from handlers.screen import Button, Screen
 from handlers.turn import Turn
@@ -18,7 +17,6 @@ from models.meetings.queries.meeting import meeting_for
 from models.meetings.rules import is_among_guests
 from models.people.access import Right
 from models.people.queries.consent import list_waiting
-from models.people.refusals import ConsentNeeded
 from models.people.rules.consent import ConsentKind
 from models.people.tables import ConsentRequest
 from models.shared.topic_names import cluster_topic
@@ -94,10 +92,7 @@ def give_vote_to_attendee(turn: Turn, meeting_id: int, unit_id: int, person_id: 
     if absent is None or absent.is_kept or person_id not in absent.attendees:
         return _go_back(turn, meeting_id)
     session_id = ensure_session(turn.session, turn.me, meeting, meeting.title, turn.now)
-    try:
-        appoint_proxy(turn.session, turn.me, session_id, unit_id, person_id, turn.now)
-    except ConsentNeeded as needed:
-        return request_consent(turn, needed)
+    appoint_proxy(turn.session, turn.me, session_id, unit_id, person_id, turn.now)
     name = absent.attendees[person_id]
     if not is_among_guests(name, absent.guests):
         name_guest(turn.session, turn.me, meeting_id, absent.stay_id, name, turn.now, more=True)

@@ -6,7 +6,6 @@ from handlers import on
 from handlers.correction_preview import Correction, preview_correction
 from handlers.field_kinds import ForOthers
 from handlers.i18n import translator
-from handlers.people.consent import request_consent
 from handlers.route import pack
 from handlers.screen import Screen, button
 from handlers.turn import Turn
@@ -15,11 +14,11 @@ from handlers.voting.open_votes import extend_or_end_view
 from handlers.voting.open_votes.opening import preview_drafts
 from handlers.voting.words import as_links, format_title
 from models.people.access import Right
-from models.people.refusals import ConsentNeeded
+from models.people.queries.consent import needs_second_office
 from models.people.tables import Cluster
 from models.shared.refusals import ReasonNeeded, UnknownButton
 from models.shared.text import checked_reason
-from models.voting.actions.corrections.cancelling import cancel_votes, needs_second_office
+from models.voting.actions.corrections.cancelling import cancel_votes
 from models.voting.actions.open_votes import WHY_AT_MOST
 from models.voting.actions.opening import repeat_motion
 from models.voting.queries.corrections import is_outcome_foreseeable
@@ -134,10 +133,7 @@ def void_vote(turn: Turn, motion_id: int, with_others: bool = False) -> Screen:
     if not reason:
         raise UnknownButton
     motions = _list_opened_with(turn, motion) if with_others else [motion]
-    try:
-        cancel_votes(turn.session, turn.me, [vote.id for vote in motions], reason, turn.now)
-    except ConsentNeeded as needed:
-        return request_consent(turn, needed)
+    cancel_votes(turn.session, turn.me, [vote.id for vote in motions], reason, turn.now)
     if turn.kept.get("reopens") == motion_id and motion.kind is MotionKind.QUICK:
         # The chair's screen offers the programme's votes again, but goes on after a quick one.
         draft_id = repeat_motion(turn.session, turn.me, motion_id, turn.now)

@@ -36,7 +36,7 @@ from models.shared.refusals import DateInPast, UnknownButton
 from models.voting.actions import counting
 from models.voting.actions import open_votes as open_vote_actions
 from models.voting.actions.conferences.voting_method import apply_manner, remember_manner
-from models.voting.actions.corrections.guarded_changes import open_under_rule
+from models.voting.actions.opening import open_under_rule
 from models.voting.actions.witnessing import count_or_ask
 from models.voting.queries.ballot import ballot_state
 from models.voting.queries.motion import motion_for, session_for

@@ -10,6 +10,7 @@ from handlers.documents.paper_content import to_paper_text
 from handlers.i18n import Translator
 from handlers.scoring.papers.correction_words import describe_corrections
 from handlers.scoring.papers.score_table_words import format_points, format_rank
+from handlers.scoring.score_table.approval_words import summarize_approval
 from handlers.voting.corrections import correction_words
 from handlers.voting.outcome.results_words import format_result_title
 from handlers.voting.papers.resolution import describe_votes
@@ -43,8 +44,8 @@ def describe_corrected_totals(table: ScoreTable, t: Translator) -> str:
         rank = to_paper_text(t("rank %(rank)s", rank=format_rank(row)))
         totals.append(f"{total} ({rank})" if table.ranked and row.rank else total)
     sentences = [t("The totals after the correction: %(totals)s.", totals="; ".join(totals))]
-    if table.approval is TableApproval.OUTDATED:
-        sentences.append(t("The score table was changed after the vote and is not approved."))
+    if table.approval.needs_vote:
+        sentences.append(summarize_approval(table.approval, t))
     return " ".join(map(to_paper_text, sentences))
 
 

@@ -258,6 +258,8 @@ def _add_agreed_points(
         title = t("THE UNITS' SELF-SCORES")
     if table.approval is TableApproval.OUTDATED:
         title = t("POINTS CHANGED AFTER THE VOTE, NOT APPROVED")
+    if table.approval in (TableApproval.REJECTED, TableApproval.OVERRULED):
+        title = t("POINTS THAT THE VOTE DID NOT APPROVE")
     paper.heading(f"{part}. {to_paper_text(title)}")
     if explanation:
         paper.point(explanation, bold=False, sticky=True)

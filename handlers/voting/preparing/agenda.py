@@ -7,7 +7,6 @@ from typing import Any
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.field_kinds import OwnDraft
-from handlers.people.consent import request_consent
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.preparing import agenda_view as view
@@ -17,7 +16,6 @@ from models.meetings.tables import Meeting
 from models.people import access
 from models.people.access import Right, may
 from models.people.queries.seats import name_person
-from models.people.refusals import ConsentNeeded
 from models.people.tables import Cluster
 from models.shared.refusals import UnknownButton
 from models.voting.actions import agenda as act
@@ -246,10 +244,7 @@ def ask_voter(turn: Turn, session_id: int, unit_id: int) -> Screen:
 @on.act("agenda.stand")
 def register_voter(turn: Turn, session_id: int, unit_id: int, person_id: int) -> Screen:
     """Register who votes for the unit; `person_id` 0 gives the vote back to its leader."""
-    try:
-        act.appoint_proxy(turn.session, turn.me, session_id, unit_id, person_id or None, turn.now)
-    except ConsentNeeded as needed:
-        return request_consent(turn, needed)
+    act.appoint_proxy(turn.session, turn.me, session_id, unit_id, person_id or None, turn.now)
     notice = turn.t("✅ Recorded: who votes for the unit.")
     return ask_voter(turn, session_id, unit_id).with_notice(notice)
 

@@ -1,11 +1,12 @@
 """Ask for consent to a change of seats, and answer.
 
 An action calls `require_consent`. Its caller catches ConsentNeeded and calls `ask_consent`. After
-a yes, `models.voting.actions.units.consent` runs the action again with the answered request.
+a yes, `handlers.people.second_office` runs the action again with the answered request.
 """
 
 from dataclasses import asdict, replace
-from datetime import datetime
+from datetime import datetime, timedelta
+from typing import Any
 
 from sqlalchemy import update
 from sqlmodel import Session, col, select
@@ -13,8 +14,9 @@ from sqlmodel import Session, col, select
 from models.people import access
 from models.people.access import Actor
 from models.people.actions.seat_notices import has_joined
-from models.people.outbox import enqueue_letters, invalidate_screens
+from models.people.outbox import enqueue_letter_at, enqueue_letters, invalidate_screens
 from models.people.queries.consent import (
+    compute_answer_deadline,
     find_approvers,
     is_administrator,
     is_waiting,
@@ -32,6 +34,8 @@ from models.shared.dates import local_date
 from models.shared.messaging_tables import Letter
 from models.shared.topic_names import cluster_topic
 
+_UNTIL_MORNING = timedelta(hours=8, seconds=1)
+
 
 def require_consent(
     session: Session, change: SeatChange, now: datetime, consent: ConsentRequest | None = None
@@ -47,6 +51,14 @@ def require_consent(
     given = consent.units if consent and consent.state is ConsentState.GIVEN else []
     if not {*guarded} <= {*given}:
         raise ConsentNeeded(replace(change, units=guarded))
+
+
+def call_for_second_office(
+    me: Actor, cluster_id: int, kind: ConsentKind, details: dict[str, Any]
+) -> ConsentNeeded:
+    """Return the refusal that holds the actor's request for a second office."""
+    own_unit = access.unit_for(me, cluster_id) or 0
+    return ConsentNeeded(SeatChange(kind, cluster_id, me.person_id, [own_unit], details=details))
 
 
 def ask_consent(session: Session, change: SeatChange, now: datetime) -> ConsentRequest:
@@ -74,10 +86,25 @@ def ask_consent(session: Session, change: SeatChange, now: datetime) -> ConsentR
     elif is_taking:
         told.add(change.asked_by)
     _log(session, request, "consent-asked", change.asked_by, now)
-    enqueue_letters(
-        session, now, "consent-asked", str(request.id), sorted(told), **_point_to(request)
-    )
+    key, params = str(request.id), _point_to(request)
+    if change.kind is not ConsentKind.CORRECTION:  # which is announced to everybody
+        enqueue_letters(session, now, "consent-asked", key, sorted(told), **params)
+    if change.kind.is_about_vote:
+        opens_at = compute_answer_deadline(request) + _UNTIL_MORNING
+        for person_id in sorted(
+            find_approvers(session, request, local_date(opens_at)).keys() - told
+        ):
+            enqueue_letter_at(session, now, opens_at, "consent-overdue", key, person_id, params)
     return request
+
+
+def settle_request(
+    session: Session, me: Actor | None, request: ConsentRequest, state: ConsentState, now: datetime
+) -> None:
+    """End a request that was answered on its subject's own screen. The caller checks the right."""
+    if request.state is ConsentState.WAITING:
+        request.state, request.decided_by = state, me.person_id if me else None
+        _log(session, request, f"consent-{state}", request.decided_by, now)
 
 
 def widen_request(
@@ -224,8 +251,9 @@ def _point_to(request: ConsentRequest) -> dict[str, int | None]:
 def _log(
     session: Session, request: ConsentRequest, verb: str, person_id: int | None, now: datetime
 ) -> None:
-    # The details of a request about a seat are personal, and must stay erasable.
-    asked = {"kind": request.kind.value, **(request.details if request.kind.is_about_vote else {})}
+    # The details of a request about a seat are personal, and so may be what a screen had kept.
+    asked = {**(request.details if request.kind.is_about_vote else {}), "kind": request.kind.value}
+    asked.pop("repeat", None)
     who = {"cluster_id": request.cluster_id, "person_id": person_id}
     write_audit_entry(session, now, verb, f"consent:{request.id}", new=asked, **who)
     _redraw(session, request)
@@ -235,6 +263,10 @@ def _redraw(session: Session, request: ConsentRequest) -> None:
     """Have the cards and the letters that show a request say how it stands now."""
     cluster_id = request.cluster_id
     people = session.exec(select(Mandate.person_id).where(Mandate.cluster_id == cluster_id))
-    keys = [f"consent-asked:{request.id}:{person_id}" for person_id in people]
+    keys = [
+        f"{kind}:{request.id}:{person_id}"
+        for person_id in people
+        for kind in ("consent-asked", "consent-overdue")
+    ]
     session.execute(update(Letter).where(col(Letter.key).in_(keys)).values(stale=True))
     invalidate_screens(session, cluster_topic(cluster_id))

@@ -2,14 +2,15 @@
 
 from collections import defaultdict
 from collections.abc import Collection
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 
 from sqlmodel import Session, col, select
 
-from models.people.access import Actor, Right, may
+from models.people.access import Actor, Right, list_own_unit_ids, may
 from models.people.queries.members import MemberUnit, Speaker, list_representatives, member_units
 from models.people.queries.unit_changes import list_changes
 from models.people.rules.consent import (
+    ANSWER_DAYS,
     BY_HALL,
     ESTABLISHED_AFTER,
     WAITS_FOR,
@@ -21,7 +22,7 @@ from models.people.rules.unit_change import UnitRequest
 from models.people.tables import ConsentRequest, Invitation, Mandate, Office, Role, has_account
 from models.shared import audit_verbs
 from models.shared.audit import Audit
-from models.shared.dates import local_date
+from models.shared.dates import end_of_working_day, local_date
 
 
 def list_guarded_units(session: Session, change: SeatChange, today: date) -> list[int]:
@@ -129,7 +130,8 @@ def find_approvers(session: Session, request: ConsentRequest, today: date) -> di
     People answer for their own unit; those of a second office answer for any. The asker and the
     person who gains never answer, and people of the head's unit answer for no other unit. Once
     somebody has endorsed the request, it is also open to those who may second them. Those in the
-    room answer for an attendee, and whom they have let in answers nothing for a week.
+    room answer for an attendee, and whom they have let in answers nothing for a week. A request
+    that no second office has answered in time is open to every other unit.
     """
     members = member_units(session, request.cluster_id, today)
     heads = {member.unit_id for member in members if Office.HEAD in member.offices}
@@ -143,12 +145,8 @@ def find_approvers(session: Session, request: ConsentRequest, today: date) -> di
     awaited, answerable, hall = set(request.awaited), {}, list_hall_people(request, today)
     if request.kind.is_about_vote:
         own = askers | awaited
-        second = list_second_offices(session, request.cluster_id, own, today, barred=newcomers)
-        return {
-            person_id: awaited
-            for person_id, units in seats.items()
-            if units.isdisjoint(own) and any(unit.unit_id in units for unit in second)
-        }
+        second = _find_confirming_units(session, request, own, newcomers, today)
+        return {x: awaited for x, units in seats.items() if units & second and not units & own}
     for person_id, units in seats.items():
         if units & heads:
             answerable[person_id] = awaited & heads
@@ -172,6 +170,18 @@ def find_approvers(session: Session, request: ConsentRequest, today: date) -> di
         elif not units & endorsers and (units & heads or (is_established and has_say)):
             seconders[person_id] = awaited
     return seconders
+
+
+def _find_confirming_units(
+    session: Session, request: ConsentRequest, own: set[int], barred: list[int], today: date
+) -> set[int]:
+    if today > local_date(compute_answer_deadline(request)):
+        return {unit.unit_id for unit in member_units(session, request.cluster_id, today)}
+    is_own = request.details.get("points_of") in own
+    offices = list_second_offices(
+        session, request.cluster_id, own, today, is_about_own_points=is_own, barred=barred
+    )
+    return {unit.unit_id for unit in offices}
 
 
 def list_hall_people(request: ConsentRequest, today: date) -> list[int]:
@@ -239,6 +249,11 @@ def has_other_people(
     return any(unit_id not in own and holder != person_id for unit_id, _, holder in holders)
 
 
+def needs_second_office(session: Session, me: Actor, cluster_id: int) -> bool:
+    """Tell whether the actor has anybody to ask: somebody of another unit has joined, ever."""
+    return has_other_people(session, cluster_id, me.person_id, list_own_unit_ids(me, cluster_id))
+
+
 def find_seconding_unit(session: Session, request: ConsentRequest, today: date) -> int:
     """Return the unit of the person who answered a request; 0 for the operator."""
     seats = _map_seats(session, request.cluster_id, today)
@@ -293,9 +308,23 @@ def needs_seconding(session: Session, request: ConsentRequest, me: Actor) -> boo
     )
 
 
+def compute_answer_deadline(request: ConsentRequest) -> datetime:
+    """Return when a request should be answered; one for a second office then opens to all units."""
+    if request.kind.is_about_vote:
+        return end_of_working_day(request.at, ANSWER_DAYS)
+    return request.at + WAITS_FOR
+
+
+def _has_lapsed(request: ConsentRequest, now: datetime) -> bool:
+    if request.kind is ConsentKind.CORRECTION:  # its table says that it waits, until it is answered
+        return False
+    time_for_others = WAITS_FOR if request.kind.is_about_vote else timedelta()
+    return now >= compute_answer_deadline(request) + time_for_others
+
+
 def is_waiting(session: Session, request: ConsentRequest, now: datetime) -> bool:
     """Tell whether a request can still be answered."""
-    if request.state is not ConsentState.WAITING or now >= request.at + WAITS_FOR:
+    if request.state is not ConsentState.WAITING or _has_lapsed(request, now):
         return False
     last_day = session.get_one(Mandate, request.mandate_id).to_on if request.mandate_id else None
     return last_day is None or last_day >= local_date(now)

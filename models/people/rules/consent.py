@@ -7,6 +7,8 @@ from typing import Any
 
 WAITS_FOR = timedelta(days=7)
 """A request that nobody answers lapses after this."""
+ANSWER_DAYS = 3
+"""The working days in which only a second office can confirm; after them, any other unit can."""
 ESTABLISHED_AFTER = timedelta(days=7)
 """By then a unit whose code somebody else has used has had time to notice and say so."""
 BY_HALL = "hall"
@@ -30,28 +32,26 @@ class ConsentKind(StrEnum):
     LOWER_RULE = "lower_rule"
     """Let a session decide by a lower quorum or majority than the cluster's own."""
     CRITERIA = "criteria"
-    """Adopt criteria that differ from the voted ones, or that lower the voting rule."""
+    """This kind and the next four name an action, and are no longer made by a screen."""
     NOT_AWARDED = "not_awarded"
-    """Record that the higher level has refused an honour that a vote has passed."""
     TERM = "term"
-    """Record days that take much of its term from an elected unit."""
     PERIOD = "period"
-    """Cancel a scoring period in which other units have answered."""
     RANKING = "ranking"
-    """Change an open score table, not by its editor, in the asker's favour or against a vote."""
+    DECISION = "decision"
+    """Repeat a request that would change a decided fact."""
+    CORRECTION = "correction"
+    """Correct or reopen a score table; a `Reopening` holds the change."""
 
     @property
     def is_about_vote(self) -> bool:
-        """Whether it touches the units' votes or answers; `units` is then the asker's own."""
-        return self in (
-            ConsentKind.CANCEL,
-            ConsentKind.WITHDRAW,
-            ConsentKind.LOWER_RULE,
-            ConsentKind.CRITERIA,
-            ConsentKind.NOT_AWARDED,
-            ConsentKind.TERM,
-            ConsentKind.PERIOD,
-            ConsentKind.RANKING,
+        """Whether it is for a second office, not for a unit; `units` is then the asker's own."""
+        return self not in (
+            ConsentKind.TAKE,
+            ConsentKind.END,
+            ConsentKind.MOVE,
+            ConsentKind.PROXY,
+            ConsentKind.UNITS,
+            ConsentKind.RESTART,
         )
 
 

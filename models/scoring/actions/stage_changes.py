@@ -8,6 +8,7 @@ from typing import Any
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor, Right
+from models.people.actions.consent import ask_consent, call_for_second_office, settle_request
 from models.people.outbox import (
     enqueue_group_news,
     enqueue_letters,
@@ -20,6 +21,7 @@ from models.people.queries.members import (
     map_unit_codes,
     office_people,
 )
+from models.people.rules.consent import ConsentKind, ConsentState
 from models.record.actions import append_entry
 from models.record.rules import hash_value
 from models.record.tables import RecordEntry
@@ -30,6 +32,7 @@ from models.scoring.actions.score_table.versions import begin_version, freeze_ta
 from models.scoring.actions.sheets.submission import compute_leaders
 from models.scoring.queries.score_table.ranking import serialize_score_table
 from models.scoring.queries.score_table.reopening import (
+    find_consent_request,
     may_confirm,
     require_say_in_request,
     waiting_reopening,
@@ -310,6 +313,10 @@ def file_request(session: Session, me: Actor, period: Period, request: Reopening
         raise ReopeningWaits
     session.add(request)
     session.flush()  # the letter's key needs the id
+    unit_id = session.get_one(Sheet, request.sheet_id).unit_id if request.sheet_id else None
+    details = {"reopening": request.id, "period": period.id, "points_of": unit_id}
+    needed = call_for_second_office(me, period.cluster_id, ConsentKind.CORRECTION, details)
+    ask_consent(session, needed.change, request.at)
     _note(session, me, period, "asked-reopening", request.at, why=request.why)
     people = joined_people(session, period.cluster_id, local_date(request.at))
     enqueue_letters(session, request.at, "reopening", str(request.id), people, period=period.id)
@@ -330,7 +337,19 @@ def record_second_office(
     require_say_in_request(session, me, period, local_date(now))
     if not may_confirm(session, me, period, request, local_date(now)):
         raise OtherOfficeNeeded
-    request.confirmed_by, request.confirmed_at = me.person_id, now
+    consent = find_consent_request(session, period, request)
+    settle_request(session, me, consent, ConsentState.GIVEN, now)
+    request.confirmed_by, request.confirmed_at = consent.decided_by, now
+
+
+def drop_request(
+    session: Session, me: Actor | None, period: Period, request: Reopening, now: datetime
+) -> None:
+    """End a waiting request without its change. The caller has checked the right."""
+    is_declined = me is not None and me.person_id != request.by
+    state = ConsentState.DECLINED if is_declined else ConsentState.WITHDRAWN
+    settle_request(session, me, find_consent_request(session, period, request), state, now)
+    request.dropped_at = now
 
 
 def lock_corrected(session: Session, me: Actor, period: Period, why: str, now: datetime) -> None:
@@ -388,7 +407,7 @@ def drop_reopening(session: Session, me: Actor, period_id: int, now: datetime) -
     asked = waiting_reopening(session, period_id)
     if asked is None:
         raise NoReopening
-    asked.dropped_at = now
+    drop_request(session, me, period, asked, now)
     people = {asked.by, *office_people(session, period.cluster_id, local_date(now))}
     enqueue_letters(
         session,

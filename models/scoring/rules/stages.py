@@ -224,3 +224,12 @@ class TableApproval(Enum):
     APPROVED = auto()
     OUTDATED = auto()
     """An earlier version was approved, or is being voted on; this one is not approved."""
+    REJECTED = auto()
+    """The last vote has failed, on whichever version."""
+    OVERRULED = auto()
+    """It was locked in spite of that, which takes a second office."""
+
+    @property
+    def needs_vote(self) -> bool:
+        """Whether the table goes nowhere until the units approve it."""
+        return self in (TableApproval.OUTDATED, TableApproval.REJECTED)

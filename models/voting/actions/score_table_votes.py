@@ -25,11 +25,11 @@ from models.voting.tables import Motion, ReviewSession
 
 
 def refuse_outdated(session: Session, period: Period | None) -> None:
-    """Raise ApprovalOutdated if the points have changed since the units voted on them.
+    """Raise ApprovalOutdated if the units have rejected the table, or voted on other points.
 
     Call it before a result is published or passed on.
     """
-    if period is not None and find_approval(session, period) is TableApproval.OUTDATED:
+    if period is not None and find_approval(session, period).needs_vote:
         raise ApprovalOutdated
 
 

@@ -18,9 +18,10 @@ from models.people.access import Actor, Right, load_actor, speaks_for
 from models.people.outbox import enqueue_letter_at, enqueue_letters, invalidate_screens
 from models.people.queries.members import list_reachable_people, map_unit_codes
 from models.people.refusals import NotForYou
+from models.people.rules.consent import ANSWER_DAYS
 from models.record.actions import append_entry
 from models.shared.audit import write_audit_entry
-from models.shared.dates import local_date
+from models.shared.dates import end_of_working_day, local_date
 from models.voting.actions.corrections.denied_hands import annul_denied_vote, may_deny
 from models.voting.actions.counting import close_early
 from models.voting.actions.criteria_votes import adopt_passed_criteria
@@ -117,17 +118,35 @@ def finalize_without_witness(session: Session, me: Actor, session_id: int, now: 
     _finalize(session, me, lists, None, now)
 
 
+def settle_unattended_results(session: Session, session_id: int, now: datetime) -> None:
+    """Ask for the witness of a session's provisional results; much later, go on without one.
+
+    Who: the scheduler, in any process, when the head has left them for hours.
+    """
+    pending = select(Motion).filter_by(session_id=session_id, state=MotionState.CLOSED)
+    locked = pending.order_by(col(Motion.id)).with_for_update()
+    motions = {x.id: x for x in session.exec(locked.execution_options(populate_existing=True))}
+    lists = list_counted_lists(session, session_id, now)
+    if unasked := [motions[x.motion_id] for x in lists if x.asked_at is None]:
+        _ask_for_witness(session, None, unasked, now)
+    elif all(x.asked_at and end_of_working_day(x.asked_at, ANSWER_DAYS) < now for x in lists):
+        _finalize(session, None, lists, None, now)
+
+
 def _lock_results(session: Session, me: Actor, session_id: int, now: datetime) -> list[HandList]:
     session_for(session, me, session_id, Right.RUN)
     _lock_unsettled(session, me, session_id)
     return list_counted_lists(session, session_id, now)
 
 
-def _ask_for_witness(session: Session, me: Actor, motions: Sequence[Motion], now: datetime) -> None:
+def _ask_for_witness(
+    session: Session, me: Actor | None, motions: Sequence[Motion], now: datetime
+) -> None:
     cluster_id, session_id = motions[0].cluster_id, motions[0].session_id
+    asker = me.person_id if me else None
     for motion in motions:
         check = session.get(HandCheck, motion.id) or HandCheck(motion_id=motion.id)
-        check.asked_by, check.asked_at, check.is_notice_running = me.person_id, now, True
+        check.asked_by, check.asked_at, check.is_notice_running = asker, now, True
         session.add(check)
         _log(session, me, motion, "witness-asked", now)
     session.flush()  # the lists are read with their requests
@@ -143,15 +162,14 @@ def _ask_for_witness(session: Session, me: Actor, motions: Sequence[Motion], now
         readers.update(x.person_id for x in rolls if x.person_id and x.unit_id in units)
         thread = {}
     key = f"{session_id}:{hash_hand_lists(lists)}:{now:%Y%m%dT%H%M%S}"
-    readers.discard(me.person_id)
     enqueue_letters(
-        session, now, "witness-asked", key, sorted(readers), agenda=session_id, **thread
+        session, now, "witness-asked", key, sorted(readers - {asker}), agenda=session_id, **thread
     )
-    last, due = sorted(find_asked_last(lists) - {me.person_id}), now + HEAD_START
+    last, due = sorted(find_asked_last(lists) - {asker}), now + HEAD_START
     params = {"agenda": session_id, "is_last": True}
     for person_id in last:
         enqueue_letter_at(session, now, due, "witness-asked", f"{key}:last", person_id, params)
-    invalidate_motion_screens(session, motions, by=me.chat)
+    invalidate_motion_screens(session, motions, by=me.chat if me else None)
     invalidate_screens(session, opening_topic(cluster_id))
 
 
@@ -180,7 +198,11 @@ def confirm_hands(
 
 
 def _finalize(
-    session: Session, me: Actor, lists: Sequence[HandList], witness: int | None, now: datetime
+    session: Session,
+    me: Actor | None,
+    lists: Sequence[HandList],
+    witness: int | None,
+    now: datetime,
 ) -> None:
     """End the wait of provisional results; `witness` is the confirming unit, if there is one."""
     motions = [session.get_one(Motion, hand_list.motion_id) for hand_list in lists]
@@ -189,7 +211,7 @@ def _finalize(
     for motion in motions:
         check = session.get_one(HandCheck, motion.id)
         check.is_pending = check.is_notice_running = False
-        check.witness_id, check.witness_unit_id = witness and me.person_id, witness
+        check.witness_id, check.witness_unit_id = me.person_id if me and witness else None, witness
         adopt_passed_criteria(session, motion, now)
         _log(session, me, motion, "hands-witnessed" if witness else "hands-unwitnessed", now)
         notify_proposed_units(session, motion, now)
@@ -202,7 +224,7 @@ def _finalize(
     append_entry(session, motions[0].cluster_id, year, "hands-confirmed", facts, now, me)
     outdate_witness_requests(session, motions[0])
     outdate_result_letters(session, motions)
-    invalidate_motion_screens(session, motions, by=me.chat)
+    invalidate_motion_screens(session, motions, by=me.chat if me else None)
 
 
 def deny_hands(
@@ -356,8 +378,6 @@ def _add_dispute(
     return dispute
 
 
-def _log(session: Session, me: Actor, motion: Motion, verb: str, now: datetime) -> None:
-    thing = f"motion:{motion.id}"
-    write_audit_entry(
-        session, now, verb, thing, person_id=me.person_id, cluster_id=motion.cluster_id
-    )
+def _log(session: Session, me: Actor | None, motion: Motion, verb: str, now: datetime) -> None:
+    thing, person_id = f"motion:{motion.id}", me.person_id if me else None
+    write_audit_entry(session, now, verb, thing, person_id=person_id, cluster_id=motion.cluster_id)

@@ -13,11 +13,12 @@ from models.voting.queries.corrections import find_year
 from models.voting.queries.motion import list_unit_ids_on_ballot
 from models.voting.queries.score_table_votes import (
     find_voted_period,
-    find_voted_version,
+    is_table_changed,
     list_table_motions,
 )
-from models.voting.rules.motion import MotionKind, TieStep
-from models.voting.rules.score_motion import read_score_motion
+from models.voting.rules.motion import MotionKind, TieStep, VotingForm, read_terms
+from models.voting.rules.score_motion import CHANGE, read_score_motion
+from models.voting.rules.strictness import is_weaker
 from models.voting.rules.tally import read_count
 from models.voting.tables import Motion, MotionState, is_set_aside
 
@@ -31,6 +32,7 @@ class Matter(NamedTuple):
     honour: str = ""
     period_id: int = 0
     version: int = 0
+    """Always 0: the matter is a period's table, whatever was changed in it."""
     item_code: str = ""
 
 
@@ -51,19 +53,13 @@ def list_matters(session: Session, motion: Motion) -> set[Matter]:
         )
         return {matter}
     if period := find_voted_period(session, motion):
-        is_draft = motion.state is MotionState.DRAFT
-        version = period.version if is_draft else find_voted_version(session, motion)
-        return {Matter(motion.kind, period.year, period_id=period.id, version=version)}
+        return {Matter(motion.kind, period.year, period_id=period.id)}
     key = "year" if motion.kind in OFFICE_OF else "criteria"
     return {Matter(motion.kind, motion.subject[key])} if key in motion.subject else set()
 
 
 def list_deciding_votes(session: Session, cluster_id: int, matters: set[Matter]) -> list[Motion]:
-    """List the votes whose decision on the matters of one motion stands, the latest last.
-
-    A refused honour or change of points is decided. An office, a table or criteria that found no
-    majority are not, because the cluster cannot do without them.
-    """
+    """List the standing votes on one motion's matters, passed or rejected, the latest last."""
     if not matters:
         return []
     first = min(matters)
@@ -85,17 +81,27 @@ def list_deciding_votes(session: Session, cluster_id: int, matters: set[Matter])
         for motion in session.exec(counted.filter_by(kind=kind)).all()
         if list_matters(session, motion) & matters
     ]
-    if not first.item_code:
-        return [vote for vote in votes if _has_decided(vote)]
-    # The approval of any version counts, or one change would lay all other items open.
-    on_table = list_table_motions(session, session.get_one(Period, first.period_id))
-    votes += [vote for vote in on_table if vote.state is MotionState.CLOSED and _has_decided(vote)]
-    return sorted(votes, key=lambda vote: (vote.closed_at, vote.id))
+    if first.item_code:  # a vote on the table has decided each of its items
+        on_table = list_table_motions(session, session.get_one(Period, first.period_id))
+        votes += [vote for vote in on_table if vote.state is MotionState.CLOSED]
+    standing = (vote for vote in votes if not is_set_aside(vote))
+    return sorted(standing, key=lambda vote: (vote.closed_at, vote.id))
 
 
-def _has_decided(motion: Motion) -> bool:
-    count = read_count(motion.result)
-    return (count.passed or count.further == TieStep.LOT) and not is_set_aside(motion)
+def list_rejected_candidates(election: Motion) -> frozenset[int]:
+    """List the units that stood in a counted election that chose nobody, and has no next round."""
+    count = read_count(election.result)
+    return frozenset() if count.passed or count.further else list_unit_ids_on_ballot(election)
+
+
+def _binds(session: Session, vote: Motion, draft: Motion, today: date) -> bool:
+    """Tell whether a vote stands in a draft's way. An office is free while nobody has won it."""
+    if vote.kind not in OFFICE_OF:
+        return True
+    count = read_count(vote.result)
+    if count.passed or count.further == TieStep.LOT:
+        return not _was_by_election(session, vote, today)
+    return not list_rejected_candidates(vote).isdisjoint(list_unit_ids_on_ballot(draft))
 
 
 def _was_by_election(session: Session, motion: Motion, today: date) -> bool:
@@ -114,6 +120,32 @@ def find_vote_to_replace(session: Session, motion: Motion) -> Motion | None:
 def list_challenged_votes(session: Session, draft: Motion, today: date) -> list[Motion]:
     """List the standing votes that a draft could overturn; the one that it names comes last."""
     votes = list_deciding_votes(session, draft.cluster_id, list_matters(session, draft))
-    votes = [vote for vote in votes if not _was_by_election(session, vote, today)]
+    votes = [vote for vote in votes if _binds(session, vote, draft, today)]
     named = find_vote_to_replace(session, draft)
     return [*(vote for vote in votes if vote is not named), named] if named else votes
+
+
+def find_unnamed_vote(session: Session, draft: Motion, today: date) -> Motion | None:
+    """Find the vote whose very question a draft puts again, unless it names one already."""
+    if CHANGE in draft.subject or find_vote_to_replace(session, draft):
+        return None
+    earlier = next(reversed(list_challenged_votes(session, draft, today)), None)
+    return None if earlier is None or is_table_changed(session, earlier) else earlier
+
+
+def is_weaker_vote(session: Session, draft: Motion, entitled: int, today: date) -> bool:
+    """Tell whether a draft has less quorum, majority or secrecy than a vote that it challenges."""
+    return any(
+        (draft.form is VotingForm.OPEN and earlier.form is not VotingForm.OPEN)
+        or is_weaker(read_terms(draft.terms), read_terms(earlier.terms), entitled)
+        for earlier in list_challenged_votes(session, draft, today)
+    )
+
+
+def replaces_result(session: Session, motion: Motion, today: date) -> bool:
+    """Tell whether an open vote could change what was decided, by a vote or by locking a table."""
+    if change := read_score_motion(motion.subject):
+        period_id = session.get_one(Sheet, change.sheet_id).period_id
+        if session.get_one(Period, period_id).stage.is_fixed:
+            return True
+    return bool(list_challenged_votes(session, motion, today))

@@ -5,9 +5,8 @@ from sqlmodel import Session, col, select
 
 from models.meetings.tables import Meeting, MeetingKind
 from models.scoring.queries.period import find_period
-from models.scoring.queries.score_table.changes import is_item_voted
 from models.scoring.rules.stages import TableApproval
-from models.scoring.tables import Period, PeriodCode, ScoreChange, Sheet
+from models.scoring.tables import Period, PeriodCode, Reopening, ScoreChange, Sheet
 from models.shared import audit_verbs
 from models.shared.audit import Audit
 from models.shared.tables import select_columns
@@ -87,12 +86,16 @@ def find_open_table_vote(session: Session, period: Period) -> int | None:
 
 
 def find_approval(session: Session, period: Period) -> TableApproval:
-    """Return whether the table's present version is approved; the last count decides."""
+    """Return what the units have said about a period's table; the last count decides."""
     votes = [
         (find_voted_version(session, motion), motion)
         for motion in list_table_motions(session, period)
         if motion.state is not MotionState.DRAFT
     ]
+    last = next((x for _, x in reversed(votes) if x.state is MotionState.CLOSED), None)
+    if last and not read_count(last.result).passed:
+        is_overruled = _was_locked_after(session, period, last)
+        return TableApproval.OVERRULED if is_overruled else TableApproval.REJECTED
     passed = {
         version: read_count(motion.result).passed
         for version, motion in votes
@@ -104,6 +107,14 @@ def find_approval(session: Session, period: Period) -> TableApproval:
     if any(version < period.version and passed.get(version, True) for version, _ in votes):
         return TableApproval.OUTDATED
     return TableApproval.NONE
+
+
+def _was_locked_after(session: Session, period: Period, vote: Motion) -> bool:
+    """Tell whether the table was locked after a vote, other than by correcting one item."""
+    if period.locked_at is None or vote.closed_at is None or period.locked_at <= vote.closed_at:
+        return False
+    corrections = select(Reopening.id).filter_by(period_id=period.id, confirmed_at=period.locked_at)
+    return session.exec(corrections.where(col(Reopening.sheet_id).is_not(None))).first() is None
 
 
 def find_supporters(session: Session, period: Period) -> frozenset[int]:
@@ -121,19 +132,6 @@ def find_supporters(session: Session, period: Period) -> frozenset[int]:
     in_favour = frozenset(vote.unit_id for vote in cast if YES in vote.marks)
     disputed = session.exec(disputes).all()
     return in_favour.difference(disputed)
-
-
-def overrules_points(session: Session, motion: Motion) -> bool:
-    """Tell whether an open vote would change points that are locked, or were voted on before."""
-    change = read_score_motion(motion.subject)
-    if change is None or motion.state is not MotionState.OPEN:
-        return False
-    period = session.get_one(Period, session.get_one(Sheet, change.sheet_id).period_id)
-    return (
-        period.stage.is_fixed
-        or is_item_voted(session, change.sheet_id, change.code, but=motion.id)
-        or find_approval(session, period) is TableApproval.APPROVED
-    )
 
 
 def is_unapplied_change(session: Session, motion: Motion) -> bool:

@@ -2,13 +2,18 @@
 
 from datetime import datetime
 from enum import Enum, auto
+from typing import Any
 
 from sqlmodel import Session, col, select
 
-from models.criteria.queries import find_previous_adopted_table, read_table_document
+from models.criteria.queries import (
+    find_previous_adopted_table,
+    get_cached_table,
+    read_table_document,
+)
 from models.criteria.rules.comparison import normalize_value
 from models.criteria.rules.editing.settings import move_to_year
-from models.criteria.tables import CriteriaSet, SetState
+from models.criteria.tables import CriteriaSet
 from models.meetings.tables import Meeting, MeetingKind
 from models.shared import audit_verbs
 from models.shared.audit import Audit
@@ -17,7 +22,7 @@ from models.voting.queries.criteria_changes import VOTED_SET, CriteriaChanges, f
 from models.voting.queries.decisions import Matter, list_deciding_votes
 from models.voting.queries.provisional_results import is_provisional
 from models.voting.rules.conference import StepKind
-from models.voting.rules.motion import MotionKind
+from models.voting.rules.motion import MotionKind, MotionTerms, usual_terms
 from models.voting.rules.tally import read_count
 from models.voting.tables import Motion, MotionState
 
@@ -45,7 +50,7 @@ def find_criteria_approval(session: Session, version: CriteriaSet) -> CriteriaAp
 
 def find_adopting_vote(session: Session, version: CriteriaSet) -> Motion | None:
     """Find the last vote that has finally passed a table with this content."""
-    for vote in reversed(_list_passed_votes(session, version)):
+    for vote in reversed(_list_passed_votes(session, version.cluster_id, version.year)):
         if is_vote_about(session, vote, version) and not is_provisional(session, vote.id):
             return vote
     return None
@@ -56,10 +61,25 @@ def differs_from_voted_criteria(session: Session, draft: CriteriaSet) -> bool:
 
     A vote that was set aside still counts here, because the table that it adopted stays in force.
     """
-    votes = _list_passed_votes(session, draft) or [
+    votes = _list_passed_votes(session, draft.cluster_id, draft.year) or [
         x for x in _list_counted(session, draft) if read_count(x.result).passed
     ]
     return bool(votes) and not is_vote_about(session, votes[-1], draft)
+
+
+def contradicts_votes(session: Session, version: CriteriaSet) -> bool | None:
+    """Tell whether a version is not what the year's votes have left in force; None without any.
+
+    If they have passed nothing, that is the earlier year's table, unless they rejected it too.
+    """
+    counted = _list_counted(session, version)
+    if not counted:
+        return None
+    if any(read_count(vote.result).passed for vote in counted):
+        return is_rejected(session, version) or differs_from_voted_criteria(session, version)
+    previous = find_previous_adopted_table(session, version.cluster_id, version.year)
+    is_kept = previous is not None and _keeps_previous_table(session, version)
+    return is_rejected(session, version) or not is_kept
 
 
 def is_rejected(session: Session, draft: CriteriaSet) -> bool:
@@ -68,18 +88,9 @@ def is_rejected(session: Session, draft: CriteriaSet) -> bool:
     return bool(votes) and not read_count(votes[-1].result).passed
 
 
-def find_rejected_copy(session: Session, cluster_id: int, year: int) -> CriteriaSet | None:
-    """Find the draft that keeps the earlier year's table, if the units have rejected it."""
-    drafts = select(CriteriaSet).filter_by(cluster_id=cluster_id, year=year, state=SetState.DRAFT)
-    for draft in session.exec(drafts.order_by(col(CriteriaSet.version).desc())).all():
-        if is_rejected(session, draft) and _keeps_previous_table(session, draft):
-            return draft
-    return None
-
-
 def find_base_version(session: Session, version: CriteriaSet) -> CriteriaSet:
     """Find the table that the units know: the one they last passed, or else an earlier year's."""
-    for vote in reversed(_list_passed_votes(session, version)):
+    for vote in reversed(_list_passed_votes(session, version.cluster_id, version.year)):
         if vote.subject.get(VOTED_SET, version.id) != version.id:
             return session.get_one(CriteriaSet, vote.subject[VOTED_SET])
     return find_previous_adopted_table(session, version.cluster_id, version.year) or version
@@ -89,8 +100,7 @@ def find_passed_changes(
     session: Session, cluster_id: int, year: int, now: datetime
 ) -> CriteriaChanges | None:
     """Find what the last final vote on a year's criteria had changed in them by `now`."""
-    votes = list_deciding_votes(session, cluster_id, {Matter(MotionKind.DOCUMENT, year)})
-    for vote in reversed(votes):
+    for vote in reversed(_list_passed_votes(session, cluster_id, year)):
         if vote.closed_at and vote.closed_at <= now and not is_provisional(session, vote.id):
             return find_voted_changes(session, vote.subject)
     return None
@@ -103,13 +113,28 @@ def find_meeting_to_adopt(session: Session, version: CriteriaSet, now: datetime)
     )
     for meeting in session.exec(meetings).all():
         if is_running(meeting, now) and StepKind.CRITERIA not in meeting.skipped_steps:
-            return None if _list_passed_votes(session, version) else meeting.id
+            return (
+                None
+                if _list_passed_votes(session, version.cluster_id, version.year)
+                else meeting.id
+            )
     return None
 
 
-def _list_passed_votes(session: Session, version: CriteriaSet) -> list[Motion]:
-    matter = Matter(MotionKind.DOCUMENT, version.year)
-    return list_deciding_votes(session, version.cluster_id, {matter})
+def read_voting_rule(session: Session, criteria: CriteriaSet) -> MotionTerms:
+    """Return the quorum and majority that a criteria table sets for the cluster's votes."""
+    table = get_cached_table(session, criteria.id, criteria.content_hash).table
+    return usual_terms(MotionKind.DOCUMENT, table.ballot)
+
+
+def describe_lowering(terms: MotionTerms, rule: MotionTerms, entitled: int) -> dict[str, Any]:
+    """Return what a request for a second office stores about terms below the cluster's rule."""
+    return {"terms": terms.stored(), "rule": rule.stored(), "entitled": entitled}
+
+
+def _list_passed_votes(session: Session, cluster_id: int, year: int) -> list[Motion]:
+    votes = list_deciding_votes(session, cluster_id, {Matter(MotionKind.DOCUMENT, year)})
+    return [vote for vote in votes if read_count(vote.result).passed]
 
 
 def _list_motions(session: Session, version: CriteriaSet) -> list[Motion]:

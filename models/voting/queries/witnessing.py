@@ -21,9 +21,11 @@ from models.people.queries.members import map_unit_codes
 from models.record.rules import hash_value
 from models.shared import audit_verbs
 from models.shared.audit import Audit
+from models.shared.dates import local_date
 from models.shared.messaging_tables import Card
 from models.shared.tables import CLUSTERS, fetch_prepared, select_columns
 from models.voting.queries.conferences.presence import map_stays_of_others
+from models.voting.queries.decisions import replaces_result
 from models.voting.queries.motion import (
     list_named_votes,
     list_roll,
@@ -32,7 +34,6 @@ from models.voting.queries.motion import (
     list_units_present_at_close,
 )
 from models.voting.queries.provisional_results import is_provisional, list_provisional
-from models.voting.queries.score_table_votes import overrules_points
 from models.voting.rules.motion import Method, Option, VotingForm, choose_method, read_options
 from models.voting.tables import Elector, HandCheck, HandDispute, Motion, MotionState, ReviewSession
 
@@ -137,11 +138,9 @@ def load_hand_list(session: Session, motion: Motion, now: datetime) -> HandList 
         ]
     list_hash = hash_value(listed)
     objectors = select(HandDispute.unit_id).filter_by(motion_id=motion.id, list_hash=list_hash)
-    earlier = session.get(Motion, motion.replaces_id) if motion.replaces_id else None
-    replaces_result = not is_counted and earlier is not None and earlier.state is MotionState.CLOSED
-    replaces_result |= overrules_points(session, motion)
+    is_second = not is_counted and replaces_result(session, motion, local_date(now))
     has_other_voters = any(codes[unit] not in entering_codes for unit in voters)
-    to_witness = {*codes} if replaces_result and has_other_voters else {*voters}
+    to_witness = {*codes} if is_second and has_other_voters else {*voters}
     return HandList(
         year=session.get_one(ReviewSession, motion.session_id).year,
         motion_id=motion.id,
@@ -173,7 +172,7 @@ def load_hand_list(session: Session, motion: Motion, now: datetime) -> HandList 
         objectors=tuple(sorted(session.exec(objectors))),
         is_counted=is_counted,
         subjects=list_unit_ids_on_ballot(motion),
-        replaces_result=replaces_result,
+        replaces_result=is_second,
     )
 
 

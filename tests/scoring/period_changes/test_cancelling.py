@@ -3,6 +3,7 @@
 import pytest
 
 from models.people.refusals import NotForYou
+from models.released.guarded_changes import cancel_scoring
 from models.scoring.actions.cancelling import cancel_period, restore_period, undo_return
 from models.scoring.actions.period import return_sheet
 from models.scoring.actions.sheets import evidence
@@ -20,7 +21,6 @@ from models.scoring.tables import (
     Sheet,
     SheetState,
 )
-from models.voting.actions.corrections.guarded_changes import cancel_scoring
 from tests.scoring.period_changes.steps import (
     UNIT,
     WHY,

@@ -49,7 +49,7 @@ async def test_a_secret_ballot_takes_two_taps_and_can_be_cast_again(stage):
 
     assert "Mời biểu quyết" in phone.text
     await phone.tap("🗳 Bỏ phiếu")
-    assert "các đơn vị khác không thấy lựa chọn này" in phone.card
+    assert "không cho ai khác xem lựa chọn này" in phone.card
     assert phone.buttons[:3] == ["Đồng ý", "Không đồng ý", "Không có ý kiến"]
     assert "Bỏ phiếu kín" in phone.card
     await phone.tap("Không đồng ý")

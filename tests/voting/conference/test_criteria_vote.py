@@ -7,8 +7,8 @@ from models.criteria.tables import SetState
 from models.meetings.tables import Meeting, MeetingKind
 from models.next_year.queries import TableSource, plan_carry_over
 from models.people.refusals import ConsentNeeded
+from models.released.guarded_changes import adopt_criteria, begin_next_year
 from models.voting.actions import witnessing
-from models.voting.actions.corrections.guarded_changes import adopt_criteria, begin_next_year
 from models.voting.actions.opening import repeat_motion
 from models.voting.actions.show_of_hands import enter_remaining_hands
 from models.voting.queries.criteria_changes import VOTED_SET

@@ -6,6 +6,8 @@ from models.scoring.actions.score_table.correcting import ask_correction
 from models.scoring.tables import Reopening, Sheet
 from models.shared.messaging_tables import Card
 from models.voting.actions.corrections.table_corrections import confirm_correction
+from models.voting.actions.tellers import put_count
+from models.voting.rules.motion import MotionKind, VotingForm
 from tests.honours.honour_years import reach_honours
 from tests.late_starter.late_starter_helpers import read_word
 from tests.people.consents import actor
@@ -83,6 +85,17 @@ async def elect(hall, unit):
     await hall.tap(unit)
     await hall.follow("Mở bầu")
     await hall.vote(*YES)
+
+
+def elect_on_paper(sitting, unit):
+    """Have the head and the deputy count eight ballots for a unit; return the open vote's id."""
+    options = sitting.unit_options(unit)
+    motion = sitting.add(MotionKind.HEAD, VotingForm.PAPER, options=options, subject={"year": 2027})
+    sitting.open(motion)
+    numbers = {"issued": 8, "collected": 8, "invalid": 0, "option:yes": 8, "option:no": 0}
+    for teller in (sitting.head, DEPUTY):
+        sitting.by(put_count, motion, numbers | {"option:abstain": 0}, who=teller)
+    return motion
 
 
 async def close(hall):

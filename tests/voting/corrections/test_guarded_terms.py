@@ -4,14 +4,14 @@ from datetime import date, timedelta
 
 import pytest
 
-from bot.jobs.elected_terms import record_due_terms
+from bot.jobs.unattended_votes import settle_unattended_votes
+from handlers.people.second_office import give_consent
 from models.elections.rules.terms_of_office import is_curtailed, is_term_due
 from models.meetings.tables import Meeting, MeetingKind
 from models.people.refusals import ConsentNeeded, RequestOutdated
 from models.people.tables import ConsentRequest, OfficeTerm
+from models.released.guarded_changes import guard_term
 from models.shared.audit import Audit
-from models.voting.actions.corrections.decision_guard import guard_term
-from models.voting.actions.units.consent import give_consent
 from models.voting.rules.motion import MotionKind
 from tests.elections.election_helpers import USUAL, Elections
 from tests.people.consents import answer, sees
@@ -50,7 +50,7 @@ async def ask_for_one_day(stage):
 async def test_a_term_of_one_day_waits_for_a_second_office(stage):
     _, deputy, _, motion = await ask_for_one_day(stage)
     assert not stage.rows(OfficeTerm, motion_id=motion)
-    assert sees(deputy, "Kho bạc Nhà nước tỉnh từ ngày 01/01/2027 đến hết ngày 01/01/2027")
+    assert sees(deputy, "chỉ đảm nhiệm từ ngày 01/01/2027 đến hết ngày 01/01/2027")
 
     await answer(deputy)
 
@@ -62,7 +62,7 @@ async def test_the_usual_term_needs_nobody_and_outdates_the_request(stage):
     await presses(head, f"election.show:{motion}")
     await head.tap("✅ Ghi nhận")
 
-    (request,) = stage.rows(ConsentRequest, kind="term")
+    (request,) = stage.rows(ConsentRequest, kind="decision")
     with pytest.raises(RequestOutdated):
         sitting.by(give_consent, request.id, who="Quản lý thị trường")
     assert [term.to_on for term in stage.rows(OfficeTerm, motion_id=motion)] == [USUAL[1]]
@@ -106,7 +106,7 @@ def test_a_term_is_due_for_two_weeks_from_its_eve(elected_on, today, expected):
 
 async def record_terms_after(stage, days):
     stage.clock.advance(timedelta(days=days))
-    await record_due_terms(stage.app.database, stage.clock)
+    await settle_unattended_votes(stage.app.database, stage.clock)
 
 
 async def test_a_term_that_the_head_never_records_begins_all_the_same(stage):

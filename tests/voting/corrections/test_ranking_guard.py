@@ -4,19 +4,18 @@ from datetime import timedelta
 
 import pytest
 
+from handlers.people.second_office import give_consent
 from models.people.actions.consent import ask_consent
 from models.people.refusals import ConsentNeeded, RequestOutdated
 from models.people.rules.consent import ConsentKind
 from models.people.rules.unit_change import ChangeKind, UnitRequest
 from models.people.tables import ConsentRequest
+from models.released import guarded_changes as guarded
 from models.scoring.actions.score_table import review
 from models.scoring.queries.score_table.changes import list_changes
 from models.scoring.rules.totals_only import WHOLE
 from models.scoring.tables import Agreed, Ineligible, ProxySheet, Sheet
 from models.shared.dates import local_date
-from models.voting.actions.corrections import guarded_changes as guarded
-from models.voting.actions.units.consent import give_consent
-from models.voting.actions.units.membership import change_units
 from models.voting.rules.motion import MotionKind, VotingForm
 from models.voting.tables import is_set_aside
 from tests.documents.minutes.minutes_helpers import words
@@ -103,7 +102,8 @@ async def test_a_rival_that_never_joined_loses_its_rank_only_with_a_second_offic
     day = local_date(stage.clock()) + timedelta(days=1)
     change = UnitRequest(ChangeKind.END, day, sheet.unit_id, unranked=True)
 
-    ask(stage, lambda: stage.do(lambda s: change_units(s, way.head(s), 1, change, stage.clock())))
+    guard = guarded.guard_unranking
+    ask(stage, lambda: stage.do(lambda s: guard(s, way.head(s), 1, change, stage.clock())))
     assert stage.rows(Sheet, unranked=True) == []
     await confirm_from_home(deputy)
     assert [row.id for row in stage.rows(Sheet, unranked=True)] == [sheet.id]

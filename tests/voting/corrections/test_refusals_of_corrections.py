@@ -7,6 +7,7 @@ import pytest
 from alembic import command
 
 from bot.database import alembic_config
+from handlers.people.second_office import give_consent
 from models.elections.refusals import VoteReplaced
 from models.honours.actions import honours
 from models.honours.tables import HonourProposal, HonourState
@@ -18,7 +19,6 @@ from models.people.refusals import ConsentNeeded, NotYoursToConfirm
 from models.voting.actions import motion
 from models.voting.actions.corrections.cancelling import withdraw_honour
 from models.voting.actions.corrections.revoting import NewQuestion, draft_revote
-from models.voting.actions.units.consent import give_consent
 from models.voting.queries.results import load_group_result
 from models.voting.refusals import NotRepeatable, RevoteFixed, StillOpen
 from models.voting.rules.corrections import can_be_foreseen

@@ -76,7 +76,7 @@ async def test_a_change_during_the_vote_is_told_once_and_not_approved_by_it(stag
     review.decide(motion)
     assert review.read(find_approval) is TableApproval.OUTDATED
     review.decide(review.open_vote(), "no")
-    assert review.read(find_approval) is TableApproval.OUTDATED
+    assert review.read(find_approval) is TableApproval.REJECTED
 
 
 def test_membership_targets_and_the_lock_leave_the_approved_table_as_it_is(stage):

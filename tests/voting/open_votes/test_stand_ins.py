@@ -7,6 +7,7 @@ from random import SystemRandom
 
 import pytest
 
+from handlers.people.second_office import give_consent
 from models.meetings.actions import rollcall
 from models.meetings.tables import Presence
 from models.people.actions.signing_in.invitation_codes import CODE_LETTERS
@@ -16,7 +17,6 @@ from models.people.tables import ConsentRequest, Mandate, Person, Role
 from models.personal_data import erase_person
 from models.shared.dates import local_date
 from models.voting.actions.stand_ins import invite_stand_in
-from models.voting.actions.units.consent import give_consent
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import Elector, Motion, OpenVote
 from tests.documents.minutes.minutes_helpers import words

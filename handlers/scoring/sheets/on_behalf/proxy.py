@@ -11,7 +11,6 @@ from handlers import on
 from handlers.criteria.sheetbook.file import OpenedWorkbook
 from handlers.criteria.sheetbook.layout import compute_sheet_stamp
 from handlers.field_kinds import OwnDraft
-from handlers.people.consent import request_consent
 from handlers.scoring.sheet_workbook.book import build_sheet_workbook, name_sheet_workbook
 from handlers.scoring.sheet_workbook.reading import compare_workbook
 from handlers.scoring.sheets import sheet
@@ -29,7 +28,6 @@ from handlers.screen import File, Screen, join_lines
 from handlers.turn import Turn
 from models.criteria.rules.table import CriteriaTable
 from models.people.access import Right, seat_in, speaks_for
-from models.people.refusals import ConsentNeeded
 from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions.sheets import proxy as act
@@ -47,7 +45,6 @@ from models.scoring.rules.filled_table import FilledTable, fill_with_totals
 from models.scoring.tables import SheetState
 from models.shared.refusals import FileNotExpected, Refusal, StaleCard
 from models.shared.text import fold_text
-from models.voting.actions.corrections.guarded_changes import enter_paper_sheet, remove_paper_sheet
 
 _DAY = re.compile(r"(?:ngay )?([0-9]{1,2})[/.-]([0-9]{1,2})(?:[/.-](?:20)?([0-9]{2}))?")
 
@@ -292,10 +289,7 @@ def save_draft(turn: Turn, sheet_id: int, checksum: str) -> Screen:
     if draft.checksum != checksum:
         raise ProxyChanged if "proxy" in turn.kept else StaleCard
     received = _convert_draft(_load_table(turn, opened), draft)
-    try:
-        enter_paper_sheet(turn.session, turn.me, sheet_id, received, draft.seen, turn.now)
-    except ConsentNeeded as needed:
-        return request_consent(turn, needed)
+    act.enter_sheet(turn.session, turn.me, sheet_id, received, draft.seen, turn.now)
     points = turn.t.points(opened.sheet.points)
     notice = turn.t(
         "✅ Entered for %(unit)s: %(points)s points.", unit=opened.unit_name, points=points
@@ -313,10 +307,7 @@ def ask_removal(turn: Turn, sheet_id: int) -> Screen:
 @on.act("proxy.remove")
 def remove_entry(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Remove the entry that was on screen."""
-    try:
-        remove_paper_sheet(turn.session, turn.me, sheet_id, number, turn.now)
-    except ConsentNeeded as needed:
-        return request_consent(turn, needed)
+    act.remove_entry(turn.session, turn.me, sheet_id, number, turn.now)
     status = sheet_status(open_draft(turn, sheet_id)[0], turn.now)
     return _list_units(turn, status.period.period_id).with_notice(
         view.describe_removal(status, turn.t)

@@ -7,18 +7,16 @@ from handlers.correction_preview import Correction, preview_correction
 from handlers.layout import Entry, Layout
 from handlers.navigation import make_back_row
 from handlers.paging import select_page
-from handlers.people.consent import request_consent
 from handlers.route import pack
 from handlers.scoring.sheets.on_behalf.proxy import show_units
 from handlers.screen import Screen, button, compose
 from handlers.turn import Turn
-from models.people.refusals import ConsentNeeded
 from models.scoring import access
 from models.scoring.access import OpenSheet
+from models.scoring.actions.sheets.proxy import move_entry
 from models.scoring.queries.progress_board import load_board
 from models.scoring.refusals import ProxyChanged
 from models.scoring.rules.stages import Stage
-from models.voting.actions.corrections.guarded_changes import move_paper_sheet
 
 UNITS_SHOWN = 16
 
@@ -101,12 +99,9 @@ def move_sheet(
     turn: Turn, sheet_id: int, entry_number: int, target_id: int, target_number: int
 ) -> Screen:
     """Move the entry as it was shown."""
-    try:
-        move_paper_sheet(
-            turn.session, turn.me, (sheet_id, entry_number), (target_id, target_number), turn.now
-        )
-    except ConsentNeeded as needed:
-        return request_consent(turn, needed)
+    move_entry(
+        turn.session, turn.me, (sheet_id, entry_number), (target_id, target_number), turn.now
+    )
     target = access.proxy_sheet(turn.session, turn.me, target_id, turn.today)
     notice = turn.t(
         "✅ Entered for %(unit)s: %(points)s points.",

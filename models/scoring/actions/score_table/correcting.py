@@ -137,6 +137,7 @@ def _correct_locked_table(
     if period.version == version:  # the same result with the same reason
         begin_version(session, period, now)
     request.old_points, request.new_points = moved or (None, None)
+    by_operator = request in session and request.confirmed_by is None
     session.add(request)
     session.flush()  # a voted request is new, and its letter needs the id
     unit_id = opened.sheet.unit_id
@@ -152,7 +153,15 @@ def _correct_locked_table(
     )
     stage_changes.lock_corrected(session, me, period, request.why, now)
     people = list_other_people(session, me, period.cluster_id, today)
-    enqueue_letters(session, now, "table-corrected", str(request.id), people, request=request.id)
+    enqueue_letters(
+        session,
+        now,
+        "table-corrected",
+        str(request.id),
+        people,
+        request=request.id,
+        by_operator=by_operator,
+    )
 
 
 def undo_change(

@@ -9,14 +9,20 @@ from decimal import Decimal
 from sqlalchemy import and_, or_
 from sqlmodel import Session, col, select
 
-from models.people.access import Actor, Right, list_own_unit_ids, load_actor, may
-from models.people.queries.consent import has_other_people, list_second_offices
-from models.people.queries.members import MemberUnit, joined_people, member_units
+from models.people.access import Actor, Right, list_own_unit_ids, may
+from models.people.queries.consent import find_approvers, list_second_offices, needs_second_office
+from models.people.queries.members import (
+    MemberUnit,
+    joined_people,
+    list_representatives,
+    member_units,
+)
 from models.people.refusals import NotForYou
-from models.people.tables import Office, Person
+from models.people.rules.consent import ConsentKind, ConsentState
+from models.people.tables import ConsentRequest, Person
 from models.scoring.queries.score_table.scores import ScoreTable, TableCorrection
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import Period, Reopening, Sheet, TableVersion
+from models.scoring.tables import Period, Reopening, TableVersion
 from models.shared import audit_verbs
 from models.shared.audit import Audit
 from models.shared.dates import local_date
@@ -56,22 +62,11 @@ def waiting_reopening(session: Session, period_id: int) -> Reopening | None:
 def list_confirming_units(
     session: Session, period: Period, asker: Actor, unit_id: int | None, today: date
 ) -> list[MemberUnit]:
-    """List the second offices of a request; `unit_id` is the unit whose points it changes.
-
-    The head in office is one only for her predecessor.
-    """
+    """List the second offices of a new request; `unit_id` is the unit whose points it changes."""
     own = list_own_unit_ids(asker, period.cluster_id)
-    is_own = unit_id in own
-    if not _has_handed_over(asker, period):
-        members = member_units(session, period.cluster_id, today)
-        own |= {unit.unit_id for unit in members if Office.HEAD in unit.offices}
-    return list_second_offices(session, period.cluster_id, own, today, is_about_own_points=is_own)
-
-
-def _has_handed_over(asker: Actor, period: Period) -> bool:
-    seats = (seat for seat in asker.seats if seat.cluster_id == period.cluster_id)
-    was_head = any(period.year in seat.was_head for seat in seats)
-    return was_head and not may(asker, period.cluster_id, Right.RUN)
+    return list_second_offices(
+        session, period.cluster_id, own, today, is_about_own_points=unit_id in own
+    )
 
 
 def list_joined_confirmers(
@@ -89,34 +84,38 @@ def list_awaited_confirmers(
     session: Session, period: Period, request: Reopening, today: date
 ) -> list[str]:
     """Name the units for whose confirmation a request waits."""
-    unit_id = session.get_one(Sheet, request.sheet_id).unit_id if request.sheet_id else None
-    asker = load_actor(session, request.by, today)
-    return list_joined_confirmers(session, period, asker, unit_id, today)
+    approvers = find_approvers(session, find_consent_request(session, period, request), today)
+    people = list_representatives(session, period.cluster_id, today)
+    unit_ids = {person.unit_id for person in people if person.person_id in approvers}
+    members = member_units(session, period.cluster_id, today)
+    return [unit.short_name for unit in members if unit.unit_id in unit_ids]
 
 
 def may_correct_alone(
     session: Session, me: Actor, cluster_id: int, year: int | None = None
 ) -> bool:
     """Say whether the actor is a head with nobody to ask: no other unit has ever joined."""
-    own = list_own_unit_ids(me, cluster_id)
-    is_head = may(me, cluster_id, Right.RUN, year)
-    return is_head and not has_other_people(session, cluster_id, me.person_id, own)
+    return may(me, cluster_id, Right.RUN, year) and not needs_second_office(session, me, cluster_id)
 
 
 def may_confirm(
     session: Session, me: Actor, period: Period, request: Reopening, today: date
 ) -> bool:
     """Say whether the actor can be the second office for a request, or needs none for her own."""
+    consent = find_consent_request(session, period, request)
+    if consent.state is ConsentState.GIVEN:  # just now, and it is being carried out
+        return True
     if request.sheet_id and request.by == me.person_id:
         return may_correct_alone(session, me, period.cluster_id, period.year)
-    asker, mine = load_actor(session, request.by, today), list_own_unit_ids(me, period.cluster_id)
-    if me.person_id == request.by or mine & list_own_unit_ids(asker, period.cluster_id):
-        return False
-    if may(me, period.cluster_id, Right.RUN) and not _has_handed_over(asker, period):
-        return False
-    unit_id = session.get_one(Sheet, request.sheet_id).unit_id if request.sheet_id else None
-    units = list_confirming_units(session, period, asker, unit_id, today)
-    return any(unit.unit_id in mine for unit in units)
+    return me.person_id in find_approvers(session, consent, today)
+
+
+def find_consent_request(session: Session, period: Period, request: Reopening) -> ConsentRequest:
+    """Return the request for a second office that was filed with a waiting change."""
+    query = select(ConsentRequest).filter_by(
+        cluster_id=period.cluster_id, kind=ConsentKind.CORRECTION
+    )
+    return next(x for x in session.exec(query).all() if x.details["reopening"] == request.id)
 
 
 def require_say_in_request(session: Session, me: Actor, period: Period, today: date) -> None:

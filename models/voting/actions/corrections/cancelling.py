@@ -15,9 +15,8 @@ from models.honours.queries.honours import proposal_for
 from models.people.access import (
     Actor,
     Right,
-    list_own_unit_ids,
 )
-from models.people.queries.consent import find_seconding_unit, has_other_people
+from models.people.queries.consent import find_seconding_unit
 from models.people.rules.consent import ConsentKind
 from models.people.tables import ConsentRequest
 from models.shared.dates import local_date
@@ -80,11 +79,6 @@ def withdraw_honour(
         require_second_office(session, me, proposal.cluster_id, ConsentKind.WITHDRAW, details)
     correction = _add_consent(session, VoteCorrection(CorrectionKind.WITHDRAWN, now), consent, now)
     withdraw_proposal(session, me, proposal_id, why, now, correction)
-
-
-def needs_second_office(session: Session, me: Actor, cluster_id: int) -> bool:
-    """Tell whether the head has anybody to ask: somebody of another unit has joined, ever."""
-    return has_other_people(session, cluster_id, me.person_id, list_own_unit_ids(me, cluster_id))
 
 
 def _add_consent(

@@ -12,6 +12,7 @@ from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions.score_table import review
 from models.scoring.actions.score_table.correcting import make_approved_change, undo_change
+from models.scoring.actions.stage_changes import drop_request
 from models.scoring.queries.score_table.reopening import waiting_reopening
 from models.scoring.refusals import UnknownItem
 from models.scoring.rules.stages import Stage
@@ -70,7 +71,7 @@ def apply_score_motion(session: Session, motion: Motion, now: datetime) -> None:
     change = _make_empty_change(session, motion, proposed, now)
     waiting = waiting_reopening(session, opened.period.id)
     if waiting and (waiting.sheet_id, waiting.code) == (proposed.sheet_id, proposed.code):
-        waiting.dropped_at = now  # the units have answered in place of the second office
+        drop_request(session, None, opened.period, waiting, now)  # the units have answered instead
     objection = session.get(Exchange, proposed.exchange_id) if proposed.exchange_id else None
     if read_count(motion.result).passed:
         # A vote must be counted even if its sheet was replaced by one without this item.

@@ -1,7 +1,7 @@
 """The head adds, renames, merges and ends units, without disturbing any vote."""
 
 from collections.abc import Mapping, Sequence
-from datetime import datetime
+from datetime import date, datetime
 from itertools import product
 
 from sqlalchemy import func
@@ -17,11 +17,11 @@ from models.people.actions.units import revert_edits, write_change
 from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
 from models.people.queries.consent import list_past_holders
 from models.people.queries.members import list_other_people, map_unit_codes, member_units
-from models.people.queries.unit_changes import list_changes
+from models.people.queries.unit_changes import list_changes, list_terms
 from models.people.refusals import ChangeBuiltOn
 from models.people.rules.consent import ConsentKind, SeatChange
 from models.people.rules.unit_change import ChangeKind, UnitRequest
-from models.people.tables import ConsentRequest, Mandate, Membership, UnitChange
+from models.people.tables import ConsentRequest, Mandate, Membership, Office, UnitChange
 from models.pledges.actions.agreement import settle_agreement
 from models.record.actions import append_entry
 from models.record.tables import RecordEntry
@@ -31,9 +31,10 @@ from models.shared import audit_verbs
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.topic_names import cluster_topic, group_topic
-from models.voting.actions.corrections.ranking_guard import guard_unranking
 from models.voting.queries.units.membership import check_change, is_built_on
 from models.year.queries.calendar import find_working_year
+
+_AS_HEAD = {"office": Office.HEAD.value}
 
 
 def change_units(
@@ -62,11 +63,10 @@ def change_units(
         asked = ConsentKind.UNITS, cluster_id, me.person_id, list(request.unit_ids)
         seats = SeatChange(*asked, None, me.person_id if gains else None, details=request.to_json())
         require_consent(session, seats, now, consent)
-    if request.unranked and consent is None:
-        guard_unranking(session, me, cluster_id, request, now)
     last_seat = session.exec(select(func.max(Mandate.id))).one() or 0
     told = list_other_people(session, me, cluster_id, local_date(now))
     meetings = _list_general_meetings(session, cluster_id, now)
+    passed_terms = _list_passing_head_terms(session, cluster_id, request)
     unit_id, edits = write_change(session, me, cluster_id, request)
     gained = select(Mandate).where(
         Mandate.person_id == me.person_id, Mandate.unit_id == unit_id, col(Mandate.id) > last_seat
@@ -90,6 +90,9 @@ def change_units(
     session.add(change)
     session.flush()  # the letters need its id
     _announce(session, me, change, told, now)
+    for first, last in passed_terms:
+        days = {"from": first.isoformat(), "to": last.isoformat(), "ballot": ""}
+        record_name_change(session, me, cluster_id, unit_id, "elected", _AS_HEAD | days, now)
     return change
 
 
@@ -120,7 +123,21 @@ def undo_change(session: Session, me: Actor, change_id: int, now: datetime) -> U
         set_unranked(session, me, cluster_id, request.leaving, now, unranked=False)
     change.undone_at = now
     _announce(session, me, change, [*told, *list_other_people(session, me, cluster_id, today)], now)
+    if _list_passing_head_terms(session, cluster_id, request):
+        record_name_change(session, me, cluster_id, change.unit_id, "term-withdrawn", _AS_HEAD, now)
     return change
+
+
+def _list_passing_head_terms(
+    session: Session, cluster_id: int, request: UnitRequest
+) -> list[tuple[date, date]]:
+    """List the days of the elected head's terms that a merger gives to another unit."""
+    return [
+        (max(term.from_on, request.day), term.to_on)
+        for term in list_terms(session, cluster_id, request.day)
+        if term.motion_id and term.office is Office.HEAD and term.unit_id in request.leaving
+        if term.to_on >= request.day
+    ]
 
 
 def lock_unit_changes(session: Session, cluster_id: int) -> UnitChange | None:
@@ -163,7 +180,7 @@ def record_name_change(
     names: Mapping[str, object],
     now: datetime,
 ) -> RecordEntry:
-    """Write a unit's new name or spelling into the record. The caller has checked the right."""
+    """Write a unit's new name or office into the record. The caller has checked the right."""
     year = find_working_year(session, cluster_id, local_date(now))
     facts = {"unit": map_unit_codes(session, [unit_id])[unit_id], **names}
     return append_entry(session, cluster_id, year, kind, facts, now, me)

@@ -1,0 +1,42 @@
+"""The job that lets a decision take effect although the head does nothing."""
+
+from collections.abc import Callable
+from functools import partial
+
+from sqlmodel import Session
+
+from bot.clock import Clock
+from bot.database import TRANSIENT, Database
+from bot.logs import log_error
+from models.elections.actions.election import record_due_term
+from models.shared.dates import local_date
+from models.shared.refusals import Refusal
+from models.voting.actions.counting import close_agreed_count
+from models.voting.actions.witnessing import settle_unattended_results
+from models.voting.queries.conferences.conference import list_due_elections
+from models.voting.queries.unattended import list_unattended_counts, list_unattended_sessions
+
+
+async def settle_unattended_votes(database: Database, clock: Clock) -> None:
+    """Close agreed paper counts, ask for witnesses, and record due terms.
+
+    Each has a transaction of its own. Safe in any number of processes.
+    """
+    now = clock()
+    for motion_id in await database.run(partial(list_unattended_counts, now=now)):
+        await _try(database, partial(close_agreed_count, motion_id=motion_id, now=now))
+    for session_id in await database.run(partial(list_unattended_sessions, now=now)):
+        await _try(database, partial(settle_unattended_results, session_id=session_id, now=now))
+    for motion_id in await database.run(partial(list_due_elections, today=local_date(now))):
+        await _try(database, partial(record_due_term, motion_id=motion_id, now=now))
+
+
+async def _try(database: Database, work: Callable[[Session], object]) -> None:
+    try:
+        await database.run(work)
+    except Refusal:  # the tellers differ, or the result is provisional or has just been replaced
+        return
+    except TRANSIENT:
+        raise
+    except Exception as error:  # noqa: BLE001 - one bad vote must not hold up the others
+        log_error("terms", error)

@@ -1,0 +1,216 @@
+"""Word what a request would change in the decided facts (`models.voting.queries.decided_facts`)."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+
+from markupsafe import Markup
+from sqlmodel import Session, col, select
+
+from handlers.formatting import office_name, period_name
+from handlers.i18n import Translator
+from handlers.screen import join_lines, to_plain_text
+from models.criteria.queries import find_current, find_previous_adopted_table
+from models.criteria.tables import CriteriaSet, SetState
+from models.honours.tables import HonourProposal, HonourState
+from models.people.queries.members import unit_names
+from models.people.tables import Cluster, ConsentRequest, Office
+from models.scoring.queries.progress_board import table_for
+from models.scoring.tables import Period
+from models.shared.dates import local_date
+from models.voting.queries.criteria_changes import compare_versions
+from models.voting.queries.decided_facts import Difference
+from models.voting.rules.motion import read_terms
+from models.voting.rules.strictness import count_fewest_in_favour
+from models.voting.rules.tally import quorum_needed
+
+_CODES_ROOM, _NAME_ROOM, _LINES_SHOWN = 600, 60, 8
+
+
+@dataclass(frozen=True, slots=True)
+class _Context:
+    session: Session
+    request: ConsentRequest
+    t: Translator
+
+    def name_unit(self, unit_id: int) -> str:
+        return unit_names(self.session, [unit_id], local_date(self.request.at))[unit_id][0]
+
+    def name_period(self, period_id: int) -> Markup:
+        period = self.session.get_one(Period, period_id)
+        return period_name(period.code, period.year, self.t)
+
+    def shorten(self, lines: list[Markup]) -> list[Markup]:
+        more = len(lines[_LINES_SHOWN:])
+        rest = [self.t("Further changes: %(count)s.", count=more)] if more else []
+        return lines[:_LINES_SHOWN] + rest
+
+
+def describe_differences(session: Session, request: ConsentRequest, t: Translator) -> Markup:
+    """Say what a request would change. One that lists no differences is described by its kind."""
+    own = {**request.details, "kind": request.kind.value}
+    if proposal_id := own.get("proposal"):
+        row = session.get_one(HonourProposal, proposal_id)
+        state = own["kind"].replace("withdraw", HonourState.WITHDRAWN)
+        own = {"kind": "honour", "state": state, "unit": row.unit_id, "vi": row.vi, "en": row.en}
+    context = _Context(session, request, t)
+    return join_lines(
+        *(
+            line
+            for difference in request.details.get("differences", [own])
+            for line in _WORDINGS[difference["kind"]](context, difference)
+        )
+    )
+
+
+def _describe_term(context: _Context, term: Difference) -> Iterator[Markup]:
+    t, cluster = context.t, context.session.get_one(Cluster, context.request.cluster_id)
+    office = office_name(Office(term["office"]), cluster.kind, t)
+    for rival in term.get("rivals", ()):
+        unit = context.name_unit(rival)
+        yield t("%(unit)s becomes %(office)s, against the units' vote.", unit=unit, office=office)
+    if not term["unit"]:
+        return
+    elected = {"unit": context.name_unit(term["unit"]), "office": office}
+    if term["days"]:
+        first, last = map(date.fromisoformat, term["days"])
+        days = t("from %(first)s to %(last)s", first=t.date(first), last=t.date(last))
+        yield t(
+            "%(unit)s was elected %(office)s, and would serve only %(days)s.", days=days, **elected
+        )
+    else:
+        yield t("%(unit)s was elected %(office)s, and would lose that term.", **elected)
+
+
+def _describe_honour(context: _Context, honour: Difference) -> Iterator[Markup]:
+    t = context.t
+    params = {
+        "honour": t.pick(honour["vi"], honour["en"]),
+        "unit": context.name_unit(honour["unit"]),
+    }
+    if honour["state"] == HonourState.NOT_AWARDED:
+        yield t("Record that the higher level has refused %(honour)s for %(unit)s.", **params)
+    elif honour["state"] == HonourState.WITHDRAWN:
+        yield t(
+            "Withdraw the proposal of %(honour)s for %(unit)s, which the units have voted for.",
+            **params,
+        )
+    else:
+        yield t("Propose %(honour)s for %(unit)s, against the units' vote.", **params)
+
+
+def _describe_criteria(context: _Context, criteria: Difference) -> Iterator[Markup]:
+    t = context.t
+    year = criteria.get("year") or context.session.get_one(CriteriaSet, criteria["set"]).year
+    yield t("Adopt a changed criteria table for %(year)s.", year=year)
+    if "is_rejected" in criteria:
+        yield t("The units have voted on it, and have not passed it.")
+    elif criteria["is_voted"]:
+        yield t("It is not the one that the units voted for.")
+    if codes := to_plain_text(", ".join(criteria["changed"]), _CODES_ROOM):
+        yield t("Items that differ from the table in use: %(codes)s", codes=codes)
+    yield from context.shorten(_list_new_maximums(context, year, criteria["stamp"]))
+    if "rule" in criteria:
+        yield compare_rules(criteria, t)
+
+
+def _list_new_maximums(context: _Context, year: int, stamp: str) -> list[Markup]:
+    """Word the changed maximums, as long as the draft is the one that was asked for."""
+    t, place = context.t, (context.session, context.request.cluster_id, year)
+    drafts = select(CriteriaSet).filter_by(cluster_id=place[1], year=year, state=SetState.DRAFT)
+    draft = context.session.exec(
+        drafts.where(col(CriteriaSet.content_hash).startswith(stamp))
+    ).first()
+    current = find_current(*place) or find_previous_adopted_table(*place)
+    if draft is None or current is None:
+        return []
+    return [
+        t(
+            "%(name)s: at most %(old)s → %(new)s points",
+            name=to_plain_text(f"{new.code} {t.pick(new.name_vi, new.name_en)}", _NAME_ROOM),
+            old=t.points(old.max),
+            new=t.points(new.max),
+        )
+        for old, new in compare_versions(draft, current).comparison.revalued
+    ]
+
+
+def compare_rules(details: Difference, t: Translator) -> Markup:
+    """Say how many units a lower voting rule needs, beside the cluster's own."""
+    terms, rule = read_terms(details["terms"]), read_terms(details["rule"])
+    entitled = details["entitled"]
+    return t(
+        "Of %(all)s units, %(quorum)s would have to take part and %(votes)s to agree. The rule "
+        "asks for %(usual_quorum)s and %(usual_votes)s.",
+        all=entitled,
+        quorum=quorum_needed(terms.quorum, entitled),
+        votes=count_fewest_in_favour(terms, entitled),
+        usual_quorum=quorum_needed(rule.quorum, entitled),
+        usual_votes=count_fewest_in_favour(rule, entitled),
+    )
+
+
+def _describe_period(context: _Context, period: Difference) -> Iterator[Markup]:
+    yield context.t(
+        "Cancel the self-scoring for %(period)s. What the units have entered no longer counts.",
+        period=context.name_period(period["period"]),
+    )
+
+
+def _describe_table(context: _Context, table: Difference) -> Iterator[Markup]:
+    t, period = context.t, context.name_period(table["period"])
+    if table.get("is_rejected"):
+        yield t(
+            "Lock the score table for %(period)s, which the units have rejected.", period=period
+        )
+    else:
+        yield t("Change the score table for %(period)s.", period=period)
+
+
+def _describe_ranking(context: _Context, change: Difference) -> Iterator[Markup]:
+    t, period = context.t, context.session.get_one(Period, change["period"])
+    yield from _describe_table(context, change)
+    grounds = {
+        x.code: t.pick(x.vi, x.en) for x in table_for(context.session, period).table.ineligibility
+    }
+    for unit_id, code, is_recorded in change.get("grounds", ()):
+        ground = to_plain_text(f"{code}. {grounds.get(code, '')}", _CODES_ROOM)
+        params = {"unit": context.name_unit(unit_id), "ground": ground}
+        if is_recorded:
+            yield t("Record this ground against %(unit)s: %(ground)s", **params)
+        else:
+            yield t("Lift this ground for %(unit)s: %(ground)s", **params)
+    totals = [
+        (
+            t("Total of %(unit)s", unit=context.name_unit(unit_id)),
+            *(x and t.points(Decimal(x)) for x in pair),
+        )
+        for unit_id, *pair in change["totals"]
+    ]
+    ranks = [
+        (t("Rank of %(unit)s", unit=context.name_unit(unit_id)), *pair)
+        for unit_id, *pair in change.get("ranks", ())
+    ]
+    yield from context.shorten(
+        [
+            Markup("{}: {} → {}").format(name, old or "–", new or "–")
+            for name, old, new in totals + ranks
+        ]
+    )
+    if change.get("is_approved"):
+        yield t("The units approved the score table by vote.")
+    if codes := to_plain_text(", ".join(change["voted"]), _CODES_ROOM):
+        yield t("It changes items that were put to the vote: %(codes)s", codes=codes)
+    if change["is_favoured"]:
+        yield t("It improves the points, rank or honour of the unit that asks for it.")
+
+
+_WORDINGS = {
+    "term": _describe_term,
+    "honour": _describe_honour,
+    "criteria": _describe_criteria,
+    "period": _describe_period,
+    "table": _describe_table,
+    "ranking": _describe_ranking,
+}

@@ -1,0 +1,122 @@
+"""Compare the decided facts around an officer's request, and repeat it once it is confirmed."""
+
+from collections.abc import Callable
+from datetime import datetime
+from functools import partial, wraps
+from random import SystemRandom
+
+from sqlmodel import Session
+
+from handlers import on
+from handlers.i18n import translator
+from handlers.screen import Screen
+from handlers.turn import Turn
+from models.people.access import Actor, load_actor
+from models.people.actions.consent import call_for_second_office, record_consent
+from models.people.refusals import ConsentNeeded, RequestOutdated
+from models.people.rules.consent import ConsentKind
+from models.people.tables import ConsentRequest
+from models.shared.dates import local_date
+from models.shared.refusals import Refusal
+from models.voting.actions.corrections.comparison import keep_decisions, list_office_clusters
+from models.voting.actions.corrections.decision_guard import log_second_office
+from models.voting.actions.units.consent import carry_out_request
+from models.voting.refusals import DecisionDiffers
+
+_TABLES = {
+    "act": on.ACTS,
+    "idempotent act": on.IDEMPOTENT_ACTS,
+    "text": on.ANSWERS,
+    "form": on.FORMS,
+    "file": on.FILES,
+}
+_BALLOTS_AND_CELLS = ("ballot.", "sheet.", "appraisal.")
+"""These come by the hundred, and are cast or saved before anything is decided."""
+_PLAIN: dict[tuple[str, str], on.Handler] = {}
+"""The handlers without the comparison, by table and route."""
+ShowRequest = Callable[[Turn, ConsentNeeded], Screen]
+
+
+def guard_writing_handlers(ask: ShowRequest) -> None:
+    """Put every registered handler that writes behind the comparison; `ask` files a request."""
+    for table, handlers in _TABLES.items():
+        for route, handler in handlers.items():
+            if route not in on.LIGHT_ACTS and not route.startswith(_BALLOTS_AND_CELLS):
+                _PLAIN[table, route] = handler
+                handlers[route] = _guard(table, route, ask)
+
+
+def _guard(table: str, route: str, ask: ShowRequest) -> on.Handler:
+    handler = _PLAIN[table, route]
+
+    def serve(turn: Turn) -> Screen:
+        try:
+            return handler(turn)
+        except ConsentNeeded as needed:
+            return ask(turn, needed)
+
+    @wraps(handler)
+    def compare(turn: Turn) -> Screen:
+        clusters = list_office_clusters(turn.person) if turn.person else ()
+        if not clusters:
+            return serve(turn)
+        try:
+            return keep_decisions(turn.session, turn.me, clusters, turn.now, partial(serve, turn))
+        except DecisionDiffers as refusal:
+            if turn.upload:  # a file is not kept, so the request could not be repeated
+                raise
+            typed = {"text": turn.text, "filled": dict(turn.filled), "kept": dict(turn.kept)}
+            details = {
+                "differences": refusal.differences,
+                "why": turn.text if table == "text" else "",
+                "repeat": {"table": table, "route": route, "args": list(turn.args), **typed},
+            }
+            return ask(
+                turn,
+                call_for_second_office(turn.me, refusal.cluster_id, ConsentKind.DECISION, details),
+            )
+
+    return compare
+
+
+def give_consent(session: Session, me: Actor | None, request_id: int, now: datetime) -> None:
+    """Agree to a request, and make its change if nobody else has to.
+
+    Who: somebody of the unit or of a second office; the operator (`me` is none). When: the request
+    waits. Does: runs the action in the asker's name, with all its checks. Refuses: NotYourCluster,
+    NotYoursToConfirm, RequestOver, RequestOutdated, and what that action refuses.
+    """
+    request = record_consent(session, me, request_id, now)
+    if request is None:
+        return
+    if request.kind is ConsentKind.DECISION:
+        _repeat(session, request, now)
+    else:
+        carry_out_request(session, me, request, now)
+
+
+def _repeat(session: Session, request: ConsentRequest, now: datetime) -> None:
+    """Serve the asker's request again. It must change exactly what the second office was shown."""
+    asked, differences = request.details["repeat"], request.details["differences"]
+    asker = load_actor(session, request.asked_by, local_date(now))
+    turn = Turn(
+        session,
+        now,
+        translator(asker.locale),
+        SystemRandom(),
+        bot_name="",
+        chat_id=0,
+        person=asker,
+        args=tuple(asked["args"]),
+        text=asked["text"],
+        filled=asked["filled"],
+        kept=asked["kept"],
+    )
+    serve = partial(_PLAIN[asked["table"], asked["route"]], turn)
+    try:
+        keep_decisions(session, asker, [request.cluster_id], now, serve, differences)
+    except Refusal:
+        raise RequestOutdated from None
+    period_ids = {difference["period"] for difference in differences if "period" in difference}
+    for period_id in period_ids:  # the minutes name who has confirmed a change of the table
+        log_second_office(session, request, f"period:{period_id}", now)

@@ -1,0 +1,336 @@
+"""What stands in a cluster on the matters that its units decide, and how two readings differ.
+
+A difference is plain JSON, because a request for a second office stores it.
+"""
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date, datetime, timedelta
+from decimal import Decimal
+from typing import Any, NamedTuple
+
+from sqlmodel import Session, col, select
+
+from models.criteria.queries import read_table_document
+from models.criteria.rules.comparison import compare_tables
+from models.criteria.tables import CriteriaSet, SetState
+from models.elections.queries.election import OFFICE_OF
+from models.elections.rules.terms_of_office import is_curtailed, usual_term
+from models.honours.queries.honours import list_proposals, votes_of_year
+from models.honours.tables import HonourProposal, HonourState
+from models.people.access import Actor, Right, list_own_unit_ids, may
+from models.people.queries.members import member_units
+from models.people.queries.unit_changes import load_memberships
+from models.people.rules.consent import ConsentState
+from models.people.tables import ConsentRequest, Office, OfficeTerm
+from models.scoring.queries.score_table.changes import favours_units, is_item_voted
+from models.scoring.queries.score_table.ranking import score_table
+from models.scoring.queries.score_table.scores import ScoreTable, TableRow
+from models.scoring.rules.stages import Stage, TableApproval
+from models.scoring.tables import Entry, Period, Sheet
+from models.scoring.visibility import build_reader
+from models.shared.dates import local_date
+from models.voting.queries.corrections import list_winners
+from models.voting.queries.decisions import list_rejected_candidates
+from models.voting.queries.score_table_votes import find_approval
+from models.voting.queries.voted_criteria import (
+    contradicts_votes,
+    describe_lowering,
+    is_rejected,
+    read_voting_rule,
+)
+from models.voting.rules.motion import MotionKind
+from models.voting.rules.score_motion import CHANGE
+from models.voting.rules.strictness import is_weaker
+from models.voting.tables import Motion, MotionState, ReviewSession, is_set_aside
+
+Difference = dict[str, Any]
+"""Its `kind` is `term`, `honour`, `criteria`, `period`, `table` or `ranking`."""
+YEARS_BACK = 2
+"""Votes and periods of earlier years are not read: no office can act on them any more."""
+_ENDED = (HonourState.WITHDRAWN, HonourState.NOT_AWARDED)
+
+
+class Term(NamedTuple):
+    """What has become of an election. `unit_id` is 0 if it chose nobody."""
+
+    office: Office
+    year: int
+    unit_id: int
+    days: tuple[date, date] | None
+    rivals: frozenset[int]
+    """The units that hold the office against the vote."""
+    has_left: bool
+
+
+class Scores(NamedTuple):
+    """A period's score table. Only one under review is read whole; a locked one has its version."""
+
+    stage: Stage
+    version: int
+    approval: TableApproval
+    table: ScoreTable | None
+
+
+@dataclass(frozen=True, slots=True)
+class DecidedFacts:
+    """One reading of a cluster. It holds no database row, so later writes leave it as it is."""
+
+    cluster_id: int
+    terms: Mapping[int, Term]
+    """By the id of the election."""
+    honours_as_voted: Mapping[int, bool]
+    """By the id of each proposal on which there was a vote."""
+    criteria: Mapping[int, int]
+    """The id of the table in force, by year."""
+    scores: Mapping[int, Scores]
+    """By the id of the period."""
+    score_counts: frozenset[int]
+    """The counted votes on a score table or on a change of points."""
+    consents: frozenset[int]
+
+
+def read_decided_facts(
+    session: Session, me: Actor | None, cluster_id: int, now: datetime
+) -> DecidedFacts:
+    """Read a cluster's terms, honours, criteria and score tables, whether passed or rejected."""
+    since = local_date(now).year - YEARS_BACK
+    counted = session.exec(
+        select(Motion, ReviewSession.year)
+        .join(ReviewSession, col(ReviewSession.id) == Motion.session_id)
+        .where(Motion.cluster_id == cluster_id, Motion.state == MotionState.CLOSED)
+        .where(Motion.kind != MotionKind.QUICK, ReviewSession.year >= since)
+        .order_by(col(Motion.closed_at), col(Motion.id))
+    ).all()
+    adopted = (
+        select(CriteriaSet.year, CriteriaSet.id)
+        .where(CriteriaSet.cluster_id == cluster_id)
+        .where(col(CriteriaSet.state).in_((SetState.ADOPTED, SetState.FROZEN)))
+        .order_by(col(CriteriaSet.version))
+    )
+    periods = select(Period).where(Period.cluster_id == cluster_id, Period.year >= since)
+    given = select(ConsentRequest.id).filter_by(cluster_id=cluster_id, state=ConsentState.GIVEN)
+    score_counts = frozenset(
+        vote.id
+        for vote, _ in counted
+        if vote.kind is MotionKind.SCORE_TABLE or CHANGE in vote.subject
+    )
+    return DecidedFacts(
+        cluster_id,
+        _read_terms(session, cluster_id, counted),
+        _read_honours(session, cluster_id, {year for _, year in counted}),
+        dict(session.exec(adopted).all()),
+        {
+            period.id: _read_scores(session, me, period, now, has_votes=bool(score_counts))
+            for period in session.exec(periods).all()
+        },
+        score_counts,
+        frozenset(session.exec(given)),
+    )
+
+
+def _read_terms(
+    session: Session, cluster_id: int, counted: Sequence[tuple[Motion, int]]
+) -> dict[int, Term]:
+    elections = [(x, year) for x, year in counted if x.kind in OFFICE_OF and not is_set_aside(x)]
+    if not elections:
+        return {}
+    rows = session.exec(select(OfficeTerm).filter_by(cluster_id=cluster_id)).all()
+    memberships = load_memberships(session, cluster_id)
+    # An election that chose somebody outranks a later one that did not.
+    by_weight = sorted(elections, key=lambda election: bool(list_winners(election[0])))
+    last_word = {(vote.kind, year): vote.id for vote, year in by_weight}
+    terms = {}
+    for vote, year in elections:
+        office, winner = OFFICE_OF[vote.kind], min(list_winners(vote), default=0)
+        held = [row for row in rows if row.office is office]
+        days = next(((row.from_on, row.to_on) for row in held if row.motion_id == vote.id), None)
+        if days is None and last_word[vote.kind, year] != vote.id:
+            continue
+        elected_on = local_date(vote.closed_at) if vote.closed_at else date.min
+        first, last = days or usual_term(year, elected_on)
+        holders = {x.unit_id for x in held if elected_on < x.from_on <= last and x.to_on >= first}
+        rivals = holders - {winner} if winner else holders & list_rejected_candidates(vote)
+        has_left = winner in memberships and (memberships[winner].to_on or last) < last
+        terms[vote.id] = Term(office, year, winner, days, frozenset(rivals), has_left)
+    return terms
+
+
+def _read_honours(session: Session, cluster_id: int, years: Collection[int]) -> dict[int, bool]:
+    is_as_voted = {}
+    for year in years:
+        proposals = list_proposals(session, cluster_id, year)
+        votes = votes_of_year(session, cluster_id, year) if proposals else {}
+        for row in proposals:
+            if (vote := votes.get((row.unit_id, row.code))) and not vote.waits:
+                is_as_voted[row.id] = vote.passed != (row.state in _ENDED)
+    return is_as_voted
+
+
+def _read_scores(
+    session: Session, me: Actor | None, period: Period, now: datetime, *, has_votes: bool
+) -> Scores:
+    approval, table, today = TableApproval.NONE, None, local_date(now)
+    if has_votes and period.stage.is_open:
+        approval = find_approval(session, period)
+    if period.stage is Stage.REVIEW:
+        table = score_table(session, period, build_reader(session, me, period, today), now, today)
+    return Scores(period.stage, period.version, approval, table)
+
+
+def list_differences(
+    session: Session, me: Actor | None, before: DecidedFacts, after: DecidedFacts, today: date
+) -> list[Difference]:
+    """List what has changed between two readings that no count and no second office covers.
+
+    Call it while the database is as `after` found it.
+    """
+    if after.consents - before.consents:
+        return []
+    own = list_own_unit_ids(me, before.cluster_id) if me else set()
+    return [
+        *_compare_terms(before.terms, after.terms, own, today),
+        *_compare_honours(session, before.honours_as_voted, after.honours_as_voted),
+        *_compare_criteria(session, before, after, today),
+        *_compare_scores(session, me, before, after, own),
+    ]
+
+
+def _compare_terms(
+    before: Mapping[int, Term], after: Mapping[int, Term], own: Collection[int], today: date
+) -> Iterator[Difference]:
+    pairs = {key: (before[key], new) for key, new in after.items() if key in before}
+    # A unit may give up its own term, and a winner its lesser office.
+    promoted = {new.unit_id for old, new in pairs.values() if new.days and not old.days}
+    for motion_id, (old, new) in pairs.items():
+        if old.days:
+            is_cut = new.days != old.days and new.unit_id not in promoted
+            is_cut &= new.days is None or new.days[1].year <= new.year or _is_short(new, today)
+        else:
+            is_cut = _is_short(new, today)
+        rivals, leaves = sorted(new.rivals - old.rivals), new.has_left and not old.has_left
+        if (is_cut or rivals or leaves) and new.unit_id not in own:
+            yield {
+                "kind": "term",
+                "motion": motion_id,
+                "office": new.office.value,
+                "unit": new.unit_id,
+                "days": [day.isoformat() for day in new.days or ()] if is_cut else [],
+                "rivals": rivals,
+                "leaves": leaves,
+            }
+
+
+def _is_short(term: Term, today: date) -> bool:
+    if term.days is None:
+        return False
+    eve = min(today, term.days[0] - timedelta(days=1))
+    return is_curtailed(term.days, usual_term(term.year, eve))
+
+
+def _compare_honours(
+    session: Session, before: Mapping[int, bool], after: Mapping[int, bool]
+) -> Iterator[Difference]:
+    for proposal_id, is_as_voted in after.items():
+        if not is_as_voted and before.get(proposal_id, True):
+            row = session.get_one(HonourProposal, proposal_id)
+            honour = {"unit": row.unit_id, "vi": row.vi, "en": row.en}
+            yield {"kind": "honour", "state": row.state.value, **honour}
+
+
+def _compare_criteria(
+    session: Session, before: DecidedFacts, after: DecidedFacts, today: date
+) -> Iterator[Difference]:
+    for year, set_id in after.criteria.items():
+        if before.criteria.get(year) == set_id:
+            continue
+        new, lowering, changed = session.get_one(CriteriaSet, set_id), {}, []
+        if earlier := [known for known in before.criteria if known <= year]:
+            old = session.get_one(CriteriaSet, before.criteria[max(earlier)])
+            terms, rule = read_voting_rule(session, new), read_voting_rule(session, old)
+            entitled = len(member_units(session, before.cluster_id, today))
+            if is_weaker(terms, rule, entitled):
+                lowering = describe_lowering(terms, rule, entitled)
+            changed = _list_changed_items(old, new)
+        verdict = contradicts_votes(session, new)
+        if verdict or (lowering and verdict is None):
+            yield {
+                "kind": "criteria",
+                "year": year,
+                "stamp": new.stamp,
+                "changed": changed,
+                "is_voted": bool(verdict),
+                **({"is_rejected": True} if is_rejected(session, new) else {}),
+                **lowering,
+            }
+
+
+def _list_changed_items(old: CriteriaSet, new: CriteriaSet) -> list[str]:
+    changes = compare_tables(read_table_document(old), read_table_document(new))
+    revalued = (item for _, item in changes.revalued)
+    return [item.code for item in (*changes.added, *changes.removed, *revalued, *changes.reworded)]
+
+
+def _compare_scores(
+    session: Session,
+    me: Actor | None,
+    before: DecidedFacts,
+    after: DecidedFacts,
+    own: Collection[int],
+) -> Iterator[Difference]:
+    if before.score_counts != after.score_counts:  # a count or its annulment has made the change
+        return
+    for period_id, old in before.scores.items():
+        new = after.scores.get(period_id, old)
+        about = {"period": period_id, "version": old.version}
+        if new.stage is Stage.CANCELLED and old.stage is not Stage.CANCELLED:
+            if _list_answering_units(session, period_id).difference(own):
+                yield {"kind": "period", **about}
+        elif old.stage.is_fixed and (new.version != old.version or not new.stage.is_fixed):
+            yield {"kind": "table", "is_rejected": False, **about}
+        elif new.approval is TableApproval.OVERRULED and old.approval is not new.approval:
+            yield {"kind": "table", "is_rejected": True, **about}
+        elif old.table and new.table and old.table.rows != new.table.rows:
+            is_head = me and may(me, before.cluster_id, Right.RUN, old.table.period.year)
+            change = _compare_rows(session, old.table, new.table, own if is_head else ())
+            is_unapproved = old.approval is TableApproval.APPROVED and new.version != old.version
+            if is_unapproved or change["voted"] or change["is_favoured"]:
+                yield {"kind": "ranking", "is_approved": is_unapproved, **about, **change}
+
+
+def _list_answering_units(session: Session, period_id: int) -> set[int]:
+    """List the units with any answer. Drafts count, or the head could return the sheets first."""
+    has_answer = select(Entry.sheet_id).where(Entry.sheet_id == Sheet.id).exists()
+    return {*session.exec(select(Sheet.unit_id).where(Sheet.period_id == period_id, has_answer))}
+
+
+def _compare_rows(
+    session: Session, before: ScoreTable, after: ScoreTable, own: Collection[int]
+) -> Difference:
+    old_rows = {row.sheet_id: row for row in before.rows}
+    pairs = [(old_rows[row.sheet_id], row) for row in after.rows if row.sheet_id in old_rows]
+    return {
+        "is_favoured": favours_units(before, after, own),
+        "voted": [
+            code
+            for old, new in pairs
+            for code in sorted(old.items.keys() | new.items.keys())
+            if _get_points(old, code) != _get_points(new, code)
+            and is_item_voted(session, old.sheet_id, code)
+        ],
+        "totals": [
+            [old.unit_id, *(None if row.final is None else str(row.final) for row in (old, new))]
+            for old, new in pairs
+            if old.final != new.final
+        ],
+        "ranks": [[old.unit_id, old.rank, new.rank] for old, new in pairs if old.rank != new.rank],
+        "grounds": [
+            [old.unit_id, code, code in new.grounds]
+            for old, new in pairs
+            for code in sorted({*old.grounds} ^ {*new.grounds})
+        ],
+    }
+
+
+def _get_points(row: TableRow, code: str) -> Decimal | None:
+    return row.items[code].final if code in row.items else None
