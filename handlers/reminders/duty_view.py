@@ -77,7 +77,7 @@ def name_shared_duty(duty: Duty, t: Translator) -> Markup:
         return t("Appraisal, %(period)s", period=_name_period(duty, t))
     if duty.kind is DutyKind.ANSWER and not duty.is_optional:
         return t("Questions and explanations without an answer")
-    if duty.kind is DutyKind.BALLOT:
+    if duty.kind is DutyKind.BALLOT and duty.about["all"] > 1:
         return t("Voting: %(title)s", title=duty.about["title"])
     return name_duty(duty, NO_NAMES, t)
 

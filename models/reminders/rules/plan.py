@@ -18,6 +18,7 @@ from models.reminders.rules.schedule import (
     ReminderTime,
     Tone,
     find_last_due_reminder,
+    fit_to_vote,
     list_last_call,
     list_reminder_times,
     next_after,
@@ -119,6 +120,8 @@ class ReminderSnapshot:
                 for slot in duty_slots
                 if slot.at >= since + (JUST_TOLD_IF_CALM if slot.tone is Tone.CALM else JUST_TOLD)
             )
+        if schedule is USUAL[DutyKind.BALLOT] and since:
+            return fit_to_vote(duty_slots, since, duty.due_at, zone)
         if duty.about.get("code") in WEEKS:  # the next one comes in seven days: once is enough
             return tuple(slot for slot in duty_slots if slot.days >= 0)[-1:]
         return duty_slots

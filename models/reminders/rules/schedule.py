@@ -9,9 +9,9 @@ from functools import lru_cache
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from models.people.rules.quiet_hours import local_moment
+from models.people.rules.quiet_hours import local_moment, skip_quiet_hours
 from models.reminders.refusals import ScheduleEmpty, ScheduleLimits
-from models.shared.dates import working_day_by, working_day_from
+from models.shared.dates import days_between, working_day_by, working_day_from
 from models.shared.duties import DutyKind
 from models.shared.refusals import StaleCard, UnknownButton
 
@@ -151,6 +151,9 @@ UNITS_FOREWARNED = ReminderSchedule(_make_steps((7, Tone.PLAIN, UNIT)), 0)
 LAST_CALL = ReminderSchedule(_make_steps((1, Tone.PLAIN, UNIT), (0, Tone.PLAIN, UNIT)), 0)
 """Before a right lapses, the last of these steps that leaves `TIME_TO_ACT` is taken."""
 TIME_TO_ACT = timedelta(hours=6)
+TIME_TO_VOTE = timedelta(minutes=30)
+"""A vote's reminder must leave this much; a vote in the hall gets none."""
+_OFFICE_HOURS = range(8, 17)
 SNOOZE_HOURS, MORNING_HOUR = 3, 9
 
 
@@ -187,6 +190,28 @@ def _steps(schedule: ReminderSchedule, due_at: datetime, zone: ZoneInfo) -> Iter
 def list_last_call(until: datetime, zone: str) -> tuple[ReminderTime, ...]:
     """Return the one reminder of a right that lapses at `until`."""
     return list_reminder_times(LAST_CALL, until - TIME_TO_ACT, zone)[-1:]
+
+
+def fit_to_vote(
+    steps: Sequence[ReminderTime], opened_at: datetime, closes_at: datetime, zone: str
+) -> tuple[ReminderTime, ...]:
+    """Let a vote's last reminder leave a quarter of its time, or `TIME_TO_ACT` if that is less.
+
+    It falls within office hours, unless that would be just after the opening.
+    """
+    margin, there = min((closes_at - opened_at) / 4, TIME_TO_ACT), ZoneInfo(zone)
+    at = (closes_at - margin).replace(second=0, microsecond=0)
+    if steps and steps[-1].days == 0 and steps[-1].at <= at:
+        return tuple(steps)
+    local = at.astimezone(there)
+    day = working_day_by(local.date() - timedelta(days=local.hour < _OFFICE_HOURS.start))
+    if day != local.date() or local.hour not in _OFFICE_HOURS:
+        afternoon = local_moment(day, _OFFICE_HOURS[-1], there)
+        is_fresh = afternoon < opened_at + margin
+        at = skip_quiet_hours(at, zone, LATEST_HOUR + 1, EARLIEST_HOUR) if is_fresh else afternoon
+    last = ReminderTime(at, days_between(at, closes_at), Tone.URGENT, EVERYBODY)
+    earlier = (step for step in steps if days_between(step.at, at) > 0)
+    return (*earlier, last) if at + TIME_TO_VOTE <= closes_at else tuple(earlier)
 
 
 def find_next_morning(now: datetime, zone: str) -> datetime:
