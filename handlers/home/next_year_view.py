@@ -10,8 +10,8 @@ from handlers.layout import Details, Entry, Layout
 from handlers.navigation import make_home_row
 from handlers.route import pack
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines
-from handlers.year.calendar_view import offer_dossier_date
-from handlers.year.calendar_words import format_step_date, name_calendar_step, warn_of_early_dossier
+from handlers.year.calendar_view import list_disorder
+from handlers.year.calendar_words import format_step_date, name_calendar_step
 from models.next_year.queries import CarryOver, TableSource
 from models.shared.topic_names import cluster_topic
 from models.year.rules.steps import YearStep
@@ -32,8 +32,9 @@ def render_carry_over(
     layout = Layout(
         t("Begin the year %(year)s", year=year),
         context=plan.calendar.cluster_name,
-        body=join_lines(warning, is_draft and warn_of_early_dossier(plan.calendar, t)),
+        body=warning,
         entries=(
+            *(list_disorder(plan.calendar, now, t) if is_draft else ()),
             Entry(t("Criteria table"), note=_describe_table(plan, t), to=table.to),
             Entry(t("Honours"), note=t("Suggested as last year; the conference decides.")),
             Entry(
@@ -52,8 +53,7 @@ def render_carry_over(
     if not (plan.adopts_table or plan.issues_calendar):
         main = button(t("💬 Comments on drafts"), "consult.show", plan.consultation_id)
     main = main if repairs else replace(main, style="primary")
-    moving = offer_dossier_date(plan.calendar, t) if is_draft else ()
-    rows = (*repairs, (main,), *moving, make_home_row(t))
+    rows = (*repairs, (main,), make_home_row(t))
     route = pack("year.start", cluster_id, year)
     return compose(layout, rows, route=route, topic=cluster_topic(cluster_id))
 

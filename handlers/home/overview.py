@@ -92,7 +92,10 @@ def _describe_year(situation: Situation) -> str:
         code, at, schedule = review
         return join_lines(
             describe_conference_start(at, situation.t, code),
-            at > situation.now and warn_of_overrun(schedule, at, situation.t),
+            at > situation.now
+            and warn_of_overrun(
+                schedule, schedule.find_next_meeting(situation.now) or at, situation.t
+            ),
         )
     return (
         _describe_calendar(situation.calendar, situation.now, situation.t)

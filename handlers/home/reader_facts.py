@@ -107,7 +107,8 @@ class Situation:
     def calendar(self) -> YearCalendar:
         """The year that the cluster works on, whether or not its calendar is in force."""
         year = find_year_at_hand(self.survey.records, self.cluster_id, self.turn.today)
-        return build_calendar(self.survey.records, self.cluster_id, year, self.now)
+        in_force = self.survey.calendars.get((self.cluster_id, year))
+        return in_force or build_calendar(self.survey.records, self.cluster_id, year, self.now)
 
     @cached_property
     def proxy(self) -> Proxy | None:
@@ -152,13 +153,10 @@ class Situation:
         """Return the next step of the calendars in force that the unit has not done."""
         if not self.survey.has.calendar:
             return None
-        records = self.survey.records
-        years = (row.year for row in records.planned if row.cluster_id == self.cluster_id)
         ahead = (
             step
-            for calendar in (
-                build_calendar(records, self.cluster_id, year, self.now) for year in years
-            )
+            for calendar in self.survey.calendars.values()
+            if calendar.cluster_id == self.cluster_id
             for step in calendar.steps
             if step.at > self.now
             and not (step.done or calendar.is_optional(step) or self.seat.unit_id in step.done_by)

@@ -101,7 +101,7 @@ def list_repairs(
     rows = (
         *listed.turning,
         (to_names,),
-        (button(t("Change the day of the conference"), "schedule.show", cluster_id, role="link"),),
+        (button(t("Change the day of the conference"), "schedule.day", cluster_id, role="link"),),
         *([(restart,)] if is_in_office else []),
         make_home_row(t),
     )

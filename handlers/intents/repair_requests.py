@@ -116,7 +116,7 @@ def _propose_conference_day(facts: Facts, command: Command) -> ScreenOpening | N
         return None
     label = facts.turn.t("Change the day of the conference")
     if not command.at:
-        return ScreenOpening(button(label, "schedule.show", facts.cluster))
+        return ScreenOpening(button(label, "schedule.day", facts.cluster))
     code = choose_review_by_month(command.moment)
     return ScreenOpening(
         button(label, "schedule.propose", facts.cluster, code.value, command.moment)

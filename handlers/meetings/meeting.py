@@ -40,7 +40,7 @@ from models.voting.queries.agenda import is_linked
 from models.voting.queries.conferences.substitutes import add_proxy
 from models.year.queries.calendar import find_working_year, year_calendar
 from models.year.queries.review_deadlines import REVIEW_OF, load_current_schedule
-from models.year.rules.review_deadlines import Schedule, propose_deadlines
+from models.year.rules.review_deadlines import propose_deadlines
 from models.year.rules.steps import review_year
 
 
@@ -130,26 +130,18 @@ def preview_invitation(turn: Turn, meeting_id: int) -> Screen:
     return view.render_preview(as_called, invited, left_out, len(people), turn.t, warnings)
 
 
-def load_pre_meeting_deadlines(
-    turn: Turn, cluster_id: int, kind: MeetingKind, year: int
-) -> Schedule:
-    """Load the deadlines that lead to such a meeting; only a review conference has any."""
-    for code, review in REVIEW_OF.items():
-        if review.kind is kind:
-            return load_current_schedule(turn.session, cluster_id, year, code)
-    return Schedule()
-
-
 def list_overrun_warnings(
     turn: Turn, meeting: Meeting, starts_at: datetime, *, may_replan: bool = True
 ) -> tuple[Entry, ...]:
     """Warn of the deadlines that would end after the meeting begins, and lead to new ones."""
-    schedule = load_pre_meeting_deadlines(turn, meeting.cluster_id, meeting.kind, meeting.year)
+    code = next((code for code, review in REVIEW_OF.items() if review.kind is meeting.kind), None)
+    if code is None:
+        return ()
+    schedule = load_current_schedule(turn.session, meeting.cluster_id, meeting.year, code)
     warning = warn_of_overrun(schedule, starts_at, turn.t)
     if not (warning and may_replan and propose_deadlines(starts_at, turn.now)):
         to = pack("meeting.part", meeting.id, MeetingField.STARTS)
         return list_warnings([warning], turn.t("Another date"), to)
-    code = next(code for code, review in REVIEW_OF.items() if review.kind is meeting.kind)
     replan = make_replan_button(meeting.cluster_id, code, starts_at, turn.t)
     return list_warnings([warning], replan.label, replan.to)
 

@@ -29,10 +29,15 @@ from handlers.navigation import make_back_row
 from handlers.pledges.registration_view import lay_out_heading, list_honours, list_targets
 from handlers.practices.practice_view import _lay_out_practice
 from handlers.reports.report import _check_half
-from handlers.screen import Button, join_lines
+from handlers.screen import Button, Screen, compose, join_lines
 from handlers.turn import Turn
 from handlers.year.calendar import load_visible_calendar
 from handlers.year.calendar_view import _lay_out_heading
+from handlers.year.review_deadlines_view import (
+    _lay_out_deadlines,
+    ask_conference_day,
+    make_edit_button,
+)
 from models.announcements.queries import Announced, Reached
 from models.consultation.queries import ConsultationState
 from models.consultation.rules.consultation import Article, join_articles
@@ -44,8 +49,11 @@ from models.movements.queries import MovementState
 from models.movements.rules import MovementPlan
 from models.pledges.rules.agreement import AgreementItem
 from models.practices.queries import PracticeState
-from models.year.queries.calendar import YearCalendar
+from models.scoring.tables import PeriodCode
+from models.year.queries.calendar import StepState, YearCalendar
 from models.year.queries.half_years import Half
+from models.year.refusals import StepHasMeeting
+from models.year.rules.review_deadlines import Schedule
 
 NUMBERS, LABEL = 7, 40
 MAX_NAME_SHOWN = 24
@@ -237,3 +245,24 @@ def lead_back_to_draft(found: ConsultationState, t: Translator) -> tuple[Button]
 def lead_back_to_roll(state: Roll, t: Translator) -> tuple[Button]:
     """Make the row with the button back to the roll."""
     return make_back_row(t, "rollcall.show", state.meeting_id)
+
+
+def draw_no_schedule(cluster_id: int, t: Translator, *, runs: bool) -> Screen:
+    """Ask the head for the day of the conference; others get only the title."""
+    return (
+        ask_conference_day(cluster_id, t) if runs else compose(Layout(t("Day of the conference")))
+    )
+
+
+def draw_schedule(
+    cluster_id: int, year: int, code: PeriodCode, schedule: Schedule, t: Translator, *, runs: bool
+) -> Screen:
+    """Show a review's deadlines; the head can change the day of its conference."""
+    rows = ((make_edit_button(cluster_id, year, code, t),),) if runs else ()
+    return compose(_lay_out_deadlines(year, code, schedule, t), rows)
+
+
+def refer_to_meeting(calendar: YearCalendar, state: StepState, t: Translator) -> Screen:
+    """Explain that the step's date is changed on its meeting's screen."""
+    body = StepHasMeeting(state.at).said(t)
+    return compose(Layout(state.step.said(t), context=calendar.cluster_name, body=body))

@@ -8,7 +8,7 @@ from markupsafe import Markup
 
 from handlers.forms_view import fact
 from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, ProgressBar, Status
+from handlers.layout import Entry, Layout, ProgressBar
 from handlers.navigation import home_button, make_back_row
 from handlers.route import pack
 from handlers.screen import (
@@ -20,11 +20,15 @@ from handlers.screen import (
     shorten_names,
     split_into_rows,
 )
-from handlers.year.calendar_view import CalendarReader, get_calendar_key, make_topic
+from handlers.year.calendar_view import (
+    CalendarReader,
+    find_step_status,
+    get_calendar_key,
+    make_topic,
+)
 from handlers.year.calendar_words import (
     describe_begun_meeting,
     describe_step_task,
-    explain_day_off,
     format_days_left,
     format_short_date,
     format_step_date,
@@ -34,7 +38,6 @@ from handlers.year.calendar_words import (
 from handlers.year.layout_parts import collect, count_units, group, list_warnings, make_rows
 from models.people.rules.features import Feature
 from models.scoring.tables import PeriodCode
-from models.shared.dates import local_date
 from models.year.queries.calendar import MEETING_OF, PERIOD_OF, LinkKind, StepState, YearCalendar
 from models.year.rules.steps import MoveMode, StepMove, YearStep
 
@@ -51,18 +54,23 @@ TASK_ROUTES: Mapping[YearStep, str] = {
 def render_step(
     calendar: YearCalendar, state: StepState, reader: CalendarReader, now: datetime, t: Translator
 ) -> Screen:
-    """Show what a step asks and until when; the main button leads to its task."""
-    is_undated = calendar.is_undated(state)
-    day_off = "" if is_undated else explain_day_off(local_date(state.at), t)
+    """Show what a step asks and until when; the main button leads to its task.
+
+    The head may type a new date here.
+    """
+    is_ahead = state.at > now and not (state.done or calendar.is_undated(state))
     missing = [name for unit, name in calendar.units.items() if unit not in state.done_by]
     is_counted = bool(state.asked and state.by_units) and not state.done
     done, units = len(state.done_by), len(calendar.units)
-    is_over = calendar.passed(state, now) and not (state.done or is_undated)
-    move = (t("Move the date"), pack("calendar.move", *_get_step_key(calendar, state)))
+    move = pack("calendar.move", *_get_step_key(calendar, state))
+    may_move = reader.may_run and state.movable
+    days_off = warn_of_days_off([(state.step, state.at)], t) if is_ahead else ()
+    is_late = state in calendar.overdue(now)
     layout = Layout(
         name_calendar_step(state.step, t),
         context=t("%(cluster)s · %(year)s", cluster=calendar.cluster_name, year=calendar.year),
-        status=Status(t("Optional")) if is_undated else _find_status(calendar, state, now, t),
+        status=find_step_status(calendar, state, reader, now, t),
+        due=format_days_left(state.at, now, t).removeprefix("⚠️ ") if is_ahead or is_late else "",
         figure=count_units(done, units, t("units have done it")) if is_counted else None,
         progress=ProgressBar(done, units) if is_counted else None,
         body=describe_step_task(state.step, t),
@@ -70,20 +78,12 @@ def render_step(
             Entry(
                 t("Planned for") if state.done or state.is_suggested else t("Due on"),
                 _format_date(calendar, state, t),
-                note=_describe_link(state, t),
             ),
-            state.at != state.usual_at
-            and Entry(t("Usual date"), format_step_date(state.usual_at, t)),
-            *list_warnings(
-                [day_off and t("Not a working day: %(why)s.", why=day_off)],
-                *(move if reader.may_run and state.movable else ()),
-            ),
+            *list_warnings(days_off, *((t("Move the date"), move) if may_move else ())),
             is_counted and fact(t("Still to do it"), t.joined(shorten_names(missing))),
         ),
-        footnote=t("This date is over; nobody is reminded of it.")
-        if is_over
-        else describe_begun_meeting(state, now, t),
-        section=t("Calendar of the year"),
+        footnote=describe_begun_meeting(state, now, t),
+        section=t("Calendar"),
     )
     task = _find_task(calendar, state, reader, t)
     is_done = state.done or (state.by_units and reader.has_done(state))
@@ -93,40 +93,16 @@ def render_step(
         (*make_back_row(t, "calendar.show", calendar.cluster_id, calendar.year), home_button(t)),
     )
     route = pack("calendar.step", *_get_step_key(calendar, state))
-    return compose(layout, rows, route=route, topic=make_topic(calendar))
+    screen = compose(layout, rows, route=route, topic=make_topic(calendar))
+    return replace(screen, asks=move, expects="date") if may_move else screen
 
 
 def _format_date(calendar: YearCalendar, state: StepState, t: Translator) -> str:
     return t("No date chosen") if calendar.is_undated(state) else format_step_date(state.at, t)
 
 
-def _find_status(calendar: YearCalendar, state: StepState, now: datetime, t: Translator) -> Status:
-    if state.is_skipped:
-        return Status(t("No longer needed"))
-    if state.done:
-        return Status(t("The step is done"), "good")
-    if calendar.passed(state, now):
-        return Status(t("Past"))
-    if state.is_held(now):
-        return Status(t("Under way"), "waiting")
-    if state.is_suggested and now > state.at:
-        return Status(t("Not done"))
-    days_left = format_days_left(state.at, now, t).removeprefix("⚠️ ")
-    return Status(days_left, "bad" if now > state.at else "waiting")
-
-
 def _get_step_key(calendar: YearCalendar, state: StepState) -> tuple[int, int, str]:
     return (*get_calendar_key(calendar), state.step.value)
-
-
-def _describe_link(state: StepState, t: Translator) -> Markup:
-    if state.link is None:
-        return Markup("")
-    return {
-        LinkKind.PERIOD: t("This is the deadline of the self-scoring period that is open."),
-        LinkKind.ROUND: t("This is the deadline of the round of cross-scoring."),
-        LinkKind.MEETING: t("This is the time of the meeting to which the units are invited."),
-    }[state.link.kind]
 
 
 def _find_task(
@@ -337,22 +313,3 @@ def _list_confirm_rows(
         )
         for way in ways
     ]
-
-
-def refer_to_meeting(calendar: YearCalendar, state: StepState, t: Translator) -> Screen:
-    """Explain that the step's date is a meeting's, and is changed on the meeting's screen."""
-    layout = Layout(
-        name_calendar_step(state.step, t),
-        body=t(
-            "The units are invited to this meeting for %(when)s. The date is changed on the "
-            "meeting's own card, so that everybody invited is told.",
-            when=format_step_date(state.at, t),
-        ),
-    )
-    meeting_id = state.link.ref if state.link is not None else 0
-    rows = make_rows(
-        button(t("Open the meeting"), "meeting.show", meeting_id, style="primary"),
-        (*make_back_row(t, "calendar.step", *_get_step_key(calendar, state)), home_button(t)),
-    )
-    route = pack("calendar.move", *_get_step_key(calendar, state))
-    return compose(layout, rows, route=route, topic=make_topic(calendar))

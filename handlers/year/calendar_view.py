@@ -1,16 +1,15 @@
 """Screens and letters of the year's calendar as a whole."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import quote
+from handlers.formatting import office_name, quote
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status, warn
 from handlers.navigation import home_button, make_back_row
-from handlers.paging import MENU_LIMIT
 from handlers.route import pack
 from handlers.screen import (
     Button,
@@ -32,12 +31,16 @@ from handlers.year.calendar_words import (
     name_calendar_step,
     name_step_owner,
     warn_of_days_off,
-    warn_of_early_dossier,
+    warn_of_disorder,
 )
-from handlers.year.layout_parts import collect, list_warnings, make_rows
+from handlers.year.layout_parts import list_warnings, make_rows
+from handlers.year.review_deadlines_view import make_replan_button, warn_of_overrun
+from models.people.tables import Office
 from models.shared.dates import local_date, name_holiday
 from models.shared.topic_names import cluster_topic
 from models.year.queries.calendar import LinkKind, StepState, YearCalendar
+from models.year.queries.review_deadlines import REVIEW_OF
+from models.year.rules.review_deadlines import Milestone
 from models.year.rules.steps import Copied, YearStep
 
 
@@ -76,11 +79,12 @@ def get_calendar_key(calendar: YearCalendar) -> tuple[int, int]:
 def render_calendar(
     calendar: YearCalendar, reader: CalendarReader, now: datetime, t: Translator
 ) -> Screen:
-    """List the steps by date, with their states. Only the head sees a draft's steps."""
+    """List the steps and the reviews' deadlines by date. Only the head sees a draft's steps."""
     is_visible = reader.may_run or calendar.planned_at is not None
     steps = calendar.steps if is_visible else ()
-    entries = tuple(_make_entry(calendar, state, reader, now, t) for state in steps)
-    at_hand = _find_steps_at_hand(calendar, now)
+    lines = [_make_step_line(calendar, state, reader, now, t) for state in steps]
+    lines = sorted((*lines, *_list_deadline_lines(calendar, steps, t)), key=lambda line: line.at)
+    warnings = _list_order_warnings(calendar, now, t) if reader.may_run else ()
     if is_visible:
         body = t("Today: %(day)s", day=t.day(now, get_reference_day(calendar)))
     elif reader.heads_from:
@@ -94,58 +98,91 @@ def render_calendar(
     layout = replace(
         _lay_out_heading(calendar, t),
         body=join_lines(body, _describe_draft(calendar, reader, t)),
-        entries=tuple(
-            entry if state in at_hand else replace(entry, to="")
-            for state, entry in zip(steps, entries, strict=True)
-        ),
+        entries=(*warnings, *(line.entry for line in lines)),
         footnote=t("In force since %(day)s.", day=t.date(calendar.planned_at))
         if calendar.planned_at
         else "",
     )
     rows = make_rows(
-        *(_list_action_rows(calendar, reader, t) if is_visible else ()),
+        *(_list_action_rows(calendar, reader, now, t) if is_visible else ()),
         not reader.may_run
         and button(t("Criteria table"), "criteria.table", calendar.cluster_id, role="link"),
         _make_year_row(calendar, reader),
         home_button(t),
     )
+    headings = (t("Step of the year"), t("Date and time"), t("Done by"), t("State"))
     return compose(
         layout,
         rows,
         route=pack("calendar.show", *get_calendar_key(calendar)),
         topic=make_topic(calendar),
-        table=_build_table(calendar, entries, t) if entries else None,
+        table=WideTable(headings, tuple(line.row for line in lines)) if lines else None,
     )
 
 
-def _find_steps_at_hand(calendar: YearCalendar, now: datetime) -> Sequence[StepState]:
-    """Return as many steps as a menu holds: the open ones first, then those that ended last."""
-    ended = [
-        state
-        for state in calendar.steps
-        if state.done or state.is_skipped or calendar.passed(state, now)
-    ]
-    still_open = [state for state in calendar.steps if state not in ended]
-    return [*still_open, *reversed(ended)][:MENU_LIMIT]
+@dataclass(frozen=True, slots=True)
+class _Line:
+    """A step or a deadline, as a row of the list and of a wide page's table."""
+
+    at: datetime
+    name: Entry
+    day: str
+    owner: str
+
+    @property
+    def entry(self) -> Entry:
+        return replace(self.name, note=Markup(" · ").join(filter(None, (self.day, self.owner))))
+
+    @property
+    def row(self) -> WideRow:
+        status = self.name.status.to_text() if self.name.status else ""
+        return WideRow((self.name.label, self.day, self.owner, status), self.name.to)
 
 
-def render_other_steps(
-    calendar: YearCalendar, reader: CalendarReader, now: datetime, t: Translator
-) -> Screen:
-    """List the steps that the calendar shows without a link."""
-    at_hand = _find_steps_at_hand(calendar, now)
-    others = [state for state in calendar.steps if state not in at_hand]
-    layout = replace(
-        _lay_out_heading(calendar, t),
-        entries=tuple(_make_entry(calendar, state, reader, now, t) for state in others),
+def _make_step_line(
+    calendar: YearCalendar, state: StepState, reader: CalendarReader, now: datetime, t: Translator
+) -> _Line:
+    name = name_calendar_step(state.step, t)
+    entry = Entry(
+        Markup("{}. {}").format(calendar.place(state), name),
+        status=find_step_status(calendar, state, reader, now, t),
+        to=pack("calendar.step", *get_calendar_key(calendar), state.step.value),
+        short=name,
     )
-    route = pack("calendar.others", *get_calendar_key(calendar))
-    return compose(
-        layout,
-        (make_back_row(t, "calendar.show", calendar.cluster_id, calendar.year),),
-        route=route,
-        topic=make_topic(calendar),
+    return _Line(
+        state.at, entry, _describe_date(calendar, state, t), _describe_owner(calendar, state, t)
     )
+
+
+def _list_deadline_lines(
+    calendar: YearCalendar, steps: Sequence[StepState], t: Translator
+) -> Iterator[_Line]:
+    """Yield the deadlines of unfinished stages, except those that one of the steps shows."""
+    shown = {(state.step, state.at) for state in steps}
+    for code, review in REVIEW_OF.items():
+        deadlines = calendar.reviews[code].deadlines
+        for stage, at in deadlines.items():
+            is_void = stage is Milestone.LATE and at <= deadlines.get(Milestone.SCORING, at)
+            if not is_void and (review.steps.get(stage), at) not in shown:
+                by_head = stage in (Milestone.APPRAISAL, Milestone.TABLE)
+                owner = office_name(Office.HEAD, calendar.kind, t) if by_head else ""
+                day = format_short_date(at, t, get_reference_day(calendar))
+                yield _Line(at, Entry(stage.said(t)), day, owner)
+
+
+def list_disorder(calendar: YearCalendar, now: datetime, t: Translator) -> tuple[Entry, ...]:
+    """Return the warning of two steps that are out of order; it leads to moving the later one."""
+    if (pair := calendar.find_misplaced(now)) is None:
+        return ()
+    step = pair[1] if calendar.state(pair[1]).movable else pair[0]
+    move = pack("calendar.move", *get_calendar_key(calendar), step.value)
+    return list_warnings([warn_of_disorder(calendar, now, t)], t("Move the date"), move)
+
+
+def _list_order_warnings(calendar: YearCalendar, now: datetime, t: Translator) -> tuple[Entry, ...]:
+    meetings = ((review, review.find_next_meeting(now)) for review in calendar.reviews.values())
+    overruns = (warn_of_overrun(review, at, t) for review, at in meetings if at)
+    return (*list_disorder(calendar, now, t), *list_warnings(overruns))
 
 
 def _lay_out_heading(calendar: YearCalendar, t: Translator) -> Layout:
@@ -153,25 +190,7 @@ def _lay_out_heading(calendar: YearCalendar, t: Translator) -> Layout:
     return Layout(
         t("Calendar of the year %(year)s", year=calendar.year),
         context=theme or calendar.cluster_name,
-        section=t("Calendar of the year"),
-    )
-
-
-def _build_table(calendar: YearCalendar, entries: Sequence[Entry], t: Translator) -> WideTable:
-    rows = (
-        WideRow(
-            (
-                entry.label,
-                _describe_date(calendar, state, t),
-                _describe_owner(calendar, state, t),
-                entry.status.to_text() if entry.status else "",
-            ),
-            entry.to,
-        )
-        for state, entry in zip(calendar.steps, entries, strict=True)
-    )
-    return WideTable(
-        (t("Step of the year"), t("Date and time"), t("Done by"), t("State")), tuple(rows)
+        section=t("Calendar"),
     )
 
 
@@ -198,7 +217,7 @@ def find_next_step(
     return next(ahead, None)
 
 
-def _find_status(
+def find_step_status(
     calendar: YearCalendar, state: StepState, reader: CalendarReader, now: datetime, t: Translator
 ) -> Status | None:
     """Return a step's state in a word; a step that is simply ahead has none."""
@@ -215,20 +234,6 @@ def _find_status(
         return Status(t("Past")) if calendar.passed(state, now) else late
     return (
         Status(t("Up next"), "waiting") if state is find_next_step(calendar, reader, now) else None
-    )
-
-
-def _make_entry(
-    calendar: YearCalendar, state: StepState, reader: CalendarReader, now: datetime, t: Translator
-) -> Entry:
-    name = name_calendar_step(state.step, t)
-    notes = (_describe_date(calendar, state, t), _describe_owner(calendar, state, t))
-    return Entry(
-        Markup("{}. {}").format(calendar.place(state), name),
-        status=_find_status(calendar, state, reader, now, t),
-        note=Markup(" · ").join(filter(None, notes)),
-        to=pack("calendar.step", *get_calendar_key(calendar), state.step.value),
-        short=name,
     )
 
 
@@ -256,20 +261,24 @@ def get_reference_day(calendar: YearCalendar) -> datetime:
     return next(state.usual_at for state in calendar.steps if state.step is YearStep.PLAN)
 
 
-def _list_action_rows(calendar: YearCalendar, reader: CalendarReader, t: Translator) -> Rows:
+def _offer_deadlines(calendar: YearCalendar, now: datetime, t: Translator) -> Button:
+    """Offer to count the deadlines back from the next conference, or first to give its day."""
+    for code, review in REVIEW_OF.items():
+        state = calendar.state(review.conference)
+        if calendar.is_dated(state) and state.starts_at > now:
+            return make_replan_button(calendar.cluster_id, code, state.starts_at, t)
+    return button(t("📅 Set the day of the conference"), "schedule.day", calendar.cluster_id)
+
+
+def _list_action_rows(
+    calendar: YearCalendar, reader: CalendarReader, now: datetime, t: Translator
+) -> Rows:
     key, is_drafting = get_calendar_key(calendar), reader.may_run and calendar.planned_at is None
     route = "year.start" if reader.carries_over else "calendar.making"
-    links = collect(
-        button(t("Open another step"), "calendar.others", *key, role="link"),
-        (reader.may_run or bool(calendar.scheduled))
-        and button(
-            t("Conference and deadlines"), "schedule.show", calendar.cluster_id, role="link"
-        ),
-        is_drafting and button(t("Take last year's dates"), "calendar.copying", *key, role="link"),
-    )
     return make_rows(
         is_drafting and button(t("✅ Put the calendar in force"), route, *key, style="primary"),
-        *links,
+        reader.may_run and replace(_offer_deadlines(calendar, now, t), role="link"),
+        is_drafting and button(t("Take last year's dates"), "calendar.copying", *key, role="link"),
         (
             button(t("Plan as a file"), "basis.plan", *key, role="link"),
             button(t("Download (.ics)"), "calendar.file", *key, role="link"),
@@ -310,11 +319,6 @@ def confirm_issuing_calendar(
         if state.at > now
         for sentence in warn_of_days_off([(state.step, state.at)], t)
     )
-    early_dossier = list_warnings(
-        [warn_of_early_dossier(calendar, t)],
-        t("Move the dossier's date"),
-        pack("calendar.move", *key, YearStep.DOSSIER.value),
-    )
     layout = replace(
         _lay_out_heading(calendar, t),
         body=join_paragraphs(
@@ -325,7 +329,7 @@ def confirm_issuing_calendar(
             ),
             quote(render_issue_letter(calendar, now, t).text),
         ),
-        entries=(*days_off, *early_dossier),
+        entries=(*days_off, *list_disorder(calendar, now, t)),
         footnote=join_lines(
             t(
                 "Everybody of the cluster will see this calendar, and whoever has to do a step "
@@ -342,14 +346,6 @@ def confirm_issuing_calendar(
     confirm = button(t("✅ Put the calendar in force"), "calendar.made", *key, style="primary")
     rows = ((confirm,), make_back_row(t, "calendar.show", calendar.cluster_id, calendar.year))
     return compose(layout, rows, route=pack("calendar.making", *key), is_dialog=True)
-
-
-def offer_dossier_date(calendar: YearCalendar, t: Translator) -> Rows:
-    """Return the button that moves a dossier that is due too early."""
-    if not calendar.is_dossier_early:
-        return ()
-    args = (*get_calendar_key(calendar), YearStep.DOSSIER.value)
-    return ((button(t("Move the dossier's date"), "calendar.move", *args),),)
 
 
 def format_issue_text(calendar: YearCalendar, now: datetime, t: Translator) -> Markup:

@@ -1,6 +1,6 @@
 """Wording for the year's steps and their dates."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import date, datetime
 
 from markupsafe import Markup
@@ -17,7 +17,7 @@ from models.shared.dates import (
     to_local_time,
 )
 from models.year.queries.calendar import StepState, YearCalendar
-from models.year.rules.steps import USUAL, Who, YearStep
+from models.year.rules.steps import USUAL, StepMove, Who, YearStep, moved_plan
 
 
 def name_calendar_step(step: YearStep | str, t: Translator) -> Markup:
@@ -108,16 +108,15 @@ def warn_of_days_off(steps: Iterable[tuple[YearStep, datetime]], t: Translator) 
     ]
 
 
-def warn_of_early_dossier(calendar: YearCalendar, t: Translator) -> Markup:
-    """Warn if the dossier is due before the conference that decides what it holds."""
-    if not calendar.is_dossier_early:
-        return Markup("")
-    return t(
-        "⚠️ The dossier is due on %(dossier)s, before the conference on %(review)s, and no "
-        "preparatory meeting is planned. It would lack the minutes and the proposals.",
-        dossier=t.date(calendar.state(YearStep.DOSSIER).at),
-        review=t.date(calendar.state(YearStep.YEAR_REVIEW).at),
-    )
+def warn_of_disorder(
+    calendar: YearCalendar, now: datetime, t: Translator, changes: Sequence[StepMove] = ()
+) -> Markup:
+    """Name two steps that are out of order, or would be after `changes`; empty if none are."""
+    pair, plan = calendar.find_misplaced(now, changes), moved_plan(calendar.plan, changes)
+    if pair is None:
+        return Markup()
+    first, second = (Markup("“{}” ({})").format(step.said(t), t.date(plan[step])) for step in pair)
+    return t("⚠️ %(first)s should come before %(second)s.", first=first, second=second)
 
 
 def announce_next_head_term(first_day: date, year: int, t: Translator) -> Markup:

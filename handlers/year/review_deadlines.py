@@ -15,11 +15,12 @@ from models.meetings.rules import read_start
 from models.people import access
 from models.people.access import Right
 from models.scoring.tables import PeriodCode
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import local_date
 from models.shared.refusals import UnknownButton
-from models.year.queries.calendar import find_working_year, year_calendar
-from models.year.queries.review_deadlines import REVIEW_OF, load_current_schedule
+from models.year.queries.calendar import year_calendar
+from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.refusals import ConferenceTooSoon
+from models.year.rules.steps import YearStep, review_year
 
 MID_YEAR_MONTHS = range(4, 10)
 """A conference in these months is taken for the mid-year one, until the head says otherwise."""
@@ -32,25 +33,11 @@ def parse_review_code(code: str) -> PeriodCode:
     return PeriodCode(code)
 
 
-@on.show("schedule.show")
-def show_conference_deadlines(turn: Turn, cluster_id: int) -> Screen:
-    """Show the deadlines before the next conference; ask the head for its day."""
-    access.seat_in(turn.me, cluster_id)
-    year = find_working_year(turn.session, cluster_id, turn.today)
-    is_head = access.may(turn.me, cluster_id, Right.RUN, year)
-    calendar = year_calendar(turn.session, cluster_id, year, turn.now)
-    for code, review in REVIEW_OF.items():
-        schedule = load_current_schedule(turn.session, cluster_id, year, code)
-        if dated := calendar.find_dated_start(review.kind, turn.now):
-            schedule = replace(schedule, conference_at=dated)
-        at = schedule.conference_at
-        # A default day has no hour.
-        is_set = at and (schedule.deadlines or (is_head and at != end_of_day(local_date(at))))
-        if at and at > turn.now and is_set:
-            return view.render_conference_deadlines(
-                cluster_id, year, code, schedule, turn.t, runs=is_head
-            )
-    return view.render_no_schedule(cluster_id, turn.t, runs=is_head)
+@on.show("schedule.day")
+def ask_conference_day(turn: Turn, cluster_id: int) -> Screen:
+    """Ask the head for the day from which the deadlines are counted back."""
+    access.require(turn.me, cluster_id, Right.RUN, review_year(turn.today))
+    return view.ask_conference_day(cluster_id, turn.t)
 
 
 @on.text("schedule.day", kind=ForOthers())
@@ -94,7 +81,10 @@ def write_schedule_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
     """Tell of adopted deadlines, unless others have been adopted since."""
     seat = access.seat_in(turn.me, params["cluster"])
     year, code = params["year"], PeriodCode(params["code"])
-    schedule = load_current_schedule(turn.session, seat.cluster_id, year, code)
+    calendar = year_calendar(turn.session, seat.cluster_id, year, turn.now, seat.unit_id)
+    schedule = calendar.reviews[code]
     if schedule.adopted_at != datetime.fromisoformat(params["at"]):
         return None
+    if schedule.preparatory_at:  # without an hour, unless the head gave one
+        schedule = replace(schedule, preparatory_at=calendar.plan[YearStep.PREPARATORY])
     return view.render_adopted_deadlines_letter(seat.cluster_name, year, code, schedule, turn.t)

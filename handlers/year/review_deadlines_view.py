@@ -8,56 +8,36 @@ from markupsafe import Markup
 from handlers.formatting import period_name
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
-from handlers.navigation import home_button, make_back_row
+from handlers.navigation import home_button
 from handlers.route import pack
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines
 from handlers.year.calendar_words import format_step_date, warn_of_days_off
 from handlers.year.layout_parts import collect, list_warnings, make_rows
 from models.scoring.tables import PeriodCode
 from models.shared.dates import local_date
-from models.shared.topic_names import cluster_topic
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.review_deadlines import Milestone, Schedule, ScheduleProposal
 from models.year.rules.steps import YearStep
 
 
-def render_no_schedule(cluster_id: int, t: Translator, *, runs: bool) -> Screen:
-    """Ask the head for the day of the conference; tell others that there is none yet."""
-    title, route = t("Day of the conference"), pack("schedule.show", cluster_id)
-    if not runs:
-        layout = Layout(title, body=t("The head has not set the day of the next conference yet."))
-        return compose(layout, ((home_button(t),),), route=route)
+def ask_conference_day(cluster_id: int, t: Translator) -> Screen:
+    """Ask the head for the day of the conference."""
     layout = Layout(
-        title,
+        t("Day of the conference"),
         question=t(
             "On which day does the cluster meet? Type it, for example 07/01 or 07/01 14:00. The "
             "deadlines before it will be proposed."
         ),
     )
-    return _ask_for_day(layout, ((home_button(t),),), cluster_id, route=route)
+    return _ask_for_day(
+        layout, ((home_button(t),),), cluster_id, route=pack("schedule.day", cluster_id)
+    )
 
 
 def _ask_for_day(layout: Layout, rows: Rows, cluster_id: int, **fields: str) -> Screen:
     # A text field: no picker of a browser takes a day with an optional hour.
     asks = pack("schedule.day", cluster_id)
     return compose(replace(layout, placeholder="07/01 14:00"), rows, asks=asks, **fields)
-
-
-def render_conference_deadlines(
-    cluster_id: int, year: int, code: PeriodCode, schedule: Schedule, t: Translator, *, runs: bool
-) -> Screen:
-    """Show the deadlines as they stand; the head can have them counted again."""
-    edit = make_edit_button(cluster_id, year, code, t) if runs else None
-    layout = _lay_out_deadlines(year, code, schedule, t, edit)
-    back = make_back_row(t, "calendar.show", cluster_id, year)
-    route, topic = pack("schedule.show", cluster_id), cluster_topic(cluster_id)
-    if not runs or schedule.conference_at is None:
-        return compose(layout, (back,), route=route, topic=topic)
-    overruns = list_warnings([warn_of_overrun(schedule, schedule.conference_at, t)])
-    layout = replace(layout, entries=(*layout.entries, *overruns))
-    replan = make_replan_button(cluster_id, code, schedule.conference_at, t)
-    replan = replan if schedule.adopted_at and not overruns else replace(replan, style="primary")
-    return _ask_for_day(layout, ((replan,), back), cluster_id, route=route, topic=topic)
 
 
 def make_replan_button(cluster_id: int, code: PeriodCode, at: datetime, t: Translator) -> Button:
@@ -128,7 +108,7 @@ def render_conference_today(
         starts_at,
     )
     rows = make_rows(hold, invite, home_button(t))
-    return _ask_for_day(layout, rows, cluster_id, route=pack("schedule.show", cluster_id))
+    return _ask_for_day(layout, rows, cluster_id, route=pack("schedule.day", cluster_id))
 
 
 def render_adopted_deadlines_letter(
@@ -139,24 +119,21 @@ def render_adopted_deadlines_letter(
     return compose(layout, ((home_button(t),),))
 
 
-def _lay_out_deadlines(
-    year: int, code: PeriodCode, schedule: Schedule, t: Translator, edit: Button | None = None
-) -> Layout:
+def _lay_out_deadlines(year: int, code: PeriodCode, schedule: Schedule, t: Translator) -> Layout:
     due_at = schedule.deadlines.get(Milestone.SCORING)
     entries = []
     for milestone in Milestone:
         at = schedule.deadlines.get(milestone)
-        name = t("Self-scoring and report") if milestone is Milestone.SCORING else milestone.said(t)
+        name = REVIEW_OF[code].steps.get(milestone, milestone).said(t)  # as the calendar calls it
         if milestone is Milestone.LATE and due_at and (at is None or at <= due_at):
             entries.append(Entry(t("No late sheets")))
         elif at:
             entries.append(Entry(name, f"{t.time(at)} {t.day(at)}"))
-    if schedule.preparatory_at:
-        entries.append(
-            Entry(YearStep.PREPARATORY.said(t), format_step_date(schedule.preparatory_at, t))
-        )
-    if schedule.conference_at:
-        entries.append(make_conference_entry(code, schedule.conference_at, t, edit))
+    meetings = {
+        YearStep.PREPARATORY: schedule.preparatory_at,
+        REVIEW_OF[code].conference: schedule.conference_at,
+    }
+    entries += (Entry(step.said(t), format_step_date(at, t)) for step, at in meetings.items() if at)
     title = t("Deadlines: %(period)s", period=period_name(code, year, t))
     return Layout(title, entries=tuple(entries))
 
@@ -169,14 +146,6 @@ def describe_conference_start(
     return Markup("🤝 {}: <b>{}</b>").format(name, format_step_date(at, t))
 
 
-def make_conference_entry(
-    code: PeriodCode, at: datetime, t: Translator, edit: Button | None = None
-) -> Entry:
-    """Make the row with a conference's day; with `edit` it leads to changing the day."""
-    entry = Entry(REVIEW_OF[code].conference.said(t), format_step_date(at, t))
-    return replace(entry, to=edit.to, action=t("Edit"), short=edit.label) if edit else entry
-
-
 def make_edit_button(cluster_id: int, year: int, code: PeriodCode, t: Translator) -> Button:
     """Make the button that asks for another day of a review's conference."""
     label, step = t("Change the day of the conference"), REVIEW_OF[code].conference
@@ -184,7 +153,7 @@ def make_edit_button(cluster_id: int, year: int, code: PeriodCode, t: Translator
 
 
 def warn_of_overrun(schedule: Schedule, conference_at: datetime, t: Translator) -> Markup:
-    """Name the stages that would end after a conference at that moment; empty if none does."""
+    """Name the stages that would end after a meeting at that moment; empty if none does."""
     late = [milestone.said(t) for milestone in schedule.list_overruns(conference_at)]
     if not late:
         return Markup()

@@ -24,23 +24,21 @@ from models.scoring.actions.sheets.sheet import Saved, _answer, lock_sheet_for_e
 from models.scoring.queries.sheets.evidence import count_evidence, find_items_lacking_evidence
 from models.scoring.rules.score_column import list_columns
 from models.scoring.tables import Exchange, ExchangeKind
-from models.shared.tables import CLUSTERS, YEARS, fetch_prepared, select_columns
+from models.shared.tables import select_columns
 from models.shared.topic_names import cluster_topic
 from models.voting.queries.minutes import NOBODY, Signatory
 from models.voting.queries.motion import _check_elector, _load_seats, _load_votable
 from models.voting.rules.motion import MotionTerms
 from models.voting.rules.voters import choose_voters
 from models.voting.tables import Elector, Motion
-from models.year.queries.calendar import Key, group_done
+from models.year.queries.calendar import Key, group_dates, group_done
+from models.year.queries.calendar_rows import load_records
 from models.year.rules.steps import YearStep
-from models.year.tables import StepDone
 
 TAKEN_OVER = RULE_KEYS
 """The rules that are taken from the cluster's last table if a file does not state them."""
 SHORT_AT_MOST = SHORT_NAME_LIMIT
 Officer, NONE = Signatory, NOBODY  # as the scripts of release 0.1.0 call them
-_DONE = select_columns(StepDone.cluster_id, StepDone.year, StepDone.code, StepDone.unit_id)
-_DONE = _DONE.where(col(StepDone.cluster_id).in_(CLUSTERS), col(StepDone.year).in_(YEARS))
 _HELD = (
     select_columns(Meeting)
     .where(
@@ -125,7 +123,14 @@ def units_done(
     session: Session, cluster_ids: Sequence[int], years: Sequence[int]
 ) -> dict[Key, dict[YearStep, set[int]]]:
     """Load the units that have marked each step as done, by cluster and year."""
-    return group_done(fetch_prepared(session, _DONE, clusters=cluster_ids, years=years))
+    return group_done(load_records(session, cluster_ids, years, date.max).done)
+
+
+def chosen_dates(
+    session: Session, cluster_ids: Sequence[int], years: Sequence[int]
+) -> dict[Key, dict[YearStep, datetime]]:
+    """Load the dates that heads have chosen; a step that is missing has its usual date."""
+    return group_dates(load_records(session, cluster_ids, years, date.max).dates)
 
 
 def held_now(session: Session, cluster_id: int, now: datetime) -> Meeting | None:

@@ -236,7 +236,7 @@ async def test_the_unit_reads_what_the_appraisal_changed_and_may_explain(stage):
 
     assert "⚖️ Thẩm định: giảm" in unit.card
     assert "→ 85)" in unit.card
-    assert "Nhận ý kiến giải trình đến" in unit.card
+    assert "Hạn giải trình là" in unit.card
     assert "Kết quả thẩm định" in unit.buttons[0]
 
 

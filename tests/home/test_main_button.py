@@ -92,7 +92,7 @@ async def test_the_table_is_not_led_to_its_lock_while_units_may_object(stage):
 async def test_the_year_end_period_is_not_offered_months_before_its_deadline(stage):
     stage.clock.advance(datetime(2026, 2, 3, 2, tzinfo=UTC) - stage.clock())
     head = await stage.head()
-    await head.tap_data("schedule.show:1")
+    await head.tap_data("schedule.day:1")
     await head.send("07/01/2027")
     await head.tap(*read_main(head))
     await head.tap_data("people.inviting:1")

@@ -226,7 +226,7 @@ async def test_today_is_taken_for_the_conference_after_its_usual_hour(stage):
 
     for route, text in (
         ("home.show", "hoãn hội nghị sang hôm nay"),
-        ("schedule.show:1", "hôm nay"),
+        ("schedule.day:1", "hôm nay"),
     ):
         await go_home(head)
         await head.tap_data(route)

@@ -73,6 +73,8 @@ class Cluster:
         self.archives = {}
         """Each year's dossier as it was fetched last."""
         self.homes_changed_overnight = 0
+        self.after_acts = []
+        """Checks that run whenever somebody has done something outside a meeting."""
         self._codes, self._read, self._nights = {}, Counter(), 0
         self._config = Config(_env_file=None, public_url="https://thidua.example.vn").placed(folder)
         self._site = self._make_site()
@@ -207,6 +209,8 @@ class Cluster:
         has_acted = await user.run_errands(is_in_meeting=is_in_meeting)
         if has_acted:
             await self.stage.later(seconds=5)
+            for check in () if is_in_meeting else self.after_acts:
+                await check()
         return has_acted
 
     def _list_meeting_days(self):

@@ -80,25 +80,13 @@ async def test_the_head_puts_the_year_in_force_and_everybody_is_told_once(stage)
     assert "Đổi ngày" not in "".join(member.buttons)
 
 
-@pytest.mark.parametrize(("number", "at_hand"), [(2026, "handover"), (2027, "plan")])
-async def test_eight_steps_are_at_hand_and_the_others_one_tap_away(stage, number, at_hand):
-    year, head = Year(stage, number), await stage.head()
-    year.in_force()
-
-    def list_steps():
-        payloads = map(head.data, head.buttons)
-        return [to.rpartition(":")[2] for to in payloads if to.startswith("calendar.step")]
-
+async def test_every_step_opens_from_the_calendar(stage):
+    year, head = Year(stage), await stage.head()
     await opens(head, year)
-    linked = list_steps()
+    payloads = map(head.data, head.buttons)
 
-    assert len(linked) == 8
-    assert at_hand in linked
-    assert all(f"\n{place}. " in head.card for place in range(1, 14)), "the whole year is in view"
-
-    await head.tap("Mở bước khác")
-
-    assert sorted(linked + list_steps()) == sorted(YearStep)
+    linked = [to.rpartition(":")[2] for to in payloads if to.startswith("calendar.step")]
+    assert sorted(linked) == sorted(YearStep)
 
 
 async def test_the_calendar_as_a_file_has_every_step_as_a_whole_day(stage):

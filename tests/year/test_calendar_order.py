@@ -15,7 +15,7 @@ from tests.home.home_helpers import begins
 from tests.year.calendar_helpers import IN_FORCE, Year, opens
 from tests.year.following import press_main
 
-WARNING = "trước hội nghị tổng kết"
+WARNING = "cần diễn ra trước “Hồ sơ gửi cơ quan thường trực”"
 
 
 def read_days(year):
@@ -68,7 +68,7 @@ async def test_a_dossier_before_the_only_review_is_warned_of(stage):
         await head.tap_data(f"{route}:{year.at()}")
 
         assert WARNING in head.card
-        assert head.data("Đổi ngày gửi hồ sơ") == f"calendar.move:{year.at('dossier')}"
+        assert head.data("⚠️ Đổi ngày") == f"calendar.move:{year.at('dossier')}"
 
 
 async def test_putting_the_calendar_in_force_offers_last_years_dates_in_order(stage):
@@ -115,7 +115,7 @@ async def test_typed_dates_are_not_asked_for_again(either_stage):
 
     await head.send("/start")
     assert "Chọn ngày hội nghị" not in head.card + "".join(head.buttons)
-    await head.tap_data(f"schedule.show:{year.cluster_id}")
+    await head.tap_data(f"calendar.show:{year.cluster_id}")
     assert ("17/01/2027" in head.card, "21/01/2027" in head.card) == (True, True)
     await head.tap_data(f"meeting.list:{year.cluster_id}")
     assert head.data("Mời dự").endswith("preparatory:20270117T0700Z")

@@ -32,8 +32,7 @@ async def propose(stage, day="07/01", now="25/12 09:00"):
     move_clock(stage, now)
     head = await stage.head()
     await stage.later(seconds=0)
-    await head.seeks("Lịch năm")
-    await head.tap("Ngày hội nghị")
+    await head.tap_data(f"schedule.day:{Year(stage).cluster_id}")
     await head.send(day)
     return head
 
@@ -70,7 +69,7 @@ async def test_home_leads_from_the_conference_day_to_an_open_period(either_stage
     await follow_home(stage, head, "Chọn ngày hội nghị")
     await head.send("07/01")
 
-    assert "Tự chấm điểm, nộp báo cáo: 17:00 thứ Tư 30/12" in head.card
+    assert "Báo cáo, tự chấm điểm cuối năm: 17:00 thứ Tư 30/12" in head.card
     assert not stage.rows(CalendarStep)
 
     await head.tap(ADOPT)

@@ -113,13 +113,13 @@ async def test_new_deadlines_are_told_with_their_dates(stage):
     stage.address = ""
     await zalo.restart()
     head = await stage.head()
-    await head.tap_data("schedule.show:1")
+    await head.tap_data("schedule.day:1")
     await head.send("25/12/2026")
     await head.tap("Dùng các thời hạn này")
     await wait_for_notification(stage)
 
     assert "Hội nghị tổng kết: 08:00 thứ Sáu 25/12/2026" in working.last
-    assert "Tự chấm điểm, nộp báo cáo: 17:00 thứ Năm 03/12" in reminded.last
+    assert "Báo cáo, tự chấm điểm cuối năm: 17:00 thứ Năm 03/12" in reminded.last
 
 
 async def test_a_head_in_zalo_is_warned_of_paper_and_led_to_the_page_at_the_machine(stage):

@@ -57,7 +57,7 @@ def describe_table(table: PublicTable, page: str, t: Translator) -> Markup:
     if table.stage is Stage.REVIEW and table.review_due_at:
         return join_lines(
             bold(t("📊 The score table of %(period)s can be checked", period=period)),
-            t("Objections are taken until %(when)s.", when=t.moment(table.review_due_at)),
+            t("Objections are received until %(when)s.", when=t.moment(table.review_due_at)),
             link,
         )
     if table.stage is not Stage.PUBLISHED:

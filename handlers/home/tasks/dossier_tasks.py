@@ -15,7 +15,7 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode
 from models.voting.queries.minutes import REVIEWS
 from models.year.queries.half_years import Half
-from models.year.queries.review_deadlines import REVIEW_OF, build_schedules
+from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.steps import review_year
 
 _MID_YEAR_MONTHS = range(5, 10)
@@ -108,5 +108,5 @@ def is_conference_ahead(here: Situation, year: int, code: PeriodCode) -> bool:
     records = here.get_records(year)
     if any(row.kind is REVIEW_OF[code].kind and row.closed_at for row in records.meetings):
         return False
-    schedule = build_schedules(records.dates, records.meetings)[here.cluster_id, year, code]
+    schedule = here.survey.schedules[here.cluster_id, year, code]
     return bool(schedule.conference_at and schedule.conference_at > here.now)

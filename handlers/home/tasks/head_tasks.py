@@ -10,20 +10,20 @@ from handlers.home.tasks.task import Task, make_duty_task, make_task_from_button
 from handlers.home.tasks.unit_tasks import make_board_task
 from handlers.layout import Entry, warn
 from handlers.route import pack
-from handlers.screen import button
+from handlers.screen import button, join_lines
 from handlers.year.review_deadlines_view import (
-    make_conference_entry,
-    make_edit_button,
+    describe_conference_start,
     make_replan_button,
     warn_of_overrun,
 )
 from models.criteria.queries import list_contradicted
 from models.reminders.duties.head_duties import Begin
+from models.reminders.duties.rights import list_running_rights
 from models.scoring.rules.periods import is_time_to_remind
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode
 from models.shared.duties import Duty
-from models.year.queries.review_deadlines import REVIEW_OF, apply_period, build_schedules
+from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.review_deadlines import Milestone, Schedule, propose_deadlines
 
 _OPENED_WITHIN = timedelta(weeks=8)
@@ -33,14 +33,12 @@ _STAGES = (Begin.CLOSE, Begin.OPEN, Begin.AGREE)
 
 def find_upcoming_review(here: Situation) -> tuple[PeriodCode, datetime, Schedule] | None:
     """Return the review whose conference the head works towards, with its day and deadlines."""
-    calendar, records = here.calendar, here.survey.records
+    calendar = here.calendar
     for code, review in REVIEW_OF.items():
         state = calendar.state(review.conference)
         coming = not state.done and (state.link is not None or state.at > here.now)
         if coming and state.step in calendar.scheduled:
-            schedules = build_schedules(records.dates, records.meetings)
-            schedule = schedules[here.cluster_id, calendar.year, code]
-            return code, state.at, apply_period(schedule, here.find_period(calendar.year, code))
+            return code, state.at, calendar.reviews[code]
     return None
 
 
@@ -50,12 +48,23 @@ def list_head_tasks(here: Situation) -> Iterator[Task]:
         duty
         for duty in here.duties
         if here.is_for_cluster(duty) and (here.is_soon(duty) or duty.about.get("begin") in _STAGES)
+        if not _awaits_explanations(here, duty)
     ]
     if review := find_upcoming_review(here):
         yield from _list_review_tasks(here, *review, ready)
     else:
         yield from _list_reminding(here)
         yield from (_make_head_task(here, duty) for duty in ready)
+
+
+def _awaits_explanations(here: Situation, duty: Duty) -> bool:
+    """Say whether opening the table now would end a time to explain that a unit still needs."""
+    if duty.about.get("begin") != Begin.OPEN or here.now > duty.due_at:
+        return False
+    rights = list_running_rights(here.turn.session, [duty.cluster_id], here.now)
+    return any(
+        right.thing == f"explain:{duty.ref}" and right.due_at < duty.due_at for right in rights
+    )
 
 
 def warn_of_contradicted_rules(here: Situation) -> tuple[Entry, ...]:
@@ -79,21 +88,17 @@ def _list_review_tasks(
     situation: Situation, code: PeriodCode, at: datetime, schedule: Schedule, ready: Sequence[Duty]
 ) -> Iterator[Task]:
     """Offer new deadlines first if the adopted ones cannot hold, and others still can."""
-    t, now, period = (
-        situation.t,
-        situation.now,
-        situation.find_period(situation.calendar.year, code),
-    )
-    # Objections may run into the conference: the head can end them in the hall.
-    overrun = {*schedule.list_overruns(at)} - {Milestone.OBJECTIONS}
+    t, now, year = situation.t, situation.now, situation.calendar.year
+    period, meeting_at = situation.find_period(year, code), schedule.find_next_meeting(now) or at
+    # Objections that have begun may run into the meeting: the head can end them in the hall.
+    overrun = schedule.list_overruns(meeting_at) and not (period and period.stage is Stage.REVIEW)
     due_at = schedule.get_planned(Milestone.SCORING, now)
     missed = period is None and due_at is None
-    if (overrun or missed) and propose_deadlines(at, now):
-        edit = make_edit_button(situation.cluster_id, situation.calendar.year, code, t)
+    if (overrun or missed) and propose_deadlines(meeting_at if overrun else at, now):
+        conference = describe_conference_start(at, t, code)
         yield make_task_from_button(
             make_replan_button(situation.cluster_id, code, at, t),
-            body=warn_of_overrun(schedule, at, t),
-            entries=(make_conference_entry(code, at, t, edit),),
+            body=join_lines(conference, warn_of_overrun(schedule, meeting_at, t)),
         )
     elif period is None and due_at and due_at - now > _OPENED_WITHIN:
         yield from list_year_setup_tasks(situation)

@@ -108,7 +108,7 @@ def list_year_setup_tasks(here: Situation) -> Iterator[Task]:
     steps = (
         _check_table(here),
         _check_invitations(here),
-        (is_planned, t("Calendar of the year"), planning),
+        (is_planned, t("Calendar"), planning),
     )
     if action := next((link for done, _, link in steps if not done), None):
         yield _make_checklist(t("Preparing %(year)s", year=year), steps, action, t=t)
@@ -167,7 +167,7 @@ def make_setup_task(here: Situation, code: PeriodCode, schedule: Schedule) -> Ta
     t, cluster_id, year = turn.t, calendar.cluster_id, calendar.year
     opening = button(t("🗓 Open a self-scoring period"), "period.due", cluster_id, year, code.value)
     sheets, conference = calendar.state(STEP_OF[code]), calendar.state(REVIEW_OF[code].conference)
-    dating = button(t("📅 Set the day of the conference"), "schedule.show", cluster_id)
+    dating = button(t("📅 Set the day of the conference"), "schedule.day", cluster_id)
     if (conference.is_chosen or conference.link) and conference.starts_at > turn.now:
         if calendar.planned_at:
             schedule = replace(schedule, conference_at=conference.starts_at)

@@ -209,5 +209,5 @@ def describe_appraisal(told: AppraisalSummary | None, t: Translator) -> Markup |
         if change < 0
         else t("⚖️ Appraisal: %(points)s points more (%(items)s).", **params),
         told.explain_until
-        and t("Explanations are received until %(when)s.", when=t.moment(told.explain_until)),
+        and t("Explanations are taken until <b>%(when)s</b>.", when=t.moment(told.explain_until)),
     )

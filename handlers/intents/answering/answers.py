@@ -52,6 +52,7 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode, SheetState
 from models.shared.refusals import UnknownButton
 from models.year.queries.calendar import STEP_OF, year_calendar
+from models.year.rules.review_deadlines import Milestone
 
 
 def _tell_deadline(facts: Facts) -> Answer:
@@ -117,7 +118,18 @@ def _tell_objection_deadline(facts: Facts) -> Answer:
     if facts.told and facts.sheet:
         return tell_explanation_deadline(facts, facts.sheet)
     if period is None or not period.stage.is_open or period.review_due_at is None:
-        sentence = t(
+        calendar = year_calendar(facts.session, facts.cluster, facts.year, facts.turn.now)
+        coming = (
+            x.deadlines
+            for x in calendar.reviews.values()
+            if x.get_planned(Milestone.OBJECTIONS, facts.turn.now)
+        )
+        lines = [
+            Markup("{}: <b>{}</b>").format(stage.said(t), t.moment(at))
+            for stage, at in next(coming, {}).items()
+            if stage in (Milestone.EXPLANATIONS, Milestone.OBJECTIONS)
+        ]
+        sentence = join_lines(*lines) or t(
             "The time for objections is set when the score table is opened; it is not yet."
         )
         return sentence, button(t("Calendar"), "calendar.show", facts.cluster)

@@ -16,8 +16,7 @@ from models.elections.queries.election import list_coming_terms
 from models.meetings.queries.meeting import meeting_for
 from models.people.queries.members import list_representatives
 from models.people.tables import Office, Role
-from models.year.queries.calendar import MEETING_OF, YearCalendar, chosen_dates
-from models.year.rules.steps import YearStep
+from models.year.queries.calendar import MEETING_OF
 
 Answer = tuple[Markup, Button]
 MAX_NAMED = 8
@@ -73,16 +72,17 @@ def tell_meeting(facts: Facts) -> Answer:
     turn, t = facts.turn, facts.turn.t
     if not facts.meeting:
         here = Situation(turn)
-        dated = _list_dated_steps(facts, here.calendar)
+        calendar = here.calendar
         planned = [
             t(
                 "Planned: %(what)s, <b>%(when)s</b>",
                 what=name_calendar_step(state.step, t),
                 when=t.day(state.at, turn.now),
             )
-            for state in here.calendar.steps
+            for state in calendar.steps
             if state.step in MEETING_OF and state.at > turn.now and not state.done
-            if state.step in dated
+            if not calendar.is_optional(state)
+            and (calendar.is_dated(state) or (calendar.planned_at and not state.is_suggested))
         ]
         sentence = join_lines(
             t("No meeting has been called."),
@@ -100,13 +100,6 @@ def tell_meeting(facts: Facts) -> Answer:
         meeting.place and t("It is held at %(place)s.", place=meeting.place),
     )
     return sentence, button(t("Open the invitation"), "meeting.show", facts.meeting)
-
-
-def _list_dated_steps(facts: Facts, calendar: YearCalendar) -> set[YearStep]:
-    """Return the steps whose days the head has chosen or put in force."""
-    chosen = chosen_dates(facts.session, [facts.cluster], [calendar.year])
-    in_force = (x.step for x in calendar.steps if calendar.planned_at and not x.is_suggested)
-    return {*in_force, *chosen.get((facts.cluster, calendar.year), {})}
 
 
 def tell_offices(facts: Facts) -> Answer:

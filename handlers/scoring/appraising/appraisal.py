@@ -16,7 +16,7 @@ from handlers.scoring.appraising import appraised_item_view as item_view
 from handlers.scoring.appraising import explanations_view
 from handlers.scoring.appraising.appraisal_overview import read_overview, show_overview
 from handlers.scoring.layouts import keep_to_notice
-from handlers.scoring.period_changes.common import cap_deadlines_to_schedule
+from handlers.scoring.period_changes.common import fit_deadline_to_schedule
 from handlers.scoring.proposed_rulings import (
     ScoredSheet,
     join_rulings,
@@ -431,13 +431,13 @@ def accept_sheet(turn: Turn, sheet_id: int, item_count: int, hundredths: int) ->
 
 
 def send_result(turn: Turn, sheet_id: int) -> bool:
-    """Tell a unit its appraisal, with as much time to explain as the conference leaves.
+    """Tell a unit its appraisal, with time to explain until the published day, if there is one.
 
     Returns False if the unit has been sent this result already.
     """
     period = require_sheet_to_judge(turn.session, turn.me, sheet_id, turn.today).period
     usual = end_of_working_day(turn.now, act.DAYS_TO_EXPLAIN)
-    [until] = cap_deadlines_to_schedule(turn, period, Milestone.EXPLANATIONS, [usual])
+    until = fit_deadline_to_schedule(turn, period, Milestone.EXPLANATIONS, usual)
     return act.send_appraisal(turn.session, turn.me, sheet_id, turn.now, until)
 
 

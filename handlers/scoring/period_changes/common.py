@@ -18,7 +18,7 @@ from models.scoring.queries.period import PeriodState, period_state
 from models.scoring.queries.progress_board import Board, list_cluster_periods, load_board
 from models.scoring.queries.sheets.sheet import SheetStatus, sheet_status
 from models.scoring.tables import Period
-from models.year.queries.review_deadlines import load_schedule
+from models.year.queries.review_deadlines import load_current_schedule, load_schedule
 from models.year.rules.review_deadlines import Milestone
 
 
@@ -64,7 +64,7 @@ def warn_of_date(
     turn: Turn, period: Period | PeriodState, milestone: Milestone, at: datetime
 ) -> Markup:
     """Say why a deadline does not fit the period's conference; empty if it fits."""
-    schedule = load_schedule(turn.session, period.cluster_id, period.year, period.code)
+    schedule = load_current_schedule(turn.session, period.cluster_id, period.year, period.code)
     return warn_of_conference_conflict(schedule, milestone, at, turn.now, turn.t)
 
 

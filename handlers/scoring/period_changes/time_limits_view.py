@@ -143,8 +143,8 @@ def describe_time_limit(timer: Timer, until: datetime, now: datetime, t: Transla
     when = t.moment(until)
     return {
         Timer.SHEETS: t("No sheet is accepted after %(when)s.", when=when),
-        Timer.EXPLANATIONS: t("Explanations are received until %(when)s.", when=when),
-        Timer.OBJECTIONS: t("Objections are taken until %(when)s.", when=when),
+        Timer.EXPLANATIONS: t("Explanations are taken until <b>%(when)s</b>.", when=when),
+        Timer.OBJECTIONS: t("Objections are received until %(when)s.", when=when),
     }[timer]
 
 

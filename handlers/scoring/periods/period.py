@@ -41,7 +41,7 @@ from models.scoring.tables import REVIEWS, Period, PeriodCode
 from models.shared.dates import end_of_day, parse_moment
 from models.shared.refusals import DateInPast, UnknownButton
 from models.year.queries.calendar import find_working_year, planned_due
-from models.year.queries.review_deadlines import load_schedule
+from models.year.queries.review_deadlines import load_current_schedule, load_schedule
 from models.year.rules.review_deadlines import Milestone
 
 LATEST_MONTH = 3
@@ -247,7 +247,7 @@ def _warn_of_deadline(
     turn: Turn, period: view.PeriodPlan | Period, due_at: datetime, late_until: datetime
 ) -> Markup:
     """Say why a deadline, or else the end of its late days, does not fit the conference."""
-    schedule = load_schedule(turn.session, period.cluster_id, period.year, period.code)
+    schedule = load_current_schedule(turn.session, period.cluster_id, period.year, period.code)
     warning = warn_of_conference_conflict(schedule, Milestone.SCORING, due_at, turn.now, turn.t)
     return warning or warn_of_conference_conflict(
         schedule, Milestone.LATE, late_until, turn.now, turn.t

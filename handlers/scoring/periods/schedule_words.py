@@ -1,4 +1,4 @@
-"""The warning that a deadline does not fit the conference."""
+"""The warning that a deadline does not fit the conference, or the published deadlines."""
 
 from datetime import datetime
 
@@ -7,17 +7,22 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from models.year.rules.review_deadlines import Milestone, Schedule, propose_deadlines
 
+_OF_ALL_UNITS = (Milestone.SCORING, Milestone.EXPLANATIONS, Milestone.OBJECTIONS)
+
 
 def warn_of_conference_conflict(
     schedule: Schedule, milestone: Milestone, at: datetime, now: datetime, t: Translator
 ) -> Markup:
-    """Say why a stage that ends `at` does not fit the coming meeting; empty if it fits."""
+    """Say why a stage that ends `at` does not fit the schedule; empty if it fits."""
     conference_at = schedule.find_next_meeting(now)
     if conference_at is None or at <= now:
         return Markup()
     params = {"stage": milestone.said(t), "at": t.moment(at), "conference": t.moment(conference_at)}
     if at > conference_at:
         return t("⚠️ %(stage)s: %(at)s is after the conference (%(conference)s).", **params)
+    published = schedule.deadlines.get(milestone, at)
+    if at < published and milestone in _OF_ALL_UNITS:
+        return t("⚠️ This is earlier than the units were told (%(at)s).", at=t.moment(published))
     if squeezed := schedule.find_squeezed(milestone, at):
         return t(
             "⚠️ This leaves no time for “%(later)s”, planned until %(planned)s. The conference is "

@@ -189,7 +189,7 @@ def confirm_locking(state: ScoreTable, waiting: int, now: datetime, t: Translato
         t("Agree and lock the table"),
         period,
         t,
-        due=t("Objections are taken until %(when)s.", when=t.moment(until)) if until else "",
+        due=t("Objections are received until %(when)s.", when=t.moment(until)) if until else "",
         body=t("To agree before then, end the time for objections first.") if until else "",
         entries=list_warnings(unanswered, rejection),
         footnote=t(

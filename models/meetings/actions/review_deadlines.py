@@ -16,7 +16,7 @@ from models.scoring.actions.period import move_deadline
 from models.scoring.actions.time_limits import set_timer
 from models.scoring.queries.period import find_period
 from models.scoring.queries.sheet_deadlines import accepted_until
-from models.scoring.queries.time_limits import Timer, list_limits
+from models.scoring.queries.time_limits import Timer
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
 from models.shared.audit import write_audit_entry
@@ -165,9 +165,6 @@ def _move_limits(
         timer, until = Timer.SHEETS, deadlines.get(Milestone.LATE, due_at)
     elif period.stage is Stage.APPRAISAL:
         timer, until = Timer.EXPLANATIONS, deadlines[Milestone.EXPLANATIONS]
-        running = list_limits(session, period, timer, now)
-        if period.explain_until is None and all(limit.until <= until for limit in running):
-            return
     else:
         timer, until = Timer.OBJECTIONS, deadlines[Milestone.OBJECTIONS]
     if until > now:

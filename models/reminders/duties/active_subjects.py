@@ -46,7 +46,9 @@ from models.shared.dates import local_date
 from models.shared.tables import CLUSTERS, TODAY, YEARS, fetch_prepared, select_columns
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import HandCheck, Motion, MotionState
+from models.year.queries.calendar import YearCalendar, build_calendar
 from models.year.queries.calendar_rows import YearRecords, load_records
+from models.year.queries.review_deadlines import Schedules, build_schedules
 
 
 def _select(table: Any, *conditions: Any) -> Select[Any]:
@@ -160,6 +162,18 @@ class Survey:
     def records(self) -> YearRecords:
         """The rows behind the clusters' calendars."""
         return load_records(self.session, self.cluster_ids, self.years, local_date(self.now))
+
+    @cached_property
+    def schedules(self) -> Schedules:
+        """The reviews' meetings and published deadlines."""
+        return build_schedules(self.records.dates, self.records.meetings, self.records.planned)
+
+    @cached_property
+    def calendars(self) -> dict[tuple[int, int], YearCalendar]:
+        """The calendars in force, by cluster and year. Duties take their dates from these."""
+        clusters = self.records.split_by_cluster()
+        keys = ((row.cluster_id, row.year) for row in self.records.planned)
+        return {key: build_calendar(clusters[key[0]], *key, self.now) for key in keys}
 
     def find_users(self, feature: Feature) -> set[int]:
         """Return the clusters that have switched the feature on."""

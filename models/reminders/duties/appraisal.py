@@ -12,13 +12,7 @@ from models.criteria.queries import get_cached_table
 from models.criteria.rules.parts import items_under
 from models.criteria.tables import CriteriaSet
 from models.people.queries.members import joined_people
-from models.people.tables import (
-    Charge,
-    EmulationYear,
-    Membership,
-    Office,
-    valid_on,
-)
+from models.people.tables import Charge, Membership, Office, valid_on
 from models.reminders.duties.active_subjects import Survey
 from models.scoring.queries.outside_bodies import appraised_codes
 from models.scoring.rules.stages import Stage
@@ -28,17 +22,14 @@ from models.scoring.tables import (
     Exchange,
     ExchangeKind,
     Period,
-    PeriodCode,
     Sheet,
     SheetState,
 )
 from models.shared.dates import end_of_working_day, local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, TODAY, fetch_prepared, select_columns
-from models.year.queries.review_deadlines import Schedules, build_schedules
+from models.year.queries.review_deadlines import Schedules, find_deadline
 from models.year.rules.review_deadlines import Milestone
-from models.year.rules.steps import YearStep, appraisal_due
-from models.year.tables import CalendarStep
 
 DAYS_TO_ANSWER = 2
 """Working days for answering a question or an explanation."""
@@ -53,23 +44,8 @@ _UNTOLD = (
         Period.criteria_set_id,
         col(Sheet.id).label("sheet_id"),
         Sheet.unit_id,
-        CalendarStep.at,
-        EmulationYear.planned_at,
     )
     .join(Sheet, col(Sheet.period_id) == Period.id)
-    .outerjoin(
-        CalendarStep,
-        (col(CalendarStep.cluster_id) == Period.cluster_id)
-        & (col(CalendarStep.year) == Period.year)
-        & (col(CalendarStep.code) == YearStep.APPRAISAL.value)
-        & (col(Period.code) == PeriodCode.YEAR_END),
-    )
-    .outerjoin(
-        EmulationYear,
-        (col(EmulationYear.cluster_id) == Period.cluster_id)
-        & (col(EmulationYear.year) == Period.year)
-        & (col(Period.code) == PeriodCode.YEAR_END),
-    )
     .where(
         col(Period.cluster_id).in_(CLUSTERS),
         col(Period.stage) == Stage.APPRAISAL,
@@ -159,12 +135,10 @@ def list_duties(
     )
     if not untold and not waiting:
         return []
-    offices = _Offices(survey)
-    bodies = _Bodies(survey, untold)
-    schedules = build_schedules(survey.records.dates, survey.records.meetings)
+    offices, bodies = _Offices(survey), _Bodies(survey, untold)
     return [
-        *_to_appraise(survey, untold, offices, bodies, schedules),
-        *_to_answer(survey, waiting, offices, bodies, schedules),
+        *_to_appraise(survey, untold, offices, bodies),
+        *_to_answer(survey, waiting, offices, bodies),
     ]
 
 
@@ -226,11 +200,7 @@ class _Offices:
 
 
 def _to_appraise(
-    survey: Survey,
-    rows: Sequence[Row[Any]],
-    offices: _Offices,
-    bodies: _Bodies,
-    schedules: Schedules,
+    survey: Survey, rows: Sequence[Row[Any]], offices: _Offices, bodies: _Bodies
 ) -> Iterator[Duty]:
     """Yield one duty for each appraising unit, with the number of sheets that wait for it."""
     named: dict[int, set[int]] = defaultdict(set)
@@ -245,13 +215,12 @@ def _to_appraise(
                 counts[row.id, judge] += 1
     periods = {row.id: row for row in rows}
     for (period_id, judge), count in counts.items():
-        yield _appraisal(periods[period_id], judge, count, schedules)
+        yield _appraisal(periods[period_id], judge, count, survey.schedules)
 
 
 def _appraisal(row: Row[Any], unit_id: int, count: int, schedules: Schedules) -> Duty:
-    due_at = appraisal_due(row.closed_at, row.at, row.year if row.planned_at else None)
     schedule = schedules[row.cluster_id, row.year, row.code]
-    due_at = schedule.fit_deadline(Milestone.APPRAISAL, due_at, row.closed_at)
+    due_at = find_deadline(schedule, Milestone.APPRAISAL, row) or row.closed_at
     return Duty(
         kind=DutyKind.APPRAISAL,
         thing=f"appraisal:{row.id}",
@@ -266,11 +235,7 @@ def _appraisal(row: Row[Any], unit_id: int, count: int, schedules: Schedules) ->
 
 
 def _to_answer(
-    survey: Survey,
-    rows: Sequence[Row[Any]],
-    offices: _Offices,
-    bodies: _Bodies,
-    schedules: Schedules,
+    survey: Survey, rows: Sequence[Row[Any]], offices: _Offices, bodies: _Bodies
 ) -> Iterator[Duty]:
     """Yield one duty per sheet, kind and answering unit; the oldest exchange sets the deadline."""
     first: dict[tuple[int, ExchangeKind, int], Row[Any]] = {}
@@ -281,7 +246,7 @@ def _to_answer(
             first.setdefault(key, row)
             counts[key] += 1
     for key, row in first.items():
-        yield _answer(row, key[2], counts[key], schedules)
+        yield _answer(row, key[2], counts[key], survey.schedules)
 
 
 def _answerers(survey: Survey, row: Row[Any], offices: _Offices, bodies: _Bodies) -> Sequence[int]:

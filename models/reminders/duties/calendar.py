@@ -3,27 +3,22 @@
 An overdue step remains a duty until its year is over; its reminders end earlier.
 """
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
 from datetime import date, datetime, timedelta
 
 from sqlmodel import Session, col
 
 from models.elections.tables import Handover
-from models.people.rules.features import Feature
 from models.people.tables import EmulationYear, Office, OfficeTerm, holds_office_on
 from models.reminders.duties.active_subjects import Survey
 from models.shared.dates import end_of_day, local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, TODAY, YEARS, fetch_prepared, select_columns
-from models.year.queries.calendar import group_dates, group_done
-from models.year.queries.progress import list_done_steps
-from models.year.queries.suggested_dates import list_suggested_steps
-from models.year.rules.steps import USUAL, Who, YearStep, due_for, usual_moment
+from models.year.queries.calendar import StepState, YearCalendar
+from models.year.rules.steps import YearStep, due_for
 
 ASKED_AFTER = timedelta(days=30)
 """How long after its deadline people are reminded of a step."""
-_ASKED = tuple(step for step in YearStep if USUAL[step].asked)
 PLANNED = select_columns(
     EmulationYear.cluster_id, EmulationYear.year, EmulationYear.planned_at
 ).where(
@@ -45,20 +40,6 @@ _HANDOVERS = select_columns(
 ).where(col(Handover.cluster_id).in_(CLUSTERS), col(Handover.year).in_(YEARS))
 
 
-@dataclass(frozen=True, slots=True)
-class _Owing:
-    """An open step of a calendar in force; `done` holds the units that have done their part."""
-
-    cluster_id: int
-    year: int
-    step: YearStep
-    at: datetime
-    done: frozenset[int]
-    planned_at: datetime
-    year_ends: datetime
-    is_suggested: bool
-
-
 def list_duties(
     session: Session, cluster_ids: Sequence[int], now: datetime, survey: Survey | None = None
 ) -> list[Duty]:
@@ -66,78 +47,56 @@ def list_duties(
     survey = survey or Survey(session, cluster_ids, now)
     if not survey.has.calendar:
         return []
-    owed_steps = list(_owing(survey))
-    if not owed_steps:
-        return []
-    units = _units(survey)
-    givers = _givers(session, owed_steps) if survey.has.handover else {}
+    where = {"clusters": cluster_ids, "years": survey.years}
+    # The outgoing head must act on a handover until it confirms, then the next one.
+    givers = {
+        (row.cluster_id, row.year): row.incoming_id if row.outgoing_at else row.outgoing_id
+        for row in (fetch_prepared(session, _HANDOVERS, **where) if survey.has.handover else ())
+    }
+    joined = {(row.cluster_id, row.unit_id): row.from_on for row in survey.records.members}
 
-    def asked(owed_step: _Owing) -> Collection[int]:
-        if USUAL[owed_step.step].who is Who.UNITS:
-            return units.get(owed_step.cluster_id, {})
-        if given := givers.get((owed_step.cluster_id, owed_step.year, owed_step.step)):
-            return given
-        last = min(owed_step.at, end_of_day(date(owed_step.year, 12, 31)))
-        return list_responsible_heads(survey.list_heads(owed_step.cluster_id, owed_step.year), last)
-
-    def due(owed_step: _Owing, unit_id: int) -> datetime:
-        if USUAL[owed_step.step].who is not Who.UNITS:
-            return owed_step.at
-        return due_for(owed_step.at, units[owed_step.cluster_id][unit_id])
+    def map_deadlines(calendar: YearCalendar, state: StepState) -> dict[int, datetime]:
+        key = (calendar.cluster_id, calendar.year)
+        if state.by_units:
+            owing = (unit_id for unit_id in calendar.units if unit_id not in state.done_by)
+            return {unit_id: due_for(state.at, joined[key[0], unit_id]) for unit_id in owing}
+        if state.step is YearStep.HANDOVER and key in givers:
+            return {givers[key]: state.at}
+        last = min(state.at, end_of_day(date(calendar.year, 12, 31)))
+        return dict.fromkeys(list_responsible_heads(survey.list_heads(*key), last), state.at)
 
     return [
-        _duty(owed_step, unit_id, due(owed_step, unit_id))
-        for owed_step in owed_steps
-        for unit_id in asked(owed_step)
-        if unit_id not in owed_step.done
+        _duty(calendar, state, unit_id, due_at)
+        for calendar in survey.calendars.values()
+        for state in calendar.steps
+        if _is_owed(calendar, state, now)
+        for unit_id, due_at in map_deadlines(calendar, state).items()
     ]
 
 
-def _givers(
-    session: Session, owed_steps: Sequence[_Owing]
-) -> dict[tuple[int, int, YearStep], list[int]]:
-    """Return who must act on each handover: the outgoing head until it confirms, then the next."""
-    where = {
-        "clusters": sorted({owed_step.cluster_id for owed_step in owed_steps}),
-        "years": sorted({owed_step.year for owed_step in owed_steps}),
-    }
-    return {
-        (row.cluster_id, row.year, YearStep.HANDOVER): [
-            row.outgoing_id if row.outgoing_at is None else row.incoming_id
-        ]
-        for row in fetch_prepared(session, _HANDOVERS, **where)
-    }
+def _is_owed(calendar: YearCalendar, state: StepState, now: datetime) -> bool:
+    # Once the agreement is sent, the head's part is done, and the units owe their signatures.
+    if not state.asked or state.done or state.is_sent or calendar.is_optional(state):
+        return False
+    ends = max(state.at, calendar.state(YearStep.HANDOVER).at)
+    return (calendar.planned_at or now) < state.at and now <= ends + ASKED_AFTER
 
 
-def _owing(survey: Survey) -> Iterator[_Owing]:
-    records, now = survey.records, survey.now
-    chosen, done = group_dates(records.dates), group_done(records.done)
-    clusters = records.split_by_cluster()
-    registering = survey.find_users(Feature.REGISTRATION)
-    for row in records.planned:
-        key = (row.cluster_id, row.year)
-        dates = {step: usual_moment(step, row.year) for step in _ASKED} | chosen.get(key, {})
-        ends, year = dates[YearStep.HANDOVER], clusters[row.cluster_id].narrow(*key)
-        met, suggested = list_done_steps(year, row.year), list_suggested_steps(year, *key)
-        if year.agreements:  # the head's part is done, and the units owe their signatures
-            met |= {YearStep.SIGNING}
-        if (*key, YearStep.GUIDANCE.value) not in year.chosen:
-            met |= {YearStep.GUIDANCE}
-        for step in _ASKED:
-            if step is YearStep.REGISTRATION and row.cluster_id not in registering:
-                continue
-            at, by_units = dates[step], USUAL[step].who is Who.UNITS
-            done_units = frozenset(done.get(key, {}).get(step, ()) if by_units else ())
-            if step not in met and row.planned_at < at and now <= max(at, ends) + ASKED_AFTER:
-                yield _Owing(*key, step, at, done_units, row.planned_at, ends, step in suggested)
-
-
-def _units(survey: Survey) -> dict[int, dict[int, date]]:
-    """Map each cluster to its units, and the day on which each joined."""
-    units: dict[int, dict[int, date]] = {}
-    for row in survey.records.members:
-        units.setdefault(row.cluster_id, {})[row.unit_id] = row.from_on
-    return units
+def _duty(calendar: YearCalendar, state: StepState, unit_id: int, due_at: datetime) -> Duty:
+    year, code = calendar.year, state.step.value
+    return Duty(
+        kind=DutyKind.DOCUMENT,
+        thing=f"step:{year}:{code}",
+        ref=f"{year}:{code}",
+        cluster_id=calendar.cluster_id,
+        unit_id=unit_id,
+        due_at=due_at,
+        until=max(due_at, calendar.state(YearStep.HANDOVER).at) + ASKED_AFTER,
+        quiet_after=due_at + ASKED_AFTER,
+        about={"year": year, "code": code, **({} if state.by_units else {"by_head": True})},
+        since=calendar.planned_at,
+        is_suggested=state.is_suggested,
+    )
 
 
 Heads = Sequence[tuple[int, date]]
@@ -157,21 +116,3 @@ def map_head_units(
 def list_responsible_heads(heads: Heads, due_at: datetime) -> list[int]:
     """Return the heads responsible for a step: those whose term had begun by its deadline."""
     return [unit_id for unit_id, since in heads if since <= local_date(due_at)]
-
-
-def _duty(owing: _Owing, unit_id: int, due_at: datetime) -> Duty:
-    code = owing.step.value
-    whose = {"by_head": True} if USUAL[owing.step].who is Who.HEAD else {}
-    return Duty(
-        kind=DutyKind.DOCUMENT,
-        thing=f"step:{owing.year}:{code}",
-        ref=f"{owing.year}:{code}",
-        cluster_id=owing.cluster_id,
-        unit_id=unit_id,
-        due_at=due_at,
-        until=max(due_at, owing.year_ends) + ASKED_AFTER,
-        quiet_after=due_at + ASKED_AFTER,
-        about={"year": owing.year, "code": code, **whose},
-        since=owing.planned_at,
-        is_suggested=owing.is_suggested,
-    )

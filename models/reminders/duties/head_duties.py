@@ -3,8 +3,7 @@
 Each is due some days before the units need it. It ends when the work is done, not by a tick.
 """
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 from enum import StrEnum
 from itertools import pairwise
@@ -14,10 +13,9 @@ from sqlalchemy import Row, case, func
 from sqlmodel import Session, col
 
 from models.criteria.queries import get_cached_table
-from models.meetings.tables import MeetingKind
 from models.people.tables import Office
 from models.reminders.duties.active_subjects import Survey
-from models.reminders.duties.calendar import ASKED_AFTER, Heads, list_responsible_heads
+from models.reminders.duties.calendar import ASKED_AFTER, list_responsible_heads
 from models.scoring.queries.period import periods_in
 from models.scoring.queries.sheet_deadlines import accepted_until
 from models.scoring.rules.periods import A_WEEK, find_period_days, usual_due
@@ -37,11 +35,10 @@ from models.scoring.tables import (
 from models.shared.dates import end_of_day, end_of_working_day, local_date, working_day_by
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, YEARS, fetch_prepared, select_columns
-from models.year.queries.calendar import MEETING_OF, PERIOD_OF, Key, group_dates
-from models.year.queries.review_deadlines import Schedules, build_schedules
-from models.year.queries.suggested_dates import list_suggested_steps
-from models.year.rules.review_deadlines import Milestone
-from models.year.rules.steps import YearStep, appraisal_due, find_unordered, usual_plan
+from models.year.queries.calendar import MEETING_OF, PERIOD_OF, Key, YearCalendar
+from models.year.queries.review_deadlines import find_deadline
+from models.year.rules.review_deadlines import Milestone, Schedule
+from models.year.rules.steps import YearStep
 
 UNITS_SCORE = timedelta(days=14)
 """The time that units need for self-scoring; a period opens this long before its deadline."""
@@ -83,7 +80,7 @@ _PERIODS = (
         func.count(case((~_HANDED_IN, 1))).label("missing"),
         func.count(case((_HANDED_IN & col(Sheet.appraised_at).is_(None), 1))).label("to_appraise"),
         func.max(case((~_HANDED_IN, col(Sheet.due_at)))).label("last_due"),
-        func.max(col(Sheet.explain_until)).label("explain_until"),
+        func.max(col(Sheet.explain_until)).label("explained_by"),
         func.max(_SUBMITTED_AT).label("submitted_at"),
         select_columns(func.count(col(Exchange.id)))
         .where(
@@ -105,25 +102,6 @@ _PERIODS = (
 )
 
 
-@dataclass(frozen=True, slots=True)
-class _Known:
-    """The clusters' existing periods, meetings and dates, from which missing ones are found."""
-
-    planned: frozenset[Key]
-    """Years whose calendar is in force."""
-    dates: Mapping[Key, Mapping[YearStep, datetime]]
-    periods: Sequence[Row[Any]]
-    scored: Mapping[Key, Sequence[PeriodCode]]
-    """The periods that a year's criteria table names; without a table, the reviews."""
-    called: frozenset[tuple[Any, ...]]
-    reviewed: frozenset[Key]
-    """Years whose closing conference has begun: nothing is to be prepared for it any more."""
-    list_heads: Callable[[int, int], Heads]
-    schedules: Schedules
-    suggested: Mapping[Key, frozenset[YearStep]]
-    chosen: frozenset[tuple[int, int, str]]
-
-
 def list_duties(
     session: Session, cluster_ids: Sequence[int], now: datetime, survey: Survey | None = None
 ) -> list[Duty]:
@@ -135,28 +113,14 @@ def list_duties(
     periods = fetch_prepared(session, _PERIODS, clusters=cluster_ids, years=[this - 1, this])
     if not survey.has.calendar and not periods:
         return []
-    records = survey.records
-    planned, called = [row for row in records.planned if row.year <= this], records.meetings
-    years = frozenset((row.cluster_id, row.year) for row in planned)
-    clusters = records.split_by_cluster()
-    known = _Known(
-        years,
-        group_dates(records.dates),
-        periods,
-        _scored(session, records.criteria) if planned else {},
-        frozenset((row.cluster_id, row.year, row.kind) for row in called),
-        frozenset(
-            (row.cluster_id, row.year)
-            for row in called
-            if row.kind is MeetingKind.YEAR_END and row.starts_at <= now
-        ),
-        survey.list_heads,
-        build_schedules(records.dates, called),
-        {key: list_suggested_steps(clusters[key[0]], *key) for key in years},
-        records.chosen,
-    )
-    begun = [duty for row in planned for duty in _of_year(row, known)]
-    return [*begun, *(duty for row in periods for duty in _of_period(row, known, now))]
+    planned = [row for row in survey.records.planned if row.year <= this]
+    scored = _scored(session, survey.records.criteria) if planned else {}
+    duties: list[Duty] = []
+    for row in planned:
+        key = (row.cluster_id, row.year)
+        opened = {x.code: x.due_at for x in periods if (x.cluster_id, x.year) == key}
+        duties += _list_openings(survey, row, scored.get(key, REVIEWS), opened)
+    return [*duties, *(duty for row in periods for duty in _of_period(survey, row))]
 
 
 def _scored(session: Session, criteria: Sequence[Row[Any]]) -> dict[Key, Sequence[PeriodCode]]:
@@ -209,109 +173,94 @@ def _last_moment(row: Row[Any]) -> datetime:
     )
 
 
-def _of_year(row: Row[Any], known: _Known) -> Iterator[Duty]:
-    """Yield the duties to open the periods and call the conferences that a calendar lacks."""
-    key = (row.cluster_id, row.year)
-    opened = {
-        period.code: period.due_at
-        for period in known.periods
-        if (period.cluster_id, period.year) == key
-    }
-    scored = known.scored.get(key, REVIEWS)
-    plan = usual_plan(row.year) | dict(known.dates.get(key, {}))
-    for step in (*PERIOD_OF, *MEETING_OF):
-        mid_year = step in (YearStep.MID_REPORT, YearStep.MID_REVIEW)
-        review = PeriodCode.MID_YEAR if mid_year else PeriodCode.YEAR_END
-        adopted_at = known.schedules[*key, review].adopted_at
-        if step in PERIOD_OF:
-            what, needed = Begin.PERIOD, UNITS_SCORE
-            there = PERIOD_OF[step] in opened or PERIOD_OF[step] not in scored
-        else:
-            what, needed = Begin.MEETING, UNITS_ARE_CALLED
-            there = (*key, MEETING_OF[step]) in known.called
-        if step is YearStep.PREPARATORY:
-            is_expected = (*key, step.value) in known.chosen or not (
-                adopted_at or find_unordered(plan)
+def _list_openings(
+    survey: Survey,
+    row: Row[Any],
+    scored: Sequence[PeriodCode],
+    opened: Mapping[PeriodCode, datetime],
+) -> Iterator[Duty]:
+    """Yield the duties to open the periods and call the conferences that a year in force lacks."""
+    calendar = survey.calendars[row.cluster_id, row.year]
+    missing = (
+        *_list_missing_steps(calendar, row.planned_at, scored, survey.now),
+        *_list_missing_periods(row, scored, opened),
+    )
+    for code, due_at, at in missing:
+        what = Begin.MEETING if code in MEETING_OF else Begin.PERIOD
+        is_step = isinstance(code, YearStep)
+        for unit_id in list_responsible_heads(survey.list_heads(row.cluster_id, row.year), due_at):
+            yield Duty(
+                kind=DutyKind.DOCUMENT,
+                thing=f"begin:{row.year}:{code.value}",
+                ref=f"{row.year}:{code.value}",
+                cluster_id=row.cluster_id,
+                unit_id=unit_id,
+                due_at=due_at,
+                until=at + ASKED_AFTER,
+                about={"year": row.year, "code": code.value, "begin": what.value},
+                since=row.planned_at,
+                is_suggested=calendar.state(YearStep(code)).is_suggested
+                if is_step
+                else row.is_tentative,
             )
-            there = there or key in known.reviewed or not is_expected
-        at = plan[step]
-        if there or at <= row.planned_at:
+
+
+_Missing = tuple[YearStep | PeriodCode, datetime, datetime]
+"""What has to be begun, by when, and its own date."""
+
+
+def _list_missing_steps(
+    calendar: YearCalendar, planned_at: datetime, scored: Sequence[PeriodCode], now: datetime
+) -> Iterator[_Missing]:
+    conference = calendar.state(YearStep.YEAR_REVIEW)
+    is_reviewed = conference.link is not None and conference.at <= now
+    for step in (*(step for step, code in PERIOD_OF.items() if code in scored), *MEETING_OF):
+        state = calendar.state(step)
+        is_spare = calendar.is_optional(state) or (step is YearStep.PREPARATORY and is_reviewed)
+        if state.link or is_spare or state.at <= planned_at:
             continue
+        is_mid_year = step in (YearStep.MID_REPORT, YearStep.MID_REVIEW)
+        review = calendar.reviews[PeriodCode.MID_YEAR if is_mid_year else PeriodCode.YEAR_END]
+        needed = UNITS_SCORE if step in PERIOD_OF else UNITS_ARE_CALLED
         # Nothing is overdue on the day on which it is planned.
-        day = max(working_day_by(local_date(at - needed)), local_date(adopted_at or row.planned_at))
-        yield from _begin(row, known, step, what, min(end_of_day(day), at), at)
-    yield from _next_week(row, known, scored, opened)
+        day = max(
+            working_day_by(local_date(state.at - needed)),
+            local_date(review.adopted_at or planned_at),
+        )
+        yield step, min(end_of_day(day), state.at), state.at
+
+
+def _list_missing_periods(
+    row: Row[Any], scored: Sequence[PeriodCode], opened: Mapping[PeriodCode, datetime]
+) -> Iterator[_Missing]:
+    """Yield the quarters and months, and the week after the last one opened, which may lapse."""
+    for last, following in reversed([*pairwise(code for code in scored if code.is_week)]):
+        if last in opened and following not in opened:
+            yield following, opened[last] + A_WEEK, opened[last] + A_WEEK
+        if last in opened or following in opened:
+            break
     for code in scored:
         if code in REVIEWS or code in opened or code.is_week:
             continue
         ends = end_of_day(working_day_by(find_period_days(code, row.year)[1]))
         if ends > row.planned_at:
-            yield from _begin(row, known, code, Begin.PERIOD, ends, usual_due(code, row.year))
+            yield code, ends, usual_due(code, row.year)
 
 
-def _next_week(
-    row: Row[Any],
-    known: _Known,
-    scored: Sequence[PeriodCode],
-    opened: Mapping[PeriodCode, datetime],
-) -> Iterator[Duty]:
-    """Yield the duty to open the week after the last one opened; it lapses during holidays."""
-    weeks = [code for code in scored if code.is_week]
-    for last, following in reversed([*pairwise(weeks)]):
-        if following in opened:
-            return
-        if last in opened:
-            ends = opened[last] + A_WEEK
-            yield from _begin(row, known, following, Begin.PERIOD, ends, ends)
-            return
-
-
-def _begin(
-    row: Row[Any],
-    known: _Known,
-    code: YearStep | PeriodCode,
-    what: Begin,
-    due_at: datetime,
-    at: datetime,
-) -> Iterator[Duty]:
-    """Yield each head's duty to begin something by `due_at`, for an event at `at`."""
-    suggested = known.suggested[row.cluster_id, row.year]
-    is_suggested = code in suggested if isinstance(code, YearStep) else row.is_tentative
-    for unit_id in list_responsible_heads(known.list_heads(row.cluster_id, row.year), due_at):
-        yield Duty(
-            kind=DutyKind.DOCUMENT,
-            thing=f"begin:{row.year}:{code.value}",
-            ref=f"{row.year}:{code.value}",
-            cluster_id=row.cluster_id,
-            unit_id=unit_id,
-            due_at=due_at,
-            until=at + ASKED_AFTER,
-            about={"year": row.year, "code": code.value, "begin": what.value},
-            since=row.planned_at,
-            is_suggested=is_suggested,
-        )
-
-
-def _of_period(row: Row[Any], known: _Known, now: datetime) -> Iterator[Duty]:
+def _of_period(survey: Survey, row: Row[Any]) -> Iterator[Duty]:
     """Yield the head's duty to begin a period's next stage, once nothing blocks it."""
-    next_stage = _next_stage(row, known, now)
+    schedule, now = survey.schedules[row.cluster_id, row.year, row.code], survey.now
+    next_stage = _next_stage(row, schedule, now)
     if next_stage is None:
         return
     what, due_at = next_stage
-    schedule = known.schedules[row.cluster_id, row.year, row.code]
     if what is Begin.AGREE and schedule.preparatory_at:
         if schedule.awaits_preparatory(now):
             return
         due_at = max(due_at, end_of_working_day(schedule.preparatory_at, 1))
-    if what is Begin.OPEN:
-        due_at = schedule.fit_deadline(Milestone.TABLE, due_at, row.closed_at)
-        if row.explain_until and due_at < row.explain_until:  # opening would cut that time short
-            due_at = end_of_working_day(row.explain_until, 1)
-            if schedule.conference_at and row.closed_at < schedule.conference_at:
-                due_at = min(due_at, schedule.conference_at)
-    elif schedule.conference_at and row.due_at < schedule.conference_at:
+    if what is not Begin.OPEN and schedule.conference_at and row.due_at < schedule.conference_at:
         due_at = min(due_at, _find_latest(what, row, schedule.conference_at) or due_at)
-    for unit_id, _ in known.list_heads(row.cluster_id, row.year):
+    for unit_id, _ in survey.list_heads(row.cluster_id, row.year):
         yield Duty(
             kind=DutyKind.DOCUMENT,
             thing=f"begin:{row.id}:{what.value}",
@@ -332,7 +281,7 @@ def _find_latest(what: Begin, row: Row[Any], conference_at: datetime) -> datetim
     return evening if row.review_due_at < evening else None
 
 
-def _next_stage(row: Row[Any], known: _Known, now: datetime) -> tuple[Begin, datetime] | None:
+def _next_stage(row: Row[Any], schedule: Schedule, now: datetime) -> tuple[Begin, datetime] | None:
     if row.stage is Stage.SCORING:
         last = _last_moment(row)
         if row.missing and now <= last:
@@ -340,18 +289,9 @@ def _next_stage(row: Row[Any], known: _Known, now: datetime) -> tuple[Begin, dat
         complete_at = max(row.due_at, row.submitted_at or row.due_at)
         return Begin.CLOSE, end_of_working_day(last if row.missing else complete_at, 1)
     if row.stage is Stage.APPRAISAL and row.closed_at and not row.to_appraise:
-        return Begin.OPEN, _appraised_by(row, known)
+        return Begin.OPEN, find_deadline(schedule, Milestone.TABLE, row) or now
     if row.stage is Stage.REVIEW and row.review_due_at and not row.objections:
         if now <= row.review_due_at:
             return None
         return Begin.AGREE, end_of_working_day(row.review_due_at, 2)
     return None
-
-
-def _appraised_by(row: Row[Any], known: _Known) -> datetime:
-    """Return the appraisal's deadline; only the year-end one takes it from the calendar."""
-    key = (row.cluster_id, row.year)
-    if row.code is not PeriodCode.YEAR_END:
-        return appraisal_due(row.closed_at, None)
-    chosen = known.dates.get(key, {}).get(YearStep.APPRAISAL)
-    return appraisal_due(row.closed_at, chosen, row.year if key in known.planned else None)

@@ -1,48 +1,53 @@
 """Derive a cluster's calendar from its records, and find the year that it is working on."""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta
 from enum import StrEnum
 from types import MappingProxyType
 from typing import Any
 
 from sqlalchemy import Row
-from sqlmodel import Session, col
+from sqlmodel import Session, col, select
 
 from models.meetings.tables import MeetingKind
 from models.people.rules.features import Feature, read_features
 from models.people.tables import ClusterKind, EmulationYear, Office
 from models.scoring.rules.periods import end_of_week, usual_due
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import PeriodCode
+from models.scoring.tables import PeriodCode, Sheet
 from models.shared.dates import local_date
-from models.shared.tables import CLUSTERS, YEARS, fetch_prepared, select_columns
 from models.year.queries.calendar_rows import Rows, YearRecords, load_records
 from models.year.queries.progress import find_coming_term, list_done_steps
-from models.year.queries.review_deadlines import REVIEW_OF, build_schedules
+from models.year.queries.review_deadlines import (
+    REVIEW_OF,
+    apply_period,
+    build_schedules,
+    find_deadline,
+)
 from models.year.queries.suggested_dates import list_suggested_steps
-from models.year.rules.review_deadlines import Milestone
+from models.year.rules.review_deadlines import Milestone, Schedule
 from models.year.rules.steps import (
     FOLLOWERS,
     USUAL,
     Copied,
+    StepMove,
     UsualDate,
     Who,
     YearStep,
-    appraisal_due,
     compute_meeting_start,
+    find_disorder,
     find_unordered,
     first_and_last_day,
     fit_unused_steps,
     is_usual,
+    moved_plan,
     place_dossier,
     review_year,
     shift_dates_to_year,
     usual_moment,
     usual_working_moment,
 )
-from models.year.tables import CalendarStep
 
 MEETING_OF: Mapping[YearStep, MeetingKind] = MappingProxyType(
     {
@@ -100,6 +105,8 @@ class StepState:
     """Whether its date is a default that nobody chose, and so is never overdue."""
     is_chosen: bool = False
     """Whether the head has typed its date."""
+    is_sent: bool = False
+    """Whether its date is that of an agreement which the units were sent."""
 
     @property
     def starts_at(self) -> datetime:
@@ -129,7 +136,7 @@ class StepState:
     @property
     def movable(self) -> bool:
         """Whether the step's date can be changed in the calendar."""
-        return not self.done and (self.link is None or self.link.movable)
+        return not (self.done or self.is_sent) and (self.link is None or self.link.movable)
 
 
 @dataclass(frozen=True, slots=True)
@@ -152,6 +159,8 @@ class YearCalendar:
     features: frozenset[Feature] = frozenset(Feature)
     hidden: tuple[StepState, ...] = ()
     """Steps that do not apply: of disabled features, or a preparatory meeting never held."""
+    reviews: Mapping[PeriodCode, Schedule] = field(default_factory=dict)
+    """Each review's meetings, and the dates that bind in its unfinished stages."""
 
     def is_optional(self, state: StepState) -> bool:
         """Return whether the year goes on without this step unless the head dates or begins it."""
@@ -176,11 +185,14 @@ class YearCalendar:
         is_spare = self.planned_at is None or self.is_optional(replace(state, is_chosen=False))
         return state.is_chosen and state.link is None and is_spare
 
+    def is_dated(self, state: StepState) -> bool:
+        """Return whether the head has given a meeting its day, or has called it."""
+        return state.is_chosen or state.link is not None or state.step in self.scheduled
+
     def find_dated_start(self, kind: MeetingKind, now: datetime) -> datetime | None:
         """Return the start of a coming meeting that the head has dated but not called yet."""
         for state in self.steps:
-            is_dated = state.is_chosen or state.step in self.scheduled
-            if MEETING_OF.get(state.step) is kind and is_dated and not state.link:
+            if MEETING_OF.get(state.step) is kind and self.is_dated(state) and not state.link:
                 return state.starts_at if state.starts_at > now else None
         return None
 
@@ -207,6 +219,20 @@ class YearCalendar:
             return free | {YearStep.PREPARATORY} if is_left_out else free
         optional = (state.step for state in self.steps if self.is_optional(state))
         return free | {YearStep.DOSSIER, *optional}
+
+    def find_misplaced(
+        self, now: datetime, changes: Sequence[StepMove] = ()
+    ) -> tuple[YearStep, YearStep] | None:
+        """Find two coming steps whose dates are out of order, and return them in their proper one.
+
+        With `changes`, only a pair that these would cause.
+        """
+        if not changes and self.is_dossier_early and self.state(YearStep.DOSSIER).at > now:
+            return YearStep.YEAR_REVIEW, YearStep.DOSSIER
+        plan, moved = moved_plan(self.plan, changes), {change.step for change in changes}
+        coming = {x.step for x in self.steps if x.at > now and not (x.done or self.is_optional(x))}
+        ignored = {*YearStep} - coming - moved | find_unordered(plan)
+        return find_disorder(plan, moved or coming, ignored)
 
     def passed(self, state: StepState, now: datetime) -> bool:
         """Return whether a step that is not done has lapsed, so that nobody is asked for it.
@@ -270,20 +296,8 @@ class YearCalendar:
         )
 
 
-_DATES = select_columns(
-    CalendarStep.cluster_id, CalendarStep.year, CalendarStep.code, CalendarStep.at
-)
-_DATES = _DATES.where(col(CalendarStep.cluster_id).in_(CLUSTERS), col(CalendarStep.year).in_(YEARS))
-
 Key = tuple[int, int]
 """A cluster's id and a year."""
-
-
-def chosen_dates(
-    session: Session, cluster_ids: Sequence[int], years: Sequence[int]
-) -> dict[Key, dict[YearStep, datetime]]:
-    """Load the dates that heads have chosen; a step that is missing has its usual date."""
-    return group_dates(fetch_prepared(session, _DATES, clusters=cluster_ids, years=years))
 
 
 def group_dates(rows: Rows) -> dict[Key, dict[YearStep, datetime]]:
@@ -304,19 +318,33 @@ def group_done(rows: Rows) -> dict[Key, dict[YearStep, set[int]]]:
     return done_steps
 
 
-def year_calendar(session: Session, cluster_id: int, year: int, now: datetime) -> YearCalendar:
-    """Load a cluster's calendar of that year, as it stands at `now`."""
+def year_calendar(
+    session: Session, cluster_id: int, year: int, now: datetime, unit_id: int | None = None
+) -> YearCalendar:
+    """Load a cluster's calendar as it stands at `now`; with `unit_id`, with that unit's limits."""
     records = load_records(session, [cluster_id], [year], local_date(now))
-    return build_calendar(records, cluster_id, year, now)
+    periods = [row.id for row in records.periods]
+    own = select(Sheet).where(Sheet.unit_id == unit_id, col(Sheet.period_id).in_(periods))
+    return build_calendar(
+        records, cluster_id, year, now, session.exec(own).all() if unit_id else ()
+    )
 
 
-def build_calendar(records: YearRecords, cluster_id: int, year: int, now: datetime) -> YearCalendar:
-    """Derive a cluster's calendar from records that include that year."""
+def build_calendar(
+    records: YearRecords, cluster_id: int, year: int, now: datetime, sheets: Sequence[Sheet] = ()
+) -> YearCalendar:
+    """Derive a cluster's calendar from records that include that year, and a unit's `sheets`."""
     records = records.narrow(cluster_id, year)
+    schedules = build_schedules(records.dates, records.meetings, records.planned)
+    reviews = {code: schedules[cluster_id, year, code] for code in REVIEW_OF}
+    steps = _steps(records, (cluster_id, year), reviews[PeriodCode.YEAR_END], now)
+    own = {sheet.period_id: sheet for sheet in sheets}
+    for period in (row for row in records.periods if row.period in reviews):
+        reviews[period.period] = apply_period(reviews[period.period], period, own.get(period.id))
     cluster, row = records.clusters[0], next(iter(records.years), None)
     units = {member.unit_id: member.short_name for member in records.members}
     heads = {term.unit_id for term in records.offices if term.office is Office.HEAD}
-    steps = sorted(_steps(records, cluster_id, year, now), key=lambda state: state.at)
+    steps.sort(key=lambda state: state.at)
     features = read_features(cluster.features)
     hidden = {step for step, feature in _FEATURE_OF.items() if feature not in features}
     states = {state.step: state for state in steps}
@@ -332,18 +360,15 @@ def build_calendar(records: YearRecords, cluster_id: int, year: int, now: dateti
         steps=tuple(state for state in steps if state.step not in hidden),
         units=units,
         heads=frozenset(heads & units.keys()),
-        scheduled=frozenset(
-            review.conference
-            for review in REVIEW_OF.values()
-            if any(row.code == review.get_code(Milestone.OBJECTIONS) for row in records.dates)
-        ),
+        scheduled=frozenset(REVIEW_OF[x].conference for x in reviews if reviews[x].adopted_at),
         features=features,
         hidden=tuple(state for state in steps if state.step in hidden),
+        reviews=reviews,
     )
 
 
-def _steps(records: YearRecords, cluster_id: int, year: int, now: datetime) -> list[StepState]:
-    key, planned = (cluster_id, year), bool(records.planned)
+def _steps(records: YearRecords, key: Key, year_end: Schedule, now: datetime) -> list[StepState]:
+    year, planned = key[1], bool(records.planned)
     units = frozenset(row.unit_id for row in records.members)
     chosen, told = group_dates(records.dates).get(key, {}), group_done(records.done).get(key, {})
     periods = {row.period: row for row in records.periods}
@@ -362,17 +387,17 @@ def _steps(records: YearRecords, cluster_id: int, year: int, now: datetime) -> l
         # A calendar that an earlier version put in force keeps its days off.
         at = at or chosen.get(step) or (usual_moment(step, year) if planned else usual_at)
         last, is_suggested = periods.get(PeriodCode.YEAR_END), link is None and step in suggested
-        if step is YearStep.APPRAISAL and last and last.scored_at:
-            at = appraisal_due(last.scored_at, chosen.get(step), year if planned else None)
-            schedule = build_schedules(records.dates, records.meetings)[*key, PeriodCode.YEAR_END]
-            at = schedule.fit_deadline(Milestone.APPRAISAL, at, last.scored_at)
-            is_suggested = False
+        if step is YearStep.APPRAISAL and last and last.closed_at:
+            at, is_suggested = find_deadline(year_end, Milestone.APPRAISAL, last) or at, False
         is_skipped = done and step in _SKIPPABLE and link is None and step not in told
         done_by = frozenset(done_units) & units
         is_chosen = (*key, step.value) in typed
-        states.append(
-            StepState(step, at, usual_at, done, done_by, link, is_skipped, is_suggested, is_chosen)
+        state = StepState(
+            step, at, usual_at, done, done_by, link, is_skipped, is_suggested, is_chosen
         )
+        if step is YearStep.SIGNING and records.agreements:
+            state = replace(state, at=records.agreements[-1].sign_by, is_sent=True)
+        states.append(state)
     return _date_dossier(states, chosen, year, planned=planned)
 
 
@@ -411,7 +436,7 @@ def _linked(
         return None, None, False
     past = period.stage not in _SCORED
     if step is YearStep.CROSS and period.cross_due is not None:
-        over = past or period.closed_at is not None
+        over = past or period.crossed_at is not None
         return Link(LinkKind.ROUND, period.id, not over), period.cross_due, over
     return None, None, past and step in _WHILE_SCORED
 
@@ -436,11 +461,8 @@ def planned_due(
     if step is None:
         at = usual_due(code, year)
         return at if at > now else None
-    if not is_calendar_in_force(session, cluster_id, year):
-        return None
-    chosen = chosen_dates(session, [cluster_id], [year]).get((cluster_id, year), {})
-    at = chosen.get(step) or usual_moment(step, year)
-    return at if at > now else None
+    calendar = year_calendar(session, cluster_id, year, now)
+    return calendar.plan[step] if calendar.planned_at and calendar.plan[step] > now else None
 
 
 def load_coming_term(

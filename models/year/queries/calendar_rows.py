@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from sqlalchemy import CompoundSelect, Label, Row, Select, cast, literal, null, union_all
+from sqlalchemy import CompoundSelect, Label, Row, Select, cast, func, literal, null, union_all
 from sqlmodel import Session, col
 
 from models.criteria.tables import CriteriaSet, SetState
@@ -23,7 +23,8 @@ from models.people.tables import (
 )
 from models.pledges.tables import Agreement, AgreementWord
 from models.reports.tables import UnitReport
-from models.scoring.tables import NOT_CANCELLED, CrossRound, Period
+from models.scoring.rules.stages import Stage
+from models.scoring.tables import NOT_CANCELLED, CrossRound, Period, Sheet
 from models.shared.tables import CLUSTERS, TODAY, YEARS, fetch_prepared, select_columns
 from models.year.tables import CalendarStep, StepDone
 
@@ -123,6 +124,15 @@ _UNSIGNED = select_columns(Membership.id).where(
     valid_on(Membership, TODAY),
     ~_ANSWERED.correlate(Agreement, Membership).exists(),
 )
+_EXPLAINED_BY = select_columns(func.max(col(Sheet.explain_until))).where(
+    col(Sheet.period_id) == Period.id, col(Period.stage) == Stage.APPRAISAL
+)
+DATES = _select_yearly(
+    CalendarStep, CalendarStep.code, CalendarStep.at, CalendarStep.set_at, CalendarStep.is_chosen
+)
+CALLED = _select_yearly(
+    Meeting, Meeting.id, Meeting.kind, Meeting.starts_at, Meeting.closed_at, Meeting.roll_until
+).where(col(Meeting.called_at).is_not(None), col(Meeting.cancelled_at).is_(None))
 _PARTS = {
     "clusters": select_columns(
         col(Cluster.id).label("cluster_id"),
@@ -144,13 +154,7 @@ _PARTS = {
     "years": _select_yearly(
         EmulationYear, EmulationYear.theme, EmulationYear.planned_at, EmulationYear.is_tentative
     ),
-    "dates": _select_yearly(
-        CalendarStep,
-        CalendarStep.code,
-        CalendarStep.at,
-        CalendarStep.set_at,
-        CalendarStep.is_chosen,
-    ),
+    "dates": DATES,
     "done": _select_yearly(StepDone, StepDone.code, StepDone.unit_id),
     "periods": _select_yearly(
         Period,
@@ -158,15 +162,18 @@ _PARTS = {
         col(Period.code).label("period"),
         Period.stage,
         Period.due_at,
-        col(Period.closed_at).label("scored_at"),
-        CrossRound.closed_at,
+        Period.grace_days,
+        Period.late_until,
+        Period.closed_at,
+        Period.explain_until,
+        _EXPLAINED_BY.scalar_subquery().label("explained_by"),
+        Period.review_due_at,
+        col(CrossRound.closed_at).label("crossed_at"),
         col(CrossRound.due_at).label("cross_due"),
     )
     .outerjoin(CrossRound, col(CrossRound.period_id) == Period.id)
     .where(NOT_CANCELLED),
-    "meetings": _select_yearly(
-        Meeting, Meeting.id, Meeting.kind, Meeting.starts_at, Meeting.closed_at, Meeting.roll_until
-    ).where(col(Meeting.called_at).is_not(None), col(Meeting.cancelled_at).is_(None)),
+    "meetings": CALLED,
     "reports": _select_yearly(
         UnitReport, col(UnitReport.code).label("period"), UnitReport.unit_id
     ).where(col(UnitReport.handed_in_at).is_not(None)),
@@ -174,9 +181,9 @@ _PARTS = {
     "criteria": _select_yearly(
         CriteriaSet, CriteriaSet.id, CriteriaSet.version, CriteriaSet.content_hash
     ).where(col(CriteriaSet.state).in_((SetState.ADOPTED, SetState.FROZEN))),
-    "agreements": _select_yearly(Agreement, _UNSIGNED.exists().label("unsigned")).where(
-        col(Agreement.replaced_at).is_(None)
-    ),
+    "agreements": _select_yearly(
+        Agreement, Agreement.sign_by, _UNSIGNED.exists().label("unsigned")
+    ).where(col(Agreement.replaced_at).is_(None)),
     "heads": select_columns(
         OfficeTerm.cluster_id, OfficeTerm.unit_id, OfficeTerm.from_on, OfficeTerm.to_on
     ).where(col(OfficeTerm.cluster_id).in_(CLUSTERS), col(OfficeTerm.office) == Office.HEAD),

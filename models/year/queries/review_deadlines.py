@@ -1,22 +1,29 @@
-"""Load the conference dates of reviews and the deadlines adopted for them."""
+"""The conferences of reviews, the deadlines adopted for them, and the dates that bind."""
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import date, datetime
+from typing import Any, cast
 
+from sqlalchemy import Row
 from sqlmodel import Session, col
 
 from models.meetings.tables import Meeting, MeetingKind
-from models.scoring.queries.period import find_period
-from models.scoring.queries.sheet_deadlines import accepted_until
+from models.scoring.queries.sheet_deadlines import accepted_until, sheet_due
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import Period, PeriodCode
-from models.shared.tables import CLUSTERS, YEARS, fetch_prepared, select_columns
-from models.year.queries.calendar_rows import Rows
+from models.scoring.tables import Period, PeriodCode, Sheet
+from models.shared.dates import end_of_working_day
+from models.shared.tables import fetch_prepared
+from models.year.queries.calendar_rows import CALLED, DATES, Rows, load_records
 from models.year.rules.review_deadlines import Milestone, Schedule
-from models.year.rules.steps import YearStep, compute_meeting_start, is_usual
-from models.year.tables import CalendarStep
+from models.year.rules.steps import (
+    YearStep,
+    appraisal_due,
+    compute_meeting_start,
+    is_usual,
+    usual_moment,
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,24 +58,7 @@ FIRST_OPEN: Mapping[Stage, Milestone] = {
 }
 """The first milestone that a period still has before it; an agreed one has none."""
 
-_DATES = select_columns(
-    CalendarStep.cluster_id,
-    CalendarStep.year,
-    CalendarStep.code,
-    CalendarStep.at,
-    CalendarStep.set_at,
-    CalendarStep.is_chosen,
-).where(col(CalendarStep.cluster_id).in_(CLUSTERS), col(CalendarStep.year).in_(YEARS))
-_CALLED = (
-    select_columns(Meeting.cluster_id, Meeting.year, Meeting.kind, Meeting.starts_at)
-    .where(
-        col(Meeting.cluster_id).in_(CLUSTERS),
-        col(Meeting.year).in_(YEARS),
-        col(Meeting.called_at).is_not(None),
-        col(Meeting.cancelled_at).is_(None),
-    )
-    .order_by(col(Meeting.id))
-)
+_CALLED = CALLED.order_by(col(Meeting.id))
 
 Schedules = Mapping[tuple[int, int, PeriodCode], Schedule]
 """By cluster, year and period. A period without a conference has an empty schedule."""
@@ -78,20 +68,25 @@ def load_schedules(session: Session, cluster_ids: Sequence[int], years: Sequence
     """Load the schedules of several clusters. A called meeting overrides the planned day."""
     where = {"clusters": cluster_ids, "years": years}
     return build_schedules(
-        fetch_prepared(session, _DATES, **where), fetch_prepared(session, _CALLED, **where)
+        fetch_prepared(session, DATES, **where), fetch_prepared(session, _CALLED, **where)
     )
 
 
-def build_schedules(steps: Rows, meetings: Rows) -> Schedules:
-    """Derive schedules from the calendars' chosen dates and the called meetings."""
+def build_schedules(steps: Rows, meetings: Rows, in_force: Rows = ()) -> Schedules:
+    """Derive schedules from the calendars' dates, the called meetings and the years in force."""
+    usual = {
+        (row.cluster_id, row.year): usual_moment(YearStep.APPRAISAL, row.year) for row in in_force
+    }
     dates = {(row.cluster_id, row.year, row.code): row for row in steps}
     called = {(row.cluster_id, row.year, row.kind): row.starts_at for row in meetings}
     schedules: dict[tuple[int, int, PeriodCode], Schedule] = defaultdict(Schedule)
-    for cluster_id, year in {key[:2] for key in (*dates, *called)}:
+    for cluster_id, year in {key[:2] for key in (*dates, *called, *usual)}:
         preparatory_at = called.get((cluster_id, year, MeetingKind.PREPARATORY))
         dated = dates.get((cluster_id, year, YearStep.PREPARATORY.value))
         if preparatory_at is None and dated and dated.is_chosen:
             preparatory_at = compute_meeting_start(dated.at)
+        appraisal = dates.get((cluster_id, year, YearStep.APPRAISAL.value))
+        appraisal_at = appraisal.at if appraisal else usual.get((cluster_id, year))
         for code, review in REVIEW_OF.items():
             planned = dates.get((cluster_id, year, review.conference.value))
             rows = {
@@ -104,6 +99,7 @@ def build_schedules(steps: Rows, meetings: Rows) -> Schedules:
                 {milestone: row.at for milestone, row in rows.items() if row and adopted},
                 adopted.set_at if adopted else None,
                 preparatory_at if code is PeriodCode.YEAR_END else None,
+                appraisal_at if code is PeriodCode.YEAR_END else None,
             )
     return schedules
 
@@ -141,23 +137,47 @@ def load_current_schedule(
     session: Session, cluster_id: int, year: int, code: PeriodCode
 ) -> Schedule:
     """Load a schedule as it stands: without finished stages, and with the period's own limits."""
-    schedule = load_schedule(session, cluster_id, year, code)
-    return apply_period(schedule, find_period(session, cluster_id, year, code))
+    records = load_records(session, [cluster_id], [year], date(year, 12, 31))
+    schedule = build_schedules(records.dates, records.meetings, records.planned)[
+        cluster_id, year, code
+    ]
+    period = next((row for row in records.periods if row.period is code), None)
+    return apply_period(schedule, period)
 
 
-def apply_period(schedule: Schedule, period: Period | None) -> Schedule:
-    """Drop the stages that the period has finished, and put in its own deadlines."""
+def apply_period(
+    schedule: Schedule, period: Period | Row[Any] | None, sheet: Sheet | None = None
+) -> Schedule:
+    """Drop the stages that the period has finished, and give the others the dates that bind."""
     if period is None:
         return schedule
     remaining = FIRST_OPEN[period.stage].onwards if period.stage in FIRST_OPEN else ()
-    running = {
-        Milestone.SCORING: period.due_at,
-        Milestone.LATE: accepted_until(period.due_at, period.grace_days, period.late_until),
-        Milestone.EXPLANATIONS: period.explain_until,
-        Milestone.OBJECTIONS: period.review_due_at,
-    }
-    dates = {
-        milestone: running.get(milestone) or schedule.deadlines.get(milestone)
-        for milestone in remaining
-    }
-    return replace(schedule, deadlines={milestone: at for milestone, at in dates.items() if at})
+    dates = {stage: find_deadline(schedule, stage, period, sheet) for stage in remaining}
+    return replace(schedule, deadlines={stage: at for stage, at in dates.items() if at})
+
+
+def find_deadline(
+    schedule: Schedule, stage: Milestone, period: Period | Row[Any], sheet: Sheet | None = None
+) -> datetime | None:
+    """Return the date that binds in a stage of a period; with `sheet`, the one of its unit.
+
+    Until the stage begins, that is the published date. `Schedule.fit_deadline` then gives the limit
+    that is stored, and that the actions check. The head's own stages count from the end of scoring.
+    """
+    planned = schedule.deadlines.get(stage)
+    if stage is Milestone.SCORING or stage is Milestone.LATE:
+        due_at: datetime = sheet_due(sheet, cast("Period", period)) if sheet else period.due_at
+        is_late = stage is Milestone.LATE
+        return accepted_until(due_at, period.grace_days, period.late_until) if is_late else due_at
+    if stage is Milestone.EXPLANATIONS:
+        return (sheet.explain_until if sheet else None) or period.explain_until or planned
+    if stage is Milestone.OBJECTIONS:
+        return period.review_due_at or planned
+    if (since := period.closed_at) is None:
+        return planned
+    at = schedule.fit_deadline(stage, appraisal_due(since, schedule.appraisal_at), since)
+    explained_by = getattr(period, "explained_by", None)  # only a row knows its sheets' limits
+    if stage is Milestone.TABLE and explained_by and at < explained_by:
+        at = end_of_working_day(explained_by, 1)  # opening sooner would cut that time short
+        return min(at, schedule.find_next_meeting(since) or at)
+    return at

@@ -118,6 +118,8 @@ class Schedule:
     adopted_at: datetime | None = None
     preparatory_at: datetime | None = None
     """The start of a preparatory meeting that the head has dated or called."""
+    appraisal_at: datetime | None = None
+    """The calendar's day for the appraisal, which counts even if no deadlines were adopted."""
 
     def find_next_meeting(self, since: datetime) -> datetime | None:
         """Return the start of the first coming meeting, at which the scores are to be agreed."""
@@ -135,26 +137,25 @@ class Schedule:
         return at if at and self.conference_at and now < at < self.conference_at else None
 
     def fit_deadline(self, milestone: Milestone, usual: datetime, since: datetime) -> datetime:
-        """Choose the deadline of a stage that begins at `since`, never after a coming meeting.
+        """Choose the deadline of a stage that begins at `since`.
 
-        It is the adopted deadline if that can still be met. A review that has fallen behind, or
-        whose `usual` deadline is too late, shares out the time that is left. Objections get a
-        full working day, if the meeting leaves one.
+        It is the adopted deadline if that can still be met, because the units were told of it. A
+        review that has fallen behind, or whose `usual` deadline is too late, shares out the time
+        until its next meeting. Objections get a full working day, if the meeting leaves one.
         """
-        meeting_at = self.find_next_meeting(since)
-        if meeting_at is None:
-            return usual
-        planned = self.get_planned(milestone, since + SHORTEST_STAGE)
-        if planned and planned < meeting_at:
+        meeting_at, planned = self.find_next_meeting(since), self.deadlines.get(milestone)
+        if planned and planned > since + SHORTEST_STAGE:
             at = planned
-        elif not self.deadlines and usual < meeting_at:
+        elif meeting_at is None or (not self.deadlines and usual < meeting_at):
             at = usual
         else:
             shared = propose_deadlines(meeting_at, since, milestone)
             at = min(usual, shared.get(milestone, meeting_at))
+        if milestone is not Milestone.OBJECTIONS or meeting_at is None:
+            return at
         full_day = end_of_working_day(since, 1)
         is_short = at < at_hour(local_date(full_day), time(_EVENING[0])) and full_day < meeting_at
-        return full_day if milestone is Milestone.OBJECTIONS and is_short else at
+        return full_day if is_short else at
 
     def fit_grace_days(self, due_at: datetime, usual: int) -> int:
         """Count the late days that fit after a self-scoring deadline."""

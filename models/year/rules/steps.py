@@ -147,7 +147,7 @@ def appraisal_due(
 
     It is the date that the head has `chosen`, else the usual one if `year` is given (its calendar
     is in force). Without such a date after `closed_at`, it is `DAYS_TO_APPRAISE` working days
-    later. All screens use this function.
+    later.
     """
     usual = usual_moment(YearStep.APPRAISAL, year) if year is not None else None
     planned = chosen or usual

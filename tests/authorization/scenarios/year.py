@@ -20,7 +20,6 @@ def play_calendar(play):
     head.press("basis.usual:1:2026", "calendar.done:1:2026:guidance:1")
     head.type("calendar.move:1:2026:year_review", "28/12/2026")
     play.attempt("calendar.making:1:2027")
-    play.attempt("schedule.show:1")
     head.press("calendar.moved:*", "calendar.copying:1:2027", "calendar.copied:1:2027")
     head.type("schedule.day:1", "18/12/2026 8:00")
     head.press("schedule.adopt:*")

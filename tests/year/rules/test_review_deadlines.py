@@ -72,9 +72,17 @@ def test_late_days_end_where_the_schedule_needs_them_to():
     assert Schedule().fit_grace_days(at("31/12 17:00"), 10) == 10
 
 
-@pytest.mark.parametrize("adopted", [{}, {Milestone.OBJECTIONS: at("05/01 17:00")}])
-def test_a_deadline_ends_before_a_coming_preparatory_meeting(adopted):
+def test_an_adopted_deadline_holds_even_if_a_meeting_is_put_before_it():
+    adopted = {Milestone.EXPLANATIONS: at("05/01 17:00")}
     schedule = Schedule(CONFERENCE, adopted, preparatory_at=at("04/01 08:00"))
+
+    end = schedule.fit_deadline(Milestone.EXPLANATIONS, at("29/12 23:59"), at("24/12 09:00"))
+
+    assert end == at("05/01 17:00")
+
+
+def test_a_usual_deadline_ends_before_a_coming_preparatory_meeting():
+    schedule = Schedule(CONFERENCE, preparatory_at=at("04/01 08:00"))
     usual = at("05/01 17:00")
 
     assert schedule.fit_deadline(Milestone.OBJECTIONS, usual, at("30/12 09:00")) == at(

@@ -1,0 +1,144 @@
+"""The calendar shows the date that binds, and a published one is not shortened silently."""
+
+from datetime import date
+
+import pytest
+
+from models.pledges.actions.agreement import publish_agreement
+from models.pledges.rules.agreement import AgreementItem
+from models.scoring.tables import Sheet
+from models.shared.dates import end_of_day
+from models.year.rules.steps import YearStep
+from tests.scoring.way import PeriodDriver
+from tests.year.calendar_helpers import Year, opens
+from tests.year.rules.schedule_helpers import at
+from tests.year.schedule_talk_helpers import move_clock
+
+UNIT = "Hải quan"
+PUBLISHED = "Đơn vị giải trình · 17:00 thứ Tư 13/01/2027"
+
+
+async def adopt(stage):
+    head = await stage.head()
+    await head.tap_data("schedule.day:1")
+    await head.send("21/01/2027")
+    await head.tap("Dùng các thời hạn này")
+    return head
+
+
+def cut_points(way, *, is_sent):
+    """Appraise all sheets, and take points from `UNIT`; return its sheet's id."""
+    way.submit_all()
+    way.close()
+    sheet_id = way.sheet_of(UNIT)
+    place = [sheet.id for sheet in way.stage.do(way.sheets)].index(sheet_id)
+    way.appraise_all(
+        {place: {"I.1.1": ("85", "thiếu báo cáo")}}, tell_but=() if is_sent else (place,)
+    )
+    return sheet_id
+
+
+async def test_an_early_appraisal_leaves_the_published_time_to_explain(either_stage):
+    stage, year = either_stage, Year(either_stage, 2026)
+    way, member = PeriodDriver(stage), await stage.joins(UNIT)
+    head = await adopt(stage)
+    sheet_id = cut_points(way, is_sent=False)
+    await stage.later(seconds=2)
+    await member.tap_data("ask.answer:objecting")
+    assert "Đơn vị giải trình: 17:00 ngày 13/01/2027" in member.card
+
+    await head.tap_data(f"appraisal.sheet:{sheet_id}")
+    await head.tap_data(f"appraisal.tell:{sheet_id}")
+    await opens(member, year)
+
+    assert stage.rows(Sheet, id=sheet_id)[0].explain_until == at("13/01 17:00")
+    assert PUBLISHED in member.card
+
+    await head.send("/start")
+    assert "Mở bảng điểm" not in "".join(head.buttons), "the unit may still explain"
+    move_clock(stage, "14/01 08:00")
+    await head.send("/start")
+    assert "Mở bảng điểm" in head.buttons[0]
+
+
+async def test_a_unit_sees_its_own_limit_until_new_deadlines_lengthen_it(stage):
+    way, member, year = PeriodDriver(stage), await stage.joins(UNIT), Year(stage, 2026)
+    sheet_id = cut_points(way, is_sent=True)
+    await opens(member, year)
+    assert "Đơn vị giải trình · thứ Năm 12/11" in member.card
+
+    await adopt(stage)
+    await opens(member, year)
+
+    assert PUBLISHED in member.card
+    assert stage.rows(Sheet, id=sheet_id)[0].explain_until == at("13/01 17:00")
+
+
+@pytest.mark.parametrize(("typed", "warns"), [("12/01 17:00", True), ("13/01 18:00", False)])
+async def test_a_limit_before_the_published_one_is_warned_of(stage, typed, warns):
+    way, head = PeriodDriver(stage), await adopt(stage)
+    cut_points(way, is_sent=True)
+    await head.tap_data(f"timer.show:{way.period_id}:explanations")
+    await head.send(typed)
+
+    assert ("Sớm hơn thời hạn đã báo cho các đơn vị" in head.card) is warns
+
+
+@pytest.mark.parametrize("route", ["schedule.show:1", "calendar.others:1:2026"])
+async def test_the_buttons_of_former_screens_open_the_calendar(stage, route):
+    member = await stage.joins(UNIT)
+    await adopt(stage)
+    await member.tap_data(route)
+
+    assert member.card.startswith("Lịch thi đua năm 2026")
+    assert (
+        member.card.index("Thẩm định")
+        < member.card.index(PUBLISHED)
+        < member.card.index("Hội nghị tổng kết")
+    )
+
+
+@pytest.mark.parametrize(("typed", "warns"), [("17/01/2028", True), ("12/01/2028", False)])
+async def test_a_preparatory_meeting_after_its_conference_is_warned_of(stage, typed, warns):
+    year, head = Year(stage), await stage.head()
+    warning = "“Họp trù bị” (17/01/2028) cần diễn ra trước “Hội nghị tổng kết” (14/01/2028)"
+    await opens(head, year, "step", "preparatory")
+    await head.send(typed)
+    assert (warning in head.card, "cần diễn ra trước" in head.card) == (warns, warns)
+
+    await head.tap(head.buttons[0])
+
+    assert year.state(YearStep.PREPARATORY).is_chosen
+    assert (warning in head.card, "cần diễn ra trước" in head.card) == (warns, warns)
+
+
+async def test_a_preparatory_meeting_among_the_deadlines_has_them_counted_again(stage):
+    member, year = await stage.joins(UNIT), Year(stage, 2026)
+    head = await adopt(stage)
+    await opens(head, year, "move", "preparatory")
+    await head.send("18/01/2027")
+    assert "chưa hết hạn: Ý kiến về bảng điểm" in head.card
+
+    await head.tap(head.buttons[0])
+    assert "chưa hết hạn: Ý kiến về bảng điểm" in head.card
+    await stage.later(seconds=2)
+    await head.send("/start")
+    await head.tap("Tính lại các thời hạn")
+    await head.tap("Dùng các thời hạn này")
+    await stage.later(seconds=2)
+
+    assert "Ý kiến về bảng điểm: 17:00 thứ Năm 14/01" in member.text
+    assert "Họp trù bị: thứ Hai 18/01/2027" in member.text, "no hour was given"
+
+
+def test_the_signing_is_due_when_the_agreement_says(flat):
+    year, now = Year(flat), flat.clock()
+    sign_by, text = end_of_day(date(2027, 1, 29)), [AgreementItem("Hoàn thành nhiệm vụ")]
+    assert year.state(YearStep.SIGNING).movable
+
+    year.does(
+        lambda s, me: publish_agreement(s, me, year.cluster_id, 2027, "a", text, sign_by, now)
+    )
+
+    state = year.state(YearStep.SIGNING)
+    assert (state.at, state.movable) == (sign_by, False)
