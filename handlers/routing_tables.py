@@ -68,7 +68,6 @@ from handlers.record import record
 from handlers.reminders import reminders
 from handlers.reports import report
 from handlers.scoring.appraising import (
-    accept_all,
     appraisal,
     appraisal_overview,
     explanation_answers,

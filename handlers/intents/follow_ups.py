@@ -37,9 +37,7 @@ _ITEM_SCREENS = (
     "appraisal.item",
     "appraisal.why",
 )
-_APPRAISAL_SCREENS = tuple(
-    f"appraisal.{name}" for name in ("sheet", "whole", "sure", "item", "why")
-)
+_APPRAISAL_SCREENS = tuple(f"appraisal.{name}" for name in ("sheet", "whole", "item", "why"))
 _DISPUTE_SCREENS = (
     *("appraisal.exchange", "appraisal.keep", "appraisal.granting"),
     *("objections.objection", "objections.answered"),

@@ -92,7 +92,7 @@ def _read_agreement(facts: Facts, sentence: Sentence, last: LastQuestion) -> Req
         return None
     if (sheet := facts.waiting.find_sheet(units[0])) is None:
         return None
-    link = button(facts.turn.t("Agree with the rest"), "appraisal.sure", sheet.sheet_id, 0)
+    link = button(facts.turn.t("Agree with the rest"), "appraisal.whole", sheet.sheet_id)
     return Request(
         1.0, (link,), is_sure=True, intents=("appraise",), text=sentence.typed, certainty=1.0
     )

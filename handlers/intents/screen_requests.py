@@ -178,7 +178,7 @@ def _serve_appraiser(facts: Facts, place: TypingPlace, sentence: Sentence) -> Re
     if grammar.is_question(sentence):
         return None
     if restores_points(sentence.typed) and rest.find("giữ|đồng ý|nhất trí") and not last.item:
-        return ScreenOpening(button("", "appraisal.sure", sheet_id, 0), is_explicit=True)
+        return ScreenOpening(button("", "appraisal.whole", sheet_id), is_explicit=True)
     is_bare = not rest.drop(f"{_GOES_TO}|{FILLERS}|bảng|bài").tokens[1:]
     opens = named and is_bare and rest.find(_GOES_TO) and not rest.find("lại")
     link = button("", "appraisal.sheet", sheet_id)

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
+from typing import Any
 
 from markupsafe import Markup
 
@@ -9,6 +10,7 @@ from handlers.arguments import with_args
 from handlers.formatting import bold, format_highest_points, format_with_code, quote
 from handlers.i18n import Translator
 from handlers.layout import Figure, Layout
+from handlers.scoring.appraising import appraisal_view
 from handlers.scoring.appraising.appraisal_view import describe_item
 from handlers.scoring.appraising.appraised_item_view import confirm_answer, propose_points
 from handlers.scoring.appraising.explanations_view import list_points
@@ -221,3 +223,28 @@ def confirm_agreed_points(
 def make_labelled_back_row(label: str, name: str, *args: object) -> tuple[Button]:
     """Return the row that the page draws as the arrow in its header."""
     return (button(label, name, *args, role="back"),)
+
+
+def format_change(item: AppraisedItem, t: Translator) -> Markup:
+    """Format a changed item: its declared and recognised points, and the reason."""
+    return appraisal_view.list_appraised_item(item, t).to_text()
+
+
+def list_changes(view: AppraisalView, t: Translator) -> Markup:
+    """List the items that are recognised otherwise than declared."""
+    return join_lines(*(format_change(item, t) for item in view.differing))
+
+
+def confirm_rest(view: AppraisalView, part: int, t: Translator) -> Screen:
+    """Show the part (from 1) or, with 0, the sheet, above the button that agrees with it."""
+    if part:
+        return appraisal_view.render_appraisal_part(view, part - 1, 0, t)
+    return appraisal_view.render_sheet(view, may_run=False, t=t)
+
+
+def render_whole_sheet(
+    view: AppraisalView, left: int, following: int | None, t: Translator, total: Any = None
+) -> Screen:
+    """Show a sheet's list; `left` sheets wait, this one among them."""
+    others = [following] * (left - 1) if following else []
+    return appraisal_view.render_sheet(view, may_run=False, t=t, others=others, total=total)

@@ -178,7 +178,7 @@ async def test_an_appraisers_questions_are_about_the_unit_on_screen(clinic):
 
     await head.send("Kho bạc thì nhất trí toàn bộ, không trừ gì")
 
-    assert route_of(clinic, head) == f"appraisal.sure:{way.sheet_of('Kho bạc')}:0"
+    assert route_of(clinic, head) == f"appraisal.whole:{way.sheet_of('Kho bạc')}"
 
 
 async def test_a_unit_accepts_one_cut_and_contests_another(clinic):

@@ -214,7 +214,7 @@ async def test_agreeing_with_the_rest_leads_to_its_confirmation(stage):
     await to_item(head)
     await head.send("các mục còn lại chị đồng ý hết")
 
-    assert route_of(stage, head) == f"appraisal.sure:{way.sheet_of('Hải quan')}:0"
+    assert route_of(stage, head) == f"appraisal.whole:{way.sheet_of('Hải quan')}"
 
     name_schools(stage)
     await head.send("/start")
@@ -225,12 +225,12 @@ async def test_agreeing_with_the_rest_leads_to_its_confirmation(stage):
     await head.send("/start")
     await head.send("Y học cổ truyền thì tôi nhất trí hết, không sửa gì")
 
-    assert route_of(stage, head) == f"appraisal.sure:{way.sheet_of('Y học')}:0"
+    assert route_of(stage, head) == f"appraisal.whole:{way.sheet_of('Y học')}"
 
     await head.send("/start")
     await head.send("Y học cổ truyền thì tôi nhất trí hết, trừ mục I.1.1")
 
-    assert not route_of(stage, head).startswith("appraisal.sure")
+    assert not route_of(stage, head).startswith("appraisal.whole")
     assert not stage.rows(Appraisal)
 
 

@@ -157,7 +157,7 @@ async def test_a_cut_goes_to_its_own_item_and_unit_and_a_rejected_one_is_gone(cl
 
     await head.tap("✅ Lưu mục")
     await head.send("các mục còn lại của Hải quan tôi nhất trí")
-    assert route_of(clinic, head) == f"appraisal.sure:{way.sheet_of('Hải quan')}:0"
+    assert route_of(clinic, head) == f"appraisal.whole:{way.sheet_of('Hải quan')}"
 
 
 @pytest.mark.parametrize(

@@ -63,7 +63,9 @@ async def appraise(stage, head, deputy, last):
     await take_task(stage, head, "Thẩm định điểm", UNITS[-1])
     await head.send("II.2=45 vì thiếu minh chứng")
     await head.choose("Lưu mục II.2")
-    await take_task(stage, head, "Thẩm định điểm", "Duyệt cùng lúc", "Công nhận")
+    await take_task(
+        stage, head, "Thẩm định điểm", "Duyệt lần lượt", *["Công nhận"] * (len(UNITS) - 1)
+    )
     await take_task(stage, deputy, "Thẩm định điểm", "Duyệt lần lượt", "Công nhận")
     await last.choose("Xem kết quả thẩm định")
     assert "50 → 45 · thiếu minh chứng" in last.screen

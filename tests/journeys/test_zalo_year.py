@@ -74,7 +74,7 @@ async def score_and_appraise(stage, people):
         )
     await take_task(stage, head, "Chốt tự chấm", "Chốt tự chấm", "Thẩm định", SCHOOLS[-1])
     await send_all(head, "II.4=3 vì thiếu minh chứng", "chốt")
-    await take_task(stage, head, "Thẩm định điểm", "Duyệt cùng lúc", "Công nhận")
+    await take_task(stage, head, "Thẩm định điểm", "Duyệt lần lượt", *["Công nhận"] * 5)
     await take_task(stage, deputy, "Thẩm định điểm", "Duyệt lần lượt", "Công nhận")
     await others[-1].choose("Xem kết quả", "Không giải trình")
 

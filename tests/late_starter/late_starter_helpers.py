@@ -65,7 +65,7 @@ async def enter_for_absent_units_and_appraise(head):
     await head.phone.send("95")
     await head.tap("Lưu", "Người mù")
     await head.phone.send("I=45; II=18; III=27")
-    await head.tap("Lưu", "Chốt tự chấm", "Công nhận 7")
+    await head.tap("Lưu", "Chốt tự chấm", "Duyệt lần lượt", *["Công nhận"] * 7)
 
 
 async def count_paper(user, motion, *on_the_same_slip):

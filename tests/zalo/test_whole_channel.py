@@ -99,7 +99,7 @@ async def test_a_cut_is_explained_and_objected_to(stage):
     await head.send("1=90 vì thiếu minh chứng")
     await choose_in_turn(head, "Lưu mục I.1.1")
     await head.send("còn lại đồng ý hết")
-    await choose_in_turn(head, "Đồng ý 31", "Gửi kết quả")
+    await choose_in_turn(head, "Công nhận")
     await notified(stage)
 
     assert "100 → 90 · thiếu minh chứng" in member.last

@@ -17,7 +17,6 @@ from handlers.intents.replies import ScreenOpening, pass_on_dictated
 from handlers.intents.request import LONGEST, extract_meaningful_words
 from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.route import pack
-from handlers.scoring.appraising.appraisal import RETURN_ROUTE
 from handlers.scoring.proposed_rulings import load_rulings
 from handlers.screen import Screen, button
 from handlers.turn import Turn
@@ -84,8 +83,7 @@ def _submit(
     elif turn.kept_text("typed"):
         return place.redraw().with_notice(turn.t("Save these points first, or go back."))
     else:
-        is_whole = place.route.startswith("appraisal.whole:")
-        screen = _submit_to_sheet(turn, sheet, text, is_whole=is_whole)
+        screen = _submit_to_sheet(turn, sheet, text)
     notice = turn.t("I could not use “%(words)s” here.", words="”, “".join(unused))
     return screen.with_notice(notice) if unused else screen
 
@@ -146,9 +144,6 @@ def _serve_other_unit(
     return pass_on_dictated(turn, button("", "appraisal.exchange", named.named_explanation), text)
 
 
-def _submit_to_sheet(
-    turn: Turn, sheet: UnitAppraisal, text: str, *, is_whole: bool = False
-) -> Screen:
+def _submit_to_sheet(turn: Turn, sheet: UnitAppraisal, text: str) -> Screen:
     route, asks = (pack(name, sheet.sheet_id) for name in ("appraisal.sheet", "appraisal.typed"))
-    kept = {RETURN_ROUTE: "appraisal.whole"} if is_whole else {}
-    return submit_text(replace(turn, text=text, kept=kept), route, asks)
+    return submit_text(replace(turn, text=text, kept={}), route, asks)

@@ -1,6 +1,6 @@
-"""Appraising one sheet: agree or change item by item, ask the unit, send the result."""
+"""Appraising one sheet: change items, ask the unit, accept the rest and send the result."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
@@ -10,7 +10,7 @@ from handlers import on
 from handlers.arguments import PageNumber
 from handlers.field_kinds import ForOthers
 from handlers.i18n import Translator
-from handlers.route import get_route_name
+from handlers.route import get_route_name, pack
 from handlers.scoring.appraising import appraisal_view as view
 from handlers.scoring.appraising import appraised_item_view as item_view
 from handlers.scoring.appraising import explanations_view
@@ -25,10 +25,8 @@ from handlers.scoring.proposed_rulings import (
     propose_rulings,
 )
 from handlers.scoring.rule_repair import add_rule_repair
-from handlers.scoring.sheets import whole_sheet_view
 from handlers.scoring.typed_points import (
     SCORING_FIELD,
-    TYPED_AT_MOST,
     Subject,
     check_reason,
     list_subjects,
@@ -36,11 +34,10 @@ from handlers.scoring.typed_points import (
 )
 from handlers.scoring.typed_points_view import (
     point_to_main_button,
-    say_items_wait,
     say_saved,
     say_unchanged,
 )
-from handlers.screen import Screen, button, to_plain_text
+from handlers.screen import Screen, to_plain_text
 from handlers.turn import Turn
 from models.criteria.rules.settings import Layer
 from models.people.access import Right, may
@@ -60,7 +57,6 @@ from models.scoring.queries.score_table.scores import gather_scores
 from models.scoring.queries.sheets.evidence import cross_duplicates, list_evidence_pieces
 from models.scoring.queries.sheets.sheet import list_item_history
 from models.scoring.rules.appraiser_replies import (
-    Order,
     ends_by_keeping,
     names_points,
     only_agrees,
@@ -76,7 +72,7 @@ from models.shared.refusals import UnknownButton
 from models.year.rules.review_deadlines import Milestone
 
 RETURN_ROUTE = "return_route"
-"""Kept with points that were typed at a sheet: the name of the route to show after saving."""
+"""Kept with points that were typed at a sheet, which is shown again after saving."""
 
 
 def _load_appraisal(turn: Turn, sheet_id: int) -> AppraisalView:
@@ -86,7 +82,7 @@ def _load_appraisal(turn: Turn, sheet_id: int) -> AppraisalView:
 
 @on.show("appraisal.sheet")
 def show_sheet(turn: Turn, sheet_id: int, part: int | None = None, page: PageNumber = 0) -> Screen:
-    """Show a sheet's overview, or one of its parts counted from 0."""
+    """Show a sheet's list, or one of its parts counted from 0."""
     appraisal = _load_appraisal(turn, sheet_id)
     if part is None:
         return _render_sheet(turn, appraisal)
@@ -96,21 +92,29 @@ def show_sheet(turn: Turn, sheet_id: int, part: int | None = None, page: PageNum
 
 
 def _render_sheet(turn: Turn, appraisal: AppraisalView) -> Screen:
-    is_head = may(
-        turn.me,
-        appraisal.sheet.status.period.cluster_id,
-        Right.RUN,
-        appraisal.sheet.status.period.year,
+    status, period = appraisal.sheet.status, appraisal.sheet.status.period
+    # An outside body sees only its own items, which add up to no total.
+    is_changed = appraisal.differing and not appraisal.from_outside
+    return view.render_sheet(
+        appraisal,
+        may_run=may(turn.me, period.cluster_id, Right.RUN, period.year),
+        t=turn.t,
+        others=_list_other_sheets(turn, period.period_id, status.sheet_id),
+        total=sum_appraised(turn.session, appraisal).total if is_changed else None,
     )
-    screen, status = view.render_sheet(appraisal, may_run=is_head, t=turn.t), appraisal.sheet.status
-    has_next_step = any(link.style == "primary" for row in screen.rows for link in row)
-    if has_next_step or appraisal.told_at is None or not view.can_appraise(appraisal):
-        return screen
-    next_id = _find_next_sheet(_list_waiting_sheets(turn, status.period.period_id), status.sheet_id)
-    if next_id is None:
-        return screen
-    onward = button(turn.t("On to the next sheet"), "appraisal.whole", next_id, style="primary")
-    return replace(screen, rows=((onward,), *screen.rows))
+
+
+def _list_other_sheets(turn: Turn, period_id: int, sheet_id: int) -> list[int]:
+    """Return the ids of the other sheets that wait for the reader, beginning after this one."""
+    waiting = {row.sheet_id for row in read_overview(turn, period_id).to_accept} - {sheet_id}
+    return sorted(waiting, key=lambda other: (other < sheet_id, other))
+
+
+@on.show("appraisal.whole", "appraisal.sure")
+def check_sheet(turn: Turn, sheet_id: int, _part: int = 0) -> Screen:
+    """Show a sheet's list also on a PC, where it is the check before accepting."""
+    screen = show_sheet(turn, sheet_id)
+    return replace(screen, route=pack("appraisal.whole", sheet_id), grid_is_optional=True)
 
 
 @on.show("appraisal.item")
@@ -158,12 +162,10 @@ def read_typed_points(
     The sentence is about the item that it names or corrects, or else about the one on screen.
     """
     appraisal = _load_appraisal(turn, sheet_id)
-    # An outside body's whole sheet asks for points itself.
-    if not number and (appraisal.from_outside or turn.parse_pairs(TYPED_AT_MOST)):
-        origin = "appraisal.whole" if appraisal.from_outside else "appraisal.sheet"
-        turn = replace(turn, kept={**turn.kept, RETURN_ROUTE: origin})
-    if not load_ruling(turn).value and (order := parse_appraisal_command(turn.text)):
-        return _lead_to_confirmation(turn, appraisal, order)
+    if not number:
+        turn = replace(turn, kept={**turn.kept, RETURN_ROUTE: "appraisal.sheet"})
+    if not load_ruling(turn).value and parse_appraisal_command(turn.text):
+        return point_to_main_button(check_sheet(turn, sheet_id), turn.t)
     pending, text = load_rulings(turn, number, version), drop_agreement_with_rest(turn.text)
     pending = replace(pending, accepts_rest=pending.accepts_rest or text != turn.text)
     sheet, just_saved = _describe_sheet(appraisal), _find_just_saved(turn, appraisal, number)
@@ -195,13 +197,6 @@ def _describe_sheet(appraisal: AppraisalView) -> ScoredSheet:
         get_version=lambda number: find(number).version,
         needs_reason=lambda number, typed: act.parse_recognition(find(number), typed).differs,
     )
-
-
-def _lead_to_confirmation(turn: Turn, appraisal: AppraisalView, order: Order) -> Screen:
-    if not appraisal.to_agree():
-        return point_to_main_button(_render_sheet(turn, appraisal), turn.t)
-    screen = view.confirm_accept_remaining_items(appraisal, 0, turn.t)
-    return screen.with_notice(say_items_wait(turn.t)) if order is Order.SEND else screen
 
 
 def _find_just_saved(turn: Turn, appraisal: AppraisalView, shown: int | None) -> int | None:
@@ -336,98 +331,57 @@ def _show_next_item(turn: Turn, sheet_id: int, *saved_codes: str) -> Screen:
         {x: view.format_points(appraisal.items[x], turn.t) for x in saved_codes}, turn.t
     )
     item = None if saved_codes[1:] else appraisal.after(saved_codes[0])
-    origin = turn.kept.get(RETURN_ROUTE)
-    if origin == "appraisal.whole":
-        screen = show_whole_sheet(turn, sheet_id)
-    elif origin == "appraisal.sheet" or item is None:
+    if RETURN_ROUTE in turn.kept or item is None:
         screen = _render_sheet(turn, appraisal)
-        if turn.by_zalo and appraisal.to_agree():  # all changes are listed before they are sent
-            return replace(keep_to_notice(screen.with_notice(notice)), unasked=True)
     else:
         screen = _render_item(turn, appraisal, item)
     return replace(screen.with_notice(notice), unasked=True)
 
 
-def _get_part_code(appraisal: AppraisalView, part: int) -> str:
-    """Return the code of a part counted from 1; empty for 0, which means the whole sheet."""
-    parts = appraisal.sheet.loaded.table.parts
-    if not 0 <= part <= len(parts):
-        raise UnknownButton
-    return parts[part - 1].code if part else ""
-
-
-@on.show("appraisal.sure")
-def confirm_accept_remaining_items(turn: Turn, sheet_id: int, part: int) -> Screen:
-    """Ask before agreeing with the waiting items of a part (from 1) or, with 0, the sheet."""
-    appraisal = _load_appraisal(turn, sheet_id)
-    if not appraisal.to_agree(_get_part_code(appraisal, part)):
-        return _render_sheet(turn, appraisal)
-    return view.confirm_accept_remaining_items(appraisal, part, turn.t)
-
-
 @on.act("appraisal.rest")
 def agree_with_rest(turn: Turn, sheet_id: int, part: int, item_count: int) -> Screen:
-    """Agree with the waiting items; ask again if their number is not the confirmed one."""
+    """Agree with the waiting items of a part (from 1) or, with 0, of the sheet.
+
+    Nothing is done if their number is not the one that was on screen.
+    """
     appraisal = _load_appraisal(turn, sheet_id)
-    part_code = _get_part_code(appraisal, part)
-    waiting = appraisal.to_agree(part_code)
+    codes = ["", *(group.code for group in appraisal.sheet.loaded.table.parts)]
+    if not 0 <= part < len(codes):
+        raise UnknownButton
+    waiting = appraisal.to_agree(codes[part])
     if len(waiting) != item_count:
-        notice = turn.t("⚠️ The number of items has changed meanwhile. Please check again.")
-        return confirm_accept_remaining_items(turn, sheet_id, part).with_notice(notice)
+        return _say_sheet_changed(turn, appraisal)
     agreed = appraisal.count(waiting)
-    act.agree_rest(turn.session, turn.me, sheet_id, part_code, turn.now)
+    act.agree_rest(turn.session, turn.me, sheet_id, codes[part], turn.now)
     notice = turn.t.n("✅ Agreed: %(count)s item.", "✅ Agreed: %(count)s items.", agreed)
     return show_sheet(turn, sheet_id).with_notice(notice)
 
 
-@on.show("appraisal.whole")
-def show_whole_sheet(turn: Turn, sheet_id: int) -> Screen:
-    """Show a whole sheet to be accepted as declared; its overview once that is done."""
-    appraisal = _load_appraisal(turn, sheet_id)
-    is_left_to_outsiders = appraisal.awaited and not appraisal.to_agree()
-    if not view.can_appraise(appraisal) or appraisal.told_at is not None or is_left_to_outsiders:
-        return _render_sheet(turn, appraisal)
-    waiting = _list_waiting_sheets(turn, appraisal.sheet.status.period.period_id)
-    # An outside body sees only its own items, which add up to no total.
-    is_changed = appraisal.differing and not appraisal.from_outside
-    total = sum_appraised(turn.session, appraisal).total if is_changed else None
-    next_id = _find_next_sheet(waiting, sheet_id)
-    return whole_sheet_view.render_whole_sheet(appraisal, len(waiting), next_id, turn.t, total)
-
-
-def _list_waiting_sheets(turn: Turn, period_id: int) -> list[int]:
-    """Return the ids of the sheets that wait for the reader, in the order of the list."""
-    return [row.sheet_id for row in read_overview(turn, period_id).to_accept]
-
-
-def _find_next_sheet(waiting: Sequence[int], sheet_id: int) -> int | None:
-    """Return the waiting sheet after this one, wrapping around; None if there is no other."""
-    others = [other for other in waiting if other != sheet_id]
-    return next((other for other in others if other > sheet_id), next(iter(others), None))
+def _say_sheet_changed(turn: Turn, appraisal: AppraisalView) -> Screen:
+    notice = turn.t("⚠️ The sheet has changed meanwhile. Please look at it again.")
+    return _render_sheet(turn, appraisal).with_notice(notice)
 
 
 @on.act("appraisal.accept")
 def accept_sheet(turn: Turn, sheet_id: int, item_count: int, hundredths: int) -> Screen:
-    """Recognise the sheet as declared, tell the unit, and show the next sheet that waits.
+    """Recognise the waiting items as declared, tell the unit, and show the next sheet that waits.
 
     The number of waiting items and the total in `hundredths` are those that were on screen. If the
     sheet has changed since, it is shown again instead.
     """
     appraisal = _load_appraisal(turn, sheet_id)
-    if appraisal.told_at is None:
+    if appraisal.told_at is None or appraisal.to_agree():
         current = len(appraisal.to_agree()), to_hundredths(appraisal.sheet.points)
         if current != (item_count, hundredths):
-            notice = turn.t("⚠️ The sheet has changed meanwhile. Please look at it again.")
-            return show_whole_sheet(turn, sheet_id).with_notice(notice)
+            return _say_sheet_changed(turn, appraisal)
         act.agree_rest(turn.session, turn.me, sheet_id, "", turn.now)
         if not appraisal.awaited and not appraisal.from_outside:
             send_result(turn, sheet_id)
     period_id = appraisal.sheet.status.period.period_id
     notice = view.describe_acceptance(appraisal, turn.t)
-    next_id = _find_next_sheet(_list_waiting_sheets(turn, period_id), sheet_id)
-    if next_id is None:
-        return show_overview(turn, period_id).with_notice(notice)
-    return replace(show_whole_sheet(turn, next_id).with_notice(notice), unasked=True)
+    if others := _list_other_sheets(turn, period_id, sheet_id):
+        return replace(show_sheet(turn, others[0]).with_notice(notice), unasked=True)
+    return show_overview(turn, period_id).with_notice(notice)
 
 
 def send_result(turn: Turn, sheet_id: int) -> bool:

@@ -15,6 +15,7 @@ from models.people.refusals import NotForYou
 from models.people.tables import Office
 from models.scoring import access
 from models.scoring.actions import appraisal as act
+from models.scoring.actions.stage_changes import close_scoring
 from models.scoring.queries.appraisal_overview import AppraisalOverview, load_appraisal_overview
 from models.scoring.visibility import build_reader
 
@@ -29,12 +30,26 @@ def read_overview(turn: Turn, period_id: int) -> AppraisalOverview:
     return state
 
 
-@on.show("appraisal.show")
+@on.show("appraisal.show", "appraisal.acceptable")
 def show_overview(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
     """Show how far the appraisal of each unit is."""
     state = read_overview(turn, period_id)
     screen = view.render_overview(state, page, turn.t)
     return replace(screen, table=view.tabulate_appraisal(state, turn.t)) if turn.by_page else screen
+
+
+@on.act("appraisal.accept_all")
+def answer_former_acceptance(turn: Turn, period_id: int, fingerprint: str) -> Screen:  # noqa: ARG001
+    """Lead a held button that accepted many sheets at once to the list of these sheets."""
+    return show_overview(turn, period_id)
+
+
+@on.act("appraisal.begin")
+def begin_appraisal(turn: Turn, period_id: int) -> Screen:
+    """Close self-scoring, and list the sheets that wait."""
+    close_scoring(turn.session, turn.me, period_id, turn.now)
+    notice = turn.t("✅ Self-scoring is closed; appraisal begins.")
+    return show_overview(turn, period_id).with_notice(notice)
 
 
 @on.show("appraisal.answers")

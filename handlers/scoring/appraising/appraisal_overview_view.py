@@ -152,7 +152,7 @@ def _format_body(body: BodyProgress, sheets: int, t: Translator) -> Markup:
 
 
 def offer_waiting_sheets(state: AppraisalOverview, t: Translator) -> Rows:
-    """Offer to go through the sheets that wait for the reader, or to accept them at once."""
+    """Offer to go through the sheets that wait for the reader."""
     if not state.to_accept or state.period.stage is not Stage.APPRAISAL:
         return ()
     label = t.n(
@@ -161,11 +161,7 @@ def offer_waiting_sheets(state: AppraisalOverview, t: Translator) -> Rows:
         len(state.to_accept),
     )
     style = "" if state.waiting else "primary"
-    rows = [(button(label, "appraisal.whole", state.to_accept[0].sheet_id, style=style),)]
-    if len(state.acceptable) > 1:
-        label = t("Accept %(count)s sheets at once", count=len(state.acceptable))
-        rows.append((button(label, "appraisal.acceptable", state.period.period_id, role="link"),))
-    return tuple(rows)
+    return ((button(label, "appraisal.whole", state.to_accept[0].sheet_id, style=style),),)
 
 
 def _list_period_actions(state: AppraisalOverview, t: Translator) -> Rows:

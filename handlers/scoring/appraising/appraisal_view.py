@@ -1,13 +1,13 @@
-"""One sheet as its appraiser sees it: the overview, the parts, and agreeing with the rest."""
+"""One sheet as its appraiser sees it: the list of what deserves a look, and its parts."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
+from decimal import Decimal
 
 from markupsafe import Markup
 
 from handlers.formatting import (
     PART_SHOWN,
-    bold,
     format_standard_points,
     format_with_code,
     period_of,
@@ -21,11 +21,13 @@ from handlers.scoring.buttons import make_sheet_part_button, set_button_role
 from handlers.scoring.layouts import join_with_dots, name_item, name_row
 from handlers.scoring.sheets.item_view import (
     format_answer,
+    format_stated_answer,
+    is_in_points,
     mark_confirmed_together,
     mark_stated_points,
 )
 from handlers.scoring.sheets.on_behalf.proxy_words import describe_entry_on_behalf, offer_files
-from handlers.scoring.sheets.submitting.submission_view import describe_lateness
+from handlers.scoring.sheets.submitting.submission_view import describe_lateness, make_total_figure
 from handlers.scoring.typed_points_view import explain_quick_entry, write_fewer_points
 from handlers.screen import (
     Button,
@@ -37,38 +39,57 @@ from handlers.screen import (
     split_into_rows,
     to_plain_text,
 )
+from models.criteria.rules.kinds import ADDED
 from models.scoring.queries.appraisal import AppraisalMark, AppraisalView, AppraisedItem
 from models.scoring.rules.stages import Stage
-from models.shared.points import ZERO
+from models.shared.points import ZERO, to_hundredths
 from models.shared.topic_names import sheet_topic
 
 MARKS = {AppraisalMark.WAITING: "⬜", AppraisalMark.AGREED: "✅", AppraisalMark.CHANGED: "✏️"}
 LISTED = 12
-"""At most this many changed items are named on one screen."""
+"""At most this many items of a kind are named on one screen."""
 SAID = 80
 """Characters of a name or a reason in a list."""
 
 
-def render_sheet(view: AppraisalView, *, may_run: bool, t: Translator) -> Screen:
-    """Show a sheet's overview: its progress, the changed items and the next step."""
-    status = view.sheet.status
+def render_sheet(
+    view: AppraisalView,
+    *,
+    may_run: bool,
+    t: Translator,
+    others: Sequence[int] = (),
+    total: Decimal | None = None,
+) -> Screen:
+    """List a sheet's changed and doubtful items above the button that accepts it.
+
+    `others`: the ids of the other sheets that wait, the next one first. `total`: the appraised
+    total, if any item was changed.
+    """
+    sheet, status = view.sheet, view.sheet.status
+    together = sum(bool(item.state.batch) for item in view.items.values())
     body = (
+        not view.items
+        and t("Your items have no points of their own here; the head appraises the total."),
+        together and t("Confirmed with their parts: %(count)s items", count=together),
         not view.from_outside and describe_lateness(status, t),
         _describe_delivery(view, t),
         _describe_awaited(view, t),
     )
+    figure = make_total_figure(sheet, t)
+    if total is not None:
+        caption = t("points after appraisal (self-scored %(points)s)", points=figure.value)
+        figure = Figure(t.points(total), caption)
     layout = replace(
         lay_out_appraisal(view, t, *body),
         status=_name_pending_step(view, t),
-        entries=_list_changed_items(view, t),
-        figure=Figure(str(view.count(view.marked(AppraisalMark.WAITING))), t("left to appraise")),
-        progress=ProgressBar(*view.progress),
+        figure=figure if view.items else None,
+        entries=_list_notable_items(view, t),
         footnote=explain_typing(view.items.values(), t) if can_appraise(view) else "",
     )
     return compose(
         layout,
         (
-            *_offer_next_step(view, t),
+            *([(step,)] if (step := _offer_next_step(view, others, t)) else []),
             *_list_part_buttons(view, t),
             *_list_links(view, may_run=may_run, t=t),
         ),
@@ -107,34 +128,51 @@ def lay_out_appraisal(view: AppraisalView, t: Translator, *body: object) -> Layo
     )
 
 
-def list_changes(view: AppraisalView, t: Translator) -> Markup:
-    """List the items that are recognised otherwise than declared; empty if there are none."""
-    changed = view.differing
-    return join_lines(
-        changed and bold(t("Recognised otherwise than declared")),
-        *(format_change(item, t) for item in changed[:LISTED]),
-        len(changed) > LISTED and t("… and %(more)s more", more=len(changed) - LISTED),
-    )
-
-
 def can_appraise(view: AppraisalView) -> bool:
     """Return whether the sheet is submitted and its period is in appraisal."""
     return view.submitted and view.sheet.status.period.stage is Stage.APPRAISAL
 
 
-def _list_changed_items(view: AppraisalView, t: Translator) -> tuple[Entry, ...]:
-    changed = view.differing
-    entries = [
-        replace(
-            list_appraised_item(item, t),
-            to=pack("appraisal.item", *make_item_route_args(view, item)),
-            heading="" if position else t("Recognised otherwise than declared"),
-        )
-        for position, item in enumerate(changed[:LISTED])
+def _list_notable_items(view: AppraisalView, t: Translator) -> tuple[Entry, ...]:
+    """List the changed items, then the doubtful ones that wait; an outside body gets all."""
+    doubtful = [
+        x for x in view.marked(AppraisalMark.WAITING) if view.from_outside or _is_doubtful(x)
     ]
-    if len(changed) > LISTED:
-        entries.append(Entry(t("… and %(more)s more", more=len(changed) - LISTED)))
+    heading = "" if view.from_outside else t("Below the most, or without evidence")
+    entries: list[Entry] = []
+    for title, items, describe in (
+        (t("Recognised otherwise than declared"), view.differing, list_appraised_item),
+        (heading, doubtful, _list_declared_item),
+    ):
+        for position, item in enumerate(items[:LISTED]):
+            to = pack("appraisal.item", *make_item_route_args(view, item))
+            entries.append(replace(describe(item, t), to=to, heading="" if position else title))
+        if items[LISTED:]:
+            entries.append(Entry(t("… and %(more)s more", more=len(items) - LISTED)))
     return tuple(entries)
+
+
+def _is_doubtful(item: AppraisedItem) -> bool:
+    """Return whether the item lacks points or evidence, or is a bonus or deduction that counts."""
+    points, maximum = item.declared, item.state.item.max
+    if item.working.not_assigned:
+        return False
+    if item.state.item.kind in ADDED:
+        return bool(points)
+    return item.state.unproven or points is None or points < maximum
+
+
+def _list_declared_item(item: AppraisedItem, t: Translator) -> Entry:
+    state, pieces = item.state, item.state.proof.pieces
+    points = "–" if item.declared is None else t.points(item.declared)
+    is_said = state.answer and is_in_points(state.item, state.answer)
+    answer = "" if is_said else to_plain_text(format_stated_answer(state, t))
+    return Entry(
+        name_item(state.item, t, SAID),
+        f"{points}/{format_standard_points(state.item, t)}",
+        note=join_with_dots(answer, pieces and t("Evidence: %(count)s", count=pieces)),
+        short=item.code,
+    )
 
 
 def list_appraised_item(item: AppraisedItem, t: Translator, reason_limit: int = SAID) -> Entry:
@@ -185,7 +223,7 @@ def _describe_delivery(view: AppraisalView, t: Translator) -> Markup:
     if not view.submitted:
         return t("The sheet is with its unit for correction; it can be appraised afterwards.")
     if view.told_at is None or view.explain_until is None:
-        return Markup("")
+        return warn_unreachable(t) if view.unreachable and not view.from_outside else Markup("")
     times = {"when": t.moment(view.told_at), "until": t.moment(view.explain_until)}
     return join_lines(
         t("Recorded at %(when)s; explanations until %(until)s.", **times)
@@ -215,17 +253,6 @@ def _describe_awaited(view: AppraisalView, t: Translator) -> Markup | str:
 def _count_appraised(view: AppraisalView, part: str) -> ProgressBar:
     total = len(view.sheet.in_part(part))
     return ProgressBar(total - len(view.marked(AppraisalMark.WAITING, part)), total)
-
-
-def format_change(item: AppraisedItem, t: Translator) -> Markup:
-    """Format a changed item: its declared and recognised points, and the reason."""
-    reason = item.judgement.reason if item.judgement else ""
-    return t(
-        "%(code)s: %(points)s – %(reason)s",
-        code=item.code,
-        points=format_points(item, t),
-        reason=to_plain_text(reason, SAID),
-    )
 
 
 def format_points(item: AppraisedItem, t: Translator) -> Markup:
@@ -259,26 +286,31 @@ def format_declared_points(item: AppraisedItem, t: Translator) -> Markup:
     return Markup("{}").format(t.points(item.declared or ZERO))
 
 
-def _offer_next_step(view: AppraisalView, t: Translator) -> Rows:
-    sheet_id, waiting = view.sheet.status.sheet_id, view.count(view.to_agree())
+def _offer_next_step(view: AppraisalView, others: Sequence[int], t: Translator) -> Button | None:
     if not can_appraise(view):
-        return ()
+        return None
+    sheet_id, waiting = view.sheet.status.sheet_id, len(view.to_agree())
     if waiting:
-        return ((offer_agreeing_with_rest(sheet_id, 0, waiting, t),),)
-    if view.awaited or (view.from_outside and view.told_at is None):
-        return ()
-    if view.told_at is None:
-        return ((button(t("📨 Send the result"), "appraisal.tell", sheet_id, style="primary"),),)
-    if view.changed_since_told:
-        label = t("📨 Send the result again")
-        return ((button(label, "appraisal.tell", sheet_id, style="primary"),),)
-    return ()
+        label = (
+            t("✅ Accept and on to the next (%(left)s left)", left=len(others))
+            if others
+            else t("✅ Accept this sheet")
+        )
+        args = (sheet_id, waiting, to_hundredths(view.sheet.points))
+        return button(label, "appraisal.accept", *args, style="primary")
+    if not view.awaited and view.told_at is None and not view.from_outside:
+        return button(t("📨 Send the result"), "appraisal.tell", sheet_id, style="primary")
+    if not view.awaited and view.changed_since_told:
+        return button(t("📨 Send the result again"), "appraisal.tell", sheet_id, style="primary")
+    if others:
+        return button(t("On to the next sheet"), "appraisal.sheet", others[0], style="primary")
+    return None
 
 
 def offer_agreeing_with_rest(sheet_id: int, part: int, waiting: int, t: Translator) -> Button:
-    """Offer to agree with the waiting items of a part (from 1) or, with 0, of the sheet."""
+    """Offer to agree with the waiting items of a part, counted from 1."""
     label = t.n("✅ Agree, %(count)s item left", "✅ Agree, %(count)s items left", waiting)
-    return button(label, "appraisal.sure", sheet_id, part, style="primary")
+    return button(label, "appraisal.rest", sheet_id, part, waiting, style="primary")
 
 
 def _list_part_buttons(view: AppraisalView, t: Translator) -> Rows:
@@ -311,6 +343,7 @@ def render_appraisal_part(view: AppraisalView, number: int, page: int, t: Transl
     layout = Layout(
         format_with_code(part, t),
         context=status.unit_name,
+        body=_describe_awaited(view, t) if any(x in view.awaited for x in part_items) else "",
         entries=tuple(_list_item(view, item, t) for item in items.rows),
         footnote=explain_typing(items.rows, t) if can_appraise(view) else "",
         section=t("Appraising"),
@@ -378,54 +411,3 @@ def _offer_neighbours(view: AppraisalView, number: int, t: Translator) -> tuple[
         for position, code in enumerate(_list_part_codes(view))
     ]
     return list_neighbour_buttons(routes, number)
-
-
-def confirm_accept_remaining_items(view: AppraisalView, part: int, t: Translator) -> Screen:
-    """Ask before agreeing with the waiting items of a part (from 1) or, with 0, the sheet."""
-    sheet_id, parts = view.sheet.status.sheet_id, _list_part_codes(view)
-    waiting = view.to_agree(parts[part - 1] if part else "")
-    for_outsiders = [] if view.from_outside else [item for item in waiting if item.scored_by]
-    count, blank = view.count(waiting), [item for item in waiting if item.state.answer is None]
-    if count < len(waiting):
-        blank = [item for item in blank if item.code in view.sheet.loaded.table.standard_codes]
-    back_args = (sheet_id, part - 1) if part else (sheet_id,)
-    layout = lay_out_appraisal(
-        view,
-        t,
-        t.n(
-            "Recognise %(count)s item as the unit declared it?",
-            "Recognise %(count)s items as the unit declared them?",
-            count,
-        ),
-        join_lines(
-            count < len(waiting) and t("Bonuses and deductions count as declared, too."),
-            blank
-            and t.n(
-                "%(count)s of them has no answer: 0 points.",
-                "%(count)s of them have no answer: 0 points.",
-                len(blank),
-            ),
-            t("What has been changed stays as it is."),
-            for_outsiders
-            and t.n(
-                "%(count)s of them is for %(bodies)s to score.",
-                "%(count)s of them are for %(bodies)s to score.",
-                len(for_outsiders),
-                bodies=t.joined(list(dict.fromkeys(item.scored_by for item in for_outsiders))),
-            ),
-        ),
-    )
-    agree = button(
-        t.n("✅ Agree with %(count)s item", "✅ Agree with %(count)s items", count),
-        "appraisal.rest",
-        sheet_id,
-        part,
-        len(waiting),
-        style="primary",
-    )
-    return compose(
-        layout,
-        ((agree,), make_back_row(t, "appraisal.sheet", *back_args)),
-        route=pack("appraisal.sure", sheet_id, part),
-        topic=sheet_topic(sheet_id),
-    )

@@ -72,10 +72,11 @@ class AppraisalGrid(SheetGrid):
     def summarize(self) -> Summary:
         t, view, sums = self.t, self.view, sum_appraised(self.turn.session, self.view)
         is_notified = view.told_at is not None and not view.changed_since_told
-        links = [button(t("Other actions"), "appraisal.sheet", self.subject_id)]
+        link = button(t("Other actions"), "appraisal.whole", self.subject_id)
         if can_appraise(view) and not is_notified:
-            finish = t("Check and finish")
-            links.append(button(finish, "appraisal.whole", self.subject_id, style="primary"))
+            link = button(
+                t("Check and finish"), "appraisal.whole", self.subject_id, style="primary"
+            )
         return Summary(
             self.found.unit_name,
             Status(t("Result sent"), "good")
@@ -88,7 +89,7 @@ class AppraisalGrid(SheetGrid):
                 points=t.points(view.sheet.points),
             ),
             Figure(t.points(sums.total), t("provisional")),
-            tuple(links),
+            (link,),
             self.write_subtotals({**sums.by_part, **sums.by_group}),
         )
 

@@ -38,9 +38,6 @@ def play_accepting(play):
     open_period(play)
     submit_sheets(play)
     play.head.press("appraisal.begin:1")
-    with play.preparing():
-        play.outside_body.press("appraisal.agree:2:3:0", "appraisal.agree:3:3:0")
-    play.head.press("appraisal.acceptable:1", "appraisal.accept_all:*")
 
 
 def appraise_sheets(play):

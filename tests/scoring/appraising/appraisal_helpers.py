@@ -9,7 +9,7 @@ from tests.scoring.way import PeriodDriver
 
 UNIT, PLACE = "Cục Hải quan", 4
 DECLARED = {PLACE: {"I.1.1": Answer(Decimal(95))}}
-REST = "✅ Đồng ý"
+ACCEPT = "✅ Công nhận"
 
 
 @remembered_conversation
@@ -37,12 +37,6 @@ async def to_item(phone, code="I.1.1", unit=UNIT):
     await phone.tap(f"Phần {part}")
     rows = (label for label in phone.buttons if label.startswith(f"{number}. "))
     await phone.tap(next(rows, code))
-
-
-async def agrees_to_the_rest(phone):
-    """All that waits, with its confirmation."""
-    await phone.tap("mục còn lại")
-    await phone.tap(REST)
 
 
 def rows(stage, way, unit=UNIT):

@@ -19,10 +19,9 @@ from models.year.queries.calendar import year_calendar
 from models.year.rules.steps import YearStep
 from tests.databases import OTHER_CLUSTER
 from tests.scoring.appraising.appraisal_helpers import (
+    ACCEPT,
     PLACE,
-    REST,
     UNIT,
-    agrees_to_the_rest,
     closed,
     line,
     rows,
@@ -51,19 +50,11 @@ async def test_a_sheet_is_appraised_and_its_unit_told(stage):
 
     await head.tap("📋")
 
-    assert "31 mục chờ thẩm định" in head.card
+    assert "990 điểm sau thẩm định (tự chấm 995)" in head.card
     assert "95 → 90 · chưa đủ minh chứng" in line(head, "I.1.1")
-
-    await head.tap("Đồng ý 31 mục còn lại")
-
-    assert "Công nhận 31 mục" in head.card
-
-    await head.tap(REST)
-
-    assert "Đã đồng ý 31 mục" in head.card
     assert not any("90" in text for text in unit.texts), "not before the unit is told"
 
-    await head.tap("Gửi kết quả")
+    await head.tap(ACCEPT)
 
     letter = next(text for text in unit.texts if "Đã thẩm định bảng" in text)
     assert "được giao: 95 → 90 · chưa đủ minh chứng" in letter
@@ -208,7 +199,7 @@ async def test_the_deputy_appraises_the_heads_sheet_and_no_other(stage):
     assert not any("Kho bạc" in label for label in deputy.buttons)
 
     await deputy.tap("Cục Thuế")
-    await agrees_to_the_rest(deputy)
+    await deputy.tap(ACCEPT)
 
     assert len(rows(stage, way, "Cục Thuế")) == 42
 
@@ -339,30 +330,26 @@ async def test_two_appraisers_in_the_same_moment_follow_each_other(either_stage)
 
     for phone in (head, colleague):
         await to_sheet(phone)
-        await phone.tap("mục còn lại")
     for phone in (head, colleague):
-        await phone.tap(REST, settle=False)
+        await phone.tap(ACCEPT, settle=False)
     await either_stage.settle()
 
     assert {row.version for row in rows(either_stage, way).values()} == {1}
     assert len(either_stage.rows(Audit, verb="appraised")) == 42
 
 
-async def test_agreeing_with_the_rest_twice_or_late_changes_nothing_unseen(stage):
+async def test_accepting_twice_or_late_changes_nothing_unseen(stage):
     head, way = await closed(stage)
     await to_sheet(head)
-    await head.tap("mục còn lại")
-    everything = head.data(REST)
-    await to_sheet(head)
+    everything = head.data(ACCEPT)
     await head.enter("1=90 vì chưa đủ minh chứng")
     await head.tap_data(everything)
 
-    assert "Số mục đã thay đổi" in head.card
-    assert "Công nhận 31 mục" in head.card
+    assert "thay đổi" in head.card.splitlines()[0]
     assert len(rows(stage, way)) == 1
 
-    again = head.data(REST)
-    await head.tap(REST)
+    again = head.data(ACCEPT)
+    await head.tap(ACCEPT)
     await head.tap_data(again)
 
     assert len(rows(stage, way)) == 42
@@ -374,8 +361,12 @@ async def test_one_section_can_be_agreed_with_alone(stage):
     head, way = await closed(stage)
     await to_sheet(head)
     await head.tap("Phần II")
+    stale = head.data("mục còn lại").rpartition(":")[0] + ":1"
+    await head.tap_data(stale)
+    assert not rows(stage, way)
+
+    await head.tap("Phần II")
     await head.tap("mục còn lại")
-    await head.tap(REST)
 
     assert all(code.startswith("II.") for code in rows(stage, way))
     assert rows(stage, way)
@@ -401,8 +392,7 @@ async def test_a_result_is_sent_only_when_complete_and_again_only_when_changed(s
 
     assert "Còn 32 mục chưa thẩm định" in head.card
 
-    await to_sheet(head)
-    await agrees_to_the_rest(head)
+    await presses(head, f"appraisal.rest:{sheet}:0:42")
     data = head.data("Gửi kết quả")
     await head.tap("Gửi kết quả")
     await head.tap_data(data)
@@ -428,8 +418,7 @@ async def test_a_returned_sheet_is_not_appraised_and_what_changed_waits_again(st
     unit = await stage.joins(UNIT)
     head, way = await closed(stage)
     await to_sheet(head)
-    await agrees_to_the_rest(head)
-    await head.tap("Gửi kết quả")
+    await head.tap(ACCEPT)
     await stage.later(hours=1)
     await returns(head)
     sheet = way.sheet_of(UNIT)
@@ -449,7 +438,7 @@ async def test_a_returned_sheet_is_not_appraised_and_what_changed_waits_again(st
 
     await to_sheet(head)
 
-    assert "\n1 mục chờ thẩm định" in head.card
+    assert head.data(ACCEPT).split(":")[2] == "1", "one item waits"
 
     await head.tap("Phần I")
 
@@ -517,11 +506,10 @@ async def test_an_item_that_was_not_assigned_takes_no_points(stage):
 async def test_an_unanswered_item_is_recognised_with_0(stage):
     head, way = await closed(stage, {PLACE: {"I.1.1": None}})
     await to_sheet(head)
-    await head.tap("mục còn lại")
 
-    assert "1 mục đơn vị chưa chấm: 0 điểm" in head.card
+    assert "0/100 · chưa chấm" in line(head, "I.1.1")
 
-    await head.tap(REST)
+    await head.tap(ACCEPT)
 
     assert rows(stage, way)["I.1.1"].points == 0
 
@@ -552,14 +540,12 @@ async def test_the_head_is_not_told_how_far_others_have_come_with_its_own_sheet(
     await to_sheet(deputy, "Cục Thuế")
     await deputy.tap("Phần II")
     await deputy.tap("mục còn lại")
-    await deputy.tap(REST)
     await head.send("/start")
     await head.tap("Thẩm định điểm")
 
     assert line(head, "Cục Thuế").endswith("Cục Thuế · do đơn vị khác thẩm định")
 
-    await agrees_to_the_rest(deputy)
-    await deputy.tap("Gửi kết quả")
+    await deputy.tap(ACCEPT)
     await stage.later(seconds=5)
     await head.send("/start")
     await head.tap("Thẩm định điểm")
@@ -614,14 +600,13 @@ async def test_eight_units_with_two_changes_each_take_few_acts(stage):
         for label in ("📋", "Phần III", "III.1.1"):
             await phone.tap(label)
         await phone.enter("1 vì thiếu biên bản")
-        for label in ("📋", "mục còn lại", REST, "Gửi kết quả"):
+        for label in ("📋", ACCEPT):
             await phone.tap(label)
 
     async def by_typing(phone, unit):
         await phone.tap(unit)
         await phone.enter("1=94 vì chưa đủ minh chứng\nIII.1.1=1 vì thiếu biên bản")
-        for label in ("mục còn lại", REST, "Gửi kết quả"):
-            await phone.tap(label)
+        await phone.tap(ACCEPT)
 
     for phone in (head, deputy):
         await phone.send("/start")
@@ -629,15 +614,15 @@ async def test_eight_units_with_two_changes_each_take_few_acts(stage):
     before = len(stage.rows(Inbox))
     for place, unit in enumerate(units):
         await (by_typing if place % 2 else by_buttons)(head, unit)
-        await head.tap("◀️")
+        if unit != units[-1]:
+            await head.tap("◀️")
     await by_buttons(deputy, "Cục Thuế")
-    await deputy.tap("◀️")
     acts = len(stage.rows(Inbox)) - before
 
     assert "8/8 đơn vị đã có kết quả" in deputy.card
     assert len(stage.rows(Appraisal)) == 8 * 42
     assert sum(bool(row.reason) for row in stage.rows(Appraisal)) == 16
-    assert acts == 5 * 15 + 3 * 7, "fourteen by buttons, six by typing, and one back to the list"
+    assert acts == 5 * 12 + 3 * 4 + 6, "twelve by buttons, four by typing, and back to the list"
 
 
 async def test_a_second_tap_agrees_with_nothing_that_has_only_just_come_up(stage):
@@ -711,16 +696,6 @@ async def test_a_second_tap_accepts_no_sheet_that_nobody_has_seen(stage):
     assert "vừa hiện ra" in head.toast
 
 
-async def test_the_check_of_a_changed_sheet_begins_with_the_appraised_total(stage):
-    head, way = await closed(stage)
-    sheet_id = way.sheet_of(UNIT)
-    await head.tap_data(f"appraisal.sheet:{sheet_id}")
-    await head.enter("I.1.1=90 vì thiếu minh chứng")
-    await head.tap_data(f"appraisal.whole:{sheet_id}")
-
-    assert "990 điểm sau thẩm định (tự chấm 995)" in head.card.partition("Minh chứng")[0]
-
-
 async def test_points_typed_at_a_whole_sheet_lead_back_to_it(stage):
     head, way = await closed(stage)
     await head.tap_data(f"appraisal.whole:{way.sheet_of(UNIT)}")
@@ -731,23 +706,7 @@ async def test_points_typed_at_a_whole_sheet_lead_back_to_it(stage):
     assert "990 điểm sau thẩm định" in head.card
     await head.tap("✅ Công nhận")
     await head.tap_data(f"appraisal.sheet:{way.sheet_of(UNIT)}")
-    assert head.data("Sang bảng tiếp theo").startswith("appraisal.whole:")
-
-
-async def test_a_sheet_can_be_left_for_later_or_looked_at_item_by_item(stage):
-    head, way = await closed(stage)
-    first = way.sheet_of(UNIT)
-    await head.tap_data(f"appraisal.whole:{first}")
-    card = head.card
-    await head.tap("Để sau")
-
-    assert "điểm tự chấm" in head.card
-    assert head.card != card
-
-    await head.tap("Từng nội dung")
-
-    assert "32 mục chờ thẩm định" in head.card
-    assert not any(row.appraised_at for row in stage.rows(Sheet))
+    assert head.data("Sang bảng tiếp theo").startswith("appraisal.sheet:")
 
 
 async def test_every_screen_counts_the_same_items(stage):
@@ -760,7 +719,19 @@ async def test_every_screen_counts_the_same_items(stage):
     way.submit_all()
     way.close()
     await stage.later(minutes=1)
-    for route in ("criteria.show:1", f"appraisal.sheet:{sheet_id}", f"appraisal.sure:{sheet_id}:0"):
+    for route in ("criteria.show:1", f"appraisal.tell:{sheet_id}"):
         await head.tap_data(route)
         assert "32 mục" in head.card
         assert "42" not in " ".join(head.buttons)
+
+
+async def test_held_buttons_of_former_screens_open_the_lists_and_accept_nothing(stage):
+    head, way = await closed(stage)
+    for held in (f"acceptable:{way.period_id}", f"accept_all:{way.period_id}:0a1b2c3d"):
+        await head.tap_data(f"appraisal.{held}")
+        assert "📋 Duyệt lần lượt 7 bảng" in head.buttons
+
+    await head.tap_data(f"appraisal.sure:{way.sheet_of(UNIT)}:2")
+
+    assert head.data(ACCEPT).startswith(f"appraisal.accept:{way.sheet_of(UNIT)}:")
+    assert not stage.rows(Appraisal)

@@ -13,8 +13,8 @@ from models.shared.audit import Audit
 from models.shared.messaging_tables import Letter
 from tests.documents.sample_files import pdf
 from tests.scoring.appraising.appraisal_helpers import (
+    ACCEPT,
     UNIT,
-    agrees_to_the_rest,
     closed,
     line,
     rows,
@@ -420,8 +420,7 @@ async def test_the_result_without_differences_is_told_shortly(stage):
     unit = await stage.joins(UNIT)
     head, way = await closed(stage)
     await to_sheet(head)
-    await agrees_to_the_rest(head)
-    await head.tap("Gửi kết quả")
+    await head.tap(ACCEPT)
 
     assert any("được công nhận theo điểm đơn vị tự chấm" in text for text in unit.texts)
 

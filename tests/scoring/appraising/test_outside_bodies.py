@@ -120,22 +120,22 @@ async def test_until_a_body_has_scored_the_head_does_the_rest_and_can_do_without
     assert owing(stage) == {**heads, 1: 6, body: 8}, "nobody waits for the head on this sheet"
 
     await guest.send("/start")
-    await guest.tap("lần lượt 8 bảng")
-    await guest.tap("⏭ Để sau")
+    await guest.tap("Tất cả đơn vị")
+    await guest.tap("Cục Thống kê")
     await guest.tap("✅ Công nhận")
 
     assert owing(stage) == {**heads, body: 7}, "now its result can be sent"
 
     await head.tap_data(f"appraisal.sheet:{way.sheet_of('Kho bạc')}")
-    await head.tap("mục còn lại")
-    await head.tap("✅ Đồng ý")
+    await head.tap("✅ Công nhận")
+    await head.tap_data(f"appraisal.sheet:{way.sheet_of('Kho bạc')}")
 
     assert "Chờ Sở Tài chính chấm: II.1.1, II.1.2, II.1.3, III.2.1" in head.card
 
     await head.tap("Phần II")
-    await head.tap("mục còn lại")
 
-    assert "do Sở Tài chính chấm" in head.card, "it can be done in its place"
+    assert "Chờ Sở Tài chính chấm" in head.card
+    assert "✅ Đồng ý 3 mục còn lại" in head.buttons, "it can be done in its place"
 
     await head.tap_data(f"outside.body:1:2026:{body}")
     await head.tap("Thôi giao")
@@ -166,8 +166,8 @@ async def test_a_unit_explains_to_the_body_that_has_scored_the_item(stage):
     await guest.tap_data(f"appraisal.sheet:{sheet_id}")
     await guest.enter(f"II.1.1=20 vì {WHY}")
     for sheet in stage.rows(Sheet):
-        await guest.tap_data(f"appraisal.sure:{sheet.id}:0")
-        await guest.tap("✅ Đồng ý")
+        await guest.tap_data(f"appraisal.sheet:{sheet.id}")
+        await guest.tap("✅ Công nhận")
     way.appraise_all()
     await stage.later(seconds=5)
     await unit.tap_data(f"explaining.show:{sheet_id}")
@@ -212,7 +212,7 @@ OPEN = {
     *("appraisal.show", "appraisal.sheet", "appraisal.whole", "appraisal.item", "appraisal.sure"),
     *("appraisal.answers", "appraisal.question", "appraisal.history", "appraisal.why"),
     *("evidence.of", "evidence.all", "ways.end"),
-    "appraisal.acceptable",  # shows appraisal.show: they accept no whole sheets
+    "appraisal.acceptable",  # shows appraisal.show
 }
 """All that somebody from outside can be shown; every other way in is refused."""
 

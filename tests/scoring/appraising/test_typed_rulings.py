@@ -76,12 +76,9 @@ async def test_a_sheet_is_appraised_in_sentences(stage):
     await head.send("còn bao nhiêu mục nữa")
     assert "Hải quan: còn 29/32 mục chưa thẩm định" in head.card
     await head.send("gửi kết quả cho đơn vị đi")
-    assert "Chấm xong tất cả các mục mới gửi được" in head.card
-    await head.send("quay lại")
+    assert "Công nhận, sang bảng tiếp" in head.card.splitlines()[0]
     await head.send("các mục còn lại đồng ý hết")
     assert len(rows(stage, way)) == 3
-    await head.tap("✅ Đồng ý")
-    await head.send("gửi kết quả cho đơn vị đi")
     assert stage.rows(Sheet, id=way.sheet_of(UNIT))[0].appraised_at is None
     await head.tap(head.buttons[0])
     assert stage.rows(Sheet, id=way.sheet_of(UNIT))[0].appraised_at is not None
