@@ -21,7 +21,13 @@ IN_VIEW = {
     "on-behalf": [".sidebar a", "td.points input:not([type])"],
     "paste": ["#paste h2", "#paste [name=apply]", "#paste tr:last-child"],
     "outline": ["td.name textarea", "td.maximum input:not([type])"],
-    "appraisal": ["#detail h2", "#detail img", "[data-do=accept]", ".selected-row textarea"],
+    "appraisal": [
+        ".sidebar a",
+        "#detail h2",
+        "#detail img",
+        "[data-do=accept]",
+        ".selected-row textarea",
+    ],
 }
 DESKTOP = {"viewport": PC, "is_mobile": False, "has_touch": False}
 

@@ -217,5 +217,7 @@ main.classList.add("scripted");
 edits.start();
 showVote(ballot);
 const firstItem = form.querySelector("tbody:not(.heading)");
-if (firstItem && main.hasAttribute("data-opens-detail")) showDetail(firstItem);
+// The panel takes room from the rows, so it opens by itself only if some row counts files.
+const hasEvidence = [...form.querySelectorAll("td.evidence a")].some((link) => /\d/.test(link.textContent ?? ""));
+if (firstItem && hasEvidence && main.hasAttribute("data-opens-detail")) showDetail(firstItem);
 followColleagues();

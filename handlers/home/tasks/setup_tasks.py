@@ -157,6 +157,7 @@ def _make_checklist(
                 short=strip_leading_emoji(link.label),
             )
             for is_done, label, link in steps
+            if label != strip_leading_emoji(action.label)  # the title and the button say that
         ),
     )
 

@@ -38,7 +38,7 @@ def show_overview(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
     return replace(screen, table=view.tabulate_appraisal(state, turn.t)) if turn.by_page else screen
 
 
-@on.act("appraisal.accept_all")
+@on.show("appraisal.accept_all")
 def answer_former_acceptance(turn: Turn, period_id: int, fingerprint: str) -> Screen:  # noqa: ARG001
     """Lead a held button that accepted many sheets at once to the list of these sheets."""
     return show_overview(turn, period_id)

@@ -223,7 +223,11 @@ def _describe_delivery(view: AppraisalView, t: Translator) -> Markup:
     if not view.submitted:
         return t("The sheet is with its unit for correction; it can be appraised afterwards.")
     if view.told_at is None or view.explain_until is None:
-        return warn_unreachable(t) if view.unreachable and not view.from_outside else Markup("")
+        if view.from_outside or view.awaited or not can_appraise(view):
+            return Markup("")
+        if view.unreachable:
+            return warn_unreachable(t)
+        return t("The unit is told at once. It can be changed and told again afterwards.")
     times = {"when": t.moment(view.told_at), "until": t.moment(view.explain_until)}
     return join_lines(
         t("Recorded at %(when)s; explanations until %(until)s.", **times)

@@ -12,7 +12,6 @@ from handlers.scoring.grids.cells import format_answer_for_cell
 from handlers.scoring.rule_repair import offer_rule_repair
 from handlers.scoring.sheets.item_view import (
     describe_declaration,
-    mark_confirmed_together,
     mark_stated_points,
     name_required_evidence,
 )
@@ -104,9 +103,8 @@ class AppraisalGrid(SheetGrid):
         columns["answer"] = format_declared_points(appraised, t)
         columns["points"] = Cell("points", value, proposed=declared) if is_open else value
         columns["note"] = Cell("note", reason) if is_open else reason
-        columns["evidence"] = self.count_evidence(appraised.state)
+        columns["evidence"] = self.count_evidence(appraised.state) or t("Look at it")
         hint = join_lines(
-            mark_confirmed_together(appraised.state, t),
             mark_stated_points(appraised.state, t),
             appraised.computed and t("Enter the result; points follow once the unit is told."),
             appraised.scored_by and t("🏛 Scored by %(body)s", body=appraised.scored_by),

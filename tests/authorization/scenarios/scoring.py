@@ -107,6 +107,8 @@ def play_sheet(play):
     leader.press("sheet.none:2", "sheet.later:2:2", "sheet.singly:2:0:0", keep=False)
     play.head.press("features.singly:1:1", keep=False)
     leader.press("sheet.part:2:0", "sheet.rest:*", "sheet.unrest:*")
+    leader.press("sheet.check:2")
+    leader.press("sheet.full:*", keep=False)
     leader.type("sheet.typed:2:2:2", "30")
     leader.press("sheet.item:2:2")
     leader.press("sheet.undo:*", keep=False)

@@ -212,7 +212,7 @@ OPEN = {
     *("appraisal.show", "appraisal.sheet", "appraisal.whole", "appraisal.item", "appraisal.sure"),
     *("appraisal.answers", "appraisal.question", "appraisal.history", "appraisal.why"),
     *("evidence.of", "evidence.all", "ways.end"),
-    "appraisal.acceptable",  # shows appraisal.show
+    *("appraisal.acceptable", "appraisal.accept_all"),  # show appraisal.show
 }
 """All that somebody from outside can be shown; every other way in is refused."""
 

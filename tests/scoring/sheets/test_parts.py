@@ -366,3 +366,26 @@ async def test_a_habitual_letter_after_a_saved_answer_gives_no_full_marks(stage)
     await chat.send("đạt hết")
 
     assert len(read_answers(stage)) == 3
+
+
+@pytest.mark.by_page_too
+async def test_the_check_offers_full_marks_for_the_items_that_were_left_blank(stage):
+    adopt_free_table(stage, (8, 9, 8))
+    phone = await at_first_part(stage)
+    check = f"sheet.check:{sheet_of(phone)}"
+    await phone.tap_data(check)
+    outdated = phone.data("Cả 25 mục đạt tối đa")
+    await phone.tap_data(f"sheet.item:{sheet_of(phone)}:1")
+    await phone.send("7")
+    await phone.tap_data(check)
+    await phone.tap_data(outdated)
+    assert set(read_answers(stage)) == {"P1.1"}
+
+    await phone.tap("24 mục còn lại đạt tối đa")
+
+    assert len(read_answers(stage)) == 25
+    assert "Nộp, tổng 247 điểm" in phone.buttons[0]
+
+    await phone.send("hoàn tác")
+
+    assert set(read_answers(stage)) == {"P1.1"}

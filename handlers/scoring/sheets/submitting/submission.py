@@ -7,17 +7,20 @@ from typing import Any
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.scoring.sheets.loading import load_sheet
+from handlers.scoring.sheets.part_view import name_confirmation
 from handlers.scoring.sheets.sheet import show_sheet
 from handlers.scoring.sheets.submitting import submission_view
 from handlers.scoring.sheets.submitting.receipt_view import render_receipt
 from handlers.scoring.sheets.submitting.shortfall_view import render_shortfalls
-from handlers.screen import Screen
+from handlers.screen import Screen, button
 from handlers.turn import Turn
 from models.reports.actions.papers import submit_with_report
 from models.reports.queries.papers import list_papers
 from models.scoring import access
 from models.scoring.actions.sheets import submission
 from models.scoring.actions.sheets.approval import find_approver
+from models.scoring.actions.sheets.parts import confirm_together
+from models.scoring.queries.sheets.claims import Claim, identify_batch, list_claims
 from models.scoring.queries.sheets.evidence import find_reused_evidence
 from models.scoring.queries.sheets.sheet import SheetView
 from models.scoring.tables import SheetState
@@ -40,7 +43,26 @@ def render_checklist(turn: Turn, sheet: SheetView) -> Screen:
     leader = find_approver(turn.session, turn.me, opened, turn.now)
     uses, name = find_reused_evidence(turn.session, opened), leader.name if leader else ""
     papers = list_papers(turn.session, sheet)
-    return submission_view.render_checklist(sheet, turn.now, turn.t, uses, name, papers)
+    screen = submission_view.render_checklist(sheet, turn.now, turn.t, uses, name, papers)
+    if not (claims := _list_full_marks(sheet)) or turn.by_zalo:  # Zalo goes part by part
+        return screen
+    label = name_confirmation(claims, turn.t, is_whole=not sheet.status.answered)
+    fill = button(label, "sheet.full", sheet.status.sheet_id, identify_batch(claims))
+    return replace(screen, rows=(screen.rows[0], (fill,), *screen.rows[1:]))
+
+
+def _list_full_marks(sheet: SheetView) -> list[Claim]:
+    """Return the claims of the items without an answer, where they mean full marks."""
+    return [x for x in list_claims(sheet, sheet.missing()) if not x.answer.not_assigned]
+
+
+@on.act("sheet.full", light=True)
+def confirm_full_marks(turn: Turn, sheet_id: int, batch: int) -> Screen:
+    """Give full marks to the items without an answer, if they are still the `batch` on screen."""
+    claims = _list_full_marks(load_sheet(turn, sheet_id))
+    stamps = [claim.stamp for claim in claims] if identify_batch(claims) == batch else []
+    confirm_together(turn.session, turn.me, sheet_id, stamps, turn.now)
+    return replace(show_checklist(turn, sheet_id), unasked=True)
 
 
 @on.show("sheet.short")
