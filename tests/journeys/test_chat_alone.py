@@ -129,11 +129,8 @@ async def vote_on_honours_in_secret(stage, people):
     await chair(stage, people[0], "Mở bình xét")
     await wait_for_news(stage)
     for voter in people:
-        await voter.choose("Bỏ phiếu")
-        if not voter.is_offered("Đồng ý"):  # the list of the three ballots
-            await voter.choose("Bỏ phiếu")
-        cast = "Không đồng ý" if voter is people[-1] else "Đồng ý", "Xác nhận"
-        await voter.choose(*cast, "Nội dung tiếp theo", *cast, "Nội dung tiếp theo", *cast)
+        answer = "Không đồng ý" if voter is people[-1] else "Đồng ý"
+        await voter.choose("Bỏ phiếu", *[answer] * 3, "Xác nhận")
     await chair(stage, people[0], "Kiểm phiếu")
 
 
