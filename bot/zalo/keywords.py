@@ -10,7 +10,7 @@ from handlers.home.zalo_view import Word
 from handlers.i18n import Translator
 from handlers.route import get_route_name
 from handlers.screen import Button, Screen, to_plain_text
-from models.shared.text import fold_text
+from models.shared.text import COURTESIES, fold_text, strip_courtesies
 
 
 class PlainAnswer(StrEnum):
@@ -31,7 +31,6 @@ _ANSWERS = {
     PlainAnswer.NO: "(không|khong|ko)( có| co| phải| phai| đúng| dung)?|chưa đúng|chua dung"
     "|sai( rồi| roi)?|no|none",
 }
-_COURTESIES = ("dạ", "vâng", "tôi", "ạ", "nhé", "em", "cháu")
 _REFUSING = re.compile(r"(khong|khong co|khong phai|chua dung|no|none|not right)(,|$)")
 _KEY = re.compile(r"\(?([A-Z]|X ?[0-9]{2})[.)]?")
 """A letter, or a code of a message of 0.6.0 or older."""
@@ -51,7 +50,7 @@ _TYPED = {
     Word.ALL_MET: "dat het|all met",
     Word.SCORE: "cham|score",
 }
-_PARTICLES = ("dạ", "vâng", "vang", "tôi", "toi", "ạ", "nhé", "nhe", "ừ", "ok", "đi", "di", "luôn")
+_PARTICLES = (*COURTESIES, "vang", "ừ", "ok", "đi", "di", "luôn")
 _BY_ROUTE = {
     "sheet.check": Word.SUBMIT,
     "sheet.note": Word.NOTE,
@@ -98,16 +97,10 @@ def parse_control_word(text: str) -> Word | None:
 def read_answer(text: str) -> PlainAnswer | None:
     """Return the plain yes or no that a whole message is, with or without polite particles."""
     words = re.findall(r"\w+|\?", unicodedata.normalize("NFC", text).lower())
-    bare = " ".join(word for word in words if word not in _COURTESIES)
+    bare = " ".join(word for word in words if word not in COURTESIES)
     if not bare:
         return PlainAnswer.YES if {"dạ", "vâng"} & {*words} else None
     return next((answer for answer, typed in _ANSWERS.items() if re.fullmatch(typed, bare)), None)
-
-
-def strip_courtesies(text: str) -> str:
-    """Return a text without the polite words before and after it."""
-    courtesy = f"(?:{'|'.join(_COURTESIES)})"
-    return re.sub(rf"^(?:{courtesy}\b\W*)+|(?:\W+{courtesy})+\W*$", "", text, flags=re.IGNORECASE)
 
 
 def find_word(button: Button, screen: Screen, t: Translator) -> Word | None:

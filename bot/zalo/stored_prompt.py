@@ -11,12 +11,11 @@ from bot.zalo.keywords import (
     parse_control_word,
     parse_option_key,
     read_answer,
-    strip_courtesies,
 )
 from bot.zalo.question_codes import Question
 from handlers.home.zalo_view import Word
 from models.shared.stored_screen import StoredScreen
-from models.shared.text import fold_text
+from models.shared.text import fold_text, strip_courtesies
 
 
 @dataclass(frozen=True, slots=True, repr=False)

@@ -24,7 +24,6 @@ from bot.zalo.keywords import (
     choose_verb,
     parse_control_word,
     read_answer,
-    strip_courtesies,
 )
 from bot.zalo.meeting_questions import CHAIR, ask_next_question, name_question, render_question
 from bot.zalo.option_keys import MORE, MOST_LETTERS
@@ -50,7 +49,7 @@ from models.scoring.queries.sheets.sheet import my_sheet
 from models.scoring.refusals import UnknownItem
 from models.shared.messaging_tables import Card
 from models.shared.refusals import NotUnderstood
-from models.shared.text import fold_text
+from models.shared.text import fold_text, strip_courtesies
 from models.shared.topic_names import read_topic_id, sheet_topic
 
 ALBUM_PAUSE = timedelta(seconds=3)

@@ -5,6 +5,8 @@ probability. A tagger finds a command's free text, such as its reason. The bot g
 has at least 60 %, or 80 % if it opens a form, and otherwise offers buttons. The trained files are
 committed, because training takes minutes.
 
-Patterns are not used, because they fail on phrases that their author has not seen. A pretrained
-sentence encoder would be a download of hundreds of megabytes.
+Patterns read what has a fixed form: reminders, scores and replies to a screen. They fail on phrases
+that their author has not seen, so each reader reports what it did not use, and
+`models.shared.leftovers` decides whether to ask. A pretrained sentence encoder would be a download
+of hundreds of megabytes.
 """

@@ -35,6 +35,8 @@ def choose_neighbour(facts: Facts, sentence: Sentence, intent: str) -> str:
         case "score" | "hand_in" if "close" in _list_concepts(sentence):
             may_close = facts.look_up("run") and facts.look_up("scoring")
             return "next_stage" if may_close and not speaks_of_self(sentence) else intent
+        case "score" if facts.look_up("run") and not facts.latest:
+            intent = "open_period"
         case "hand_in" if facts.look_up("run") and not facts.criteria:
             intent = "edit_criteria"  # the only table that she can have finished
         case "deadline" if sentence.find("giải trình") and facts.told:

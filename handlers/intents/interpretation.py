@@ -73,7 +73,7 @@ class Request:
     is_explicit: bool = False
     """It opens an item by its code or a row by its unit's name, which is as good as a press."""
     unused: tuple[str, ...] = ()
-    """Slots, as they were typed, of which the first offer knows nothing."""
+    """What was typed and matters, of which the command or the first offer knows nothing."""
     strangers: tuple[str, ...] = ()
     """Named bodies that are not in the cluster."""
     text: str = ""
@@ -101,7 +101,7 @@ class Request:
             offer.to.endswith(f"{RuleTopic.REGULATION}:{NO_ARTICLE}") for offer in self.offers
         )
         return bool(
-            self.barred or self.unused or lacks_article or (self.command and not self.offers)
+            self.barred or lacks_article or (not self.offers if self.command else self.unused)
         )
 
     @property
@@ -134,7 +134,7 @@ def read_as_intent(facts: Facts, sentence: Sentence, last: LastQuestion, intent:
             plain, remark=remark, is_refusal=intent == "refusal", is_skip=intent == "skip"
         )
     plain = replace(plain, intents=(intent,), is_question=is_question)
-    command = read_command(facts, sentence, last, intent)
+    command, leftovers = read_command(facts, sentence, last, intent)
     guide = link_guide(facts, intent) if grammar.asks_how(sentence) else None
     asks_of_stand_in = (is_question or guide) and not command and sentence.find(_STAND_IN)
     if (intent == "substitute" or asks_of_stand_in) and facts.sitting:
@@ -146,7 +146,9 @@ def read_as_intent(facts: Facts, sentence: Sentence, last: LastQuestion, intent:
         is_asked = grammar.is_question(ending) and not (
             command.text or ending.typed.endswith(_SOFTENING)
         )
-        return replace(plain, command=command, offers=offers, is_question=is_asked)
+        return replace(
+            plain, command=command, offers=offers, is_question=is_asked, unused=(*leftovers,)
+        )
     _note_slots(facts, sentence, last, intent)
     if links := link_rules(facts, sentence, last, intent):
         return replace(plain, offers=links, is_sure=not links[1:], is_question=True)
@@ -251,4 +253,5 @@ def _list_unused(
         del takes[UNIT]
     unused = [slot for slot, facts_of in takes.items() if facts_of.isdisjoint(target.needs)]
     is_about_today = intent in ("tasks", "score", "calendar", "help", "home")
-    return tuple(sentence.list_typed(*unused, *(() if is_about_today else TIMES)))
+    further = sentence.list_typed(UNIT)[1:] if UNIT in takes and UNIT not in unused else []
+    return (*sentence.list_typed(*unused, *(() if is_about_today else TIMES)), *further)

@@ -6,7 +6,8 @@ from handlers.intents.answering.small_talk import Remark
 from handlers.intents.commands import confirmation
 from handlers.intents.commands.command import Command, CommandSlot, Verb
 from handlers.intents.commands.corrections import WRITTEN, correct_command, fill_slot
-from handlers.intents.commands.slot_filling import DEADLINE_HOURS, read_duration
+from handlers.intents.commands.free_text import EVERYBODY
+from handlers.intents.commands.slot_filling import ABOUT_DEADLINE, DEADLINE_HOURS, read_duration
 from handlers.intents.conversation_keys import COMMAND, DONE
 from handlers.intents.current_screen import Reply, TypingPlace, reply_aside
 from handlers.intents.definitions import UNIT
@@ -14,7 +15,7 @@ from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import FILLERS, LastQuestion
 from handlers.intents.interpretation import Request
 from handlers.intents.parsing import grammar
-from handlers.intents.parsing.dates_and_times import DAY, HOUR, MINUTES, SPAN, read_moment
+from handlers.intents.parsing.dates_and_times import TIMES, read_moment
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.parsing.splitting import read_message
@@ -24,14 +25,11 @@ from handlers.intents.request import CLEAR, LONGEST, SURE, extract_meaningful_wo
 from handlers.route import pack, unpack
 from handlers.screen import Screen
 from handlers.turn import Turn
+from models.shared.leftovers import refuse_leftovers
 
 _FOR_GOOD = r"^(?:\S+ ){0,2}thôi(?: ,)? (?:không|khỏi|đừng|hủy)|(?:không|khỏi|đừng) .+ nữa"
 _GIVING_UP = "^(?:(?:bỏ|hủy|xóa) ?)+(?:câu hỏi)?$|^(?:không|khỏi) (?:cần|hỏi|mở|biểu quyết)$"
-_TIME = f"{DAY}|{HOUR}|{SPAN}|{MINUTES}"
-_ABOUT_TIME = (
-    f"{_TIME}|(?:thời |gia )?hạn(?: chót| cuối)?|biểu quyết|bỏ phiếu|là|:|đổi|sửa|lùi|sang|thành"
-    "|trong|vòng|đến|tới|hết|trước|lúc|vào|buổi|sáng|trưa|chiều|tối"
-)
+_TIME = "|".join(TIMES)
 _LONGEST_NAMED = 300
 """The most characters in a text that names an item, units or a time."""
 _LONGEST_VALUE = 6
@@ -46,7 +44,9 @@ def serve_on_quick_vote(turn: Turn, place: TypingPlace) -> Reply:
     rest = sentence.drop(f"để|thôi|đi|luôn|này|{FILLERS}")
     if rest.find(_GIVING_UP):
         return _render_dropped(turn)
-    if rest.drop(_ABOUT_TIME).tokens or not rest.find(_TIME):
+    if rest.drop(
+        f"{_TIME}|{EVERYBODY}|{ABOUT_DEADLINE}|biểu quyết|bỏ phiếu|mở|:"
+    ).tokens or not rest.find(_TIME):
         return ""
     minutes = read_duration(sentence)
     until = "" if minutes else read_moment(sentence, turn.now, DEADLINE_HOURS)
@@ -95,6 +95,7 @@ def serve_on_card(turn: Turn, place: TypingPlace, requests: list[Request]) -> Re
         )
     command = first.command
     if command and not (first.is_question or requests[1:]) and _continues(present, command):
+        refuse_leftovers((), first.unused)
         return _add_to_command(facts, place, present, command)
     # A message for others often reads like an order: “Đề nghị các đơn vị nộp bảng”.
     may_be_wording = is_written and command and command.verb is not present.verb

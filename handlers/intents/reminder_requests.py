@@ -12,15 +12,12 @@ from handlers.intents.commands.command import Verb
 from handlers.intents.conversation_keys import COMMAND, CONVERSATION_KEYS, REMINDER
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
-from handlers.intents.fields.unconfirmed_text import (
-    is_readable,
-)
+from handlers.intents.fields.unconfirmed_text import is_readable
 from handlers.intents.parsing import dates_and_times as times
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing import reminders as parsing
 from handlers.intents.parsing.reminders import Matter, ReminderRequest
 from handlers.intents.parsing.sentence import Sentence
-from handlers.intents.parsing.splitting import read_message
 from handlers.intents.reminder_draft import (
     QUESTION_ROUTE,
     Draft,
@@ -49,9 +46,10 @@ from models.reminders.requested import (
     list_pending_reminders,
 )
 from models.shared.duties import Duty, DutyKind
+from models.shared.leftovers import refuse_leftovers
 from models.shared.refusals import DateInPast, Refusal
 from models.shared.text import fold_text
-from models.voting.queries.secrecy import has_open_secret, is_secret
+from models.voting.queries.secrecy import has_open_secret, is_open_secret
 from models.year.refusals import NothingPending
 
 _REMINDING_VERBS = (Verb.REMIND, Verb.REMIND_VOTERS, Verb.REMIND_INVITED)
@@ -61,41 +59,45 @@ _LONGEST = 2 * act.LONGEST_TEXT
 def serve_reminder_request(
     turn: Turn, place: TypingPlace, *, is_command: bool = False
 ) -> Reply | None:
-    """Set, correct or list reminders; None for a text about anything else."""
+    """Set, correct or list reminders; None for a text about anything else.
+
+    What follows a slash command never answers the screen. Raises WordsLeftOver.
+    """
     if len(turn.text) > _LONGEST:
         return None
     sentence = Sentence.read(turn.text)
-    move = parsing.read_move(sentence)
-    # The cluster's schedule has the same name, but only an office can open that.
-    is_own_list = sentence.find("xem lịch nhắc") and not Facts(turn).look_up("remind")
-    if move or parsing.asks_to_cancel(sentence) or parsing.asks_for_list(sentence) or is_own_list:
-        return (
-            None if _may_be_answer(turn, place) else _manage_reminders(turn, place, sentence, move)
-        )
-    request = parsing.read_reminder_request(
-        turn.text, lambda: Facts(turn).units, lambda: _is_small_talk(turn, place)
-    )
-    if request is None:
-        return (
-            None
-            if is_command
-            else _amend_draft(turn, place, sentence) or _offer_snooze(turn, place, sentence)
-        )
-    is_answer = not (is_command or request.is_explicit) and _may_be_answer(turn, place)
-    # At “Nhắc 4 đơn vị?”, “để mai hẵng nhắc” is about that command.
-    is_of_command = COMMAND in turn.kept and not (is_command or request.is_explicit)
-    is_answer = is_answer or (is_of_command and not request.is_for_units)
-    if is_answer or (request.text and _is_secret_ballot(turn, place)):
-        return None
+    if _speaks_of_set_reminders(turn, sentence):
+        return None if _may_be_answer(turn, place) else _manage_reminders(turn, place, sentence)
+    if request := parsing.read_reminder_request(turn.text, lambda: Facts(turn).units):
+        if is_command or not _is_for_screen(turn, place, request):
+            return _begin_reminder(turn, place, request)
+    elif not is_command:
+        return _amend_draft(turn, place, sentence) or _offer_snooze(turn, place, sentence)
+    return None
+
+
+def _speaks_of_set_reminders(turn: Turn, sentence: Sentence) -> bool:
+    if sentence.find("xem lịch nhắc") and not Facts(turn).look_up("remind"):
+        return True  # the cluster's schedule has the same name, but only an office can open that
+    readers = (parsing.read_move, parsing.asks_to_cancel, parsing.asks_for_list)
+    return any(read(sentence) for read in readers)
+
+
+def _is_for_screen(turn: Turn, place: TypingPlace, request: ReminderRequest) -> bool:
+    """Say whether a request is rather the open field's text, or puts off the command on screen."""
+    puts_off = COMMAND in turn.kept and not request.is_for_units  # “để mai hẵng nhắc”
+    return not request.is_explicit and (puts_off or _may_be_answer(turn, place))
+
+
+def _begin_reminder(turn: Turn, place: TypingPlace, request: ReminderRequest) -> Screen:
+    if request.text and _is_secret_ballot(turn, place):
+        notice = turn.t("Nothing was set or done: no words are kept during a secret ballot.")
+        return place.redraw().with_notice(notice)
     draft = _begin_draft(turn, place, request)
+    refuse_leftovers((), request.leftovers)
     if request.is_immediate:
         return ask_about_draft(turn, replace(draft, at=turn.now.isoformat(), is_immediate=True))
     return _apply_time(turn, draft, request.when)
-
-
-def _is_small_talk(turn: Turn, place: TypingPlace) -> bool:
-    remark = read_message(turn, turn.text, place.exchange)[0].remark
-    return remark in (Remark.LATER, Remark.NOTED, Remark.CHAT)
 
 
 def _offer_snooze(turn: Turn, place: TypingPlace, sentence: Sentence) -> Screen | None:
@@ -123,14 +125,15 @@ def _is_secret_ballot(turn: Turn, place: TypingPlace) -> bool:
     if not place.is_ballot:
         return False
     name, args = unpack(place.route)
-    return (has_open_secret if name == "ballot.list" else is_secret)(turn.session, int(args[0]))
+    return (has_open_secret if name == "ballot.list" else is_open_secret)(
+        turn.session, int(args[0])
+    )
 
 
-def _manage_reminders(
-    turn: Turn, place: TypingPlace, sentence: Sentence, move: tuple[Sentence, Sentence] | None
-) -> Reply | None:
+def _manage_reminders(turn: Turn, place: TypingPlace, sentence: Sentence) -> Reply | None:
     """Move or cancel the one reminder that is named; otherwise lead to the list."""
     pending = list_pending_reminders(turn.session, turn.me.person_id, turn.now)
+    move = parsing.read_move(sentence)
     name = parsing.read_reminder_name(move[0] if move else sentence)
     is_cancel = parsing.asks_to_cancel(sentence) and not grammar.is_question(sentence)
     if name.tokens:
@@ -285,7 +288,9 @@ def _apply_time(turn: Turn, draft: Draft, when: Sentence) -> Screen:
         at = refusal.moment
     except Refusal as refusal:
         return ask_about_draft(turn, replace(draft, at="")).with_notice(refusal.said(turn.t))
-    return advance_draft(turn, replace(draft, at=at.isoformat() if at else ""))
+    screen = advance_draft(turn, replace(draft, at=at.isoformat() if at else ""))
+    unclear = turn.t("I need an exact day for “%(words)s”.", words=" ".join(when.list_runs()))
+    return screen.with_notice(unclear) if at is None and when.tokens else screen
 
 
 def _find_event(turn: Turn, draft: Draft, when: Sentence) -> datetime | None:

@@ -31,6 +31,7 @@ from handlers.turn import Turn
 from models.people.access import Right, has_right
 from models.people.queries.members import name_head_unit
 from models.people.tables import Office
+from models.shared.leftovers import refuse_leftovers
 from models.shared.text import WORDS_AT_MOST
 
 _OF_PERIOD = frozenset({*STAGES, "running", "opened", "fixed", "sheet", "sent", "unsent", "table"})
@@ -67,8 +68,10 @@ def _render_route(turn: Turn, route: str) -> Screen:
 
 
 def serve_requests(turn: Turn, requests: list[Request]) -> Screen | ScreenOpening:
-    """Serve the one or two requests of a message."""
+    """Serve the one or two requests of a message. Raises WordsLeftOver."""
     first, *rest = requests
+    orders = (x for x in requests if x.command and x.offers and not x.is_question)
+    refuse_leftovers((), (words for order in orders for words in order.unused))
     return keep_text(turn, _serve_two(turn, first, rest[0])) if rest else _serve_one(turn, first)
 
 
@@ -175,20 +178,11 @@ def _explain_doubt(turn: Turn, request: Request) -> tuple[Markup, list[Button]]:
         return t("All right, nothing has been done."), []
     if request.barred:
         target, lack = request.barred
-        if lack in _OF_PERIOD:
-            offers = _offer_first_period(Facts(turn)) or offers
-        return _explain_lack(
-            turn, t.pick(target.vi, target.en).replace(" {item}", ""), lack
-        ), offers[:2]
+        what = t.pick(target.vi, target.en).replace(" {item}", "")
+        return _explain_lack(turn, what, lack), offers[:2]
     if not offers:
         return join_lines(t("I did not understand that."), list_examples(t)), []
     return t("Did you mean one of these?"), offers
-
-
-def _offer_first_period(facts: Facts) -> list[Button]:
-    """Offer to open a scoring period, if there is none and the reader may open one."""
-    target = None if facts.latest else facts.find_target("open_period")
-    return [facts.make_button(target)] if target else []
 
 
 def _offer_command(turn: Turn, request: Request, command: Command) -> tuple[Markup, list[Button]]:

@@ -10,14 +10,12 @@ from handlers.intents.commands.free_text import EVERYBODY, PERSON
 from handlers.intents.definitions import UNIT, load_matcher
 from handlers.intents.disambiguation import choose_neighbour
 from handlers.intents.facts import Facts
-from handlers.intents.follow_ups import FILLERS, LastQuestion, continues_last, find_follow_up
+from handlers.intents.follow_ups import LastQuestion, continues_last, find_follow_up
 from handlers.intents.interpretation import OPENS_FORM, Request, read_as_intent
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.normalization import Words, drop_courtesies
 from handlers.intents.parsing.sentence import BREAKS, Sentence
 from handlers.intents.parsing.slots import mark_slots
-from handlers.screen import Button, button
-from models.scoring.rules.appraiser_replies import Order, parse_appraisal_command
 from models.scoring.rules.clauses import read_clauses
 from models.shared.text import fold_text
 
@@ -63,8 +61,6 @@ def read_as_request(facts: Facts, sentence: Sentence, last: LastQuestion) -> Req
     words = drop_courtesies(fold_text(x.word) for x in sentence.tokens if x.word not in BREAKS)
     if not words:
         return Request(text=sentence.typed)
-    if agreeing := _read_agreement(facts, sentence, last):
-        return agreeing
     intent = find_follow_up(sentence, last) or load_matcher().find_exact(words)
     if intent and last.question not in FIELDS:
         intent = choose_neighbour(facts, sentence, intent)
@@ -74,28 +70,6 @@ def read_as_request(facts: Facts, sentence: Sentence, last: LastQuestion) -> Req
     if intent and words[1:]:
         guesses = [Guess(intent, 1.0)]
     return replace(_weigh_guesses(facts, sentence, last, guesses), score=score)
-
-
-def _read_agreement(facts: Facts, sentence: Sentence, last: LastQuestion) -> Request | None:
-    """Read “Sản Nhi thì tôi nhất trí hết” as agreeing with the rest of a sheet being appraised."""
-    units = sentence.list_values(UNIT)
-    if len(units) != 1 or last.question in FIELDS or facts.votes or sentence.find(r"\?"):
-        return None
-    clause, *others = sentence.split(",|;")
-    words = " ".join(token.word for token in clause.drop(f"{UNIT}|{FILLERS}").tokens)
-    has_reservation = any(not other.find("^(?:không|khỏi)") for other in others)
-    if (
-        has_reservation
-        or grammar.is_question(clause)
-        or parse_appraisal_command(words) is not Order.AGREE_WITH_REST
-    ):
-        return None
-    if (sheet := facts.waiting.find_sheet(units[0])) is None:
-        return None
-    link = button(facts.turn.t("Agree with the rest"), "appraisal.whole", sheet.sheet_id)
-    return Request(
-        1.0, (link,), is_sure=True, intents=("appraise",), text=sentence.typed, certainty=1.0
-    )
 
 
 def _guess_intents(facts: Facts, sentence: Sentence, last: LastQuestion) -> list[Guess]:
@@ -166,11 +140,9 @@ def _offer(
         ranked.sort(key=lambda request: -request.certainty)
     idle = sum(request.certainty for request in ranked if not request.intents)
     ranked = [request for request in ranked if request.certainty >= idle / _IDLE_RATIO]
-    choices = [choice for request in ranked for choice in request.offers]
-    by_label: dict[str, Button] = {}
-    for choice in {choice.to: choice for choice in choices}.values():
-        by_label.setdefault(choice.label, choice)
-    offers = list(by_label.values())[:OFFERED]
+    choices = [*{choice.to: choice for request in ranked for choice in request.offers}.values()]
+    labels = [choice.label for choice in choices]
+    offers = [x for index, x in enumerate(choices) if x.label not in labels[:index]][:OFFERED]
     passage = search_guides(facts, sentence)
     if passage and passage.label not in (offer.label for offer in offers):
         offers = [*offers[: OFFERED - 1], passage]

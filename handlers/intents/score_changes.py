@@ -2,12 +2,13 @@
 
 from dataclasses import replace
 
+from handlers.intents.commands.command import name_units
 from handlers.intents.current_screen import TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.fields.item_answers import is_supposed
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.score_sentences import (
-    may_name_unit,
+    list_other_names,
     read_ruling,
     read_score_clauses,
     split_off_units,
@@ -17,7 +18,7 @@ from handlers.intents.request import LONGEST
 from handlers.route import get_route_name, unpack
 from handlers.scoring.score_table.correcting import preview_ruling
 from handlers.scoring.score_table.objections import confirm_objection
-from handlers.scoring.score_table.ranking import leads_period, show_table, show_unit
+from handlers.scoring.score_table.ranking import leads_period, show_unit
 from handlers.scoring.score_table.stage_changes import load_unit_scores
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -32,6 +33,7 @@ from models.scoring.rules.appraiser_replies import BECAUSE, names_points
 from models.scoring.rules.clauses import Clause
 from models.scoring.rules.typed_points import JudgedItem
 from models.scoring.tables import Period
+from models.shared.leftovers import refuse_leftovers
 from models.voting.queries.conferences.scoring_session import find_scoring_meeting, may_object
 
 _EDITOR = "agreeing.correcting"
@@ -88,14 +90,9 @@ def _read_sentence(
             return None
         return show_unit(turn, sheet_id, 0).with_notice(turn.t("Please choose the item to change."))
     screen = _preview(turn, opened, clause, is_head=is_head, may_ask=is_explicit and not is_editing)
-    if screen and not units and may_name_unit(turn.text, clause, facts.units):
-        screen = show_table(turn, period.id).with_notice(
-            turn.t("Which unit do you mean? Choose it, or type the sentence with its full name.")
-        )
-    elif screen and (others or units[1:]):
-        screen = screen.with_notice(
-            turn.t("One change at a time: please send the rest after this one.")
-        )
+    if screen:
+        names = list_other_names(clause, facts.units, has_unit=bool(units))
+        refuse_leftovers((), [name_units(facts, (*units[1:],)), *names, *(x.text for x in others)])
     return screen
 
 

@@ -19,6 +19,7 @@ from handlers.turn import Turn
 from models.scoring.rules.appraiser_replies import names_points, only_agrees, only_keeps
 from models.scoring.rules.clauses import split_off_rejection
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points
+from models.shared.leftovers import refuse_leftovers
 from models.shared.refusals import StaleCard
 
 _REASONS_LENGTH, _NAMES_LENGTH, _NAME_LENGTH = 1200, 1500, 60
@@ -121,9 +122,8 @@ def join_rulings(
             unexplained.append(number)
     if not rows:
         return None
-    screen = propose_rulings(sheet, RulingList(rows, pending.accepts_rest and not unused), turn.t)
-    notice = turn.t("I could not use “%(words)s” here.", words="”, “".join(unused))
-    return screen.with_notice(notice) if unused else screen
+    refuse_leftovers((), unused)
+    return propose_rulings(sheet, RulingList(rows, pending.accepts_rest), turn.t)
 
 
 def propose_rulings(sheet: ScoredSheet, rulings: RulingList, t: Translator) -> Screen:

@@ -16,7 +16,6 @@ from models.scoring.refusals import ItemUnclear, UnknownItem
 from models.scoring.rules.appraiser_replies import (
     ends_by_keeping,
     is_confirmation,
-    may_give_points,
     names_points,
     only_keeps,
     parse_appraisal_command,
@@ -31,16 +30,20 @@ from models.scoring.rules.clauses import (
     read_clauses,
     split_off_rejection,
 )
-from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_answer, infer_ruling
+from models.scoring.rules.typed_points import (
+    JudgedItem,
+    Ruling,
+    amend_answer,
+    infer_ruling,
+    read_points,
+    read_whole_clause,
+)
 from models.shared.refusals import StaleCard
 from models.shared.text import checked_reason
 
 TYPED_AT_MOST = 3000
 _KEY = re.compile(r"(?:^|(?<=[\n;])|(?<=[0-9,;] )) *(\w+(?:\.\w+)*) ?=")
 """An item's number or code in `3=90 vì …`."""
-_PAUSE = re.compile(r"[,;] |\n")
-_NAMED_POINTS = 4
-"""The most words in “vật tư 3 điểm”."""
 
 
 class Subject(NamedTuple):
@@ -146,7 +149,6 @@ def _read_subjects(
     shown = None if shown and is_returned and judge(shown).is_as_declared else shown
     on_screen = loaded.item_by_number(shown or 0)
     clauses = read_clauses(turn.text, loaded, shown=on_screen, has_value=has_points, beside=beside)
-    clauses = [piece for clause in clauses for piece in _split_off_other_points(loaded, clause)]
     if clauses[1:] and not (clauses[0].items or clauses[0].code or decides_points(clauses[0])):
         del clauses[0]  # a remark on the whole sheet
     first = clauses[0]
@@ -179,26 +181,10 @@ def _read_subjects(
     # “xin lỗi, loại khá mới đúng” corrects the points, and is no reason for them.
     is_corrected = address.corrects_last and first.item == on_screen
     told = infer_ruling(first, judge(shown)) if is_corrected and not first.reason else None
+    own = replace(first, words="" if is_other else address.rest)
+    read_whole_clause(own, partial(read_points, judged=judge(shown)))
     text = told.value if told else turn.text if is_other else address.rest
     return [Subject(shown, text, address.corrects_last)]
-
-
-def _split_off_other_points(loaded: Loaded, clause: Clause) -> list[Clause]:
-    """Set apart further points that begin with another item's word: “cho 5, dược 3 điểm”."""
-    for pause in _PAUSE.finditer(clause.words):
-        own, rest = clause.words[: pause.start()], clause.words[pause.end() :]
-        piece = _PAUSE.split(rest)[0]
-        if not (clause.item and names_points(own) and may_give_points(piece)):
-            continue
-        rivals = list_rival_items(piece, clause.item, loaded.table.items)
-        # So few words are an item's name that was not recognised, rather than a reason.
-        if rivals or not (piece.split()[_NAMED_POINTS:] or names_points(piece)):
-            name = re.split(r"(?= [0-9])", piece)[0]
-            words = rest if names_points(piece) else rest.removeprefix(name).strip()
-            other = Clause((*rivals,), words, piece, name=name)
-            first = replace(clause, words=own, text=clause.text.removesuffix(pause[0] + rest))
-            return [first, *_split_off_other_points(loaded, other)]
-    return [clause]
 
 
 def _reassign_result(
@@ -226,7 +212,9 @@ def _make_subject(
     if clause.item is None:
         raise UnknownItem(clause.code or clause.text)
     number, text = loaded.number_of[clause.item.code], clause.words
-    if ruling := infer_ruling(clause, judge(number)):
+    judged = judge(number)
+    read_whole_clause(clause, lambda x: infer_ruling(x, judged) or read_points(x, judged))
+    if ruling := infer_ruling(clause, judged):
         text = f"{ruling.value} vì {ruling.reason}" if ruling.reason else ruling.value
     return Subject(number, text, corrects, bool(clause.name))
 

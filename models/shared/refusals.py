@@ -70,6 +70,15 @@ class NotUnderstood(Refusal):
     words = "Nothing is to be typed on this screen. Please press one of its buttons."
 
 
+@dataclass
+class WordsLeftOver(Refusal):
+    text: str
+    words = (
+        "Nothing was done, because I am not sure what “%(text)s” means here. Please say it again "
+        "more plainly, one thing at a time."
+    )
+
+
 class FileNotExpected(Refusal):
     words = "No file or picture is needed here. Please answer in words or press a button."
 

@@ -2,6 +2,7 @@
 
 import re
 import unicodedata
+from collections.abc import Sequence
 from functools import lru_cache
 
 from models.shared.refusals import HiddenCharacters, NothingTyped, ReasonNeeded, TextTooLong
@@ -109,6 +110,22 @@ def fold_text(text: str) -> str:
     apart = unicodedata.normalize("NFD", unicodedata.normalize("NFC", text).lower())
     bare = "".join(character for character in apart if unicodedata.category(character) != "Mn")
     return unicodedata.normalize("NFC", " ".join(bare.replace("đ", "d").split()))
+
+
+def allow_bare_letters(pattern: str) -> str:
+    """Return a pattern in which a letter with diacritics also matches the bare, small letter."""
+    return re.sub(r"[^\W\x00-\x7f]", lambda x: f"(?-i:[{x[0]}{fold_text(x[0])}])", pattern)
+
+
+PARTICLES = ("dạ", "vâng", "ạ", "nhé", "nhe")
+COURTESIES = (*PARTICLES, "tôi", "toi", "em", "cháu")
+"""The polite words around a short answer."""
+
+
+def strip_courtesies(text: str, words: Sequence[str] = COURTESIES) -> str:
+    """Return a text without the polite words before and after it."""
+    courtesy = f"(?:{'|'.join(words)})"
+    return re.sub(rf"(?i)^(?:{courtesy}\b\W*)+|(?:[ ,.]+{courtesy})+[ .!]*$", "", text)
 
 
 # -- alphabet -------------------------------------------------------------------------------------

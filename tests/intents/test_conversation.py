@@ -335,10 +335,10 @@ async def test_a_choice_typed_during_a_vote_is_kept_nowhere(stage):
         assert not card.route.startswith(("ask.answer:unit", "ask.answer:points")), typed
 
 
-async def test_only_the_head_is_offered_to_open_the_missing_period(stage):
+async def test_only_the_head_is_led_to_open_the_missing_period(stage):
     head, member = await stage.head(), await stage.joins("Kho bạc")
     for phone in (head, member):
         await phone.send("mở tự chấm điểm")
 
-        assert "không có đợt tự chấm nào" in phone.card
-        assert ("Mở đợt tự chấm" in phone.buttons) == (phone is head)
+    assert head.card.startswith("Mở đợt tự chấm điểm")
+    assert "không có đợt tự chấm nào" in member.card

@@ -51,10 +51,6 @@ OWN = [
     ("nhắc tôi sau", None, ""),
     ("de thu 6 toi lam, nho nhac", "13/11 09:00", ""),
     ("tôi hay quên lắm, nhớ nhắc nhé", None, ""),
-    ("nhắc tôi 9h mai, à không 10h, gửi công văn số 12/7", "10/11 10:00", "gửi công văn số 12/7"),
-    ("7h tối mai nhắc tôi in bảng, à nhầm 8h", "10/11 20:00", "in bảng"),
-    ("8h thứ ba à quên thứ tư nhắc tôi in bảng", "11/11 08:00", "in bảng"),
-    ("8h mai nhắc tôi họp 14h, à không 15h", "10/11 08:00", "họp 14h, à không 15h"),
     ("hen 4h kem 15 chieu mai don chau", "10/11 15:45", "don chau"),
     ("đặt báo thức 5h sáng mai ra bến xe", "10/11 05:00", "ra bến xe"),
     ("mai đừng để tôi quên đóng dấu", "10/11 09:00", "đóng dấu"),
@@ -63,6 +59,11 @@ OWN = [
     ("15' nữa nhắc tôi", "09/11 08:45", ""),
     ("mai nhac toi ban giao ho so", "10/11 09:00", "ban giao ho so"),
     ("nhắc tôi 9h và 14h mai uống thuốc", None, "uống thuốc"),
+    ("nhắc tôi thứ ba và thứ năm gửi báo cáo", None, "gửi báo cáo"),
+    ("nhắc tôi ngày 15/12 âm lịch đi chúc tết", None, "đi chúc tết"),
+    ("nhắc tôi mùng 1 tết gửi lời chúc", None, "gửi lời chúc"),
+    ("nhắc tôi 5 ngày làm việc nữa gửi báo cáo", None, "gửi báo cáo"),
+    ("nhắc tôi thứ sáu tuần sau nữa gửi báo cáo", None, "gửi báo cáo"),
     ("nhăc toi ngày 30/11 nộp quỹ", "30/11 09:00", "nộp quỹ"),
     ("Tôi đi vắng hết tuần, đầu tuần sau hãy nhắc in", "16/11 09:00", "Tôi đi vắng hết tuần, in"),
     ("Bữa nay kẹt quá, sáng mốt nhắc tui làm bảng điểm nghen", "11/11 09:00", "làm bảng điểm"),
@@ -86,10 +87,6 @@ OTHERS = [
     "đừng nhắc tôi buổi tối",
     "sao hôm qua không nhắc tôi",
     "khi nào hệ thống nhắc các đơn vị",
-    "nhắc các đơn vị nộp bảng trước thứ sáu",
-    "nhắc các đơn vị mai họp lúc 8h",
-    "nhắc các đơn vị ngày 22/11 họp",
-    "nhắc các đơn vị gửi bản ký trước ngày 22/11",
     "mai hết hạn rồi, nhắc các đơn vị đi",
     "nhắc giúp tôi các đơn vị chưa nộp",
     "nhắc tôi hạn nộp là ngày nào",
@@ -119,6 +116,51 @@ def test_own_request_is_split_into_time_and_words(text, at, words):
     request = read(text)
 
     assert (read_time(request), request.text, request.is_for_units) == (at, words, False)
+    assert request.leftovers == ()
+
+
+@pytest.mark.parametrize(
+    "words",
+    [
+        "điền biểu mẫu tại https://forms.example.org/d/e/1FAIpQ_Lx/viewform",
+        "xem https://example.org/lich/?ngay=20/11&gio=14h",
+        "xem https://example.org/20-11/",
+        "gửi mail cho van_thu.so@example.org",
+        "gửi tệp Bao_cao_tong_ket.docx",
+        'in "Báo cáo tổng kết"',
+        "“Báo cáo” in 2 bản (khổ A4)",
+        "kiểm tra văn bản đến, văn bản đi",
+        "dự họp từ 14h30p",
+    ],
+)
+@pytest.mark.parametrize("form", ["9h mai nhắc tôi {}", "9h mai nhắc các đơn vị {} nhé"])
+def test_her_words_stay_as_they_were_typed(form, words):
+    request = read(form.format(words))
+
+    assert (read_time(request), request.text, request.leftovers) == ("10/11 09:00", words, ())
+
+
+@pytest.mark.parametrize(
+    ("text", "leftover"),
+    [
+        ("8h mai nhắc tôi in bảng, 14h nhắc tôi xin chữ ký", "14h nhắc tôi xin chữ ký"),
+        ("8h mai nhắc tôi gửi báo cáo, lặp lại mỗi ngày", "lặp lại mỗi ngày"),
+        ("15h nhắc tôi in giấy mời ngày 20/11", "ngày 20/11"),
+        ("18h nhắc các đơn vị mai mang con dấu", "mai"),
+        ("7h tối mai nhắc tôi in bảng, à nhầm 8h", "8h"),
+        ("8h thứ ba à quên thứ tư nhắc tôi in bảng", "8h thứ ba"),
+        ("8h mai nhắc các đơn vị trừ Kho bạc", "trừ Kho bạc"),
+    ],
+)
+def test_what_may_change_the_time_or_the_addressees_is_left_over(text, leftover):
+    assert read(text).leftovers == (leftover,)
+
+
+@pytest.mark.parametrize("words", ["nộp bảng trước thứ sáu", "mai họp lúc 8h", "ngày 22/11 họp"])
+def test_a_time_that_the_units_are_told_goes_out_now_with_her_words(words):
+    request = read(f"nhắc các đơn vị {words}")
+
+    assert (request.is_immediate, request.text) == (True, words)
 
 
 @pytest.mark.parametrize(("text", "units", "matter", "words"), FOR_UNITS)
@@ -182,12 +224,6 @@ def test_shuffled_words_are_refused_or_read_but_never_crash():
                 moments.append(read_reminder_time(request.when, NOW))
 
     assert min(filter(None, moments)) >= NOW
-
-
-def test_doubtful_text_is_a_request_only_if_it_would_get_a_polite_word():
-    assert read("nhắc nhé") is None
-    assert read_time(read_reminder_request("nhắc nhé", list, lambda: True)) is None
-    assert read_reminder_request("đừng nhắc nhé", list, lambda: True) is None
 
 
 def test_the_day_of_the_deadline_means_its_morning():

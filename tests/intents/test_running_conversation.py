@@ -46,7 +46,7 @@ async def test_only_the_school_that_was_meant_is_reminded(stage):
         ["nhắc giúp chị bên Tân Phú thôi, Quang Trung chị gọi rồi"],
         ["Quang Trung chị gọi rồi, nhắc Tân Phú nộp bảng"],
         ["nhắc các đơn vị chưa nộp", "không, chỉ Tân Phú thôi"],
-        ["nhắc Tân Phước nộp bảng", "tan phu"],
+        ["nhắc Tân Phước nộp bảng", "nhắc tan phu"],
     ):
         await head.send("/start")
         for text in texts:

@@ -7,7 +7,7 @@ from decimal import Decimal
 import pytest
 
 from handlers.intents.parsing.score_sentences import (
-    may_name_unit,
+    list_other_names,
     read_ruling,
     read_score_clauses,
     split_off_units,
@@ -16,6 +16,7 @@ from models.criteria.queries import parse_stored_table
 from models.criteria.rules.transcript.structure.tables import find_criteria_tables
 from models.people.queries.members import MemberUnit
 from models.scoring.rules.typed_points import JudgedItem
+from models.shared.leftovers import find_leftovers
 from tests.criteria.rules.own_rows import make_rows, write_document
 
 TABLE = """
@@ -39,6 +40,8 @@ POINTS = {
     "còn 6": "6",
     "thành 7,5": "7,5",
     "trừ 2 điểm": "6",
+    "+2": "10",
+    "-1,5 điểm": "6,5",
     "cho tối đa": "10",
     "để như tự chấm": "9",
     "không cho điểm": "0",
@@ -104,7 +107,9 @@ def test_an_abbreviation_names_the_one_unit_that_it_fits(typed, expected):
 def test_an_unknown_name_is_told_from_no_name(table, item, points):
     def is_named(pattern):
         text = f"{pattern.format(item)} {points} vì Sở Nội vụ báo lại"
-        return may_name_unit(text, read_score_clauses(text, table)[0], UNITS)
+        clause = read_score_clauses(text, table)[0]
+        names = list_other_names(clause, UNITS, has_unit=False)
+        return find_leftovers([clause.value.removesuffix(points)], names)
 
     unnamed = ["{}", "Sửa điểm {}", "tôi đề nghị sửa {}", "{} của bên tôi"]
     named = ["lhp {}", "{} lhp", "{} Lê Lợi", "{} của sở du lịch"]

@@ -15,7 +15,6 @@ from models.released.item_mentions import find_other_item
 from models.scoring.refusals import PointsNeeded
 from models.scoring.rules.appraiser_replies import Order, parse_appraisal_command
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_answer, amend_points
-from models.scoring.tables import PeriodCode
 from tests.criteria.rules.own_rows import make_rows, write_document
 from tests.intents.commands_helpers import has_main_button, read_draft, route_of
 from tests.meetings.meetings import Gathering
@@ -217,15 +216,6 @@ async def test_a_new_place_is_taken_without_the_courtesy_after_it(stage):
     await head.send("họp ở hội trường A nhé, tầng 3 đang sửa")
 
     assert read_draft(stage, head)["place"] == "Hội trường A"
-
-
-async def test_a_date_after_a_hesitation_answers_the_question(stage):
-    head = await stage.head()
-    await head.tap_data(f"period.due:1:2026:{PeriodCode.YEAR_END.value}")
-    await head.send("để xem nào... 5h chiều thứ 6 ngày 8/1 nhé")
-
-    assert route_of(stage, head).startswith("period.preview")
-    assert "17:00" in head.card
 
 
 async def test_the_label_of_a_screen_opens_it_from_a_field(stage):

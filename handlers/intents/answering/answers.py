@@ -49,7 +49,7 @@ from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.queries.sheet_deadlines import accepted_until
 from models.scoring.queries.sheets.sheet import SheetStatus, my_sheet
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import Period, PeriodCode, SheetState
+from models.scoring.tables import PeriodCode, SheetState
 from models.shared.refusals import UnknownButton
 from models.year.queries.calendar import STEP_OF, year_calendar
 from models.year.rules.review_deadlines import Milestone
@@ -60,7 +60,7 @@ def _tell_deadline(facts: Facts) -> Answer:
     if period is None or not (period.stage is Stage.SCORING or (status and status.editable)):
         return _tell_next_due(facts)
     if facts.named_units:
-        return _tell_own_deadlines(facts, period)
+        return _tell_extensions(facts)
     due_at = status.due_at if status else period.due_at
     sentence = t(
         "The sheet is due at <b>%(time)s %(day)s</b> (%(left)s).",
@@ -71,20 +71,6 @@ def _tell_deadline(facts: Facts) -> Answer:
     if status is None:
         return sentence, button(t("Progress board"), "board.show", period.id)
     return join_lines(sentence, _describe_sheet(status, t)), _make_sheet_button(status, t)
-
-
-def _tell_own_deadlines(facts: Facts, period: Period) -> Answer:
-    t = facts.turn.t
-    lines = (
-        t(
-            "%(unit)s: due at <b>%(when)s</b>.",
-            unit=row.short_name,
-            when=format_when(facts, row.own_due_at or period.due_at),
-        )
-        for row in facts.rows
-        if row.unit_id in facts.named_units
-    )
-    return join_lines(*lines), button(t("Progress board"), "board.show", period.id)
 
 
 def _tell_extensions(facts: Facts) -> Answer:

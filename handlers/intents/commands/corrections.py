@@ -30,6 +30,7 @@ from handlers.intents.rulebook.subjects import find_item_subject
 from models.announcements.actions import clean_announcement_text
 from models.meetings.rules import PLACE_LIMIT, clean_substitute_name
 from models.meetings.tables import MeetingKind
+from models.shared.leftovers import refuse_leftovers
 from models.shared.text import checked_reason, many_lines
 
 _CORRECTING = (
@@ -45,8 +46,6 @@ _OF_A_UNIT = ("unit", "status", "late", "correct")
 _MEETS_AT = r"họp (?:ở|tại) (?P<place>.+?)(?= (?:,|;|nhé|ạ|đi|thôi|vì)(?!\S)|$)"
 WRITTEN = (Verb.ANNOUNCE, Verb.OBJECT)
 """The commands whose point is a text that their writer has composed."""
-_CONTRAST_WORDS = 3
-"""The most other words beside the right value in “không phải …, là điểm của Tân Phú”."""
 _LONGEST_SLOT, _LOOSE_WORDS, _OTHER_REQUEST = 300, 7, 0.8
 
 
@@ -105,7 +104,7 @@ def correct_command(
     has_wording = command.verb in WRITTEN and CommandSlot.TEXT in slots
     if has_wording and (text := _replace_figure(command.text, sentence)):
         return replace(command, text=text)
-    is_contrast, sentence = bool(sentence.find(_DENIED)), sentence.drop(_DENIED)
+    sentence = sentence.drop(_DENIED)
     if command.verb is Verb.OBJECT and CommandSlot.UNITS in slots and not sentence.find(UNIT):
         sentence = sentence.mark(OWN_UNIT, UNIT, lambda _: facts.unit)
     if change := sentence.find("(?:cho|đổi|sửa|chuyển) thành .+"):  # “8h sớm quá, cho thành 9h”
@@ -124,7 +123,7 @@ def correct_command(
         (_change_hours(command, sentence) if CommandSlot.HOURS in slots else None)
         or (_change_place(facts, command, sentence) if CommandSlot.PLACE in slots else None)
         or (_rename_meeting(command, sentence) if is_call and CommandSlot.NAME in slots else None)
-        or _change_units_or_time(facts, command, sentence, slots, is_contrast=is_contrast)
+        or _change_units_or_time(facts, command, sentence, slots)
     )
 
 
@@ -152,24 +151,16 @@ def _change_place(facts: Facts, command: Command, sentence: Sentence) -> Command
 
 
 def _change_units_or_time(
-    facts: Facts,
-    command: Command,
-    sentence: Sentence,
-    slots: tuple[CommandSlot, ...],
-    *,
-    is_contrast: bool,
+    facts: Facts, command: Command, sentence: Sentence, slots: tuple[CommandSlot, ...]
 ) -> Command | None:
     if CommandSlot.AT in slots and command.verb not in (Verb.CALL_MEETING, Verb.MOVE_MEETING):
         sentence = mark_bare_day(sentence)
     has_time = CommandSlot.AT in slots and sentence.list_typed(*TIMES)
     units = tuple(sentence.list_values(UNIT)) if CommandSlot.UNITS in slots else ()
     rest = sentence.drop("|".join((UNIT, *TIMES, FILLERS, _CORRECTING)))
-    if is_contrast and not (rest.tokens[_CONTRAST_WORDS:] or grammar.is_question(sentence)):
-        rest = rest.cut(0, 0)
-    if not (has_time or units) or (
-        rest.tokens and not _asks_nothing_new(command, sentence, rest, slots)
-    ):
+    if not (has_time or units) or not _asks_nothing_new(command, sentence, rest, slots):
         return None
+    refuse_leftovers(rest.list_runs())
     if units:
         command = replace(command, units=_combine_units(command.units, units, sentence))
     return fill_time(facts, command, sentence) if has_time else command
@@ -200,6 +191,8 @@ def _asks_nothing_new(
     command: Command, sentence: Sentence, rest: Sentence, slots: tuple[CommandSlot, ...]
 ) -> bool:
     """Say whether a correction's other words, as in “áp dụng luôn cho …”, may be passed over."""
+    if not rest.tokens:
+        return True
     # Where the reason is asked for, “sếp đi công tác 3 ngày” is that reason.
     awaits_reason = (
         CommandSlot.TEXT not in slots and not command.text and command.verb is not Verb.REMIND
@@ -207,6 +200,8 @@ def _asks_nothing_new(
     is_asked = grammar.is_question(sentence)
     if len(rest.tokens) > (1 if awaits_reason else _LOOSE_WORDS) or is_asked:
         return False
+    if Sentence.read(sentence.text).find(_DENIED):
+        return True
     is_loose = len(rest.tokens) <= 1 or sentence.find("cũng|nốt|nữa|tương tự|áp dụng|nhầm|sót|quên")
     label, probability = classify(sentence)[0]
     is_order = label in load_intents() and label not in (command.intent, *_OF_A_UNIT)

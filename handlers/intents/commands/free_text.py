@@ -6,7 +6,7 @@ from typing import Self
 from handlers.intents.classifier.models import FreeTextKind, find_parts
 from handlers.intents.definitions import UNIT
 from handlers.intents.follow_ups import FILLERS
-from handlers.intents.parsing.dates_and_times import DAY, TIMES
+from handlers.intents.parsing.dates_and_times import TIMES
 from handlers.intents.parsing.sentence import Sentence
 from models.meetings.tables import MeetingKind
 
@@ -63,9 +63,12 @@ class Wording:
         parts = find_parts(sentence, intent)
         if not parts and (because := sentence.find(_BECAUSE)):
             parts = {FreeTextKind.TEXT: [range(*sentence.locate(because, "reason"))]}
-        if (texts := parts.get(FreeTextKind.TEXT)) and (order := sentence.find("^mở biểu quyết :")):
-            # The model would begin the question after a second colon.
-            parts = {**parts, FreeTextKind.TEXT: [range(sentence.locate(order)[1], texts[-1].stop)]}
+        if intent == "quick_vote" and (texts := parts.get(FreeTextKind.TEXT)):
+            # The model would begin a question after a second colon, and end it before “hay 18/12”.
+            order, start, stop = sentence.find("^mở biểu quyết :"), texts[0].start, texts[-1].stop
+            start = sentence.locate(order)[1] if order else start
+            stop = len(sentence.tokens) if sentence.cut(stop).find("^[^,;]*hay [^,;]+$") else stop
+            parts = {**parts, FreeTextKind.TEXT: [range(start, stop)]}
         if runs := parts.get(FreeTextKind.PLACE):
             # The unit in “tại hội trường Lê Lợi” is where they meet, not who is invited.
             host = sentence.cut(runs[-1].stop).find(f"^(?:của )?{UNIT}")
@@ -116,20 +119,6 @@ class Wording:
 def capitalise(text: str) -> str:
     """Begin a text with a capital, and leave its other letters as they are."""
     return text[:1].upper() + text[1:]
-
-
-def write_motion(question: Sentence) -> str:
-    """Return a vote's question, with the options of “họp ở A hay B” on lines of their own."""
-    text = capitalise(question.drop(r"(?:(?:nhé|ạ|,|;)(?: |$))+$").typed)
-    choice = question.drop(_COURTESY)
-    match = choice.find(
-        rf"(?:(?:ở|tại|vào|chọn|đi|:) |(?=(?:sáng |chiều )?{DAY} ))(?P<options>(?:(?!ở |tại "
-        rf"|: )\S+ ){{1,12}}(?:hay|hoặc) (?!không|chưa|thôi).+)"
-    )
-    if match is None or "\n" in text:
-        return text
-    options = choice.extract(match, "options").split(",|(?:hay|hoặc)(?: là)?(?: ở| tại| vào)?")
-    return "\n".join([text, *(capitalise(option.typed) for option in options)])
 
 
 def find_meeting_kind(sentence: Sentence) -> str:

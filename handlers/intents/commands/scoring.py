@@ -25,6 +25,7 @@ from models.scoring.queries.progress_board import UnitRow, find_sheet_id
 from models.scoring.refusals import NoMoreTime
 from models.scoring.tables import Period
 from models.shared.dates import end_of_day, local_date
+from models.shared.leftovers import refuse_leftovers
 from models.shared.refusals import StaleCard
 from models.voting.actions.conferences.scoring_session import propose_change
 from models.year.rules.review_deadlines import Milestone
@@ -343,9 +344,7 @@ class Object(_OfPeriod):
         return facts.turn.t("What is the objection?")
 
     def complete(self, facts: Facts, command: Command) -> Command:
-        if others := name_units(facts, command.units[1:]):
-            remark = facts.turn.t("One unit at a time: %(names)s is left out.", names=others)
-            command = command.remark(remark)
+        refuse_leftovers((), [name_units(facts, command.units[1:])])
         units = command.units[:1] or (facts.unit or 0,)
         return replace(super().complete(facts, command), units=units)
 

@@ -4,15 +4,16 @@ import re
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import date, time
-from itertools import pairwise
+from functools import partial
+from itertools import chain
 
 from handlers.intents.classifier.models import FreeTextKind
 from handlers.intents.commands import free_text
 from handlers.intents.commands.command import Command, Verb, explain_unknown_name, name_units
-from handlers.intents.commands.free_text import EVERYBODY, Wording, capitalise
+from handlers.intents.commands.free_text import EVERYBODY, PERSON, Wording, capitalise
 from handlers.intents.definitions import ITEM, UNIT
 from handlers.intents.facts import Facts
-from handlers.intents.follow_ups import OWN_UNIT, LastQuestion
+from handlers.intents.follow_ups import FILLERS, OWN_UNIT, LastQuestion
 from handlers.intents.parsing.dates_and_times import (
     DAY,
     HOUR,
@@ -29,17 +30,33 @@ from handlers.intents.parsing.slots import THEM
 from handlers.intents.rulebook.subjects import find_item_subject
 from models.meetings.rules import choose_start
 from models.shared.dates import local_date, to_local_time
+from models.shared.leftovers import find_leftovers
 from models.shared.refusals import Refusal
 from models.shared.text import fold_text
 from models.shared.time_parsing import Hour
 
 DEADLINE_HOURS = {"sang": time(11, 30), "trua": time(12), "chieu": time(17)}
+ABOUT_DEADLINE = (
+    "(?:thời |gia )?hạn(?: chót| cuối)?|thời gian|là|đổi|sửa|lùi|sang|thành|kết thúc|đóng|chốt"
+    "|kéo dài|trong|vòng|đến|tới|hết|trước|lúc|vào|buổi|sáng|trưa|chiều|tối"
+)
 _MEETING_HOURS = {"": time(8), "chieu": time(14), "toi": time(19)}
 _WHO = rf"{UNIT}|{THEM}|{STRANGER}"
-_BETWEEN_CLAUSES = (
-    rf"(?<!{UNIT} )[,;]|[,;](?! (?:bên )?{UNIT})|[,;](?= {UNIT} [^,;]*rồi)"
-    """A comma that does not merely continue a list of units."""
+_BETWEEN_CLAUSES = rf"(?<!{UNIT} )[,;]|[,;](?! (?:bên )?{UNIT})"
+"""A comma that does not merely continue a list of units."""
+_TIMES = f"(?:{'|'.join(TIMES)})"
+_INSTEAD_OF = rf"(?:thay (?:vì|cho)|chứ không phải)(?: \S+)?(?: (?:{DAY}|{HOUR}))+"
+_REPLACED_TIME = (
+    rf"{_INSTEAD_OF}|(?:(?:từ|hạn|là)(?: \S+)?? {_TIMES}(?: {_TIMES})*|{_TIMES}(?= (?:, )?(?:đến|tới)"
+    rf" |(?: \S+){{0,3}} (?:sang|thành|xuống|qua|lên) |(?: [^,; ]+){{2,}} [,;] ))(?= .+ {_TIMES})"
 )
+"""A time before the one that counts: “từ 8h sang 14h”, “mai hết hạn rồi, cho thêm 2 ngày”."""
+_MANNER = r"(?:biểu quyết|bỏ phiếu|bình chọn) (?P<how>[^:]+) :"
+_USUAL_MANNER = (
+    f"{_TIMES}|{EVERYBODY}|{PERSON}|{FILLERS}|{ABOUT_DEADLINE}|kín|ẩn danh|công khai|nhanh|mới|gấp"
+    "|ngay|luôn|giúp|về|việc|nội dung|câu hỏi|vấn đề|này|sau|như|một|online|trực tuyến|xong"
+)
+"""Any other word there asks for a vote that the preview does not give: “giơ tay”."""
 _NOON, _DAY_MINUTES = 12, 24 * 60
 
 Reader = Callable[[Facts, Wording, LastQuestion], Command | None]
@@ -47,14 +64,45 @@ Reader = Callable[[Facts, Wording, LastQuestion], Command | None]
 
 def read_command(
     facts: Facts, sentence: Sentence, last: LastQuestion, intent: str
-) -> Command | None:
-    """Return the command that a sentence of this intent gives; None if it only opens a screen."""
+) -> tuple[Command | None, list[str]]:
+    """Return a sentence's command with its leftovers; no command if it only opens a screen."""
     if not facts.cluster or intent not in _READERS:
-        return None
-    command = _READERS[intent](facts, Wording.read(sentence, intent), last)
-    return command and replace(
-        command, cluster=facts.cluster, stamp=facts.turn.draft_id, intent=intent
-    )
+        return None, []
+    wording = Wording.read(sentence, intent)
+    if (command := _READERS[intent](facts, wording, last)) is None:
+        return None, []
+    command = replace(command, cluster=facts.cluster, stamp=facts.turn.draft_id, intent=intent)
+    return command, _list_leftovers(facts, command, wording.frame)
+
+
+def _list_leftovers(facts: Facts, command: Command, frame: Sentence) -> list[str]:
+    """List what matters among the words of an order, and is not in its command."""
+    # A message is passed on to its end, also where the tagger has left words out.
+    said = (x for x in frame.tokens if frame.text[x.start :].lower() not in command.text.lower())
+    frame = replace(frame, tokens=tuple(x for x in said if x.value != facts.unit or x.word != UNIT))
+    recognised = _list_unused_times(facts, command, frame.drop(_REPLACED_TIME))
+    recognised += [] if command.units else frame.list_typed(UNIT)
+    if command.verb is Verb.QUICK_VOTE and (manner := frame.find(_MANNER)):
+        recognised += frame.extract(manner, "how").drop(_USUAL_MANNER).list_runs()
+    if command.verb in (Verb.EXTEND, Verb.RETURN) and fold_text(command.text).startswith("neu "):
+        recognised.append(command.text)  # a condition is no reason
+    rest = replace(frame, tokens=tuple(x for x in frame.tokens if x.value is None))
+    used = r"[0-9]\S*|không|đừng" if command.hours else "[0-9]+ (?:đơn vị|bên)|lần [0-9]"
+    return find_leftovers(rest.drop(used).list_runs(), recognised)
+
+
+def _list_unused_times(facts: Facts, command: Command, frame: Sentence) -> list[str]:
+    if command.verb in (Verb.ATTEND, Verb.SUBSTITUTE, Verb.EXCUSE):
+        named = fill_time(facts, command, frame.drop(HOUR))
+        day = facts.coming and local_date(facts.coming.starts_at)
+        return frame.list_typed(DAY) if named.at and local_date(named.moment) != day else []
+    if command.at or command.days or command.minutes:
+        hours = frame.list_typed(HOUR)[2 if command.minutes else 1 :]  # “từ 8h đến 11h”
+        return [*frame.list_typed(DAY, SPAN, VAGUE, MINUTES)[1:], *hours]
+    # A time in an earlier clause is a reason: “mai hết hạn rồi, nhắc họ đi”.
+    unused = frame.drop(f"^.*{_TIMES} .*[,;](?= )").list_typed(DAY, HOUR, SPAN)
+    is_refused = command.remarks and command.verb is not Verb.REMIND  # which says so itself
+    return [] if command.hours or is_refused else unused
 
 
 def fill_units(facts: Facts, command: Command, sentence: Sentence, last: LastQuestion) -> Command:
@@ -84,7 +132,7 @@ def _list_wanted_units(sentence: Sentence) -> list[int]:
 def fill_time(facts: Facts, command: Command, sentence: Sentence) -> Command:
     """Add the moment or the number of days that a sentence names, or say why that is not used."""
     t, hours, day = facts.turn.t, DEADLINE_HOURS, _find_present_day(facts, command)
-    sentence = sentence.drop(rf"(?:thay (?:vì|cho)|chứ không phải)(?: \S+)?(?: (?:{DAY}|{HOUR}))+")
+    sentence = sentence.drop(_INSTEAD_OF)
     if command.verb in (Verb.CALL_MEETING, Verb.MOVE_MEETING):
         hours = dict(_MEETING_HOURS)
         if command.at:
@@ -142,13 +190,10 @@ def _read_more_time(facts: Facts, wording: Wording, last: LastQuestion) -> Comma
 
 
 def _read_return(facts: Facts, wording: Wording, last: LastQuestion) -> Command:
-    command, reason = (
-        _read_with_reason(facts, Verb.RETURN, wording, last),
-        wording.get_words(FreeTextKind.TEXT),
-    )
-    if not (command.at or command.days) and (
-        due := reason.find(f"(?:trước|nhất|hạn)(?: \\S+){{0,2}} {DAY}")
-    ):
+    command = _read_with_reason(facts, Verb.RETURN, wording, last)
+    reason = wording.get_words(FreeTextKind.TEXT)
+    due = reason.find(f"(?:trước|nhất|hạn)(?: \\S+){{0,2}} {DAY}")
+    if due and not (command.at or command.days):
         command = fill_time(facts, command, reason.extract(due))
     return command if wording.sentence.find(_WHO) else replace(command, units=last.units)
 
@@ -157,44 +202,29 @@ def _read_reminder(facts: Facts, wording: Wording, last: LastQuestion) -> Comman
     sentence, frame = wording.sentence, wording.frame
     command = fill_units(facts, Command(Verb.REMIND), frame if frame.find(_WHO) else sentence, last)
     is_for_all = sentence.find(rf"{EVERYBODY}|hết|ai|mấy|những")
-    # A name that was not recognised must not turn into everybody.
-    typed = (frame.text[token.start : token.end] for token in frame.tokens[1:])
-    is_for_some = not is_for_all and any(x.istitle() and y.istitle() for x, y in pairwise(typed))
-    if not command.units and not (is_for_some or sentence.find(STRANGER)):
+    if not (command.units or sentence.find(STRANGER)):
         command = replace(command, units=(not is_for_all and last.units) or tuple(facts.owing))
-    for unused in filter(None, [wording.quote(FreeTextKind.TEXT), *frame.list_typed(*TIMES)]):
-        remark = facts.turn.t("The reminder has a fixed text, without “%(words)s”.", words=unused)
+    if unused := wording.quote(FreeTextKind.TEXT):
+        remark = facts.turn.t("The notice has a fixed text, without “%(words)s”.", words=unused)
         command = command.remark(remark)
     if frame.find("báo cáo(?! tự)|giao ước|đăng ký|góp ý"):
         return command.remark(facts.turn.t("This reminder is about the self-assessment only."))
     return command
 
 
-def _read_voters_reminder(facts: Facts, wording: Wording, last: LastQuestion) -> Command:
-    return fill_units(facts, Command(Verb.REMIND_VOTERS), wording.sentence, last)
-
-
-def _read_invited_reminder(facts: Facts, wording: Wording, last: LastQuestion) -> Command:
-    return fill_units(facts, Command(Verb.REMIND_INVITED), wording.sentence, last)
+def _read_addressees(facts: Facts, wording: Wording, last: LastQuestion, verb: Verb) -> Command:
+    return fill_units(facts, Command(verb), wording.sentence, last)
 
 
 def _quote_objection(wording: Wording) -> str:
-    """Return an objection's reason with the points that it claims, which are the heart of it."""
-    reason, clauses = wording.quote(FreeTextKind.TEXT), wording.frame.split(",|;|:|vì")
-    claim = next((clause.typed for clause in clauses if clause.find(r"[0-9]\S* điểm")), "")
-    if reason and not claim and _begins_inside_clause(wording):
-        return wording.sentence.typed
-    if not (claim and reason):
-        return reason
-    if wording.sentence.find(":"):
-        return wording.quote_message()
-    return claim if reason in claim else f"{claim}: {reason}"
-
-
-def _begins_inside_clause(wording: Wording) -> bool:
-    """Say whether a reason is the mere end of a clause, which says too little by itself."""
+    """Return an objection's reason; all of it if the rest has a figure or begins the reason."""
+    if not (reason := wording.quote(FreeTextKind.TEXT)):
+        return ""
     before = wording.sentence.cut(0, wording.parts[FreeTextKind.TEXT][0].start)
-    return bool(before.tokens) and not before.find(f",|;|:|vì|do|là|rằng|{ITEM}|{UNIT}")
+    is_apart = not before.tokens or before.find(f",|;|:|vì|do|là|rằng|{ITEM}|{UNIT}")
+    if is_apart and not wording.frame.find(r"[0-9]\S*"):
+        return reason
+    return wording.quote_message() if wording.sentence.find(":") else wording.sentence.typed
 
 
 def _fill_unit_from_reason(facts: Facts, command: Command, sentence: Sentence) -> Command:
@@ -240,23 +270,21 @@ def _read_announcement(facts: Facts, wording: Wording, last: LastQuestion) -> Co
 
 def read_duration(sentence: Sentence) -> int:
     """Return the minutes of the duration that a sentence names, or 0."""
-    days = sentence.list_values(SPAN)
     hours = sentence.list_values(HOUR) if sentence.find(f"trong(?: vòng)? {HOUR}") else []
-    minutes = [
-        *sentence.list_values(MINUTES),
-        *(n * _DAY_MINUTES for n in days),
-        *(x.hour * 60 for x in hours),
-    ]
-    return next(iter(minutes), 0)
+    days = (count * _DAY_MINUTES for count in sentence.list_values(SPAN))
+    return int(next(chain(sentence.list_values(MINUTES), days, (x.hour * 60 for x in hours)), 0))
 
 
 def _read_quick_vote(facts: Facts, wording: Wording, _last: LastQuestion) -> Command | None:
-    frame, question = wording.frame, wording.get_words(FreeTextKind.TEXT)
+    # A time that is not called the deadline is left over: “mai mở biểu quyết …”.
+    is_deadline = wording.frame.find("trong|hạn|đến|tới|trước|hết|chốt|đóng|kết thúc")
+    frame = wording.frame if is_deadline else wording.frame.drop(f"{DAY}|{HOUR}")
+    question = wording.get_words(FreeTextKind.TEXT)
     if not question.tokens:
         return None
     command = Command(
         Verb.QUICK_VOTE,
-        text=free_text.write_motion(question),
+        text=capitalise(question.drop(r"(?:(?:nhé|ạ|,|;)(?: |$))+$").typed),
         minutes=read_duration(frame),
         title="secret" if frame.find("kín|ẩn danh") else "",
     )
@@ -265,6 +293,8 @@ def _read_quick_vote(facts: Facts, wording: Wording, _last: LastQuestion) -> Com
 
 def _read_meeting(facts: Facts, wording: Wording, last: LastQuestion, verb: Verb) -> Command | None:
     frame, text = wording.frame, wording.quote(FreeTextKind.TEXT)
+    if verb is Verb.MOVE_MEETING and frame.find("hủy|không họp|bỏ"):
+        return None
     command = Command(
         verb,
         place=capitalise(wording.quote(FreeTextKind.PLACE)),
@@ -281,40 +311,9 @@ def _read_meeting(facts: Facts, wording: Wording, last: LastQuestion, verb: Verb
     return None if command.is_blank and not command.remarks else command
 
 
-def _read_call(facts: Facts, wording: Wording, last: LastQuestion) -> Command | None:
-    return _read_meeting(facts, wording, last, Verb.CALL_MEETING)
-
-
-def _read_meeting_change(facts: Facts, wording: Wording, last: LastQuestion) -> Command | None:
-    is_cancelled = wording.frame.find("hủy|không họp|bỏ")
-    return None if is_cancelled else _read_meeting(facts, wording, last, Verb.MOVE_MEETING)
-
-
-def _read_substitute(facts: Facts, wording: Wording, _last: LastQuestion) -> Command:
+def _read_substitute(_facts: Facts, wording: Wording, _last: LastQuestion) -> Command:
     name, title = wording.read_substitute()
-    return _check_meeting_day(
-        facts, Command(Verb.SUBSTITUTE, name=name, title=title), wording.frame
-    )
-
-
-def _read_excuse(facts: Facts, wording: Wording, _last: LastQuestion) -> Command:
-    command = Command(Verb.EXCUSE, text=wording.quote(FreeTextKind.TEXT))
-    return _check_meeting_day(facts, command, wording.frame)
-
-
-def _read_attendance(facts: Facts, wording: Wording, _last: LastQuestion) -> Command:
-    return _check_meeting_day(facts, Command(Verb.ATTEND), wording.frame)
-
-
-def _check_meeting_day(facts: Facts, command: Command, sentence: Sentence) -> Command:
-    """Remark on a day that was said and is not that of the coming meeting."""
-    days = sentence.list_typed(DAY)
-    if not days or facts.coming is None:
-        return command
-    timed_command = fill_time(facts, command, sentence.drop(HOUR))
-    if timed_command.at and local_date(timed_command.moment) == local_date(facts.coming.starts_at):
-        return command
-    return command.remark(facts.turn.t("“%(day)s” is not the day of this meeting.", day=days[-1]))
+    return Command(Verb.SUBSTITUTE, name=name, title=title)
 
 
 def _read_quiet(facts: Facts, wording: Wording, _last: LastQuestion) -> Command | None:
@@ -329,16 +328,16 @@ _READERS: dict[str, Reader] = {
     "more_time": _read_more_time,
     "return_sheet": _read_return,
     "remind": _read_reminder,
-    "remind_voters": _read_voters_reminder,
-    "remind_invited": _read_invited_reminder,
+    "remind_voters": partial(_read_addressees, verb=Verb.REMIND_VOTERS),
+    "remind_invited": partial(_read_addressees, verb=Verb.REMIND_INVITED),
     "object": _read_objection,
     "announce": _read_announcement,
     "quick_vote": _read_quick_vote,
-    "call_meeting": _read_call,
-    "change_meeting": _read_meeting_change,
-    "will_attend": _read_attendance,
+    "call_meeting": partial(_read_meeting, verb=Verb.CALL_MEETING),
+    "change_meeting": partial(_read_meeting, verb=Verb.MOVE_MEETING),
+    "will_attend": lambda *_: Command(Verb.ATTEND),
     "substitute": _read_substitute,
-    "excuse": _read_excuse,
+    "excuse": lambda _, wording, __: Command(Verb.EXCUSE, text=wording.quote(FreeTextKind.TEXT)),
     "quiet": _read_quiet,
 }
 

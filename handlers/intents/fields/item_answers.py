@@ -21,7 +21,9 @@ from models.criteria.rules.sentence_answers.idioms import standardize_name
 from models.criteria.rules.sentence_answers.sentences import names_item
 from models.criteria.rules.spoken_answers import strip_wording
 from models.criteria.rules.table import Item
+from models.scoring.rules.clauses import Clause, list_unused
 from models.scoring.rules.sheet_shortcuts import drop_rest_clause
+from models.shared.leftovers import find_leftovers
 
 PROPOSING = "sheet.propose"
 _FIGURES_AT_MOST = 24
@@ -79,8 +81,9 @@ def link_proposal(
     item = facts.get_item(number) if number else None
     if item is None or not sentence.find(_STATES_VALUE) or not facts.unsent:
         return None
-    figures = read_figures(item, remove_item_codes(sentence))
-    if not figures:
+    text = remove_item_codes(sentence)
+    unused = list_unused(Clause((item,), text, text), lambda x: [read_figures(item, x.words)])
+    if not (figures := read_figures(item, text)) or find_leftovers(unused):
         return None
     label = facts.turn.t("Enter it for %(code)s", code=item.code)
     return button(label, PROPOSING, facts.sheet, number, figures)

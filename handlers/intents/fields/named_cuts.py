@@ -22,7 +22,6 @@ from handlers.screen import Screen, button
 from handlers.turn import Turn
 from models.scoring.queries.appraisal_overview import UnitAppraisal
 from models.scoring.rules.appraiser_replies import (
-    BECAUSE,
     Order,
     Stance,
     names_points,
@@ -30,11 +29,10 @@ from models.scoring.rules.appraiser_replies import (
     parse_points_and_reason,
     restores_points,
 )
-from models.scoring.rules.clauses import Clause, read_clauses
+from models.scoring.rules.clauses import GROUNDS, Clause, read_clauses
+from models.shared.leftovers import refuse_leftovers
 
 _FIELDS = ("appraisal.typed", "appraisal.because")
-_GROUNDS = re.compile(rf"{BECAUSE.pattern}| theo (?!nh[ưu] )", re.IGNORECASE)
-"""A unit that is named after these words is a witness: “98% theo Kho bạc”."""
 _WRONG_UNIT = "không|phải|nhầm|sai|là|mà|chứ|mới đúng|đây|này|ý|tôi"
 
 
@@ -44,7 +42,7 @@ def propose_named_cuts(turn: Turn, place: TypingPlace) -> Reply | None:
     is_busy = place.asks or place.holds_input or place.is_ballot or COMMAND in turn.kept
     if (is_busy and not is_in_field) or not (facts.look_up("appraisal") and facts.criteria):
         return None
-    statement = mark_slots(facts, _GROUNDS.split(turn.text)[0][:LONGEST])
+    statement = mark_slots(facts, GROUNDS.split(turn.text)[0][:LONGEST])
     is_asked = grammar.expects_answer(Sentence.read(turn.text[:LONGEST]))
     if is_asked or is_supposed(statement) or statement.find("giải trình"):
         return None
@@ -58,34 +56,29 @@ def propose_named_cuts(turn: Turn, place: TypingPlace) -> Reply | None:
     if not meant:
         return _ask_which_unit(facts, place, statement) if has_points else None
     sheet, is_order = facts.waiting.find_sheet(meant[0]), units and parse_appraisal_command(text)
-    if sheet is None or (meant[1:] and not is_order):
-        return None
-    is_shown = is_in_field and sheet.sheet_id == place.exchange.appraised_sheet
-    if units and not is_shown and (reply := _serve_other_unit(facts, place, sheet, text)):
+    is_shown = is_in_field and sheet and sheet.sheet_id == place.exchange.appraised_sheet
+    if sheet and units and not is_shown and (reply := _serve_other_unit(facts, place, sheet, text)):
         return reply
     # What names a unit and an item must never reach the field of another unit.
     is_stated = "=" in text or any(
         x.items and (is_in_field or restores_points(x.words) or _states_result(x)) for x in clauses
     )
-    is_ruling = has_points or (units and is_stated) or (is_order and is_in_field)
-    is_ruling = is_ruling or _sends_too_early(turn, text)
-    unused = statement.list_typed(UNIT)[1:] if meant[1:] else []
-    return _submit(turn, place, sheet, text, unused) if is_ruling else None
+    is_agreed = is_order is Order.AGREE_WITH_REST and not facts.votes
+    is_ruling = has_points or (units and is_stated) or (is_order and is_in_field) or is_agreed
+    if sheet is None or not (is_ruling or _sends_too_early(turn, text)):
+        return None
+    refuse_leftovers((), statement.list_typed(UNIT)[1:] if meant[1:] else ())
+    return _submit(turn, place, sheet, text)
 
 
-def _submit(
-    turn: Turn, place: TypingPlace, sheet: UnitAppraisal, text: str, unused: list[str]
-) -> Screen:
+def _submit(turn: Turn, place: TypingPlace, sheet: UnitAppraisal, text: str) -> Screen:
     """Give a text to a unit's sheet, unless that would lose another unit's proposed points."""
     is_shown = place.asks and sheet.sheet_id == place.exchange.appraised_sheet
     if is_shown and not _sends_too_early(turn, text):
-        screen = submit_text(replace(turn, text=text), place.route, place.asks)
-    elif turn.kept_text("typed"):
+        return submit_text(replace(turn, text=text), place.route, place.asks)
+    if turn.kept_text("typed"):
         return place.redraw().with_notice(turn.t("Save these points first, or go back."))
-    else:
-        screen = _submit_to_sheet(turn, sheet, text)
-    notice = turn.t("I could not use “%(words)s” here.", words="”, “".join(unused))
-    return screen.with_notice(notice) if unused else screen
+    return _submit_to_sheet(turn, sheet, text)
 
 
 def _sends_too_early(turn: Turn, text: str) -> bool:

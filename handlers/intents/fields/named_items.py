@@ -1,10 +1,11 @@
 """Propose what a message says of the own sheet: “giải ngân 5, I.3 93%, còn lại đạt hết”."""
 
 import re
-from collections.abc import Sequence
 from dataclasses import replace
+from decimal import Decimal
 from functools import partial
 
+from handlers.intents.commands.command import name_units
 from handlers.intents.conversation_keys import ASIDE, COMMAND, DONE
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.definitions import UNIT
@@ -20,8 +21,8 @@ from handlers.intents.reply_view import add_reply
 from handlers.intents.request import CLEAR, LONGEST
 from handlers.route import get_route_name, unpack
 from handlers.scoring.sheets.answer_confirmation_view import OR, TO_EDIT
-from handlers.scoring.sheets.loading import load_sheet
-from handlers.scoring.sheets.next_step import PartPage, find_page, list_part_items
+from handlers.scoring.sheets.loading import get_item_code, load_sheet
+from handlers.scoring.sheets.next_step import WHOLE_SHEET, PartPage, find_page, list_part_items
 from handlers.scoring.sheets.proposed_answers import ProposedAnswers, propose_answers
 from handlers.screen import NO_WORDS, Button, button, to_plain_text
 from handlers.turn import Turn
@@ -35,18 +36,14 @@ from models.criteria.rules.item_names import (
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.partial_answers import is_answer
 from models.criteria.rules.readings import compute_reading
+from models.criteria.rules.sentence_answers.answers import is_asked as is_question
 from models.criteria.rules.sentence_answers.answers import (
-    USUAL_WORDS,
     is_bare_answer,
-    list_figures,
     says_unknown,
 )
-from models.criteria.rules.sentence_answers.answers import is_asked as is_question
-from models.criteria.rules.sentence_answers.idioms import standardize_name
-from models.criteria.rules.sentence_answers.sentences import list_names, write_figure
+from models.criteria.rules.sentence_answers.sentences import write_figure
 from models.criteria.rules.spoken_answers import strip_wording
 from models.criteria.rules.table import Item
-from models.scoring.queries.sheets.claims import find_claim
 from models.scoring.queries.sheets.sheet import SheetView
 from models.scoring.rules.appraiser_replies import (
     BECAUSE,
@@ -54,18 +51,25 @@ from models.scoring.rules.appraiser_replies import (
     split_off_address,
     split_off_difference,
 )
-from models.scoring.rules.clauses import Clause, read_clauses, split_off_rejection
+from models.scoring.rules.clauses import (
+    GROUNDS,
+    Clause,
+    list_unused,
+    read_clauses,
+    split_off_rejection,
+)
 from models.scoring.rules.sheet_shortcuts import SheetOrder, drop_rest_clause, read_sheet_order
+from models.shared.leftovers import refuse_leftovers
 from models.shared.text import fold_text, is_syllable
 
 _PROPOSALS = (PROPOSING, "sheet.again")
 _JOINT = re.compile(r"[,;] | v[àa] |\n|(?<=%) (?=[^\W\d]+ [0-9])")
-_POINTS = re.compile(r"[0-9] ?(?:%|[đd]i[ểe]m)")
 _MET = re.compile(r"(?:thi |da )?(?:co|dat|day du)")
 _YES = re.compile(r"\bc[óo] (?!quan\b)", re.IGNORECASE)
 _ENDS_LIKE_QUESTION = re.compile(r"(?:\b(?:em|anh|chi|chau) a|[0-9] sao)$")
 """“em ạ” without its diacritic, and the stars of “3 sao”."""
 _DENIED_FIGURE = re.compile(r"\b(?:khong|ko) phai (?:la )?([0-9]+(?:,[0-9]+)?%?)")
+_LONGEST_LIST = 30
 _TAKES_BACK = "^không|^sai|nhầm"
 _OF_ANSWERS = frozenset({"item", "correct", "what_if", "score", "rule_item"})
 """The intents for which the classifier takes an item's answer."""
@@ -151,8 +155,9 @@ def _cut_message(
 
     def has_value(clause: Clause) -> bool:
         # A denial that cannot be read must not pass to the item before it.
-        own = _split_off_strays(sheet, clause)[0]
-        return _has_figures(sheet, own) or (not may_be_remark and has_negation(clause.words))
+        own = replace(clause, words=_JOINT.split(clause.words)[0])
+        is_read = _has_figures(sheet, clause) or _has_figures(sheet, own)
+        return is_read or (not may_be_remark and has_negation(clause.words))
 
     read = partial(
         read_clauses,
@@ -163,57 +168,19 @@ def _cut_message(
         beside=0 if "=" in text else place.exchange.beside,
     )
     clauses = read() if is_list else []
-    if not (clauses and clauses[0].items):
-        clauses = read(shown=sheet.loaded.item_by_number(shown))
-    pieces = [piece for clause in clauses for piece in _split_off_strays(sheet, clause)]
-    opening = text[: max(text.find(clauses[0].text), 0)]
-    skipped = [x for x in _JOINT.split(opening)[:-1] if _hints_at_other(sheet, clauses[0].items, x)]
-    return [*pieces, *(Clause((), words, words) for words in skipped)]
+    is_named = clauses and clauses[0].items
+    return clauses if is_named else read(shown=sheet.loaded.item_by_number(shown))
 
 
-def _split_off_strays(sheet: SheetView, clause: Clause) -> list[Clause]:
-    """Set apart the end of a clause that is not about its item: “giường 92%, căng tin 3 điểm”."""
-    item, words = clause.item, clause.words
-    if item is None or clause.reason or not (clause.name or clause.code):
-        return [clause]
-    for joint in _JOINT.finditer(words):
-        stray = words[joint.end() :]
-        text = clause.text.removesuffix(joint[0] + stray)
-        own = replace(clause, words=words[: joint.start()], text=text)
-        figures = _read_clause(sheet, own, item)
-        if not (figures and _is_stray(sheet, item, _JOINT.split(stray)[0], figures)):
-            continue
-        whole, target = _read_clause(sheet, clause, item), sheet.items[item.code].target
-        is_same = compute_reading(item, whole, target) == compute_reading(item, figures, target)
-        if not whole or is_same or _names_other(sheet, item, stray):
-            return [own, Clause((), stray, stray)]
-    return [clause]
-
-
-def _is_stray(sheet: SheetView, item: Item, words: str, figures: str) -> bool:
-    """Say whether words have other `figures` or another item's name, and no word of this item."""
-    subject = {*filter(str.isalpha, standardize_name(words).split())} - USUAL_WORDS
-    if not subject:  # usual words go on about a result, but points are only one number
-        return item.is_given and bool({*list_figures(item, words)} - {figures})
-    is_telling = list_figures(item, words) or _POINTS.search(words)
-    is_foreign = subject.isdisjoint(standardize_name(" ".join(list_names(item))).split())
-    is_other = _names_other(sheet, item, words) or _hints_at_other(sheet, [item], words)
-    return is_foreign and bool(is_telling or is_other)
-
-
-def _hints_at_other(sheet: SheetView, own: Sequence[Item], words: str) -> bool:
-    """Say whether words begin with two of another item's name: “giáo dục tốt”."""
-    items = sheet.loaded.table.items
-    if any(not x.start and x.items[0] not in own for x in find_item_names(words, items)):
-        return True
-    name = find_short_name(words, 0, items, own)
-    return name is not None and " " in words[name.start : name.stop]
-
-
-def _names_other(sheet: SheetView, item: Item, words: str) -> bool:
-    items = sheet.loaded.table.items
-    names = (x for x in find_item_names(words, items) if x.is_clear and item not in x.items)
-    return any(names) or bool(list_rival_items(words, item, items))
+def _list_other_items(sheet: SheetView, clause: Clause) -> list[str]:
+    """Return the parts of a clause that begin with the name of another item: “giáo dục tốt”."""
+    items, parts = sheet.loaded.table.items, [clause.lead, *_JOINT.split(clause.value)[1:]]
+    return [
+        part
+        for part in parts
+        for name in (*find_item_names(part, items), find_short_name(part, 0, items, clause.items))
+        if name and not name.start and " " in part[: name.stop] and clause.item not in name.items
+    ]
 
 
 def _ask_which_item(
@@ -358,42 +325,64 @@ def _propose(
     *,
     has_rest: bool,
 ) -> Reply:
-    """Propose all whole answers, or else open the first item; name what is left out."""
-    figures, unused = dict(pending.figures), list[Clause]()
+    """Propose all answers, or open the only item that has none. Raises WordsLeftOver."""
+    figures, rest, unread = dict(pending.figures), pending.rest, list[Clause]()
     # A second question asks for a target or a count, which must not pass for the result.
     is_asked = get_route_name(place.route) in ("sheet.item", "sheet.again", PROPOSING)
     for clause in clauses:
         is_meant = is_asked or clause.code or clause.name
-        state = sheet.items[clause.item.code] if clause.item and is_meant else None
-        readings = _read_clause(sheet, clause, state.item).split(OR) if state else []
-        # A list can ask “points or results?”, but not which of several figures is meant.
-        is_open = readings[1:] and not readings[-1].endswith(IN_POINTS)
-        if (
-            state
-            and not is_open
-            and all(x and is_answer(state.item, x, state.target) for x in readings)
-        ):
-            figures[state.number] = OR.join(readings)
+        if clause.item and is_meant and (answer := _read_answer(sheet, clause, clause.item)):
+            figures[sheet.items[clause.item.code].number] = answer
         else:
-            if state and clause.words:  # what was proposed for it is in dispute
-                figures.pop(state.number, None)
-            unused.append(clause if is_meant else Clause((), clause.words, clause.text))
-    rest = pending.rest
+            unread.append(clause)
+    if (
+        unread
+        and unread == clauses[:1] == clauses
+        and unread[0].items
+        and not (figures or has_rest)
+    ):
+        links = [_link_clause(turn, sheet, unread[0], item) for item in unread[0].items]
+        if links[1:]:
+            return add_reply(place.redraw(), turn.t("Did you mean one of these?"), links)
+        is_lost = unread[0].words and not links[0].to.startswith(PROPOSING)
+        notice = turn.t("I am not sure of a result in that, so nothing was saved.")
+        return ScreenOpening(links[0], notice if is_lost else NO_WORDS, is_explicit=True)
+    facts = Facts(turn)
+    named = mark_slots(facts, GROUNDS.split(turn.text[:LONGEST])[0]).drop(
+        f"(?<=. ){UNIT}(?= (?!nhé|ạ)\\w)"
+    )
+    others = name_units(facts, tuple({*named.list_values(UNIT)} - {facts.unit}))
+    refuse_leftovers((), (*(clause.text for clause in unread), others))
     if has_rest and figures:
-        rest = _find_shown_page(place, sheet, next(iter(figures)))
-        if clauses and clauses[0].item and re.match(r"(?i)ph[ầa]n (?!n[àa]y)", turn.text):
-            rest = find_page(sheet, clauses[0].item.code)
-    # “The rest” must not give full marks to an item that was named and not understood.
-    if any(not x.item or find_claim(sheet, sheet.items[x.item.code]) for x in unused):
-        rest = None
-    opened = next((clause for clause in unused if clause.items and not figures), None)
-    words = "”, “".join(to_plain_text(clause.text) for clause in unused if clause is not opened)
-    notice = turn.t("I could not use “%(words)s” here.", words=words) if words else NO_WORDS
-    links = [_link_clause(turn, sheet, opened, item) for item in opened.items] if opened else []
+        rest = _find_rest(turn, place, sheet, [*figures])
     if len(figures) == 1 and rest is None:
-        links = [button("", PROPOSING, sheet.status.sheet_id, *figures.popitem())]
-    if len(links) == 1:
-        return ScreenOpening(links[0], notice=notice, is_explicit=True)
-    screen = propose_answers(sheet, ProposedAnswers(figures, rest), turn.t) or place.redraw()
-    screen = add_reply(screen, turn.t("Did you mean one of these?"), links) if links else screen
-    return screen.with_notice(notice) if notice else screen
+        link = button("", PROPOSING, sheet.status.sheet_id, *figures.popitem())
+        return ScreenOpening(link, is_explicit=True)
+    return propose_answers(sheet, ProposedAnswers(figures, rest), turn.t) or place.redraw()
+
+
+def _read_answer(sheet: SheetView, clause: Clause, item: Item) -> str:
+    """Return a clause's whole answer, if it has one. Raises WordsLeftOver if it says more."""
+    target, readings = sheet.items[item.code].target, _read_clause(sheet, clause, item).split(OR)
+    # A list can ask “points or results?”, but not which of several figures is meant.
+    is_open = readings[1:] and not readings[-1].endswith(IN_POINTS)
+    if is_open or not all(x and is_answer(item, x, target) for x in readings):
+        return ""
+
+    def score(variant: Clause) -> tuple[object, ...]:
+        working = compute_reading(item, _read_clause(sheet, variant, item).split(OR)[0], target)
+        return (write_figure(working.points or Decimal(0)), working.rate) if working else ()
+
+    refuse_leftovers(list_unused(clause, score), _list_other_items(sheet, clause))
+    return OR.join(readings)
+
+
+def _find_rest(turn: Turn, place: TypingPlace, sheet: SheetView, numbers: list[int]) -> PartPage:
+    """Return the list that “the rest” is: the one in view if it has these items, else the sheet."""
+    first, *others = {find_page(sheet, get_item_code(sheet, number)) for number in numbers}
+    is_shown = place.is_at_sheet and _find_shown_page(place, sheet, numbers[0]) == first
+    if not others and (is_shown or Sentence.read(turn.text).find("phần")):
+        return first
+    if len(sheet.items) > _LONGEST_LIST:
+        refuse_leftovers((), [turn.text])
+    return WHOLE_SHEET

@@ -1,10 +1,9 @@
 """Answer a question or a remark that is typed while a field is open, and leave the field alone.
 
 This only makes the conversation natural. What it misses goes to the field, whose kind keeps it
-from taking effect (`proposals.py`).
+from taking effect (`unconfirmed_text.py`).
 """
 
-import re
 from dataclasses import replace
 
 from handlers.field_kinds import ForOthers, OwnDraft, OwnValue
@@ -23,7 +22,6 @@ from handlers.intents.fields.unconfirmed_text import (
     TextProposal,
     get_kind,
     is_bare_value,
-    is_readable,
     read_draft,
     submit_text,
     try_text,
@@ -118,8 +116,7 @@ def _weigh_against_field(
     attempt = try_text(turn, place.asks)
     if attempt.refusal is not None:
         if may_be_for_bot and not _is_try_at_value(turn.text, first):
-            dated = _submit_date_after_pause(turn, place) if first.remark is Remark.LATER else None
-            return dated or _reply_instead(turn, place, requests)
+            return _reply_instead(turn, place, requests)
         has_no_value = is_unread(turn.text, attempt.refusal)
         return reply_to_unread(turn, place, is_asked=is_asked) if has_no_value else None
     if not (
@@ -130,15 +127,6 @@ def _weigh_against_field(
     if place.is_at_sheet or (is_side_question and first.is_answered):
         return _reply_instead(turn, place, requests)
     return _set_text_aside(turn, place, first)
-
-
-def _submit_date_after_pause(turn: Turn, place: TypingPlace) -> Screen | None:
-    """Give the field the date of “để xem nào... 5h chiều 8/1”; None if no date follows."""
-    rest = "".join(re.split(r"\.\.+|…|, ", turn.text, maxsplit=1)[1:]).strip()
-    dated = replace(turn, text=rest)
-    if not (place.takes_date and any(map(str.isdigit, rest)) and is_readable(dated, place.asks)):
-        return None
-    return submit_text(dated, place.route, place.asks, is_doubtful=True)
 
 
 def _is_question(sentence: Sentence) -> bool:
@@ -189,6 +177,7 @@ def _is_for_bot(
     # A mistake here costs a press; the other way it costs the proposed text.
     guards_text = PROPOSAL in turn.kept and request.is_understood and not request.command
     if guards_text or kind.takes_questions:
+        is_request = is_request or bool(is_order and request.command and request.command.units)
         return guards_text or (is_request and bool(read_draft(turn, place.asks)))
     is_stored = isinstance(kind, OwnDraft) and writes
     is_small_talk = is_clear and request.remark not in (None, Remark.CHAT)

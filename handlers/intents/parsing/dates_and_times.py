@@ -39,12 +39,15 @@ _HOURS = (
     r"(?: rưỡi)?"
     r"(?: (?:sáng|trưa|chiều|đêm|tối(?! (?:không|sẽ|muốn|bận))))?"
 )
+_OF_OTHER_CALENDAR = rf"{DAY} (?:âm(?: lịch)?|tết|năm (?:sau|tới))|{SPAN} làm việc"
+"""The words beside these times change them."""
 _WEEK_DAYS = 7
 
 
 def mark_times(sentence: Sentence) -> Sentence:
     """Put slots in place of the days, hours and durations."""
     timed = sentence.mark(_HOURS, HOUR, lambda match: read_hour(match[0]))
+    timed = timed.mark(rf"(?:(?:{_WEEKDAY}) )?tuần (?:sau|tới) nữa", VAGUE, str)
     named = timed.mark(_DAYS, DAY, lambda match: _quote_day(timed, match))
     return (
         named.mark(
@@ -55,6 +58,7 @@ def mark_times(sentence: Sentence) -> Sentence:
         )
         .mark(rf"(?P<count>{_NUMBER}|nửa) (?P<unit>phút|tiếng)", MINUTES, _count_minutes)
         .mark(r"(?:tuần|tháng) (?:sau|tới)|(?:vài|ít|dăm) (?:ba )?(?:ngày|hôm)", VAGUE, str)
+        .mark(_OF_OTHER_CALENDAR, VAGUE, str)
     )
 
 
@@ -301,19 +305,6 @@ def adds_to_time(time_so_far: Sentence, phrase: Sentence) -> bool:
     repeats = any(time_so_far.find(kind) and phrase.find(kind) for kind in kinds)
     has_part = any(hour.part for hour in time_so_far.list_values(HOUR))
     return not repeats and not (has_part and phrase.find(PART))
-
-
-def correct_time(when: Sentence, correction: Sentence) -> Sentence:
-    """Put a corrected day or hour in the place of the first one, and keep the rest."""
-    if when.find(MINUTES) or correction.find(MINUTES):
-        return correction
-    if correction.find(f"{DAY}|{SPAN}"):
-        when = when.drop(f"{DAY}|{SPAN}|{VAGUE}")
-    if correction.find(PART) or any(hour.part for hour in correction.list_values(HOUR)):
-        when = when.drop(f"{HOUR}|{PART}")
-    elif correction.find(HOUR):  # “7h tối, à không 8h” stays in the evening
-        when = when.mark(HOUR, PART, lambda _: when.list_values(HOUR)[0])
-    return Sentence(when.text, when.tokens + correction.tokens)
 
 
 def place_in_next_week(when: Sentence) -> Sentence:

@@ -57,7 +57,9 @@ def mark_units(sentence: Sentence, units: Sequence[MemberUnit]) -> Sentence:
             sentence = sentence.merge(start, stop, STRANGER, sentence.cut(start, stop).typed)
         else:
             sentence = sentence.merge(start, stop, UNIT, unit_ids[0])
-    named = sentence.drop(rf"(?:chi cục|cục|sở)(?= {UNIT})")
+    named = sentence.mark(
+        f"(?:chi cục|cục|sở) {UNIT}", UNIT, lambda x: sentence.extract(x).list_values(UNIT)[0]
+    )
     return named.mark(_OTHER_BODY, STRANGER, lambda match: _read_stranger(named.extract(match)))
 
 

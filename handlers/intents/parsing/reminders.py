@@ -7,7 +7,6 @@ import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from enum import StrEnum
-from itertools import pairwise
 
 from handlers.intents.definitions import UNIT
 from handlers.intents.parsing import dates_and_times as times
@@ -15,6 +14,7 @@ from handlers.intents.parsing import grammar
 from handlers.intents.parsing.names import mark_units
 from handlers.intents.parsing.sentence import Sentence, compile_pattern
 from models.people.queries.members import MemberUnit
+from models.shared.leftovers import find_leftovers
 
 
 class Matter(StrEnum):
@@ -44,6 +44,8 @@ class ReminderRequest:
     """The units are to get the words now."""
     text_if_now: str = ""
     """The words with their date, if that may be part of the message instead of its time."""
+    leftovers: tuple[str, ...] = ()
+    """Words that may change the time or the addressees, and were not used for them."""
 
 
 _ME = (
@@ -94,11 +96,13 @@ _ERRAND = (
 )
 """These words begin what the missing units are to do."""
 _URGING = r"nộp|gửi|làm|xong|hoàn thành|thì|gấp|ngay|sớm|khẩn trương|(?:lúc|khi) (?:đó|ấy)|,"
-_CLOSING = (
-    r"cho (?:anh|chị|em)(?=$| nhé)|[,;:?]|nhé|nhen|ạ|a|với|nhớ|đi"
-    r"|(?:giúp|hộ)(?: tôi| em| chị| anh| mình)?|bot|được không|please"
-    r"|cảm ơn(?: em| nhiều| cháu| bạn)?|(?:nhé|nhen) (?:em|cháu|bạn)|kẻo (?:tôi |lại )?quên"
+_THANKS = (
+    r"cho (?:anh|chị|em)(?=$| nhé)|[,;:?]|nhé|nhen|ạ|a|với|(?:giúp|hộ) (?:tôi|em|chị|anh|mình)"
+    r"|được không|please|cảm ơn(?: em| nhiều| cháu| bạn)?|(?:nhé|nhen) (?:em|cháu|bạn|bot)"
+    r"|kẻo (?:tôi |lại )?quên"
 )
+_CLOSING = f"{_THANKS}|nhớ|đi|giúp|hộ|bot"
+"""The further ones may also end her own words: “văn bản đi”."""
 _OPENING = (
     rf"{_CLOSING}|{_ME}|ơi|à|dạ|vâng|ok|ừ|thôi|thì|để|hãy|xin|nhờ|bạn|làm ơn|vui lòng|muốn|cần|rồi"
     r"|hẹn(?: giờ| lịch)?|đặt lịch|có thể|tự động|hệ thống|đừng quên|cho|đồng chí|chào|phiền|hẵng"
@@ -123,20 +127,15 @@ _ASKS_TO_BE_TOLD = r"^(?:ngày|hạn|cái|các|những|lịch|giờ|điểm|số
 _TIME = "|".join(times.REMINDER_TIMES)
 _LINK = r"vào|hồi|lúc|khoảng|tầm|đúng|đến|ngày|hôm|sau|độ|chừng|at|on|in"
 _TIME_PHRASE = (
-    rf"(?:(?:{_LINK}) )*(?:{_TIME})(?: (?:(?:{_LINK}|,|và(?= xhour)) )*(?:{_TIME}))*(?: nữa| sau)?"
+    rf"(?:(?:{_LINK}) )*(?:{_TIME})(?: (?:(?:{_LINK}|,|và|hoặc|hay) )*(?:{_TIME}))*(?: nữa| sau)?"
 )
 _TIME_BEFORE_VERB = rf"(?P<time>{_TIME_PHRASE})(?: (?:{_OPENING}))*$"
 _COURTESIES_AT_END = rf"(?:[,;]|thì|nhớ)(?: (?:{_OPENING}))*$"
 _CALENDAR_DATE = re.compile(r"[0-9]/[0-9]|ng[aà]y [0-9]", re.IGNORECASE)
-_MINUTES_SIGN = re.compile(r"(?<=[0-9][hg][0-9]{2})ph?\b")
 _MINUTES_MARK = re.compile(r"(?<=[0-9])['’](?= n[ữu]a)")
 _REFUSAL_BEFORE_REQUEST = r"^.*(?:đừng|khỏi|không cần) nhắc .*?[,;](?= .*nhắc)"
-_BEFORE_OTHER_TIME = r"(?:trước|hạn|hạn là|chậm nhất|từ|của|cho|số)$"
+_OF_OTHER_TIME = "trước|hạn|hạn là|chậm nhất|từ|của|cho|số"
 _MISSPELT_VERB = re.compile(r"nh(?:[aăâáấặằ]c|ắ[tk]|ắcc|aw?cs|awsc)")
-_CORRECTION = (
-    r"(?:[,;] )*(?:(?:à|ấy|ý|mà)(?: mà| không| nhầm| quên| thôi)+|nhầm|à)"
-    rf"(?: (?:[,;]|để|phải|là|đổi|thành))* (?P<time>{_TIME_PHRASE})(?: chứ| cơ| mới đúng)?"
-)
 _AT_ONCE = r"(?:(?:ngay|luôn|gấp) )?(?:ngay|luôn|gấp|bây giờ)"
 _GOING_ON = r"(?:mới |sẽ )?(?:làm|chấm|nhập|điền|khai|tính)(?: tiếp| nốt| sau)?|tiếp tục"
 _CANCEL = r"hủy|xóa|bỏ|cancel|delete"
@@ -144,32 +143,21 @@ _MOVE = r"đổi|dời|lùi|chuyển|hoãn|sửa"
 
 
 def read_reminder_request(
-    text: str,
-    load_units: Callable[[], Sequence[MemberUnit]],
-    is_small_talk: Callable[[], bool] = lambda: False,
+    text: str, load_units: Callable[[], Sequence[MemberUnit]]
 ) -> ReminderRequest | None:
-    """Read a request for a reminder; None for any other text, or for the standard reminder now.
-
-    A doubtful text with the verb counts as a request if it would only get a polite word otherwise.
-    """
+    """Read a request for a reminder; None for any other text, or for the standard reminder now."""
     parts = _split_at_verb(_read_sentence(text).drop(_REFUSAL_BEFORE_REQUEST))
     if parts is None:
         return None
     before, verb, after = parts
     if not before.find("sao"):
         before = before.drop(r"(?<=muốn )được$|(?<=xday )(?:cứ|có)$|(?<=thì )cứ$|không thì$")
-    if before.find(_NO_REQUEST):
-        return None
-    parts = before, verb, after
-    request = _read_corrected(*parts, load_units) or _read_parts(*parts, load_units)
-    if request is None and verb.find("nhắc") and is_small_talk():
-        return ReminderRequest(before.cut(0, 0), _quote_words(after))
-    return request
+    return None if before.find(_NO_REQUEST) else _read_parts(before, verb, after, load_units)
 
 
 def _read_sentence(text: str) -> Sentence:
     """Split a text into words, and mend the spelling of “nhắc tôi”."""
-    sentence = Sentence.read(_MINUTES_MARK.sub(" phút", _MINUTES_SIGN.sub("", text)))
+    sentence = Sentence.read(_MINUTES_MARK.sub(" phút", text))
     tokens = list(sentence.tokens)
     for index, token in enumerate(tokens):
         if _MISSPELT_VERB.fullmatch(token.word):
@@ -177,28 +165,6 @@ def _read_sentence(text: str) -> Sentence:
         elif token.word in ("toi", "tôii", "tooi") and tokens[index - 1].word == "nhắc" and index:
             tokens[index] = token._replace(word="tôi")
     return replace(sentence, tokens=tuple(tokens))
-
-
-def _read_corrected(
-    before: Sentence,
-    verb: Sentence,
-    after: Sentence,
-    load_units: Callable[[], Sequence[MemberUnit]],
-) -> ReminderRequest | None:
-    """Read a request whose time is corrected within it: “9h mai, à không 10h”."""
-    part = after if after.find(_CORRECTION) else before
-    if not (match := part.find(_CORRECTION)):
-        return None
-    correction = part.extract(match, "time")
-    earlier = [
-        token
-        for token in before.tokens + after.tokens
-        if token.word in times.REMINDER_TIMES and token.start < correction.tokens[0].start
-    ]
-    request = _read_parts(before.drop(_CORRECTION), verb, after.drop(_CORRECTION), load_units)
-    if request and earlier and earlier[-1] in request.when.tokens:
-        return replace(request, when=times.correct_time(request.when, correction))
-    return None
 
 
 def _read_parts(
@@ -229,7 +195,9 @@ def _read_parts(
                 return _read_immediate(addressed)
             named = addressed
         if named.drop(f"^{_TIME_PHRASE}").find(_ADDRESSEES):
-            return None if grammar.is_yes_no_question(after) else _read_for_units(before, named)
+            if grammar.is_yes_no_question(after):
+                return None
+            return _read_for_units(mark_units(before, load_units()), verb, named)
         is_for_me = bool(
             before.find(rf"nhớ$|{times.DAY} \S+ thì$") or _is_pause(before)
         ) and not _quote_words(after)
@@ -301,8 +269,26 @@ def _read_own(
         return None
     is_excuse = before.find(_BUSY) or _is_pause(before)
     lead = "" if is_direct or is_excuse else _quote_words(before.drop(_COURTESIES_AT_END))
-    is_explicit = is_for_me and not lead and bool(when.tokens)
-    return ReminderRequest(when, ", ".join(filter(None, (lead, words))), is_explicit=is_explicit)
+    return ReminderRequest(
+        when,
+        ", ".join(filter(None, (lead, words))),
+        is_explicit=is_for_me and not lead and bool(when.tokens),
+        leftovers=_list_leftovers(when, before, after),
+    )
+
+
+def _list_leftovers(when: Sentence, before: Sentence, words: Sentence) -> tuple[str, ...]:
+    """List what stays on either side of the verb, although it may be meant for the bot.
+
+    That is a further request, a clause that is only a time, or the day of an hour that has none.
+    """
+    parts = (words,) if when.find(times.AHEAD) else (before, words)
+    clauses = [x for part in parts for x in part.split("[,;]|à|nhầm|rồi") if x.find(_TIME)]
+    doubts = [x.typed for x in clauses if x.find(f"nhắc (?:{_ME}|lại)") or _is_time_alone(x)]
+    has_day = when.find(f"{times.DAY}|{times.SPAN}|{times.AHEAD}")
+    if when.find(times.HOUR) and not (has_day or words.find("họp|hội nghị")):
+        doubts += words.drop(f"(?:{_OF_OTHER_TIME}) {_TIME_PHRASE}").list_typed(times.DAY)
+    return tuple(doubts)
 
 
 def _is_direct(before: Sentence) -> bool:
@@ -327,8 +313,8 @@ def read_pause(sentence: Sentence) -> Sentence | None:
 def _take_time(before: Sentence, after: Sentence) -> tuple[Sentence, Sentence, Sentence]:
     """Return the reminder's time, and the words before and after the verb without it.
 
-    The time nearest to the verb counts. Another one only adds a missing day or hour, and
-    otherwise belongs to the words: “8h mai nhắc tôi họp lúc 14h”.
+    The time nearest to the verb counts. Another one only adds a missing day or hour, and then only
+    after “vào” or “lúc”; otherwise it belongs to the words: “8h mai nhắc tôi họp lúc 14h”.
     """
     when, parts = before.cut(0, 0), [before, after]
     places = (
@@ -349,7 +335,9 @@ def _take_time(before: Sentence, after: Sentence) -> tuple[Sentence, Sentence, S
         phrase, lead = part.cut(start, stop), part.cut(0, start)
         names_event = side and when.tokens and part.find("họp|hội nghị")
         is_of_event = names_event and (start or when.find(times.HOUR))
-        is_other = lead.find(_BEFORE_OTHER_TIME) or (is_of_event and not when.find(times.AHEAD))
+        is_loose = side and when.tokens and phrase.find(f"^(?!vào|lúc).*{times.DAY}")
+        is_other = is_of_event or (is_loose and _quote_words(part.drop(_TIME_PHRASE)))
+        is_other = (is_other and not when.find(times.AHEAD)) or lead.find(f"(?:{_OF_OTHER_TIME})$")
         if is_other or not times.adds_to_time(when, phrase):
             continue
         if not when.find(times.AHEAD):  # else it is the event's time, which her words must keep
@@ -361,17 +349,18 @@ def _take_time(before: Sentence, after: Sentence) -> tuple[Sentence, Sentence, S
     return when, parts[0], parts[1]
 
 
-def _read_for_units(before: Sentence, after: Sentence) -> ReminderRequest | None:
+def _read_for_units(before: Sentence, verb: Sentence, after: Sentence) -> ReminderRequest | None:
     """Read a reminder for units. A time inside the message is its matter: “… mai họp”."""
     if lead := after.find(f"^{_TIME_PHRASE}"):
         before = replace(before, tokens=before.tokens + after.extract(lead).tokens)
         after = after.drop(f"^{_TIME_PHRASE}")
     rest = after.drop(_ADDRESSEES)
+    may_be_now = verb.find("nhắc|giục|đốc") and not before.drop(_OPENING).tokens
     if not _is_direct(before):  # an earlier clause gives the reason, with a time of its own
-        before = before.drop("^.*[,;]")
+        before = before.drop(r"^(?:\S+ ){3,}[,;]")
     if before.find(f"(?:hạn|dời|họp|thêm) .*(?:{_TIME})"):  # it is the time of another command
         return None
-    when, _, words = _take_time(before, rest)
+    when, dropped, words = _take_time(before, rest)
     is_dated = False
     if not before.find(_TIME_BEFORE_VERB):
         is_marked = when.find("^(?:vào|lúc|at)") and words.find(f"{_MISSING}|^(?:nộp|gửi)")
@@ -380,14 +369,17 @@ def _read_for_units(before: Sentence, after: Sentence) -> ReminderRequest | None
         is_alone = when.tokens and not before.find(_TIME) and not _drop_matter(words).tokens
         if not (is_marked or (is_alone and not rest.find(f"(?:trong|đến) (?:{_TIME})"))):
             is_dated = not before.find(_TIME) and _begins_with_date(rest)
-            if not is_dated:
-                return None
+            if not is_dated:  # the standard reminder could not tell the time in her words
+                is_told = may_be_now and rest.find(_TIME) and not rest.find(UNIT)
+                return _read_immediate(after) if is_told else None
     if when.list_values(times.DAY) == ["hôm nay"] and len(when.tokens) == 1:
         return None
     request = _address_units(after, when, words)
-    return (
-        replace(request, text_if_now=_quote_words(rest)) if is_dated and request.text else request
-    )
+    text_if_now = _quote_words(rest) if is_dated and request.text else ""
+    excepted = [words.typed] if words.find("^(?:, )?(?:ngoại )?trừ(?! điểm)") else []
+    unused = find_leftovers(dropped.list_runs(), [*dropped.list_typed(UNIT), *excepted])
+    leftovers = (*unused, *_list_leftovers(when, dropped, words))
+    return replace(request, text_if_now=text_if_now, leftovers=leftovers)
 
 
 def _begins_with_date(words: Sentence) -> bool:
@@ -429,28 +421,23 @@ def _drop_matter(words: Sentence) -> Sentence:
 def _quote_words(words: Sentence) -> str:
     """Return words as they were typed, without courtesies; empty if they name nothing."""
     words = words.drop(rf"^(?:(?:{_LEAD_IN}|nhé|với|nội dung) )*(?:{_LEAD_IN})")
-    if ending := words.find(rf"(?:(?:{_CLOSING}) )*(?:{_CLOSING})$"):
+    if ending := words.find(rf"(?:(?:{_THANKS}) )*(?:{_THANKS})$"):
         start = words.locate(ending)[0]
         words = words.cut(0, start + words.cut(start, start + 1).typed.isupper())  # “phòng A”
     excuse = rf"^(?:(?:{_ME}|giờ|bây giờ|vì|{times.DAY}) )*(?:{_BUSY})(?! (?:{_COMPOUNDS}))"
     words = words.drop(rf"{excuse}(?: [^,; ]+)*(?: [,;])?")
-    if not words.drop(f"{_NO_MATTER}|{_CLOSING}").tokens:
-        return ""
-    pieces, start = [], 0
-    for index, (left, right) in enumerate(pairwise(words.tokens), 1):
-        gap = words.text[left.end : right.start]
-        if re.search(r"\w", gap) and right.word != UNIT:  # the time stood here
-            pieces.append(words.cut(start, index).typed)
-            start = index
-    return " ".join([*pieces, words.cut(start).typed])
+    return " ".join(words.list_runs()) if words.drop(f"{_NO_MATTER}|{_CLOSING}").tokens else ""
 
 
 def read_time_alone(text: str) -> Sentence | None:
     """Read a text that only gives or corrects a time: “à nhầm, 10h”; None for any other."""
     sentence = times.mark_reminder_times(Sentence.read(text).drop("(?:đổi|chuyển|dời|lùi) sang"))
-    fillers = rf"{_OPENING}|nhầm|đổi|sửa|lại|thành|chứ|cơ|mà|không|vậy|cũng được"
-    is_alone = sentence.find(_TIME) and not sentence.drop(_TIME_PHRASE).drop(fillers).tokens
-    return sentence if is_alone else None
+    return sentence if _is_time_alone(sentence) else None
+
+
+def _is_time_alone(words: Sentence) -> bool:
+    fillers = rf"{_OPENING}|nhầm|quên|đổi|sửa|(?:lặp )?lại|thành|chứ|cơ|mà|không|vậy|cũng được"
+    return bool(words.find(_TIME)) and not words.drop(_TIME_PHRASE).drop(fillers).tokens
 
 
 def read_move(sentence: Sentence) -> tuple[Sentence, Sentence] | None:

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Sequence
-from contextlib import suppress
+from dataclasses import replace
 from decimal import Decimal
 
 from handlers.intents.definitions import UNIT
@@ -11,11 +11,18 @@ from handlers.intents.parsing.sentence import Sentence
 from models.criteria.rules.items import compute_item_points
 from models.criteria.rules.readings import parse_points_or_result
 from models.criteria.rules.sentence_answers.answers import USUAL_WORDS
+from models.criteria.rules.sentence_answers.sentences import write_figure
+from models.criteria.rules.spoken_answers import strip_wording
 from models.people.queries.members import MemberUnit
 from models.scoring.rules.appraiser_replies import BECAUSE, names_points, split_off_second_thought
-from models.scoring.rules.clauses import Clause, ItemIndex, read_clauses
-from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points, infer_ruling
-from models.shared.refusals import Refusal
+from models.scoring.rules.clauses import GROUNDS, Clause, ItemIndex, read_clauses
+from models.scoring.rules.typed_points import (
+    JudgedItem,
+    Ruling,
+    infer_ruling,
+    read_points,
+    read_whole_clause,
+)
 from models.shared.text import fold_text, is_syllable
 
 _NAMES = rf"(?:của )?{UNIT}(?: (?:, |và |với )+{UNIT})*(?: mỗi (?:đơn vị|bên|trường|sở|xã|tỉnh))?"
@@ -37,6 +44,7 @@ _LEAD_IN = USUAL_WORDS | frozenset(
         """
         sua chinh tru nang ha giam tang bot con len xuong bo nghi hoi thong nhat tra lai them giup
         theo kinh cac phan dieu doi nen muon can hay vui long rieng nham ta noi kien y xem xet nua
+        toa tri
         """,
     )
 )
@@ -66,33 +74,14 @@ def read_score_clauses(text: str, table: ItemIndex) -> list[Clause]:
     return read_clauses(_PROPOSER.sub("", plain + text[len(change) :]), table)
 
 
-def may_name_unit(text: str, clause: Clause, units: Sequence[MemberUnit]) -> bool:
-    """Tell whether a sentence in which no unit was recognised seems to name one all the same."""
-    change = BECAUSE.split(text, maxsplit=1)[0]
-    item_words = {word for item in clause.items for word in fold_text(item.name_vi).split()}
-    name = clause.code or clause.name
-    item_start = max(change.lower().find(name.lower()), 0)
-    sentence = mark_units(Sentence.read(change), units)
-    owner = sentence.find(r"(?:của|bên|trường|xã|phường) (?P<name>\S+)")
-    after_owner = sentence.extract(owner, "name").tokens if owner else ()
-    for token in sentence.tokens:
-        word, typed = fold_text(token.word), sentence.text[token.start : token.end]
-        if token.word == STRANGER:
-            return True
-        if typed in name.replace(".", " ").split() or not typed.isalpha() or word in item_words:
-            continue
-        if token.start and typed.istitle() and typed[1:]:
-            return True
-        is_initials = not is_syllable(word) and word.strip("divx")  # neither “đ” nor a part
-        if word not in _LEAD_IN and (
-            token.start < item_start or token in after_owner or is_initials
-        ):
-            return True
-    return False
-
-
-def _format_value(points: Decimal) -> str:
-    return f"{points.normalize():f}".replace(".", ",")
+def list_other_names(clause: Clause, units: Sequence[MemberUnit], *, has_unit: bool) -> list[str]:
+    """List the units beside a clause's points; unless it `has_unit`, whatever may be one."""
+    # A remark after a comma may speak of anybody.
+    words = re.split(r", \S+ \S+ \S", GROUNDS.split(f"{clause.lead} {clause.value}")[0])[0]
+    named = mark_units(Sentence.read(words), units).list_typed(UNIT, STRANGER)
+    lead = (x for x in re.findall(r"[^\W\d]{2,}", clause.lead) if fold_text(x) not in _LEAD_IN)
+    initials = (x for x in re.findall(r"[^\W\d]{3,}", words) if not is_syllable(fold_text(x)))
+    return named if has_unit or named else [" ".join(lead), *initials]
 
 
 def _read_worded_points(
@@ -110,26 +99,25 @@ def _read_worded_points(
 def read_ruling(
     clause: Clause, judged: JudgedItem, target: Decimal | None, declared: Decimal | None
 ) -> Ruling:
-    """Return a clause's points and reason; a result such as “95%” becomes its points."""
-    worded = _read_worded_points(clause, judged, declared)
-    if worded is not None and not (judged.is_computed or names_points(clause.value)):
-        return Ruling(_format_value(worded), clause.reason)
-    ruling = None
-    with suppress(Refusal):
-        ruling = amend_points(Ruling(), clause.words, judged)
-    if ruling is None:
-        return Ruling(reason=clause.reason)
+    """Return a clause's points and reason; a result becomes its points. Raises WordsLeftOver."""
+    return read_whole_clause(clause, lambda x: _read_clause(x, judged, target, declared))
+
+
+def _read_clause(
+    clause: Clause, judged: JudgedItem, target: Decimal | None, declared: Decimal | None
+) -> Ruling:
+    """Read points or a result, whichever the clause states; no other reader gets a second try."""
+    if not (names_points(clause.words) or judged.is_computed):
+        points = _read_worded_points(clause, judged, declared)
+        bare = Ruling(strip_wording(clause.value))  # “dc 7,5 ạ”
+        told = infer_ruling(clause, judged) or (Ruling() if bare.points is None else bare)
+        return Ruling(told.value if points is None else write_figure(points), clause.reason)
+    ruling = read_points(clause, judged)
+    if ruling.value and ruling.points is None and not judged.is_computed:  # “95%”, “120/100”
+        answer = parse_points_or_result(judged.item, ruling.value, target)
+        points = compute_item_points(judged.item, answer, assigned_target=target).points
+        ruling = replace(ruling, value="" if points is None else write_figure(points))
     # The minutes print the reason, so words that only lead up to the points are none.
     is_lead_in = not clause.reason and not clause.words.endswith(ruling.reason)
     reason = split_off_second_thought(clause.reason)[0] or ruling.reason
-    ruling = Ruling(ruling.value, "" if is_lead_in else reason)
-    is_figure = judged.is_computed or ruling.points is not None
-    if is_figure and names_points(clause.words):
-        return ruling
-    with suppress(Refusal):
-        answer = parse_points_or_result(judged.item, ruling.value, target)
-        points = compute_item_points(judged.item, answer, assigned_target=target).points
-        if points is not None and not (judged.is_computed or answer.not_assigned):
-            return Ruling(_format_value(points), ruling.reason)
-    inferred = infer_ruling(clause, judged)
-    return Ruling(inferred.value if inferred else "", clause.reason)
+    return Ruling(ruling.value, "" if is_lead_in else reason)

@@ -8,18 +8,20 @@ import re
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 from functools import cache, cached_property
+from itertools import pairwise
 from typing import Any, NamedTuple, Self
 from unicodedata import normalize
 
 from handlers.intents.definitions import load_matcher
 from handlers.intents.parsing.regional_words import find_standard_words
-from models.shared.text import fold_text
+from models.shared.text import allow_bare_letters, fold_text
 
 BREAKS = frozenset(",;:?")
 """Punctuation that is kept as words; a full stop or a line break becomes a semicolon."""
 
 _TOKEN = re.compile(
-    r"(?P<literal>\b[A-Za-z]{1,4}(?:\.[0-9]{1,3})+|[0-9]+(?:[/:.,-][0-9]+)*(?:[hg][0-9]{0,2}\b)?)"
+    r"(?P<literal>(?:https?://|www\.|\b[\w.-]{1,64}[@_])\S*[\w/=]|\b[A-Za-z]{1,4}(?:\.[0-9]{1,3})+"
+    r"|[0-9]+(?:[/:.,-][0-9]+)*(?:[hg][0-9]{0,2}(?=(?:ph?)?\b))?)(?:(?<=[hg][0-9]{2})ph?)?"
     r"|(?P<word>[đĐdD]/[cC]\b|[^\W_]+(?:['’][a-z]+)?)|(?P<sign>[,;:?.!\n]|(?<= )[-–](?= ))"
 )
 _TONE_PLACES = {"oà": "òa", "oá": "óa", "oả": "ỏa", "oạ": "ọa", "uỷ": "ủy", "uỳ": "ùy"}
@@ -37,10 +39,7 @@ class Token(NamedTuple):
 @cache
 def compile_pattern(pattern: str) -> re.Pattern[str]:
     """Compile a pattern that matches whole words, with or without their diacritics."""
-    lenient = re.sub(
-        r"[^\x00-\x7f]", lambda letter: f"(?-i:[{letter[0]}{fold_text(letter[0])}])", pattern
-    )
-    return re.compile(rf"(?<!\S)(?:{lenient})(?!\S)", re.IGNORECASE)
+    return re.compile(rf"(?<!\S)(?:{allow_bare_letters(pattern)})(?!\S)", re.IGNORECASE)
 
 
 def _has_diacritics(text: str) -> bool:
@@ -83,13 +82,16 @@ class Sentence:
         """These words as they were typed."""
         if not self.tokens:
             return ""
-        words, rest = (
-            self.text[self.tokens[0].start : self.tokens[-1].end],
-            self.text[self.tokens[-1].end :],
-        )
+        start, end = self.tokens[0].start, self.tokens[-1].end
         # These signs are no tokens, but "96" is not what was said with "96%".
-        signs = r"(?: ?%)?\)?" if "(" in words else "(?: ?%)?"
-        return words + "".join(re.findall(f"^{signs}", rest))
+        end += len("".join(re.findall("^ ?%", self.text[end:])))
+        for left, right in ("“”", '""', "()", "[]", "“”", '""'):  # either may hold the other
+            opened, closed = (self.text.count(sign, start, end) for sign in (left, right))
+            if opened != closed or (left == right and opened % 2):
+                is_closed_here = self.text.startswith(right, end)
+                start -= not is_closed_here and self.text.endswith(left, 0, start)
+                end += is_closed_here
+        return self.text[start:end]
 
     @property
     def typed_with_rest(self) -> str:
@@ -146,6 +148,12 @@ class Sentence:
         """Return the slots of these kinds as they were typed."""
         return [self.text[token.start : token.end] for token in self.tokens if token.word in words]
 
+    def list_runs(self) -> list[str]:
+        """Return the words as they were typed, in pieces wherever others were taken out."""
+        gaps = [self.text[left.end : right.start] for left, right in pairwise(self.tokens)]
+        cuts = [index for index, gap in enumerate(gaps, 1) if any(map(str.isalnum, gap))]
+        return [self.cut(*run).typed for run in pairwise([0, *cuts, len(self.tokens)])]
+
     def split(self, pattern: str) -> Iterator[Self]:
         """Yield the parts between the matches of a pattern, except empty ones."""
         start = 0
@@ -163,7 +171,7 @@ def _normalise_token(match: re.Match[str]) -> tuple[str, ...]:
     if match["sign"]:
         return (typed if typed in BREAKS else "," if typed in "-–" else ";",)
     if match["literal"]:
-        return (typed,)
+        return (match["literal"].lower(),)
     if standard := find_standard_words(match):
         return standard
     spelt = load_matcher().split(typed)

@@ -93,8 +93,9 @@ def _read_pair(facts: Facts, sentence: Sentence, last: LastQuestion) -> list[Req
     if likelihood < POSSIBLE:
         return []
     start, rest = sentence.cut(0, joint), sentence.cut(joint).drop(_JOINING)
-    if start.find(f"{UNIT}$") and rest.find(f"^{UNIT}") and sentence.cut(joint).find("^(?:và|với)"):
-        return []  # a list of units
+    is_list = start.find(f"{UNIT}$") and sentence.cut(joint).find(f"^(?:và|với) {UNIT}")
+    if is_list or (rest.find("^nếu") and not grammar.is_question(rest.cut(1))):
+        return []  # a condition belongs to the request before it
     # Without the rest of the text, a dictated message ends where the second request begins.
     start = replace(
         start, text=sentence.text[: max(start.tokens[-1].end, sentence.tokens[joint].start)]

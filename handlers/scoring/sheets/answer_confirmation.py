@@ -3,6 +3,7 @@
 import re
 from collections.abc import Sequence
 from dataclasses import replace
+from functools import partial
 
 from handlers import on
 from handlers.scoring.sheets import answer_confirmation_view, follow_up_question_view
@@ -29,6 +30,8 @@ from models.criteria.rules.sentence_answers.answers import (
     split_off_remark,
 )
 from models.scoring.queries.sheets.sheet import ItemState, SheetView
+from models.scoring.rules.clauses import Clause, list_unused
+from models.shared.leftovers import refuse_leftovers
 
 _CHOICES, _CHOICE_LENGTH = 4, 7
 """How many figures of a sentence are offered, and how long each may be: all fit into a route."""
@@ -123,6 +126,10 @@ def _propose_typed_answer(
 ) -> Screen:
     """Propose the figures of a text that was typed at the item, and keep a remark beside them."""
     reading, remark = read_worded_answer(state.item, text), split_off_remark(state.item, text)
+    if reading and not remark:
+        clause = Clause((state.item,), text, text)
+        read = partial(read_worded_answer, state.item)
+        refuse_leftovers(list_unused(clause, lambda x: (read(x.words) or ())[:1]))
     is_doubtful = bool(reading and not reading.is_sure and not remark)
     turn = replace(turn, kept={answer_confirmation_view.make_remark_key(state.number): remark})
     return _propose_answer(turn, sheet, state, figures, is_doubtful=is_doubtful)

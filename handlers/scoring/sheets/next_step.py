@@ -22,6 +22,8 @@ class PartPage(NamedTuple):
     page: int = 0
 
 
+WHOLE_SHEET = PartPage(-1)
+"""In place of a page: all parts but the bonuses and penalties."""
 Step = ItemState | PartPage | None
 """An item's question, a list, or the check (None)."""
 
@@ -71,6 +73,8 @@ def list_part_items(view: SheetView, part_index: int) -> list[ItemState]:
 
 def list_page_items(view: SheetView, place: PartPage) -> list[ItemState]:
     """Return the items on one page of a part's list."""
+    if place == WHOLE_SHEET:
+        return [x for code, x in view.items.items() if code in view.loaded.table.standard_codes]
     return list_part_items(view, place.part_index)[place.page * ITEMS_PER_PAGE :][:ITEMS_PER_PAGE]
 
 

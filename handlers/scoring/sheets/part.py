@@ -10,6 +10,7 @@ from handlers.scoring.sheets import part_view as view
 from handlers.scoring.sheets.item import render_item
 from handlers.scoring.sheets.loading import get_item_code, load_sheet
 from handlers.scoring.sheets.next_step import (
+    WHOLE_SHEET,
     PartPage,
     Step,
     find_first_step,
@@ -95,24 +96,24 @@ def confirm_rest(
 ) -> Screen:
     """Store the claims of a list if they are still the `batch` that it showed, and go on."""
     t, sheet = turn.t, load_sheet(turn, sheet_id)
-    place = _check_place(sheet, part_index, page)
-    claims = list_claims(sheet, list_page_items(sheet, place))
+    is_whole = (part_index, page) == WHOLE_SHEET
+    place = PartPage(0) if is_whole else _check_place(sheet, part_index, page)
+    claims = list_claims(sheet, list_page_items(sheet, WHOLE_SHEET if is_whole else place))
     checksums = [claim.stamp for claim in claims] if identify_batch(claims) == batch else []
     if stored := act.confirm_together(turn.session, turn.me, sheet_id, checksums, turn.now):
         batch = identify_batch(stored)  # a colleague may have been quicker at one of them
         turn = _choose_way(turn, sheet_id, item_by_item=False)
     sheet = load_sheet(turn, sheet_id)
     # A repeated press finds its batch stored, and leads where the first one did.
-    count = sum(state.batch == batch for state in sheet.items.values())
-    if not count:
+    parts = [state.part for state in sheet.items.values() if state.batch == batch]
+    if not parts:
         notice = t("⚠️ This part has just been changed, so nothing was saved. Please look again.")
         return replace(render_step(turn, sheet, place), unasked=True).with_notice(notice)
-    code = sheet.loaded.table.parts[place.part_index].code
     notice = t.n(
         "✓ Part %(code)s: %(count)s item confirmed.",
         "✓ Part %(code)s: %(count)s items confirmed.",
-        count,
-        code=code,
+        len(parts),
+        code=", ".join(dict.fromkeys(parts)),
     )
     # As Zalo's first letter, it would be sent by those who only want to go on.
     undo = replace(

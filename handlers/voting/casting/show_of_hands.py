@@ -11,7 +11,7 @@ from handlers.turn import Turn
 from handlers.voting.casting import show_of_hands_view as view
 from handlers.voting.next_screen import follow_vote
 from models.shared.refusals import UnknownButton
-from models.shared.text import fold_text
+from models.shared.text import PARTICLES, fold_text, strip_courtesies
 from models.voting.actions.show_of_hands import enter_hand, enter_remaining_hands
 from models.voting.queries.motion import motion_for
 from models.voting.queries.open_votes import OnRoll
@@ -22,7 +22,6 @@ from models.voting.tables import MotionState, OpenVote
 _NUMBERS = re.compile(r"[0-9]{1,3}(?:(?:[ ,;.]|va)+[0-9]{1,3})*")
 _EVERYBODY = re.compile(r"tat ca|(?:tat ca )?con lai|all")
 _NOBODY = re.compile(r"khong(?: co)?(?: ai| don vi nao)?|0|nobody|none")
-_COURTESIES = re.compile(r"^(?:da |vang |so )+|(?: a| nhe)*\W*$")
 
 
 def _load_answers(
@@ -52,7 +51,8 @@ def show_raised_hands_form(turn: Turn, motion_id: int, answer: str = "", typed: 
 
 
 def _read_wording(turn: Turn) -> str:
-    return _COURTESIES.sub("", fold_text(turn.text))
+    wording = strip_courtesies(fold_text(turn.text), [*map(fold_text, PARTICLES)])
+    return re.sub(r"^so |\W+$", "", wording)
 
 
 def _names_units(turn: Turn) -> bool:

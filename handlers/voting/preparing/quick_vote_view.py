@@ -94,9 +94,6 @@ def render_question_preview(
             deadline + " " + majority if units else deadline,
         ),
         entries=tuple(warnings),
-        footnote=t("To vote among options, send the question again with them: Where? Huế / Vinh")
-        if " hay " in content.title and not labels
-        else "",
         details=Details(t("Voting rules"), rules),
         section=t("Quick vote"),
         placeholder=t("Type again to correct it"),

@@ -146,7 +146,7 @@ _ITEM_IS_FINE = _compile(
 _EDGE = " \n,;.:!-–"
 _DIFFERENCE = _compile(
     rf"(?:(?P<less>{_any_of('trừ|bớt|giảm|hạ')})|{_any_of('cộng|tăng|nâng|thêm')})"
-    rf"(?:\s+{_any_of('đi|bớt')}|\s+(?P<further>{_any_of('thêm|tiếp')}))?\s+"
+    rf"(?:\s+{_any_of('đi|bớt|cho')}|\s+(?P<further>{_any_of('thêm|tiếp')}))?\s+"
     rf"(?:(?P<just_half>{_any_of('nửa')} {_UNIT})|{_AMOUNT.pattern})"
     rf"(?P<more>\s+{_any_of('nữa')})?"
 )

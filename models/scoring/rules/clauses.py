@@ -5,10 +5,10 @@ are worth is left to the field of its item.
 """
 
 import re
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
-from itertools import pairwise
+from itertools import groupby, pairwise
 from typing import NamedTuple, Protocol
 from unicodedata import normalize
 
@@ -34,7 +34,8 @@ from models.scoring.rules.appraiser_replies import (
     split_off_difference,
     strip_because,
 )
-from models.shared.text import WORDS_AT_MOST, fold_text
+from models.shared.leftovers import FIGURE, NAME, TIME, list_ignored
+from models.shared.text import WORDS_AT_MOST, allow_bare_letters, fold_text
 
 _JOINT = re.compile(
     r"(?<![0-9]),|,(?![0-9])|[;\n]|[.!](?=\s)"
@@ -74,6 +75,23 @@ _REJECTION = re.compile(
     r"|sao l[ạa]i(?: \S+){1,3}?)(?: r[ồo]i| [đd][âa]u)?(?: ch[áa]u| em)?(?: [ơo]i| [ạa])?[,;.!?] +",
     re.IGNORECASE,
 )
+_DASH = re.compile(r"[-–] ([0-9]{1,6})")
+_VALUES = re.compile(rf"{FIGURE}(?:(?: ?đ\w*)?(?:, | v[àa] ){FIGURE})+")
+GROUNDS = re.compile(rf"{BECAUSE.pattern}| theo (?!nh[ưu] )", re.IGNORECASE)
+"""What follows these words is a reason or a witness: “98% theo Kho bạc”."""
+_ASIDE = (
+    rf"(?:\w+ )?{FIGURE} so với.*|(?:không|ko) phải(?: là)? {FIGURE}|, (?:[^\W\d]+ ){{3,}}{NAME}"
+    r"|[^,]*trừ [0-9][^,]*(?=,? (?:vậy |nên )?còn [0-9])"
+    r"|\b(?:từ|thay vì|tự chấm|đang|tối đa|trên|năm (?:ngoái|trước)|số|tháng|quý|đến|tới|hết"
+    rf"|(?<!điểm )(?<!% )ngày)(?: là| được| đạt| có)? {FIGURE}"
+)
+_EXPLAINED = re.compile(f"(?:{GROUNDS.pattern}).*|{allow_bare_letters(_ASIDE)}", re.IGNORECASE)
+"""A reason, a worked sum, and a figure that is replaced, compared with or a date."""
+_ENDING = "điểm|đ|và|với|nhé|ạ|thôi|vì|do|được|đạt|cho|còn|trừ|cộng"
+_DESCRIBED = re.compile(
+    allow_bare_letters(rf"(?>{FIGURE}|{NAME}|{TIME})(?= (?!(?:{_ENDING})\b)[^\W\d])"), re.IGNORECASE
+)
+"""Where her words go on about a figure or a name, it belongs to a remark: “có 2 giải nhất”."""
 _EDGE = " \n,;.:=!"
 _LEAD_WORDS = 2
 """So many words of their own may stand before a clause's topic: “còn cái …”."""
@@ -107,6 +125,8 @@ class Clause:
     """The item's code as it was typed, if it was."""
     name: str = ""
     """The item's name as it was typed, if it was."""
+    lead: str = ""
+    """What stands before the item and is not among its `words`."""
 
     @property
     def item(self) -> Item | None:
@@ -189,7 +209,12 @@ def read_clauses(
         return [guessed if has_value(guessed) else unnamed]
     if not clauses or (any(map(str.isdigit, opening)) and (not shown or has_value(unnamed))):
         clauses.insert(0, unnamed)
-    return _join_repeated(clauses)
+    else:
+        lead = (
+            split_off_rejection(f"{opening}, {clauses[0].lead}.") or f"{opening} {clauses[0].lead}"
+        )
+        clauses[0] = replace(clauses[0], lead=lead.strip(_EDGE))
+    return _join_repeated(_pair_values(clauses))
 
 
 def _write_code(table: ItemIndex, match: re.Match[str]) -> str:
@@ -209,7 +234,43 @@ def _cut_clause(text: str, mention: _Mention, stop: int) -> Clause:
     is_difference = split_off_difference(f"{lead} 1 điểm")[0] and words[:1].isdigit()
     if is_difference or any(map(str.isdigit, lead)) or has_negation(lead):
         words = f"{lead} {words}" if is_difference else lead + text[end:stop].rstrip(_EDGE)
-    return Clause(items, words, typed, mention.code, "" if mention.code else text[start:end])
+        lead = ""
+    # In “I.1 - 28” the dash only parts them; before a small figure it may be a minus.
+    if (dash := _DASH.match(words)) and items and 2 * int(dash[1]) > items[0].max:
+        words = words[dash.start(1) :]
+    return Clause(items, words, typed, mention.code, "" if mention.code else text[start:end], lead)
+
+
+def _pair_values(clauses: list[Clause]) -> list[Clause]:
+    """Give each item its own figure in “A và B lần lượt 18 và 17”."""
+    paired = list[Clause]()
+    for words, sharing in groupby(clauses, key=lambda clause: clause.words):
+        listed, match = [*sharing], _VALUES.search(BECAUSE.split(words)[0])
+        values = re.findall(FIGURE, match[0]) if match else []
+        if match and len(values) == len(listed):
+            lead, rest = words[: match.start()].replace("lần lượt ", ""), words[match.end() :]
+            listed = [
+                replace(x, words=lead + y + rest) for x, y in zip(listed, values, strict=True)
+            ]
+        paired += listed
+    return paired
+
+
+def list_unused(clause: Clause, read: Callable[[Clause], Sequence[object]]) -> list[str]:
+    """Return the words of a clause on which a reading does not depend, apart from its grounds."""
+    item, words = clause.item, clause.words
+    own = re.findall(FIGURE, item.name_vi.partition(" (")[0]) if item else []  # “lớp 10”
+    matches = [*_EXPLAINED.finditer(words), *(x for x in re.finditer(FIGURE, words) if x[0] in own)]
+    # The first thing that is counted is what a counting item asks for.
+    start = len(re.split("(?<=[0-9]) ", words)[0]) if item and item.counted else 0
+    matches += _DESCRIBED.finditer(words, start)
+    matches += re.finditer(f"{FIGURE}(?<=%)", words) if item and item.is_given else ()
+
+    def read_variant(variant: str) -> Sequence[object]:
+        text = clause.text.replace(words, variant) if words in clause.text else variant
+        return read(replace(clause, words=variant, text=text))
+
+    return [clause.lead, *list_ignored(words, read_variant, [range(*x.span()) for x in matches])]
 
 
 def _join_repeated(clauses: list[Clause]) -> list[Clause]:
@@ -251,7 +312,7 @@ def _list_mentions(
         if last and not (code or last.code or joints) and _narrows(text, last.name, name):
             mentions[-1] = last._replace(name=last.name._replace(items=name.items))
             continue
-        is_closed = _ENDS_IN_FIGURE.search(_LABEL.sub("", between)) and not BECAUSE.search(between)
+        is_closed = _ENDS_IN_FIGURE.search(_LABEL.sub("", between)) and not GROUNDS.search(between)
         has_words = _JOINT.split(text[name.stop :])[0].strip(_EDGE)
         runs_on = last and not joints and not (is_closed and has_words)
         current = None if last and shown not in last.name.items else shown

@@ -6,7 +6,8 @@ it counts. `replies.py` reads the words, and this module says what they do to th
 
 import re
 import zlib
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from decimal import Decimal
@@ -37,8 +38,9 @@ from models.scoring.rules.appraiser_replies import (
     split_off_second_thought,
     strip_because,
 )
-from models.scoring.rules.clauses import Clause
+from models.scoring.rules.clauses import Clause, list_unused
 from models.scoring.rules.stages import read_verdict
+from models.shared.leftovers import FIGURE, refuse_leftovers
 from models.shared.points import parse_points
 from models.shared.refusals import Refusal
 from models.shared.text import REASON_AT_LEAST
@@ -47,6 +49,8 @@ JUST_SAVED = timedelta(minutes=15)
 """For so long “à nhầm” is about the item that was saved last."""
 _SOURCE = re.compile(r"(?<=[0-9])(\D*?),? theo .*", re.IGNORECASE)
 """Where a result comes from, which may have figures of its own: “5 hồ sơ theo báo cáo một cửa”."""
+_OTHER_POINTS = re.compile(rf"(?:{FIGURE} ?)?[đd]i[ểe]m(?=[,;]|$)")
+"""Points that end a part of a reason are rather another item's: “cho 5, dược 3 điểm”."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -161,6 +165,28 @@ def infer_ruling(clause: Clause, judged: JudgedItem) -> Ruling | None:
     )
 
 
+def read_points(clause: Clause, judged: JudgedItem) -> Ruling:
+    """Return the points and the reason that a clause states; no points if the field refuses it."""
+    with suppress(Refusal):
+        if names_points(clause.words) and (ruling := amend_points(Ruling(), clause.words, judged)):
+            return ruling
+    return Ruling(reason=clause.reason)
+
+
+def read_whole_clause(clause: Clause, read: Callable[[Clause], Ruling]) -> Ruling:
+    """Return the ruling that `read` finds in a clause. Raises WordsLeftOver if that is not all."""
+
+    def read_shown(variant: Clause) -> tuple[str, str]:
+        # A reason that only repeats the whole clause does not show what became of its words.
+        ruling = read(variant)
+        is_whole = ruling.reason in (variant.words, variant.text)
+        return ruling.value, "" if is_whole else _OTHER_POINTS.sub("", ruling.reason)
+
+    if (ruling := read(clause)).value:
+        refuse_leftovers(list_unused(clause, read_shown))
+    return ruling
+
+
 def amend_answer(ruling: Ruling, text: str, judged: JudgedItem, usual_reason: str) -> Ruling:
     """Return the answer to a unit's explanation or objection as a further text makes it.
 
@@ -213,6 +239,8 @@ def _read(ruling: Ruling, text: str, judged: JudgedItem) -> TypedReply:
 
 def _read_statement(ruling: Ruling, text: str, judged: JudgedItem) -> TypedReply:
     """Parse points and reason, with a difference turned into the points that it leaves."""
+    if judged.takes_difference:
+        text = re.sub(r"^-(?=[0-9])", "trừ ", re.sub(r"^\+ ?(?=[0-9])", "cộng ", text))
     difference, rest = split_off_difference(text)
     reply = parse_points_and_reason(rest, computed=judged.is_computed)
     if ruling.value and "/" in reply.value and not judged.is_computed:

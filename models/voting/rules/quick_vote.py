@@ -8,6 +8,7 @@ from datetime import datetime
 from models.criteria.rules.settings import BallotRules
 from models.scoring.rules.appraiser_replies import is_confirmation
 from models.shared.dates import parse_moment
+from models.shared.leftovers import NAME
 from models.shared.refusals import Refusal
 from models.shared.text import fold_text
 from models.voting.refusals import SingleOption
@@ -18,6 +19,11 @@ from models.voting.rules.typed_choice import read_opinion
 _BULLET = re.compile(r"^\s*(?:[-–+*•]|[0-9]{1,2}[.)])\s+(?=\S)")
 _BETWEEN_OPTIONS = re.compile(r"[;|]| / ")
 _BETWEEN_NAMES = re.compile(r", | hay | hoặc ")
+_ALTERNATIVES = re.compile(
+    r"(?:.*?, (?=[^,]*\b(?:ở|tại|đi|chọn) ))?"
+    r"(?P<options>.+(?<!cách làm)(?<!mô hình)(?<!don vi)(?<!sáng kiến) (?:hay|hoặc(?= [A-ZĐ0-9])) "
+    r"(?!thôi\b).*[^?.])(?<! không)(?<! khong)(?<! chưa)(?<! ko)[?.]*"
+)
 _ENUMERATOR = re.compile(r"(?:^| )[A-Ha-h1-9][.)] ")
 _CORRECTION = re.compile(
     r"(?:[àa][ ,]+)?nh[ầa]m(?: r[ồo]i)?[ ,:]+(?P<words>.+?)(?: ch[ứu]| nh[ée])?", re.IGNORECASE
@@ -89,6 +95,21 @@ def split_off_deadline(text: str, now: datetime) -> tuple[str, datetime | None]:
         with suppress(Refusal):
             return text[: clause.start()].rstrip(",;\n"), parse_moment(f"hạn{clause['words']}", now)
     return text, None
+
+
+def add_alternatives(text: str) -> str:
+    """Put the alternatives of “Họp ở Huế hay Vinh?” below it."""
+    match = _ALTERNATIVES.fullmatch(text.strip())
+    if match is None or split_vote_lines(text)[1:]:
+        return text
+    lead, *options = re.split(r",? (?:hay|hoặc)(?: là)?(?: ở| tại| vào)? |, ", match["options"])
+    # The first one is as long as the next, unless a name or a word such as “ở” shows its start.
+    beginnings = [rf"(?!Đi |Chọn )(?:{NAME}|(?<= )[A-ZĐ]\w+)$"] * options[0].istitle()
+    beginnings += [r"(?<=\bở ).+|(?<=tại |vào |chọn).+|(?<=\bđi |.: ).+"]
+    beginnings += [rf"(?:\S+ ){{{options[0].count(' ')}}}\S+$"]
+    first = next(filter(None, (re.search(pattern, lead) for pattern in beginnings)), None)
+    names = (name.strip() for name in (first[0] if first else lead, *options))
+    return "\n".join([text.strip(), *(name[:1].upper() + name[1:] for name in names)])
 
 
 def split_vote_lines(text: str) -> list[str]:

@@ -5,10 +5,9 @@ import unicodedata
 from collections.abc import Callable, Mapping, Sequence
 from itertools import combinations
 
-from models.shared.text import fold_text
+from models.shared.text import fold_text, strip_courtesies
 from models.voting.rules.motion import ABSTAIN, NO, YES
 
-_COURTESIES = re.compile(r"^(?:(?:dạ|vâng|tôi|toi|em)\b[\s,]*)+|(?:[\s,]+(?:ạ|nhé))+$")
 _CHANGE_OF_MIND = re.compile(
     r"^(?:(?:a|thoi|xin loi|xin|cho|toi|em|muon)[ ,]+)*"
     r"(?:chon|nham(?: roi)?|(?:doi|sua)(?: y| lai)?)"
@@ -54,12 +53,9 @@ def find_named_choice(text: str, labels: Mapping[str, str]) -> str | None:
     typed = _normalize(text)
     if not any(map(str.isalpha, typed)):
         return None
-    for words in (typed, _COURTESIES.sub("", typed)):
-        keys = [
-            key
-            for key, label in labels.items()
-            if words in (_normalize(label), fold_text(_normalize(label)))
-        ]
+    for strip in (str, strip_courtesies):  # a label, too, may end like a courtesy: “Trẻ em”
+        names = {key: _normalize(label) for key, label in labels.items()}
+        keys = [key for key, x in names.items() if strip(typed) in (strip(x), strip(fold_text(x)))]
         if keys:
             return keys[0] if len(keys) == 1 else None
     return None
@@ -96,7 +92,7 @@ def read_whole_choice(text: str, labels: Mapping[str, str]) -> str | None:
 
 def announces_change(text: str) -> bool:
     """Say whether a message begins with “đổi sang”, “nhầm” or the like."""
-    lead_in = _CHANGE_OF_MIND.match(fold_text(_COURTESIES.sub("", _normalize(text))))
+    lead_in = _CHANGE_OF_MIND.match(fold_text(strip_courtesies(_normalize(text))))
     return lead_in is not None and _CHANGE.search(lead_in[0]) is not None
 
 
@@ -248,7 +244,7 @@ def _fold_letters(text: str) -> str:
 
 
 def _strip_lead_in(text: str) -> str:
-    return _CHANGE_OF_MIND.sub("", fold_text(_COURTESIES.sub("", _normalize(text))))
+    return _CHANGE_OF_MIND.sub("", fold_text(strip_courtesies(_normalize(text))))
 
 
 def _normalize(text: str) -> str:

@@ -1,0 +1,223 @@
+"""The bot uses all of a message, or asks. The phrases are model-written."""
+
+import json
+from dataclasses import replace
+from decimal import Decimal
+from functools import partial
+from random import Random
+
+import pytest
+
+from bot.turns.events import Event
+from bot.turns.routing import handle_event
+from handlers.intents.parsing.score_sentences import read_ruling, read_score_clauses
+from models.criteria.actions import add_version, adopt_version
+from models.criteria.queries import parse_stored_table
+from models.criteria.rules.transcript.structure.tables import find_criteria_tables
+from models.scoring.rules.typed_points import JudgedItem
+from models.scoring.tables import Entry
+from models.shared.leftovers import find_leftovers
+from models.shared.messaging_tables import Card, Letter
+from models.shared.refusals import Refusal, WordsLeftOver
+from models.shared.text import strip_courtesies
+from models.voting.rules.motion import YES, VotingForm
+from models.voting.rules.quick_vote import add_alternatives
+from models.voting.rules.typed_choice import find_named_choice
+from tests.criteria.rules.own_rows import make_rows, write_document
+from tests.intents.turns import with_turn
+from tests.scoring.way import PeriodDriver
+from tests.voting.sessions import SessionDriver
+
+TABLE = """
+TT | Nội dung tiêu chí | Điểm chuẩn | Cách chấm điểm
+I | Chuyên môn | 60 |
+1 | Thu ngân sách nhà nước | 30 |
+2 | Cải cách hành chính | 20 |
+3 | Tỷ lệ giải ngân | 10 | Đạt 100% kế hoạch được 10 điểm; cứ thiếu 1% trừ 0.2 điểm
+II | Quản lý | 19 |
+1 | Chế độ báo cáo | 9 | Mỗi báo cáo chậm trừ 0.5 điểm
+2 | Phong trào văn nghệ | 10 |
+"""
+STRAYS = ("7", "13", "4,5", "+3", "-4", "Lê Lợi", "Thống kê", "ngày kia", "thứ bảy", "tuần sau")
+AT_SHEET = ("I.1 được 28 điểm", "thu ngân sách 28, cải cách hành chính 18", "giải ngân đạt 93%")
+OF_MEMBER = ("9h mai nhắc tôi in bảng", "xin gia hạn đến 25/11 vì đang thanh tra")
+OF_HEAD = (
+    "gia hạn cho Hải quan đến 25/11",
+    "lùi hạn nộp của cả cụm đến 30/11",
+    "mời họp 14h ngày 20/11 tại hội trường",
+    "8h mai nhắc các đơn vị mang dấu",
+    "biểu quyết trong 30 phút: sửa quy chế",
+)
+CUTS = ("I.1 cho 25 vì thiếu hồ sơ", "cải cách hành chính trừ 2 điểm vì trễ hạn")
+CHANGES = ("Hải quan I.1 còn 22 điểm vì thiếu hồ sơ", "Hải quan I.2 -1 vì trễ hạn")
+
+
+@pytest.fixture(scope="module")
+def document():
+    return write_document(*find_criteria_tables(make_rows(TABLE)))[0] | {"year": 2026}
+
+
+@pytest.fixture
+def period(stage, document):
+    now = stage.clock()
+    stage.do(lambda session: adopt_version(session, add_version(session, 1, document, now), now))
+    return PeriodDriver(stage)
+
+
+@pytest.mark.parametrize(
+    "words",
+    ["thêm 5", "- 2", "bên Lê Lợi", "không phải", "neu co cong van", "thứ sáu", "sang mai", "hoặc"],
+)
+def test_words_that_change_the_meaning_are_asked_about(words):
+    assert find_leftovers(["giúp tôi nhé", words]) == [words]
+
+
+@pytest.mark.parametrize(
+    "words", ["Chào Bot", "năm 2026", "nếu được", "được không ạ", "thuong mai", "chưa nộp kịp"]
+)
+def test_other_words_are_passed_over_unless_the_reader_knows_them(words):
+    assert (find_leftovers([words]), find_leftovers([], [words])) == ([], [words])
+
+
+def read_change(document, text):
+    """Read a change to an item that has 8 points."""
+    table = parse_stored_table(json.dumps(document, default=str))
+    (clause,) = read_score_clauses(text, table)
+    return read_ruling(clause, JudgedItem(table.table, clause.item, Decimal(8)), None, None).value
+
+
+@pytest.mark.parametrize(
+    ("text", "points"),
+    [
+        ("I.3 chỉ đạt 95% vì chậm", "9"),
+        ("I.3 +1 vì đã bổ sung", "9"),
+        ("I.3 từ 8 xuống 6 vì chậm 2 tháng", "6"),
+        ("I.3 tăng 1 điểm, lên 9, vì đã bổ sung", "9"),
+        ("I.3 còn 6 điểm, chậm 2 dự án ở Lê Lợi", "6"),
+    ],
+)
+def test_a_change_may_explain_and_repeat_itself(document, text, points):
+    assert read_change(document, text) == points
+
+
+@pytest.mark.parametrize("words", ["trừ 5%", "cộng 5%", "- 2 điểm", "còn 6 điểm ngày mai"])
+def test_a_change_is_not_read_without_its_sign_or_its_day(document, words):
+    with pytest.raises(WordsLeftOver) as refusal:
+        read_change(document, f"I.3 {words} vì chậm")
+
+    assert refusal.value.text.startswith(words)
+
+
+def reply_to(stage, phone, text):
+    """Return the reply's words, or else the refusal; nothing is stored."""
+    (card,) = stage.rows(Card, chat_id=phone.user_id)
+    event = Event("text", phone.user_id, private=True, user_id=phone.user_id, text=text)
+    try:
+        return with_turn(
+            stage, phone, lambda turn: handle_event(replace(turn, kept={}), event, card).screen.text
+        )
+    except Refusal as refusal:
+        return refusal
+
+
+async def list_dropped_strays(stage, rng, phone, route, messages):
+    """List the messages that are not understood, and those in which a stray changes nothing."""
+    await phone.tap_data(route)
+    reply, dropped = partial(reply_to, stage, phone), []
+    for message in messages:
+        if isinstance(plain := reply(message), Refusal):
+            dropped.append(message)
+        statement, because, reason = message.partition(" vì ")
+        for stray in rng.sample(STRAYS, 4):
+            form = rng.choice(("{} {}", "{}, {}", "{} {} nhé", "{1}, {0}"))
+            text = form.format(statement, stray) + because + reason
+            if reply(text) == plain:
+                dropped.append(text)
+    return dropped
+
+
+@pytest.mark.parametrize("seed", range(2))
+async def test_a_stray_figure_sign_name_or_day_is_used_or_asked_about(stage, period, seed):
+    head, member = await stage.head(), await stage.joins("Hải quan")
+    sheet_id = period.sheet_of("Hải quan")
+    try_strays = partial(list_dropped_strays, stage, Random(seed))  # noqa: S311
+
+    dropped = await try_strays(member, f"sheet.part:{sheet_id}:0", AT_SHEET)
+    dropped += await try_strays(member, f"sheet.item:{sheet_id}:1", ["tự chấm 28 điểm thôi nhé"])
+    dropped += await try_strays(member, "help.show", OF_MEMBER)
+    dropped += await try_strays(head, "help.show", OF_HEAD)
+    period.submit_all()
+    period.close()
+    dropped += await try_strays(head, f"appraisal.sheet:{sheet_id}", CUTS)
+    period.appraise_all()
+    period.open()
+    dropped += await try_strays(head, f"ranking.show:{period.period_id}", CHANGES)
+
+    assert dropped == []
+
+
+async def test_all_met_with_an_exception_in_another_part_is_the_whole_sheet(stage, period):
+    member = await stage.joins("Hải quan")
+    await member.tap_data(f"sheet.part:{period.sheet_of('Hải quan')}:0")
+    await member.send("đạt hết, riêng báo cáo chậm 2 lần")
+    await member.tap("Đúng, lưu")
+
+    assert sorted(entry.code for entry in stage.rows(Entry)) == ["I.1", "I.2", "II.1", "II.2"]
+
+
+async def test_a_vote_is_not_previewed_in_another_manner_and_an_order_is_no_question(stage, period):
+    head = await stage.head()
+    await head.send("biểu quyết giơ tay: thông qua quy chế")
+
+    assert "chưa rõ ý “giơ tay”" in head.card
+
+    await head.send("biểu quyết công khai: thông qua quy chế")
+    await head.send("cho mọi người bỏ phiếu đến 17h thứ sáu nhé")
+    await head.send("gia hạn cho Hải quan đến 25/11")
+
+    assert "Hạn 17:00 thứ Sáu 13/11" in head.card
+    assert "Gia hạn" in head.buttons
+
+
+@pytest.mark.parametrize(
+    ("question", "options"),
+    [
+        ("Sầm Sơn, Cửa Lò hay Hạ Long?", ["Sầm Sơn", "Cửa Lò", "Hạ Long"]),
+        ("Năm nay đi Sầm Sơn hay Cửa Lò", ["Sầm Sơn", "Cửa Lò"]),
+        ("Họp ở hội trường tỉnh hay trực tuyến?", ["Hội trường tỉnh", "Trực tuyến"]),
+        ("Góp 1 triệu hay 2 triệu?", ["1 triệu", "2 triệu"]),
+        ("Có đi Sầm Sơn hay không?", []),
+        ("Nhân rộng cách làm hay của Kho bạc", []),
+    ],
+)
+def test_the_alternatives_in_a_question_become_its_options(question, options):
+    assert add_alternatives(question).splitlines() == [question, *options]
+
+
+async def test_a_reminder_waits_only_until_the_secret_ballot_has_ended(stage):
+    member, sitting = await stage.joins("Kho bạc"), SessionDriver(stage)
+    motion_id = sitting.add(form=VotingForm.SECRET, title="Thông qua quy chế")
+    sitting.open(motion_id)
+    await member.tap_data(f"ballot.show:{motion_id}")
+    await member.send("3h chiều thứ sáu nhắc tôi xin chữ ký")
+
+    assert "Bot chưa hẹn" in member.card
+
+    sitting.cast(motion_id, "Kho bạc", YES)
+    await member.tap_data(f"ballot.show:{motion_id}")
+    await member.send("3h chiều thứ sáu nhắc tôi xin chữ ký")
+
+    assert "Bot chưa hẹn" in member.card
+    assert not stage.rows(Letter, kind="own-reminder")
+
+    await sitting.run_out(motion_id)
+    await stage.later(minutes=5)
+    await member.send("3h chiều thứ sáu nhắc tôi xin chữ ký")
+
+    assert "Sẽ nhắc lúc 15:00 thứ Sáu 13/11" in member.card
+
+
+def test_a_courtesy_is_not_taken_from_a_choice_that_ends_like_one():
+    assert strip_courtesies("Dạ, tôi đồng ý em ạ.") == "đồng ý"
+    assert find_named_choice("trẻ em ạ", {"a": "Trẻ em", "b": "Người già"}) == "a"
+    assert find_named_choice("anh em ạ", {"a": "Anh", "b": "Anh em"}) is None
