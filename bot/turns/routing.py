@@ -157,12 +157,9 @@ def _handle_typed_request(turn: Turn, event: Event, card: Card) -> HandlerResult
     may_be_secret_choice = not card.asks and is_encrypted(_get_screen(event, card))
     if may_be_secret_choice:  # never read it
         sentence = Markup("⚠️ ") + turn.t("On a secret ballot, use the buttons.")
-        sentence += " " + turn.t(
-            "Nothing was set or done: no words are kept during a secret ballot."
-        )
-        return HandlerResult(
-            render_card_route(turn, card).with_notice(sentence), below=False, taken=True
-        )
+        undone = turn.t("Nothing was set or done: no words are kept during a secret ballot.")
+        screen = render_card_route(turn, card).with_notice(sentence + " " + undone)
+        return HandlerResult(screen, below=False, taken=True)
     if not card.asks and home.looks_like_invitation_code(event.text):
         return None
     typed, place = replace(turn, text=event.text), _describe_place(turn, event, card)

@@ -71,8 +71,8 @@ def list_ignored(
 
 def _take_out(text: str, matches: list[re.Match[str]]) -> str:
     for match in reversed(matches):
-        text = text[: match.start()].rstrip("-–−+") + text[match.end() :].removeprefix(" ")
-    return text.strip()
+        text = text[: match.start()] + " " * len(match[0]) + text[match.end() :]
+    return re.sub("[-–−+]? {2,}|[-–−+] $", " ", text).strip()
 
 
 def _alter(text: str, match: re.Match[str]) -> str:

@@ -81,7 +81,7 @@ def test_any_change_is_read_as_it_was_meant(table, seed):
         ("đề nghị trừ Y tế 1 điểm giải ngân vì chậm", ([1], "I.1", "7", "chậm")),
         ("mục I.1 còn 6 vì Sở Y tế báo lại", ([], "I.1", "6", "Sở Y tế báo lại")),
         ("Y tế bớt nửa điểm giải ngân", ([1], "I.1", "7,5", "")),
-        ("bên tôi xin tự rút 1 mục I.1", ([], "I.1", "7", "")),
+        ("bên tôi xin tự rút 1 mục I.1", ([], "I.1", "", "")),
         ("Y tế mục I.1 không nên cho tối đa", ([1], "I.1", "", "")),
         ("Y tế và Xây dựng mỗi sở mục II.1 còn 5", ([1, 3], "II.1", "5", "")),
     ],

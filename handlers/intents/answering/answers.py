@@ -27,6 +27,7 @@ from handlers.intents.answering.cluster_answers import (
     tell_turnout,
 )
 from handlers.intents.answering.stage_answers import (
+    name_missing_units,
     tell_when_appraisal_begins,
     tell_when_sheet_can_change,
 )
@@ -344,19 +345,10 @@ def _tell_late(facts: Facts) -> Answer:
         return _say_no_scoring(facts)
     if facts.named_units:
         return _tell_progress_of_units(facts)
-    late = [row.short_name for row in progress.owing]
-    done = [row.short_name for row in progress.rows if row not in progress.owing]
-    sentence = join_lines(
-        t(
-            "<b>%(count)s/%(all)s</b> units have not handed in: %(names)s.",
-            count=len(late),
-            all=len(progress.rows),
-            names=join_first_names(late, t),
-        ),
-        done and t("These have handed in: %(names)s.", names=join_first_names(done, t)),
-    )
+    done = [row.short_name for row in progress.rows if progress.owing and row not in progress.owing]
+    others = done and t("These have handed in: %(names)s.", names=join_first_names(done, t))
     link = button(t("Progress board"), "board.show", facts.period)
-    return sentence if late else t("All units have handed in."), link
+    return join_lines(name_missing_units(facts), others), link
 
 
 def _tell_unit(facts: Facts) -> Answer:

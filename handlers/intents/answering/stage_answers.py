@@ -26,6 +26,19 @@ def describe_stage(facts: Facts) -> Markup:
     return t("The score table has been agreed.")
 
 
+def name_missing_units(facts: Facts) -> Markup:
+    """Name the units that have not handed in, or say that all have."""
+    t, late = facts.turn.t, [row.short_name for row in facts.rows if row.unit_id in facts.owing]
+    if not late:
+        return t("All units have handed in.")
+    return t(
+        "<b>%(count)s/%(all)s</b> units have not handed in: %(names)s.",
+        count=len(late),
+        all=len(facts.rows),
+        names=join_first_names(late, t),
+    )
+
+
 def tell_when_appraisal_begins(facts: Facts) -> Answer:
     """Say what the appraisal waits for; the head is also told who has yet to hand in."""
     t = facts.turn.t
@@ -36,17 +49,8 @@ def tell_when_appraisal_begins(facts: Facts) -> Answer:
             facts.running and not facts.told and t("You will get a message with its result."),
         )
         return sentence, button(t("Calendar"), "calendar.show", facts.cluster)
-    late = [row.short_name for row in facts.board.owing]
     sentence = join_lines(
-        t("The appraisal begins once you have closed self-scoring."),
-        t(
-            "<b>%(count)s/%(all)s</b> units have not handed in: %(names)s.",
-            count=len(late),
-            all=len(facts.rows),
-            names=join_first_names(late, t),
-        )
-        if late
-        else t("All units have handed in."),
+        t("The appraisal begins once you have closed self-scoring."), name_missing_units(facts)
     )
     return sentence, button(t("Close self-scoring"), "agreeing.close", facts.period)
 

@@ -9,6 +9,7 @@ from typing import Any, NamedTuple, Self
 
 from markupsafe import Markup
 
+from handlers.i18n import Translator
 from handlers.intents.facts import Facts
 from handlers.intents.parsing.names import list_namesakes
 from handlers.screen import Button
@@ -100,6 +101,11 @@ class Command:
     def remark(self, sentence: Markup) -> Self:
         """Return the command with a sentence about something that is not used."""
         return replace(self, remarks=tuple(dict.fromkeys((*self.remarks, sentence.striptags()))))
+
+    def drop_text(self, t: Translator) -> Self:
+        """Return a command whose message has a fixed text, and say which words are not in it."""
+        remark = t("The notice has a fixed text, without “%(words)s”.", words=self.text)
+        return replace(self, text="").remark(remark) if self.text else self
 
 
 class CommandProposal(NamedTuple):

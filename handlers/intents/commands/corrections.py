@@ -31,7 +31,7 @@ from models.announcements.actions import clean_announcement_text
 from models.meetings.rules import PLACE_LIMIT, clean_substitute_name
 from models.meetings.tables import MeetingKind
 from models.shared.leftovers import refuse_leftovers
-from models.shared.text import checked_reason, many_lines
+from models.shared.text import PARTICLES, checked_reason, many_lines, strip_courtesies
 
 _CORRECTING = (
     r"à|không|nhầm|thôi|đổi|sửa|chuyển|lùi|thành|sang|lại|cho|đến|tới|hết|hạn|vào|lúc|là|thêm"
@@ -62,15 +62,10 @@ def fill_slot(facts: Facts, command: Command, slot: CommandSlot, text: str) -> C
         )
     sentence = mark_slots(facts, many_lines(text, _LONGEST_SLOT))
     if slot is CommandSlot.PLACE:
-        return replace(
-            command,
-            place=many_lines(
-                sentence.drop("^(?:ở|tại|địa điểm(?: họp)?(?: là| :)?)|(?:nhé|ạ)$").typed,
-                PLACE_LIMIT,
-            ),
-        )
+        place = sentence.drop("^(?:ở|tại|địa điểm(?: họp)?(?: là| :)?)").typed
+        return replace(command, place=many_lines(strip_courtesies(place, PARTICLES), PLACE_LIMIT))
     if slot is CommandSlot.NAME and command.verb is Verb.CALL_MEETING:
-        return replace(command, name=capitalise(sentence.drop("(?:nhé|ạ)$").typed))
+        return replace(command, name=capitalise(strip_courtesies(sentence.typed, PARTICLES)))
     if slot is CommandSlot.NAME:
         name, title = read_person(sentence)
         return replace(command, name=clean_substitute_name(name), title=title or command.title)
@@ -146,7 +141,7 @@ def _change_place(facts: Facts, command: Command, sentence: Sentence) -> Command
             place, frame = named.typed, sentence.cut(0, sentence.locate(match)[0])
     if not place or sentence.find("đâu|nào"):
         return None
-    place = re.sub(r" (?:nhé|ạ)$", "", place)
+    place = strip_courtesies(place, PARTICLES)
     return fill_time(facts, replace(command, place=capitalise(place)), frame)
 
 

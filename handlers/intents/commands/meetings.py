@@ -148,12 +148,7 @@ class MoveMeeting(_OfMeeting):
         if command.days:
             start = find_start_time(self._load(facts, command)) + timedelta(days=command.days)
             command = replace(command, at=start.isoformat(), days=0)
-        if command.text:
-            remark = facts.turn.t(
-                "The notice has a fixed text, without “%(words)s”.", words=command.text
-            )
-            command = replace(command, text="").remark(remark)
-        return command
+        return command.drop_text(facts.turn.t)
 
     def propose(self, facts: Facts, command: Command) -> CommandProposal:
         t = facts.turn.t

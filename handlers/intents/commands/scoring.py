@@ -176,12 +176,7 @@ class MoveDeadline(_OfPeriod):
 
     def complete(self, facts: Facts, command: Command) -> Command:
         start = max(facts.turn.now, _get_period(facts, command).due_at)
-        if command.text:
-            remark = facts.turn.t(
-                "The notice has a fixed text, without “%(words)s”.", words=command.text
-            )
-            command = replace(command, text="").remark(remark)
-        return _count_days(super().complete(facts, command), start)
+        return _count_days(super().complete(facts, command.drop_text(facts.turn.t)), start)
 
     def propose(self, facts: Facts, command: Command) -> CommandProposal:
         t, latest = facts.turn.t, _get_period(facts, command)

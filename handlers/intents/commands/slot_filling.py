@@ -47,8 +47,9 @@ _BETWEEN_CLAUSES = rf"(?<!{UNIT} )[,;]|[,;](?! (?:bên )?{UNIT})"
 _TIMES = f"(?:{'|'.join(TIMES)})"
 _INSTEAD_OF = rf"(?:thay (?:vì|cho)|chứ không phải)(?: \S+)?(?: (?:{DAY}|{HOUR}))+"
 _REPLACED_TIME = (
-    rf"{_INSTEAD_OF}|(?:(?:từ|hạn|là)(?: \S+)?? {_TIMES}(?: {_TIMES})*|{_TIMES}(?= (?:, )?(?:đến|tới)"
-    rf" |(?: \S+){{0,3}} (?:sang|thành|xuống|qua|lên) |(?: [^,; ]+){{2,}} [,;] ))(?= .+ {_TIMES})"
+    rf"{_INSTEAD_OF}|(?:(?:từ|hạn|là)(?: \S+)?? {_TIMES}(?: {_TIMES})*"
+    rf"|{_TIMES}(?= (?:, )?(?:đến|tới) |(?: \S+){{0,3}} (?:sang|thành|xuống|qua|lên) "
+    rf"|(?: [^,; ]+){{2,}} [,;] ))(?= .+ {_TIMES})"
 )
 """A time before the one that counts: “từ 8h sang 14h”, “mai hết hạn rồi, cho thêm 2 ngày”."""
 _MANNER = r"(?:biểu quyết|bỏ phiếu|bình chọn) (?P<how>[^:]+) :"
@@ -204,9 +205,7 @@ def _read_reminder(facts: Facts, wording: Wording, last: LastQuestion) -> Comman
     is_for_all = sentence.find(rf"{EVERYBODY}|hết|ai|mấy|những")
     if not (command.units or sentence.find(STRANGER)):
         command = replace(command, units=(not is_for_all and last.units) or tuple(facts.owing))
-    if unused := wording.quote(FreeTextKind.TEXT):
-        remark = facts.turn.t("The notice has a fixed text, without “%(words)s”.", words=unused)
-        command = command.remark(remark)
+    command = replace(command, text=wording.quote(FreeTextKind.TEXT)).drop_text(facts.turn.t)
     if frame.find("báo cáo(?! tự)|giao ước|đăng ký|góp ý"):
         return command.remark(facts.turn.t("This reminder is about the self-assessment only."))
     return command

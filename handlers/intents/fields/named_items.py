@@ -347,18 +347,21 @@ def _propose(
         is_lost = unread[0].words and not links[0].to.startswith(PROPOSING)
         notice = turn.t("I am not sure of a result in that, so nothing was saved.")
         return ScreenOpening(links[0], notice if is_lost else NO_WORDS, is_explicit=True)
-    facts = Facts(turn)
-    named = mark_slots(facts, GROUNDS.split(turn.text[:LONGEST])[0]).drop(
-        f"(?<=. ){UNIT}(?= (?!nhé|ạ)\\w)"
-    )
-    others = name_units(facts, tuple({*named.list_values(UNIT)} - {facts.unit}))
-    refuse_leftovers((), (*(clause.text for clause in unread), others))
+    refuse_leftovers((), (*(clause.text for clause in unread), _name_other_units(turn)))
     if has_rest and figures:
         rest = _find_rest(turn, place, sheet, [*figures])
     if len(figures) == 1 and rest is None:
         link = button("", PROPOSING, sheet.status.sheet_id, *figures.popitem())
         return ScreenOpening(link, is_explicit=True)
     return propose_answers(sheet, ProposedAnswers(figures, rest), turn.t) or place.redraw()
+
+
+def _name_other_units(turn: Turn) -> str:
+    """Name the other units at either end of a statement; within it they only play a part."""
+    facts = Facts(turn)
+    statement = mark_slots(facts, GROUNDS.split(turn.text[:LONGEST])[0])
+    named = statement.drop(rf"(?<=. ){UNIT}(?= (?!nhé|ạ)\w)").list_values(UNIT)
+    return name_units(facts, tuple({*named} - {facts.unit}))
 
 
 def _read_answer(sheet: SheetView, clause: Clause, item: Item) -> str:

@@ -37,7 +37,6 @@ _ALL_POINTS = re.compile(r"\b(?:cho|len|thanh) (?:diem )?toi da\b")
 _OWN_POINTS = re.compile(r"\b(?:nhu|bang|theo) (?:\w+ ){0,3}tu cham\b")
 _DENIAL = re.compile(r"\b(?:khong|ko|dung|chua)(?: \w+)? $")
 _HALF_POINT = re.compile(r"\bn[ửu]a (?=[đd]i[ểe]m\b)", re.IGNORECASE)
-_OWN_CUT = re.compile(r"^\D*?\bt[ựu] (?:r[úu]t|tr[ừu]) ([0-9][0-9,.]*)(?: ?đ(?:iểm)?\b)?")
 _LEAD_IN = USUAL_WORDS | frozenset(
     re.findall(
         r"\w+",
@@ -70,8 +69,8 @@ def split_off_units(text: str, units: Sequence[MemberUnit]) -> tuple[list[int], 
 def read_score_clauses(text: str, table: ItemIndex) -> list[Clause]:
     """Cut a sentence without its units' names at its items."""
     change = BECAUSE.split(text, maxsplit=1)[0]
-    plain = _OWN_CUT.sub(r"trừ \1 điểm", _HALF_POINT.sub("0,5 ", change))
-    return read_clauses(_PROPOSER.sub("", plain + text[len(change) :]), table)
+    plain = _HALF_POINT.sub("0,5 ", change) + text[len(change) :]
+    return read_clauses(_PROPOSER.sub("", plain), table)
 
 
 def list_other_names(clause: Clause, units: Sequence[MemberUnit], *, has_unit: bool) -> list[str]:

@@ -400,7 +400,7 @@ async def test_an_unknown_unit_is_not_taken_for_the_one_on_screen(stage):
 
     await hall.phone.send("lhp mục I.1.1 còn 85")
 
-    assert ("đơn vị nào" in hall.text, "→ 85" in hall.text) == (True, False)
+    assert ("“lhp”" in hall.text, "→ 85" in hall.text) == (True, False)
 
 
 async def test_the_hall_reads_a_proposal_and_the_chair_sees_its_tie(stage):
