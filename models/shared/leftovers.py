@@ -26,6 +26,13 @@ _TELLING = re.compile(
     ),
     re.IGNORECASE,
 )
+_ALTERATIONS = {
+    r"1\b": "2",
+    "[0-9]+": "1",
+    "-(?! )": "+",
+    "trừ|bớt|giảm": "cộng",
+    "cộng|tăng": "trừ",
+}
 _PART = re.compile(r"(?:[^,;\n]|,(?=[0-9]))+")
 
 
@@ -76,6 +83,9 @@ def _take_out(text: str, matches: list[re.Match[str]]) -> str:
 
 
 def _alter(text: str, match: re.Match[str]) -> str:
-    """Put another figure in place of one, since a reader may assume the same where it has none."""
-    other = re.sub("^[0-9]+", lambda figure: "2" if figure[0] == "1" else "1", match[0])
-    return text[: match.start()] + other + text[match.end() :]
+    """Change a figure or turn a sign round: without them, 10 − 5 would still come to 5."""
+    rest = text[match.start() :]
+    for pattern, other in _ALTERATIONS.items():
+        if found := re.match(allow_bare_letters(pattern), rest, re.IGNORECASE):
+            return text[: match.start()] + other + rest[found.end() :]
+    return _take_out(text, [match])

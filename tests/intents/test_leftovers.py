@@ -91,6 +91,8 @@ def read_change(document, text):
     [
         ("I.3 chỉ đạt 95% vì chậm", "9"),
         ("I.3 +1 vì đã bổ sung", "9"),
+        ("I.3 trừ 4 điểm vì chậm", "4"),
+        ("I.3 -4 vì chậm", "4"),
         ("I.3 từ 8 xuống 6 vì chậm 2 tháng", "6"),
         ("I.3 tăng 1 điểm, lên 9, vì đã bổ sung", "9"),
         ("I.3 còn 6 điểm, chậm 2 dự án ở Lê Lợi", "6"),
