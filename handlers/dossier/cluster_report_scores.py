@@ -320,7 +320,7 @@ def _compare_means(table: ScoreTable, before: ScoreTable, when: str, t: Translat
     both = old.keys() & new.keys()
     if not both or _sum_maxima(table) != _sum_maxima(before):
         return ""
-    change = _average(new[unit] for unit in both) - _average(old[unit] for unit in both)
+    change = _average(new[unit] - old[unit] for unit in both)
     average = t("The average")
     if old.keys() != new.keys():
         average = t.n(

@@ -16,7 +16,6 @@ from handlers.voting.papers.count_files import issue_count_minutes
 from models.dossier.actions import dossier as act
 from models.dossier.actions.dossier_facts import accept_spellings
 from models.dossier.actions.enclosures import number_enclosed_minutes
-from models.dossier.actions.paper_details import note_download
 from models.dossier.queries.dossier import DossierState, dossier_state
 from models.dossier.queries.dossier_facts import list_differences
 from models.dossier.rules.dossier import PaperKind, parse_receipt
@@ -60,12 +59,9 @@ def show_dossier(turn: Turn, cluster_id: int, year: int) -> Screen:
     dossier = _read_dossier(turn, cluster_id, year)
     if dossier.may_run and not dossier.sent_on:
         return view.render_draft(_check_progress(turn, dossier), turn.today, turn.t)
-    is_head, handover = (
-        access.may(turn.me, cluster_id, Right.RUN, year),
-        _offer_handover(turn, dossier),
-    )
+    handover = _offer_handover(turn, dossier)
     differences = list_differences(turn.session, cluster_id, year) if dossier.sent_on else ()
-    return view.render_dossier(dossier, turn.t, handover, is_head=is_head, differences=differences)
+    return view.render_dossier(dossier, turn.t, handover, differences=differences)
 
 
 def _offer_handover(turn: Turn, dossier: DossierState) -> Button | None:
@@ -99,10 +95,8 @@ def download_draft(turn: Turn, cluster_id: int, year: int) -> Screen:
     if dossier.unnumbered and _is_complete(turn, dossier):
         _number_count_minutes(turn, cluster_id, year)
         dossier = load_dossier(turn, cluster_id, year)
-    fingerprint = files.load_dossier_year_data(turn, dossier, turn.today).fingerprint
-    note_download(turn.session, turn.me, cluster_id, year, fingerprint)
     # The second tap of a double tap must not record it as sent.
-    return replace(_send_draft(turn, dossier), unasked=True)
+    return replace(_send_draft(turn, dossier, files.keep_download(turn, dossier)), unasked=True)
 
 
 def _is_complete(turn: Turn, dossier: DossierState) -> bool:
@@ -112,8 +106,8 @@ def _is_complete(turn: Turn, dossier: DossierState) -> bool:
     )
 
 
-def _send_draft(turn: Turn, dossier: DossierState) -> Screen:
-    file = files.zip_draft_dossier(turn, dossier)
+def _send_draft(turn: Turn, dossier: DossierState, kept: File | None = None) -> Screen:
+    file = kept or files.zip_draft_dossier(turn, dossier)
     screen = show_editable_papers(turn, dossier.cluster_id, dossier.year).with_files(file)
     return view.warn_of_unnumbered_minutes(screen, dossier, turn.t)
 
@@ -133,35 +127,29 @@ def send_archive(turn: Turn, cluster_id: int, year: int, number: int = 0) -> Scr
 # -- one paper --------------------------------------------------------------------------------
 
 
-def _read_kind(name: str) -> PaperKind:
-    if name not in set(PaperKind):
-        raise UnknownButton
-    return PaperKind(name)
-
-
 @on.show("dossier.paper")
-def show_paper(turn: Turn, cluster_id: int, year: int, name: str) -> Screen:
+def show_paper(turn: Turn, cluster_id: int, year: int, name: PaperKind) -> Screen:
     """Show one paper of the dossier."""
     progress = _check_progress(turn, load_dossier(turn, cluster_id, year))
-    return view.render_paper(progress, _read_kind(name), turn.today, turn.t)
+    return view.render_paper(progress, name, turn.today, turn.t)
 
 
 @on.show("dossier.draft", needs="file")
-def send_paper_draft(turn: Turn, cluster_id: int, year: int, name: str) -> Screen:
+def send_paper_draft(turn: Turn, cluster_id: int, year: int, name: PaperKind) -> Screen:
     """Send the draft of one paper."""
     dossier = load_dossier(turn, cluster_id, year)
     snapshot = files.load_dossier_year_data(turn, dossier, turn.today)
-    drafts = files.draft_paper(turn, snapshot, dossier.paper(_read_kind(name)))
+    drafts = files.draft_paper(turn, snapshot, dossier.paper(name))
     return show_paper(turn, cluster_id, year, name).with_files(*drafts)
 
 
 @on.file("dossier.file")
-def replace_draft_with_upload(turn: Turn, cluster_id: int, year: int, name: str) -> Screen:
+def replace_draft_with_upload(turn: Turn, cluster_id: int, year: int, name: PaperKind) -> Screen:
     """Put the head's own file in the place of a draft."""
     dossier, upload, t = load_dossier(turn, cluster_id, year), turn.upload, turn.t
     if upload is None:
         raise FileNotExpected
-    args = (turn.session, turn.me, cluster_id, year, _read_kind(name))
+    args = (turn.session, turn.me, cluster_id, year, name)
     act.finish_paper(*args, upload.sha256, upload.name, turn.now)
     return show_editable_papers(turn, cluster_id, year).with_notice(
         t("✅ The file is in the draft of the correction.")
@@ -171,9 +159,9 @@ def replace_draft_with_upload(turn: Turn, cluster_id: int, year: int, name: str)
 
 
 @on.show("dossier.finished", needs="file")
-def send_own_file(turn: Turn, cluster_id: int, year: int, name: str) -> Screen:
+def send_own_file(turn: Turn, cluster_id: int, year: int, name: PaperKind) -> Screen:
     """Send the file that the head has put in the place of a draft."""
-    paper_state = load_dossier(turn, cluster_id, year).paper(_read_kind(name))
+    paper_state = load_dossier(turn, cluster_id, year).paper(name)
     screen = show_paper(turn, cluster_id, year, name)
     return (
         screen.with_files(File(paper_state.file_name, stored=paper_state.sha256))
@@ -183,10 +171,10 @@ def send_own_file(turn: Turn, cluster_id: int, year: int, name: str) -> Screen:
 
 
 @on.act("dossier.again")
-def restore_draft(turn: Turn, cluster_id: int, year: int, name: str) -> Screen:
+def restore_draft(turn: Turn, cluster_id: int, year: int, name: PaperKind) -> Screen:
     """Take the head's own file out, so that the draft is enclosed again."""
     load_dossier(turn, cluster_id, year)
-    act.restore_drafted_paper(turn.session, turn.me, cluster_id, year, _read_kind(name), turn.now)
+    act.restore_drafted_paper(turn.session, turn.me, cluster_id, year, name, turn.now)
     notice = turn.t("The dossier holds the draft again.")
     return show_paper(turn, cluster_id, year, name).with_notice(notice)
 
@@ -223,13 +211,11 @@ def take_sending_day(turn: Turn, cluster_id: int, year: int) -> Screen:
 def record_sending(turn: Turn, cluster_id: int, year: int, day: str = "") -> Screen:
     """Record that the dossier went today or on that day, and store it; pressed twice, once."""
     act.lock_dossier(turn.session, turn.me, cluster_id, year)
-    is_first = load_dossier(turn, cluster_id, year).sent_on is None
-    went_on = _read_day(day) or turn.today
-    if (
-        honours.forward_proposals(turn.session, turn.me, cluster_id, year, went_on, turn.now)
-        or is_first
-    ):
-        files.issue_dossier(turn, cluster_id, year, went_on)
+    dossier, went_on = load_dossier(turn, cluster_id, year), _read_day(day) or turn.today
+    signed = files.find_signed_download(turn, dossier, went_on)
+    count = honours.forward_proposals(turn.session, turn.me, cluster_id, year, went_on, turn.now)
+    if count or dossier.sent_on is None:
+        files.issue_dossier(turn, cluster_id, year, went_on, signed)
     return show_dossier(turn, cluster_id, year).with_notice(
         turn.t("✅ The dossier is recorded as sent.")
     )
@@ -283,8 +269,9 @@ def send_correction(turn: Turn, cluster_id: int, year: int, number: int) -> Scre
     """Record that the correction went today, and store it; pressed twice, once."""
     if not act.note_correction(turn.session, turn.me, cluster_id, year, number, turn.now):
         return show_dossier(turn, cluster_id, year)
+    signed = files.find_signed_download(turn, _read_dossier(turn, cluster_id, year), turn.today)
     honours.forward_proposals(turn.session, turn.me, cluster_id, year, turn.today, turn.now)
-    files.issue_dossier(turn, cluster_id, year, turn.today)
+    files.issue_dossier(turn, cluster_id, year, turn.today, signed)
     notice = turn.t("✅ The correction is recorded as sent.")
     return show_dossier(turn, cluster_id, year).with_notice(notice)
 

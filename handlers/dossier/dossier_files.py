@@ -1,4 +1,4 @@
-"""The files of a dossier: all drafted from one snapshot, and stored when it is sent."""
+"""The files of a dossier: all drafted from one snapshot, and kept as they were signed."""
 
 import json
 from collections.abc import Sequence
@@ -32,9 +32,9 @@ from handlers.turn import Turn
 from handlers.voting.papers.count_files import count_remaining_gaps, list_count_files
 from handlers.voting.papers.meeting_minutes_download import find_minutes_sent_on, make_minutes_files
 from handlers.year import report_names
-from models.dossier.actions.dossier import announce_edition, note_unfinished
+from models.dossier.actions.dossier import announce_edition, lock_dossier, note_unfinished
 from models.dossier.actions.dossier_facts import remember_facts
-from models.dossier.actions.paper_details import note_sent_numbers
+from models.dossier.actions.paper_details import note_download, note_sent_numbers
 from models.dossier.queries.changed_decisions import list_changed_honours, list_changed_offices
 from models.dossier.queries.cluster_report import ClusterReport
 from models.dossier.queries.dossier import (
@@ -60,7 +60,7 @@ from models.scoring.queries.period import find_period
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.tables import PeriodCode
 from models.shared.dates import end_of_day, local_date
-from models.shared.issued_papers import Edition, read_storing_time
+from models.shared.issued_papers import Edition, list_editions, read_storing_time
 from models.voting.queries.corrections import find_open_revote
 from models.voting.queries.minutes import Issuing, load_issuer
 from models.voting.queries.provisional_results import require_final_year
@@ -132,6 +132,11 @@ class DossierSnapshot:
             ]
         )
 
+    @property
+    def is_downloaded(self) -> bool:
+        """Whether the papers that the head took last can still be signed."""
+        return self.details.downloaded == self.fingerprint
+
     def name_file(self, kind: PaperKind, suffix: str = "docx") -> str:
         """Return the file name of one of the papers."""
         dossier = self.dossier
@@ -172,7 +177,7 @@ def check_dossier(turn: Turn, snapshot: DossierSnapshot) -> DossierProgress:
         stage=period.stage if period else None,
         needs_new_vote=_needs_new_vote(snapshot),
         is_in_office=may(turn.me, dossier.cluster_id, Right.RUN),
-        is_downloaded=snapshot.details.downloaded == snapshot.fingerprint,
+        is_downloaded=snapshot.is_downloaded,
         open_session=find_open_session(turn.session, count.refs[: count.missing]),
         bare_decrees=tuple(list_without_subject(_list_basis(turn, snapshot))),
         differences=snapshot.differences,
@@ -205,13 +210,57 @@ def _check_paper(turn: Turn, snapshot: DossierSnapshot, paper: DossierPaperState
     return PaperCheck(paper, is_final, None if None in counts and not gaps else gaps)
 
 
-def issue_dossier(turn: Turn, cluster_id: int, year: int, dated: date) -> None:
-    """Store the dossier as it is now as its next edition. Raises ResultProvisional."""
+def keep_download(turn: Turn, dossier: DossierState) -> File:
+    """Store the papers that the head takes to be signed, and return them as one ZIP.
+
+    While they say the same as those that she took last, she gets those again, with their date.
+    """
+    lock_dossier(turn.session, turn.me, dossier.cluster_id, dossier.year)
+    turn = in_cluster_language(turn, dossier.cluster_id)
+    snapshot = load_dossier_year_data(turn, dossier, turn.today)
+    kept = _find_download(turn, snapshot)
+    if kept is None or kept.fingerprint != _hash_papers(turn, snapshot, kept):
+        number = len(list_editions(turn.session, dossier.download_subject)) + 1
+        kept = Edition(
+            dossier.download_subject, number, turn.today, False, _hash_papers(turn, snapshot)
+        )
+        store_edition(turn, kept, draft_all_dossier_papers(turn, snapshot))
+    note_download(turn.session, turn.me, dossier.cluster_id, dossier.year, snapshot.fingerprint)
+    return _zip_papers(dossier, len(dossier.editions) + 1, load_edition(turn, kept))
+
+
+def _hash_papers(turn: Turn, snapshot: DossierSnapshot, like: Edition | None = None) -> str:
+    """Hash what the papers say, under the date and hour of `like` if that is given."""
+    if like:
+        snapshot = replace(snapshot, dated=like.dated, at=read_storing_time(turn.session, like))
+    papers = draft_all_dossier_papers(turn, snapshot)
+    contents = [x.paper_id or x.stored or (x.wording or {})["data"] for x in papers]
+    return hash_value(json.dumps(contents))
+
+
+def _find_download(turn: Turn, snapshot: DossierSnapshot) -> Edition | None:
+    downloads = list_editions(turn.session, snapshot.dossier.download_subject)
+    return downloads[-1] if downloads and snapshot.is_downloaded else None
+
+
+def find_signed_download(turn: Turn, dossier: DossierState, went_on: date) -> Edition | None:
+    """Find the last download, unless it followed the sending or the dossier has changed since."""
+    kept = _find_download(turn, load_dossier_year_data(turn, dossier, turn.today))
+    return kept if kept and kept.dated <= went_on else None
+
+
+def issue_dossier(
+    turn: Turn, cluster_id: int, year: int, dated: date, signed: Edition | None = None
+) -> None:
+    """Store the next edition: the `signed` download, else the papers as they are now.
+
+    Raises ResultProvisional.
+    """
     require_final_year(turn.session, cluster_id, year)
-    turn = in_cluster_language(turn, cluster_id)
+    turn, dated = in_cluster_language(turn, cluster_id), signed.dated if signed else dated
     dossier = dossier_state(turn.session, turn.me, cluster_id, year, turn.now)
     snapshot = load_dossier_year_data(turn, dossier, dated)
-    _store_dossier(turn, snapshot, dossier.next_edition(dated))
+    _store_dossier(turn, snapshot, dossier.next_edition(dated), signed)
     note_sent_numbers(turn.session, snapshot.details)
     announce_edition(turn.session, cluster_id, year, turn.now)
 
@@ -228,10 +277,12 @@ def store_missing_sent_edition(turn: Turn, cluster_id: int, year: int) -> None:
         _store_dossier(turn, snapshot, edition)
 
 
-def _store_dossier(turn: Turn, snapshot: DossierSnapshot, edition: Edition) -> None:
+def _store_dossier(
+    turn: Turn, snapshot: DossierSnapshot, edition: Edition, signed: Edition | None = None
+) -> None:
     dossier = snapshot.dossier
     papers = draft_all_dossier_papers(turn, snapshot)
-    store_edition(turn, edition, papers)
+    store_edition(turn, edition, load_edition(turn, signed) if signed else papers)
     if not edition.redrawn:
         wording = json.dumps([paper.wording for paper in papers], ensure_ascii=False)
         remember_facts(turn.session, dossier.cluster_id, dossier.year, wording)
@@ -242,18 +293,19 @@ def _store_dossier(turn: Turn, snapshot: DossierSnapshot, edition: Edition) -> N
 
 def zip_stored_dossier(turn: Turn, dossier: DossierState, edition: Edition) -> File:
     """Return a stored edition as one ZIP."""
-    when = format_edition_suffix(dossier.year, edition.number)
-    name = build_file_name("ho-so-khen-thuong", dossier.cluster_name, when, "zip")
-    return File(name, parts=load_edition(turn, edition))
+    return _zip_papers(dossier, edition.number, load_edition(turn, edition))
 
 
 def zip_draft_dossier(turn: Turn, dossier: DossierState) -> File:
     """Return what would be sent today as one ZIP."""
-    when = format_edition_suffix(dossier.year, len(dossier.editions) + 1)
-    name = build_file_name("ho-so-khen-thuong", dossier.cluster_name, when, "zip")
+    papers = draft_all_dossier_papers(turn, load_dossier_year_data(turn, dossier, turn.today))
+    return _zip_papers(dossier, len(dossier.editions) + 1, papers)
+
+
+def _zip_papers(dossier: DossierState, number: int, papers: tuple[File, ...]) -> File:
+    when = format_edition_suffix(dossier.year, number)
     return File(
-        name,
-        parts=draft_all_dossier_papers(turn, load_dossier_year_data(turn, dossier, turn.today)),
+        build_file_name("ho-so-khen-thuong", dossier.cluster_name, when, "zip"), parts=papers
     )
 
 

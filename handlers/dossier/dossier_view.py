@@ -248,31 +248,49 @@ def render_paper(progress: DossierProgress, kind: PaperKind, today: date, t: Tra
     """Draw one paper: its draft, what it waits for, and a file that takes its place."""
     dossier, check = progress.dossier, progress.check(kind)
     key, entry = (dossier.cluster_id, dossier.year), describe_paper(progress, check, t)
-    args = (*key, kind.value)
-    buttons: list[Button | None] = [steps.offer_unfinished_work_for_paper(progress, kind, today, t)]
-    if check.paper.sha256:
-        buttons.append(button(t("📎 Open the file"), "dossier.finished", *args))
-        buttons.append(button(t("↩️ Use the draft again"), "dossier.again", *args))
-    elif check.gaps and progress.list_lacking(kind):
+    buttons = [steps.offer_unfinished_work_for_paper(progress, kind, today, t)]
+    if check.gaps and progress.list_lacking(kind):
         buttons.append(button(t("✏️ Fill in what is lacking"), "dossier.details", *key, YEAR_END, 1))
-    if check.paper.drafted:
-        buttons.append(button(t("📝 Draft as a file"), "dossier.draft", *args))
+    buttons += list_file_buttons(dossier, check.paper, t)
     if kind in (PaperKind.SUBMISSION, PaperKind.PROPOSALS):
         buttons.append(button(t("🏅 Add or change proposals"), "honours.show", *key))
-    is_cited_bare = (
-        kind is PaperKind.SUBMISSION and progress.bare_decrees and not check.paper.sha256
-    )
-    if is_cited_bare:
+    if kind is PaperKind.SUBMISSION and progress.bare_decrees and not check.paper.sha256:
         buttons.append(button(t("✏️ Change the legal basis"), "basis.show", *key))
+        entry = replace(entry, note=join_lines(entry.note, _warn_of_bare_decrees(progress, t)))
     if kind is PaperKind.REPORT and progress.late_units:
         buttons.append(button(t("👥 Reports of the units"), "report.list", *key, YEAR_END))
+    return compose_paper(dossier, kind, entry, buttons, t)
+
+
+def list_file_buttons(
+    dossier: DossierState, paper: DossierPaperState, t: Translator
+) -> list[Button]:
+    """List the buttons for the head's own file of a paper, and for its draft."""
+    args = (dossier.cluster_id, dossier.year, paper.kind.value)
+    own = [
+        button(t("📎 Open the file"), "dossier.finished", *args),
+        button(t("↩️ Use the draft again"), "dossier.again", *args),
+    ]
+    draft = button(t("📝 Draft as a file"), "dossier.draft", *args)
+    return [*(own if paper.sha256 else ()), *([draft] if paper.drafted else ())]
+
+
+def compose_paper(
+    dossier: DossierState,
+    kind: PaperKind,
+    entry: Entry,
+    buttons: Sequence[Button | None],
+    t: Translator,
+) -> Screen:
+    """Make a paper's line its screen, which takes a file; the first button is the main one."""
+    args = (dossier.cluster_id, dossier.year, kind.value)
     route = pack("dossier.paper", *args)
     offered = [offer for offer in buttons if offer and offer.to != route]
     layout = Layout(
         entry.label,
         context=_name_correction(dossier, t) if dossier.sent_on else name_dossier(dossier.year, t),
         status=entry.status,
-        body=join_lines(entry.note, is_cited_bare and _warn_of_bare_decrees(progress, t)),
+        body=entry.note,
         footnote=t("To use a paper of your own instead of the draft, send its file here."),
     )
     back = _offer_back(dossier, t, "dossier.correct" if dossier.sent_on else "dossier.show")
@@ -288,8 +306,11 @@ def _warn_of_bare_decrees(progress: DossierProgress, t: Translator) -> Markup:
 
 
 def _list_unfinished(progress: DossierProgress, t: Translator) -> tuple[Entry, ...]:
+    """List what is wrong with the papers that are about to be stored."""
     heading = t("These papers are not finished")
-    return tuple(
+    changed = t("The dossier has changed since you downloaded it. The new papers will be kept.")
+    is_outdated = progress.details.downloaded and not progress.is_downloaded
+    return list_warnings([changed] if is_outdated else []) + tuple(
         replace(describe_paper(progress, check, t), heading="" if position else heading)
         for position, check in enumerate(progress.unfinished)
     )
@@ -300,6 +321,25 @@ def confirm_sending(
 ) -> Screen:
     """Ask for the day of sending, or read a typed one back, below every unfinished paper."""
     dossier, late = progress.dossier, progress.late_units
+    unreported = t.n(
+        "%(count)s unit has not reported, and no longer can afterwards.",
+        "%(count)s units have not reported, and no longer can afterwards.",
+        late,
+    )
+    entries = (
+        *list_warnings(
+            [warning], t("View"), pack("honours.show", dossier.cluster_id, dossier.year)
+        ),
+        *list_warnings([unreported] if late else []),
+        *_list_unfinished(progress, t),
+    )
+    return ask_sending_day(dossier, day, entries, t)
+
+
+def ask_sending_day(
+    dossier: DossierState, day: date | None, entries: tuple[Entry, ...], t: Translator
+) -> Screen:
+    """Ask for the day of sending, or read a typed one back, below these rows."""
     key = (dossier.cluster_id, dossier.year)
     args = (*key, day.isoformat()) if day else key
     label = t("✅ Record %(day)s", day=t.date(day)) if day else t("✅ Today")
@@ -309,19 +349,10 @@ def confirm_sending(
             t("The dossier was sent on %(day)s.", day=t.date(day)),
             t("To change the day, type it again. The units are told."),
         )
-    unreported = t.n(
-        "%(count)s unit has not reported, and no longer can afterwards.",
-        "%(count)s units have not reported, and no longer can afterwards.",
-        late,
-    )
     layout = Layout(
         t("When was the dossier sent?"),
         context=name_dossier(dossier.year, t),
-        entries=(
-            *list_warnings([warning], t("View"), pack("honours.show", *key)),
-            *list_warnings([unreported] if late else []),
-            *_list_unfinished(progress, t),
-        ),
+        entries=entries,
         question=question,
         footnote=t("Once sent, the dossier is kept as it is; a change needs a correction."),
     )
@@ -341,7 +372,6 @@ def render_dossier(
     t: Translator,
     handover: Button | None = None,
     *,
-    is_head: bool = False,
     differences: Sequence[FactDifference] = (),
 ) -> Screen:
     """Draw what was sent and what came of it; `handover` is offered while that is still to do."""
@@ -369,7 +399,7 @@ def render_dossier(
         if dossier.may_run
         else [button(t("🏅 Proposals for honours"), "honours.show", *key)]
     )
-    names = offer_name_correction(dossier.cluster_id, t) if is_head else None
+    names = offer_name_correction(dossier.cluster_id, t) if dossier.may_run else None
     rows = _arrange_buttons(main, (*links, names), home_button(t))
     return compose(layout, rows, route=pack("dossier.show", *key))
 
@@ -466,8 +496,13 @@ def _name_correction(dossier: DossierState, t: Translator) -> Markup:
 
 
 def ask_to_record_correction(progress: DossierProgress, t: Translator) -> Screen:
-    """Ask before an edition is stored for good."""
-    dossier = progress.dossier
+    """Ask before an edition is stored for good, below what is doubtful in it."""
+    entries = (*_warn_of_doubtful_honours(progress, t), *_list_unfinished(progress, t))
+    return confirm_edition(progress.dossier, entries, t)
+
+
+def confirm_edition(dossier: DossierState, entries: tuple[Entry, ...], t: Translator) -> Screen:
+    """Ask whether the next edition was sent today, below these rows."""
     key, number = (dossier.cluster_id, dossier.year), len(dossier.editions) + 1
     warning = t(
         "It replaces edition %(old)s and cannot be deleted. If nothing has changed, no "
@@ -478,7 +513,7 @@ def ask_to_record_correction(progress: DossierProgress, t: Translator) -> Screen
         t("Record edition %(number)s as sent today?", number=number),
         context=name_dossier(dossier.year, t),
         body=warning,
-        entries=(*_warn_of_doubtful_honours(progress, t), *_list_unfinished(progress, t)),
+        entries=entries,
     )
     yes = button(
         t("✅ Record edition %(number)s", number=number), "dossier.corrected", *key, number

@@ -179,9 +179,9 @@ def toggle_item_handed_over(turn: Turn, handover_id: int, place: int, given: boo
 
 @on.act("handover.all")
 def tick_all(turn: Turn, handover_id: int) -> Screen:
-    """Mark all lines without an explanation as handed over."""
+    """Mark everything that is recorded, and has no explanation, as handed over."""
     lines = _load_own_list(turn, handover_id).lines
-    places = [place for place, line in enumerate(lines) if not line.note]
+    places = [place for place, line in enumerate(lines) if not line.settled]
     act.mark_handed_over(turn.session, turn.me, handover_id, places, turn.now, given=True)
     return _show_list(turn, handover_id)
 

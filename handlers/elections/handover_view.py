@@ -46,6 +46,7 @@ def name_item(code: str, title: str, t: Translator) -> Markup:
         "summary": t("Summary table of points"),
         "minutes": t("Minutes of the meetings, count minutes"),
         "submission": t("Reports, submission and the standing body's reply"),
+        "dossier": t("Reports and submission"),
         "contacts": t("Contact list of the units"),
         "questions": t("Open questions"),
         "pennant": t("Rotating pennant of the head"),
@@ -116,7 +117,7 @@ def _name_line(number: int, line: HandoverLine, t: Translator) -> str:
 def _find_status(line: HandoverLine, t: Translator) -> Status:
     if line.given:
         return Status(t("Handed over"), "good")
-    return Status(t("Not handed over"), "neutral" if line.note else "waiting")
+    return Status(t("Not handed over"), "neutral" if line.settled else "waiting")
 
 
 def _describe_line(number: int, line: HandoverLine, t: Translator) -> Entry:
@@ -156,7 +157,7 @@ def _find_main_button(state: HandoverState, t: Translator) -> Button | None:
         return None
     args = (state.handover_id, state.version)
     if state.outgoing_at is None and not state.settled:
-        main = button(t("☑️ All are handed over"), "handover.all", state.handover_id)
+        main = button(t("☑️ Hand over the papers kept here"), "handover.all", state.handover_id)
     elif state.outgoing_at is None and state.stands_in and state.takes:
         main = button(t("✅ The other unit has signed on paper"), "handover.give", *args)
     elif state.outgoing_at is None:
@@ -228,7 +229,7 @@ def _compose_letter(state: HandoverState, body: str, style: str, t: Translator) 
         context=state.cluster_name,
         body=join_paragraphs(_name_sides(state, t), body),
     )
-    label = t("🤝 Open the handover list")
+    label = t("🤝 Handover list")
     return compose(
         layout,
         ((button(label, "handover.show", state.cluster_id, state.year, style=style),),),
@@ -397,6 +398,6 @@ def render_done_letter(handover: HandoverState, t: Translator) -> Screen:
     body = t(
         "Both units have confirmed the handover: %(given)s of %(all)s lines handed over.",
         given=sum(line.given for line in handover.lines),
-        all=len(handover.lines),
+        all=sum(line.is_stated for line in handover.lines),
     )
     return _compose_letter(handover, body, "", t)

@@ -13,7 +13,11 @@ from handlers.home.overview import describe_next_calendar_step, write_overview
 from handlers.home.reader_facts import Situation
 from handlers.home.recent_decisions import offer_repairs
 from handlers.home.tasks.correction_tasks import list_correction_tasks, warn_of_overtaken_honours
-from handlers.home.tasks.dossier_tasks import list_report_tasks, list_review_wrap_up_tasks
+from handlers.home.tasks.dossier_tasks import (
+    list_agreement_tasks,
+    list_report_tasks,
+    list_review_wrap_up_tasks,
+)
 from handlers.home.tasks.handover_tasks import list_handover_tasks
 from handlers.home.tasks.head_tasks import (
     find_upcoming_review,
@@ -170,6 +174,7 @@ def _list_tasks(situation: Situation, news: Task | None) -> Iterator[Task]:
     yield from list_report_tasks(situation)
     yield from list_unit_tasks(situation)
     yield from corrections.awaited
+    yield from list_agreement_tasks(situation)
     yield from list_review_wrap_up_tasks(situation)
     yield from list_handover_tasks(situation)
     glance = situation.glance

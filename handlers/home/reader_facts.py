@@ -8,6 +8,7 @@ from handlers.reminders.duty_view import Names
 from handlers.turn import Turn
 from models.people.access import Right, has_right
 from models.people.queries.members import unit_names
+from models.pledges.actions.agreement import SIGNERS
 from models.reminders.queries import (
     collect_duties,
     prepare_duty_survey,
@@ -164,13 +165,15 @@ class Situation:
         return min(ahead, key=lambda step: step.at, default=None)
 
     def is_soon(self, duty: Duty) -> bool:
-        """Say whether a duty is nearly due, or holds up the score table whenever it is due."""
+        """Say whether a duty is nearly due, or others wait for it whenever it is due."""
+        if "agreement" in duty.about and self.seat.role in SIGNERS:
+            return True
         scoring = (DutyKind.SHEET, DutyKind.APPRAISAL, DutyKind.ANSWER, DutyKind.CROSS)
         return duty.kind in scoring or duty.due_at <= self.now + SOON
 
     def is_for_cluster(self, duty: Duty) -> bool:
         """Say whether the reader owes this as the cluster's head and not as one of its units."""
-        if not (self.is_head or self.seat.finishes):
+        if not (self.is_head or self.seat.finishes) or "agreement" in duty.about:
             return False
         if duty.kind is DutyKind.ANSWER:
             return bool(duty.about["what"] != "question")

@@ -95,6 +95,19 @@ def _find_later_step(turn: Turn, meeting_id: int) -> Screen | None:
     return render_conference_step(context) if is_over else None
 
 
+@on.show("honours.levels")
+def ask_level(turn: Turn, cluster_id: int, year: int, meeting_id: int) -> Screen:
+    """Ask whose honours the cluster proposes."""
+    return view.ask_level(_require_plan(turn, cluster_id, year, meeting_id), meeting_id, turn.t)
+
+
+@on.act("honours.level", light=True)
+def save_level(turn: Turn, cluster_id: int, year: int, level: str, meeting_id: int) -> Screen:
+    """Suggest that authority's honours."""
+    act.set_level(turn.session, turn.me, cluster_id, year, level, turn.now)
+    return _show_result(turn, cluster_id, year, meeting_id)
+
+
 @on.show("honours.units")
 def list_units(turn: Turn, cluster_id: int, year: int, meeting_id: int, page: int = 0) -> Screen:
     """List the whole ranking."""

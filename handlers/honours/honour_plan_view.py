@@ -27,7 +27,7 @@ from handlers.year.layout_parts import list_warnings
 from models.criteria.rules.settings import Honour
 from models.honours.queries.honour_plan import HonourPlan, PlanRow, Stand, UnitHonour
 from models.honours.queries.honours import ProposedHonour
-from models.honours.rules.honour_plan import UNNAMED, HonourSource
+from models.honours.rules.honour_plan import LEVELS, UNNAMED, HonourSource
 from models.honours.tables import HonourState
 from models.record.rules import hash_value
 
@@ -146,16 +146,44 @@ def warn_of_quotas(plan: HonourPlan, t: Translator, *, may_edit: bool) -> tuple[
 
 
 def list_plan_links(plan: HonourPlan, meeting_id: int, t: Translator) -> list[Button]:
-    """List the buttons that propose all units of a tie, and that show the other units."""
+    """List the buttons that propose all units of a tie, change the level, and show the others."""
     key, links = (plan.cluster_id, plan.year), []
     for code, unit_ids in plan.group_tied().items():
         label = t("Propose all %(count)s tied units", count=len(unit_ids))
         args = (*key, abbreviate_code(code), meeting_id)
         links.append(button(label, "honours.share", *args, role="link"))
+    if plan.ground.source is HonourSource.USUAL and not plan.is_settled:
+        links.append(replace(offer_level(plan, meeting_id, t), role="link"))
     if hidden := len(plan.rows) - len(choose_top_rows(plan)):
         label = t.n("%(count)s other unit", "%(count)s other units", hidden)
         links.append(button(label, "honours.units", *key, meeting_id, role="link"))
     return links
+
+
+def offer_level(plan: HonourPlan, meeting_id: int, t: Translator) -> Button:
+    """Return the button to the question whose honours the cluster proposes."""
+    label = t("Choose the level of honours")
+    return button(label, "honours.levels", plan.cluster_id, plan.year, meeting_id)
+
+
+def list_levels(plan: HonourPlan, meeting_id: int, t: Translator) -> Rows:
+    """Offer each authority by the name of its flag."""
+    key = (plan.cluster_id, plan.year)
+    return tuple(
+        (
+            button(
+                format_honour_name(flag, t), "honours.level", *key, level, meeting_id, role="option"
+            ),
+        )
+        for level, (flag, _) in LEVELS.items()
+    )
+
+
+def ask_level(plan: HonourPlan, meeting_id: int, t: Translator) -> Screen:
+    """Ask whose honours the cluster proposes."""
+    link = offer_level(plan, meeting_id, t)
+    rows = (*list_levels(plan, meeting_id, t), (_offer_back(plan, meeting_id, t),))
+    return compose(Layout(link.label), rows, route=link.to)
 
 
 def _offer_back(plan: HonourPlan, meeting_id: int, t: Translator) -> Button:

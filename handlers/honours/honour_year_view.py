@@ -9,6 +9,7 @@ from handlers.honours.honour_plan_view import (
     explain_suggested_honours,
     lay_out_ranking,
     list_plan_links,
+    offer_level,
     warn_of_quotas,
 )
 from handlers.honours.honour_words import (
@@ -144,7 +145,7 @@ def _make_row_route(plan: HonourPlan, row: PlanRow) -> str:
 
 def _list_steps(plan: HonourPlan, t: Translator, *, may_open: bool) -> list[Button]:
     """List what can be done next, the most pressing first."""
-    key, steps = (plan.cluster_id, plan.year), []
+    key, steps = (plan.cluster_id, plan.year), [offer_level(plan, 0, t)] if plan.lacks_level else []
     unnamed = [
         unit_honour
         for unit_honour in plan.select(Stand.PROPOSED)

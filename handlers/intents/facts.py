@@ -37,7 +37,7 @@ from models.shared.dates import local_date
 from models.voting.queries.agenda import find_running_meeting, list_cluster_sessions
 from models.voting.queries.motion import has_roll
 from models.voting.queries.open_votes import VoteProgress, list_open_vote_progress
-from models.year.rules.steps import review_year
+from models.year.queries.calendar import find_review_year
 
 RIGHTS = {right.name.lower(): right for right in Right} | {"in_office": Right.RUN}
 """They hold for the year at hand, which an outgoing head may lead; `in_office` is about today."""
@@ -58,13 +58,13 @@ class Facts:
         self.seat = None if turn.me.body else turn.me.seat
         self.cluster = self.seat.cluster_id if self.seat else 0
         self.unit = self.seat.unit_id if self.seat else None
-        self.year = review_year(turn.today)
         self.offers_notifications = turn.by_page and bool(turn.notifier_contacts)
         self.named_unit = self.named_item = 0
         """The id of the unit and the number of the item that the request names."""
         self.named_units: tuple[int, ...] = ()
         self.named_period = ""
         """The key of the period that the request names; see `periods.py`."""
+        self.named_meeting = ""
         self.is_about_own_unit = self.withdraws_objection = self.asks_if_done = False
         """What the request's words say beyond its intent."""
 
@@ -119,6 +119,11 @@ class Facts:
             self.named_item and self.get_item(self.named_item),
         )
         return button(label.replace("{item}", item.code if item else ""), *route.split(":"))
+
+    @cached_property
+    def year(self) -> int:
+        """The year that the request names, or else the one under review."""
+        return find_review_year(self.session, self.cluster, self.turn.today)
 
     @cached_property
     def _features(self) -> frozenset[Feature]:
@@ -363,10 +368,15 @@ class Facts:
 
     @property
     def held(self) -> int | None:
-        """The id of the meeting that began last."""
+        """The id of the meeting that began last, among those of the named kind if there are any."""
         past = (meeting for meeting in self._meetings if meeting.starts_at <= self.turn.now)
-        last = max(past, key=lambda meeting: meeting.starts_at, default=None)
+        last = max(past, key=lambda x: (x.kind == self.named_meeting, x.starts_at), default=None)
         return last.meeting_id if last else None
+
+    @property
+    def closed(self) -> bool:
+        """Whether the `held` meeting is closed."""
+        return bool(self.held and meeting_for(self.session, self.turn.me, self.held).closed_at)
 
     @cached_property
     def votes(self) -> list[VoteProgress]:

@@ -6,6 +6,7 @@ from handlers.intents.answering.guides import link_guide
 from handlers.intents.answering.small_talk import Remark
 from handlers.intents.commands import confirmation
 from handlers.intents.commands.command import Command
+from handlers.intents.commands.free_text import find_meeting_kind
 from handlers.intents.commands.slot_filling import read_command
 from handlers.intents.definitions import ITEM, UNIT, IntentTarget, load_intents
 from handlers.intents.disambiguation import takes_objection_back
@@ -27,6 +28,7 @@ from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.route import get_route_name
 from handlers.scoring.sheets.answer_confirmation_view import TO_EDIT
 from handlers.screen import Button, button
+from models.meetings.tables import MeetingKind
 
 _OF_UNITS = frozenset({"points", "status", "missing", "unit"})
 """Questions that a short follow-up asks about the same units."""
@@ -207,6 +209,8 @@ def _note_slots(facts: Facts, sentence: Sentence, last: LastQuestion, intent: st
     if not units and leans and not is_own and intent in _OF_UNITS:
         units = list(last.units)
     facts.is_about_own_unit = is_own or bool(sentence.find("(?:muốn|xin|cần) giải trình"))
+    kind = find_meeting_kind(sentence) if intent == "minutes" else ""
+    facts.named_meeting = "" if kind == MeetingKind.THEMATIC else kind
     facts.asks_if_done = grammar.is_question(sentence) and bool(sentence.find("chưa|giải trình"))
     facts.withdraws_objection = intent == "objections" and takes_objection_back(sentence)
     key = read_period_key(sentence) if sentence.find(PERIOD) else last.period if leans else ""
@@ -246,7 +250,7 @@ def _list_unused(
     takes = {
         UNIT: {"named_unit", "named_sheet", *_NAMED_ROWS},
         ITEM: {"named_item", *_NAMED_DISPUTES},
-        PERIOD: {"period", "table", "sheet", "half", "year"},
+        PERIOD: {"period", "table", "sheet", "half", "year", "held"},
     }
     # While a vote is open, a name may be somebody's choice, which is never repeated.
     if facts.named_units == (facts.unit,) or facts.votes:

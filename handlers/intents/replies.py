@@ -28,7 +28,6 @@ from handlers.screen import (
     to_plain_text,
 )
 from handlers.turn import Turn
-from models.people.access import Right, has_right
 from models.people.queries.members import name_head_unit
 from models.people.tables import Office
 from models.shared.leftovers import refuse_leftovers
@@ -113,7 +112,7 @@ def _serve_one(turn: Turn, request: Request) -> Screen | ScreenOpening:
             return confirmation
     has_question = request.intents == ("ask_head",) and len(request.text.split()) > _BARE_WISH
     if request.is_sure and not request.strangers and not has_question:
-        notice = join_lines(_mention_minutes(turn, request), _mention_unused(turn, request))
+        notice = _mention_unused(turn, request)
         link, is_guess = request.offers[0], request.is_guess and not request.is_explicit
         opening = ScreenOpening(link, notice, request.is_explicit, is_guess, request.is_question)
         return pass_on_dictated(turn, link, request.dictated) or opening
@@ -129,15 +128,6 @@ def pass_on_dictated(turn: Turn, link: Button, text: str) -> Screen | None:
     if not (screen.asks and is_readable(dictation, screen.asks)):
         return None
     return submit_text(dictation, screen.route, screen.asks, is_doubtful=True)
-
-
-def _mention_minutes(turn: Turn, request: Request) -> Markup:
-    """Tell a member in Zalo, whose screens leave documents out, how to get the minutes."""
-    seat = turn.me.seat
-    is_organiser = seat is not None and has_right(seat, Right.PREPARE)
-    if is_organiser or not turn.by_zalo or request.intents[:1] != ("minutes",):
-        return NO_WORDS
-    return turn.t("Minutes cannot be sent in Zalo. Please ask the head for a copy.")
 
 
 def _mention_unused(turn: Turn, request: Request) -> Markup:

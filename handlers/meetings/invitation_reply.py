@@ -491,15 +491,13 @@ def update_invitation_letter(
 
 
 def make_public_calendar_file(turn: Turn, meeting_id: int) -> File | None:
-    """Make a coming meeting's .ics file for a mail: with cluster, kind and time only."""
+    """Make a coming meeting's .ics file for a mail: with cluster, kind, time and venue only."""
     meeting = turn.session.get_one(Meeting, meeting_id)
     if meeting.starts_at <= turn.now:
         return None
     state = meeting_state(turn.session, meeting)
     title = f"{letters.format_meeting_kind(meeting.kind, turn.t).unescape()} · {state.cluster_name}"
-    return _make_calendar_file(
-        turn, meeting, replace(state, title=title, place="", programme="", map_url="")
-    )
+    return _make_calendar_file(turn, meeting, replace(state, title=title, programme="", map_url=""))
 
 
 def _make_calendar_file(turn: Turn, meeting: Meeting, state: MeetingState) -> File:

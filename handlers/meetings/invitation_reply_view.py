@@ -26,6 +26,7 @@ from handlers.meetings.meeting_letters_view import (
     split_programme,
 )
 from handlers.meetings.meeting_view import mark_cancelled
+from handlers.meetings.rollcall_view import offer_minutes
 from handlers.navigation import back_button, home_button, make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
@@ -100,6 +101,8 @@ def _may_send_proof(own: InvitedUnit | None) -> bool:
 
 
 def _make_roll_button(state: MeetingState, now: datetime, t: Translator) -> Button:
+    if state.closed_at:
+        return offer_minutes(state.meeting_id, t)
     roll = button(t("Roll call"), "rollcall.show", state.meeting_id)
     return replace(roll, style="primary") if state.started(now) else replace(roll, role="link")
 

@@ -20,6 +20,7 @@ from handlers.meetings.meeting_letters_view import (
     make_deadline_entry,
     warn_of_day_off,
 )
+from handlers.meetings.rollcall_view import offer_minutes
 from handlers.navigation import back_button, home_button, make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
@@ -326,6 +327,8 @@ def render_called_meeting(
     answers = button(t("List of answers"), "meeting.answers", meeting_id, role="link")
     label = t("The meeting's minutes") if state.closed_at else t("Chair the meeting")
     chair = button(label, "chair.show", meeting_id, role="link")
+    if state.closed_at and not powers.reminds:
+        chair = offer_minutes(meeting_id, t)
     main, other = (answers, chair) if is_ahead else (chair, answers)
     rows = make_rows(
         replace(main, style="primary", role=""),

@@ -224,16 +224,19 @@ def _make_keeper_rows(state: Roll, now: datetime, t: Translator) -> Rows:
     return tuple(rows)
 
 
+def offer_minutes(meeting_id: int, t: Translator) -> Button:
+    """Return the main button of a closed meeting."""
+    return button(t("Get the minutes"), "rollcall.minutes", meeting_id, style="primary")
+
+
 def _make_minutes_rows(state: Roll, t: Translator) -> Rows:
-    if not state.may_tick or not state.opened_at:
-        return ()
-    style = "primary" if state.closed_at else ""
-    label = t("📄 Draft minutes (Word, PDF)")
-    note = t("✍️ Note what is said (%(count)s)", count=len(state.said))
-    return (
-        (button(note, "rollcall.notes", state.meeting_id),),
-        (button(label, "rollcall.minutes", state.meeting_id, style=style),),
+    minutes = replace(
+        offer_minutes(state.meeting_id, t), style="primary" if state.closed_at else ""
     )
+    if not state.may_tick or not state.opened_at:
+        return ((minutes,),) if state.has_minutes else ()
+    note = t("✍️ Note what is said (%(count)s)", count=len(state.said))
+    return ((button(note, "rollcall.notes", state.meeting_id),), (minutes,))
 
 
 NOTES_PER_PAGE = 3

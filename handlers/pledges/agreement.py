@@ -56,7 +56,7 @@ def open_year_agreement(turn: Turn, cluster_id: int, year: int | None = None) ->
     name = access.seat_in(turn.me, cluster_id).cluster_name
     if agreement_id := find_current_agreement_id(turn.session, cluster_id, year):
         return show_agreement(turn, agreement_id)
-    is_head = may(turn.me, cluster_id, Right.RUN)
+    is_head = may(turn.me, cluster_id, Right.RUN, year - 1)
     previous_id = find_current_agreement_id(turn.session, cluster_id, year - 1)
     return view.render_no_agreement(cluster_id, name, year, previous_id, turn.t, runs=is_head)
 

@@ -67,7 +67,7 @@ def render_no_agreement(
     earlier = t("Emulation agreement %(year)s", year=year - 1)
     rows = make_rows(
         runs
-        and button(t("✏️ Write the agreement"), "agreement.new", cluster_id, year, style="primary"),
+        and button(t("Write the agreement"), "agreement.new", cluster_id, year, style="primary"),
         last is not None and button(earlier, "agreement.show", last, role="link"),
         home_button(t),
     )

@@ -13,7 +13,7 @@ from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
 from handlers.navigation import home_button
 from handlers.route import get_route_name, pack
-from handlers.screen import Button, Screen, button, compose, join_lines, split_into_rows
+from handlers.screen import Button, Screen, button, compose, split_into_rows
 from models.dossier.queries.dossier import DossierPaperState, DossierState
 from models.dossier.rules.dossier import PaperKind
 from models.honours.queries.honours import YearHonours
@@ -42,10 +42,6 @@ def _list_papers(dossier: DossierState, t: Translator, *, linked: bool) -> tuple
     )
 
 
-def _offer_back(dossier: DossierState, route: str, t: Translator) -> Button:
-    return button(t("◀️ Back to the dossier"), route, dossier.cluster_id, dossier.year, role="back")
-
-
 @also_accepts(view.render_dossier)
 def show_dossier(found: DossierState, t: Translator, propose: Button | None = None) -> Screen:
     """Draw the dossier. `propose` leads to honours that are not in it yet."""
@@ -72,26 +68,8 @@ def show_dossier(found: DossierState, t: Translator, propose: Button | None = No
 @also_accepts(view.render_paper)
 def show_paper(found: DossierState, each: DossierPaperState, t: Translator) -> Screen:
     """Draw one paper: its draft, and the file that takes its place."""
-    key, entry = (found.cluster_id, found.year), _describe_paper(each, t)
-    args = (*key, each.kind.value)
-    layout = Layout(
-        entry.label,
-        context=view.name_dossier(found.year, t),
-        status=entry.status,
-        body=entry.note,
-        footnote=t("To use a paper of your own instead of the draft, send its file here."),
-    )
-    buttons = [button(t("📝 Draft as a file"), "dossier.draft", *args)] if each.drafted else []
-    if each.sha256:
-        buttons.append(button(t("📎 Open the file"), "dossier.finished", *args))
-        buttons.append(button(t("↩️ Use the draft again"), "dossier.again", *args))
-    buttons.append(_offer_back(found, "dossier.correct" if found.sent_on else "dossier.show", t))
-    return compose(
-        layout,
-        split_into_rows(buttons, 1),
-        route=pack("dossier.paper", *args),
-        takes=pack("dossier.file", *args),
-    )
+    buttons = view.list_file_buttons(found, each, t)
+    return view.compose_paper(found, each.kind, _describe_paper(each, t), buttons, t)
 
 
 @also_accepts(view.render_correction)
@@ -107,7 +85,7 @@ def show_correction(found: DossierState, t: Translator) -> Screen:
     rows = (
         (button(t("📦 Draft of the correction (ZIP)"), "dossier.preview", *key, style="primary"),),
         (button(t("📨 The correction was sent today"), "dossier.correct", *key, 1),),
-        (_offer_back(found, "dossier.show", t),),
+        (button(t("◀️ Back to the dossier"), "dossier.show", *key, role="back"),),
     )
     return compose(layout, rows, route=pack("dossier.correct", *key))
 
@@ -115,28 +93,7 @@ def show_correction(found: DossierState, t: Translator) -> Screen:
 @also_accepts(view.ask_to_record_correction)
 def confirm_correction(found: DossierState, t: Translator) -> Screen:
     """Ask before an edition is stored for good."""
-    key, number = (found.cluster_id, found.year), len(found.editions) + 1
-    layout = Layout(
-        t("Record edition %(number)s as sent today?", number=number),
-        body=t(
-            "It replaces edition %(old)s and cannot be deleted. If nothing has changed, no "
-            "correction is needed.",
-            old=number - 1,
-        ),
-        entries=_list_papers(found, t, linked=False),
-    )
-    label = t("✅ Record edition %(number)s", number=number)
-    rows = (
-        (button(label, "dossier.corrected", *key, number, style="danger"),),
-        (_offer_back(found, "dossier.correct", t),),
-    )
-    return compose(layout, rows, route=pack("dossier.correct", *key, 1))
-
-
-@also_accepts(view.ask_receipt)
-def ask_receipt(found: DossierState, t: Translator) -> Screen:
-    """Ask for the number and the day of the receipt."""
-    return view.ask_receipt(found, t)
+    return view.confirm_edition(found, _list_papers(found, t, linked=False), t)
 
 
 @also_accepts(view.confirm_sending)
@@ -144,28 +101,9 @@ def confirm_sending(
     found: YearHonours, day: date | None, papers: DossierState, t: Translator
 ) -> Screen:
     """Ask for the day of sending, or read a typed one back, below what would be sent."""
-    key = (found.cluster_id, found.year)
-    args = (*key, day.isoformat()) if day else key
     proposals = (
         Entry(proposal.unit_name, note=name_proposed_honour(proposal, t))
         for proposal in found.to_forward
     )
     unfinished = (_describe_paper(paper, t) for paper in papers.papers if not paper.whole)
-    layout = Layout(
-        t("When was the dossier sent?"),
-        entries=(*proposals, *unfinished),
-        question=join_lines(
-            t("The dossier was sent on %(day)s.", day=t.date(day)),
-            t("To change the day, type it again. The units are told."),
-        )
-        if day
-        else t("Press “Today”, or type the day on which the dossier was sent."),
-        footnote=t("Once sent, the dossier is kept as it is; a change needs a correction."),
-    )
-    label = t("✅ Record %(day)s", day=t.date(day)) if day else t("✅ Today")
-    rows = (
-        (button(label, "honours.sent", *args, style="primary"),),
-        (_offer_back(papers, "dossier.show", t),),
-    )
-    route, asks = pack("honours.sending", *args), pack("honours.sent_on", *key)
-    return compose(layout, rows, route=route, asks=asks)
+    return view.ask_sending_day(papers, day, (*proposals, *unfinished), t)

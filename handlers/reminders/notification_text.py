@@ -1,7 +1,7 @@
 """The text of a notification by mail, Zalo or push, cut from the letters that it announces.
 
-It has their matter, their dates and their main action; never a person's name, a typed title, points
-or a choice.
+It has their matter, their dates, a meeting's venue and their main action; never a person's name, a
+typed title, a choice, or points other than the own unit's published total.
 """
 
 import re
@@ -160,6 +160,8 @@ def _cut_letter(
     dates = list(filter(t.has_date, lines))
     matter = _strip(letter.matter) or _keep_public(layout.title, t) or next(iter(lines), "")
     meeting = meetings.get(params.get("meeting", 0))
+    if meeting and meeting.place and dates:
+        lines.append(turn.t("Venue: %(place)s", place=meeting.place).striptags())
     context = _strip(names[meeting.title]) if meeting else _name_context(letter, t)
     headline = (matter or _strip(t(find_letter_subject(kind)))).rstrip(".:")
     if context not in headline:

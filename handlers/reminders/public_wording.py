@@ -12,7 +12,7 @@ from markupsafe import Markup, escape
 
 from handlers.i18n import N_, Translator, When
 
-_PUBLIC_PARAMETERS = ("cluster", "quarter", "month", "week", "late_rate", "late_cap")
+_PUBLIC_PARAMETERS = ("cluster", "quarter", "month", "week", "late_rate", "late_cap", "published")
 _PRIVATE_PARAMETERS = ("answer", "choice", "points", "rank")
 """Private even if their value is a plain number, or a word of ours such as “Agree”."""
 _ANONYMOUS = {

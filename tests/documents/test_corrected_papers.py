@@ -102,7 +102,7 @@ async def test_every_paper_says_what_was_corrected_after_the_meeting(stage):
     assert "chưa được thông qua lại" not in totals
     assert "lấy biểu quyết" in vote
     assert "8/8 đơn vị đồng ý" in vote
-    assert "đính chính và thay thế biên bản cùng số đã gửi ngày" in replacement
+    assert "đính chính và thay thế biên bản cùng số trong hồ sơ ngày" in replacement
     assert replacement.endswith("./.")
 
     assert "Sau lần biểu quyết này, bảng điểm đã được điều chỉnh" in first_count

@@ -83,6 +83,39 @@ async def test_hashes_survive_a_rename_a_merger_and_a_change_of_head(either_stag
     assert not any(REDRAWN in read_text(file) for file in files.values())
 
 
+async def test_the_dossier_keeps_the_files_that_were_downloaded_for_signing(either_stage):
+    stage, year = either_stage, await decided_year(either_stage)
+    signed = await year.download(f"dossier.download:{year.key}")
+    await stage.later(days=4)
+    assert await year.download(f"dossier.download:{year.key}") == signed, "nothing has changed"
+    year.by(practice.share_practice, year.cluster_id, TOLD)
+    await year.send()
+
+    assert await year.download() == signed
+    assert "Đã gửi ngày 15/11/2026" in year.phone.card
+    assert "Bản số 1 ngày 11/11/2026: lưu nguyên bản" in year.phone.card
+
+    year.propose("Thống kê", MERIT)
+    correction = await year.download(f"dossier.download:{year.key}")
+    await stage.later(days=1)
+    await year.act(f"dossier.corrected:{year.key}:2")
+    assert await year.download() == correction
+    assert "thay thế Tờ trình ngày 11/11/2026" in read_text(by_number(correction)[1])
+
+
+async def test_a_download_that_a_decision_has_overtaken_is_not_kept_and_the_head_is_told(stage):
+    year, warning = await decided_year(stage), "Hồ sơ đã thay đổi sau lần tải"
+    await year.download(f"dossier.download:{year.key}")
+    await year.act(f"honours.sending:{year.key}")
+    assert warning not in year.phone.card
+    year.propose("Thống kê", MERIT)
+    await year.act(f"honours.sending:{year.key}")
+    assert warning in year.phone.card
+    await year.send()
+
+    assert "Thống kê" in read_text(by_number(await year.download())[1])
+
+
 def test_an_archive_has_the_same_bytes_on_every_machine_and_day():
     assert (
         sha256(pack_zip([("a.pdf", b"a"), ("b.docx", b"b")])).hexdigest()[:16] == "28eb2eac46bb4e8a"

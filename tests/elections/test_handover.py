@@ -59,20 +59,21 @@ async def test_both_heads_confirm_the_list_after_new_year(either_stage):
     await going.tap("➕ Thêm nội dung")
     await going.enter("Con dấu <cụm>")
     assert "⬜ 11. Con dấu <cụm>" in going.card
-    await going.tap("☑️ Đã giao tất cả")
-    assert "☑️ 11. Con dấu" in going.card
-    assert "⬜ 6. Báo cáo" in going.card
+    await going.tap("☑️ Giao các tài liệu đã lưu")
+    ticked = [line.code for line in handing.lines() if line.given]
+    assert ticked == ["regulation", "contacts", "own:0"], "nobody has recorded the others"
+    await going.tap("⬜ 9. Cờ luân lưu")
     await going.tap("✅ Xác nhận đã bàn giao")
 
     assert "Bên giao đã xác nhận" in going.card
     assert any("Mời Kho bạc Nhà nước tỉnh kiểm tra danh mục và xác nhận" in text
                for text in coming.texts)  # fmt: skip
-    await coming.tap("🤝 Mở danh mục bàn giao")
+    await coming.tap("🤝 Danh mục bàn giao")
     assert not any("Quy chế" in label for label in coming.buttons)
     await coming.tap("✅ Xác nhận đã nhận bàn giao")
 
     assert "Hoàn thành bàn giao" in coming.card
-    assert any("Hai đơn vị đã xác nhận bàn giao: đã giao 9/11 nội dung" in text
+    assert any("Hai đơn vị đã xác nhận bàn giao: đã giao 4/6 nội dung" in text
                for text in member.texts)  # fmt: skip
     assert "handover" in [entry.kind for entry in stage.rows(RecordEntry)]
     assert handing.is_done()
@@ -138,11 +139,11 @@ async def test_a_typed_line_that_is_none_is_refused(stage):
 # -- rules of the list ------------------------------------------------------------------------
 
 
-def test_a_line_is_given_or_explained_before_the_list_is_confirmed(flat):
-    handing = Handing(flat).gives_all(but=[5])
+def test_what_is_recorded_is_given_or_explained_before_the_list_is_confirmed(flat):
+    handing = Handing(flat).gives_all(but=[6, 8, 9])  # contacts, pennant, money
     with pytest.raises(HandoverOpen):
         handing.by(act.confirm_given, handing.row.version)
-    handing.by(act.set_line_notes, {5: "chưa có văn bản trả lời"})
+    handing.by(act.set_line_notes, {6: "gửi sau"})
     handing.by(act.confirm_given, handing.row.version)
     handing.by(act.confirm_given, handing.row.version)
 

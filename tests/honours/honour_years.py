@@ -9,7 +9,7 @@ from sqlmodel import select
 from models.criteria.rules.answers import Answer
 from models.criteria.tables import CriteriaSet
 from models.honours.tables import HonourProposal, HonourState
-from models.people.tables import UnitName
+from models.people.tables import Cluster, UnitName
 from models.scoring.tables import TableVersion
 from tests.remembered import remembered_conversation
 from tests.scoring.way import PeriodDriver
@@ -37,9 +37,10 @@ def tie_all_units(session):
 
 
 @remembered_conversation
-async def reach_honours(stage, edit=lambda _honours: [], percents=SHARED_THIRD):
+async def reach_honours(stage, edit=lambda _honours: [], percents=SHARED_THIRD, level="province"):
     """Return the hall with everybody present and the table locked."""
     stage.do(lambda session: edit_honours(session, edit))
+    stage.do(lambda session: setattr(session.get_one(Cluster, 1), "honour_level", level))
     way = PeriodDriver(stage)
     way.submit_all({n: {"I.1.1": Answer(Decimal(percent))} for n, percent in enumerate(percents)})
     way.close()

@@ -10,6 +10,8 @@ from sqlalchemy import delete
 from bot.database import alembic_config
 from models.honours.actions import honour_plan, honours
 from models.honours.tables import HonourChoice, HonourProposal, HonourState
+from models.people.tables import Cluster
+from models.shared.refusals import UnknownButton
 from models.voting.refusals import StillOpen
 from models.voting.rules.motion import MotionKind, VotingForm
 from models.voting.tables import Motion, MotionState
@@ -67,6 +69,32 @@ async def test_a_table_without_honours_gets_the_usual_ones_into_every_paper(stag
             assert honour in papers[number], number
     assert not any(PROVINCIAL in text for text in (hall.text, *papers.values()))
     assert "nhật ký" in checked(stage).lower()
+
+
+async def test_the_level_is_asked_once_and_can_be_changed_before_the_vote(stage):
+    hall = await reach_honours(stage, level="")
+    assert ("Chọn cấp khen thưởng" in hall.text, CERTIFICATE in hall.text) == (True, False)
+    with pytest.raises(UnknownButton):
+        hall.votes.by(honour_plan.set_level, 1, 2026, "district")
+    await hall.tap("Cờ thi đua của Bộ")
+    assert "Bằng khen của Bộ trưởng" in hall.text
+    await hall.tap("Chọn cấp khen thưởng", GOVERNMENT)
+    await hall.follow("Mở bình xét 4 đề nghị")
+    await hall.vote(*["yes"] * 8)
+
+    premiers = "Bằng khen của Thủ tướng Chính phủ"
+    assert list_proposed(stage) == [(1, GOVERNMENT), (2, premiers), (3, premiers), (3, premiers)]
+
+
+@pytest.mark.parametrize("fixture", ["flat", "pg_flat"], ids=["sqlite", "postgresql"])
+def test_the_upgrade_keeps_the_level_of_a_cluster_that_has_begun_its_honours(request, fixture):
+    stage = request.getfixturevalue(fixture)
+    stage.do(lambda session: session.add(HonourChoice(cluster_id=1, year=2026, unit_id=1, code="")))
+
+    migrate_again(stage, "level_of_honours.py")
+
+    assert [row.id for row in stage.rows(Cluster, honour_level="province")] == [1]
+    assert stage.rows(Cluster, honour_level="")
 
 
 async def test_by_hands_the_step_takes_four_taps(stage):
@@ -245,9 +273,13 @@ def upgrade_from_votes_alone(stage, *kept):
     """Store only these units' proposals, as a version without automatic ones did; then upgrade."""
     others = delete(HonourProposal).where(HonourProposal.unit_id.not_in(kept))
     stage.do(lambda session: session.execute(others).rowcount)
+    migrate_again(stage, "honours_of_the_year.py")
+
+
+def migrate_again(stage, name):
     config = alembic_config(stage.url)
     scripts = ScriptDirectory.from_config(config).walk_revisions()
-    (script,) = (script for script in scripts if script.path.endswith("honours_of_the_year.py"))
+    (script,) = (script for script in scripts if script.path.endswith(name))
     command.downgrade(config, script.down_revision)
     command.upgrade(config, "head")
 

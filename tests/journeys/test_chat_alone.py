@@ -113,7 +113,7 @@ async def vote_without_awaiting_receipts(installation, people):
 
 
 async def vote_on_honours_on_paper(stage, people):
-    await chair(stage, people[0], "Mở bình xét")
+    await chair(stage, people[0], "UBND tỉnh", "Mở bình xét")
     await wait_for_news(stage)
     tellers = [person for person in people if person.is_offered("Kiểm phiếu giấy")]
     assert len(tellers) == 2
@@ -126,7 +126,7 @@ async def vote_on_honours_on_paper(stage, people):
 
 
 async def vote_on_honours_in_secret(stage, people):
-    await chair(stage, people[0], "Mở bình xét")
+    await chair(stage, people[0], "UBND tỉnh", "Mở bình xét")
     await wait_for_news(stage)
     for voter in people:
         answer = "Không đồng ý" if voter is people[-1] else "Đồng ý"

@@ -108,7 +108,7 @@ async def hold_conference(stage, people):
     await send_all(head, "lấy ý kiến việc góp quỹ cụm 2 triệu", "mở")
     await vote(stage, people, 1, 2, 1, 2, 1, 2)
     await wait_for_news(stage)
-    await head.choose("Giơ tay")
+    await head.choose("UBND tỉnh", "Giơ tay")
     await vote_by_hands(stage, head)
     for school in SCHOOLS[1:3]:
         await head.choose(school)

@@ -51,6 +51,7 @@ async def hold_the_conference(stage, users):
     await head.tap(HOME, "Điều hành hội nghị", "Có mặt đủ 8", "Trình bảng điểm")
     await approve_the_table(head)
     await stage.later(minutes=5)
+    await head.tap("Cờ thi đua của UBND tỉnh")
     assert "Gợi ý theo thông lệ" in living(head.phone), "her table names no honours"
     await head.tap("Phiếu giấy", "Mở bình xét 3")
     await count_open_ballots(stage, users)

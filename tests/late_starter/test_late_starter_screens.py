@@ -120,7 +120,7 @@ async def test_the_hall_goes_from_roll_call_to_the_paper_count(stage, head, user
 
     await head.tap(HOME, "Điều hành hội nghị")
     await approve_the_table(head)
-    await head.tap("Điện thoại", "Mở bình xét", "Chuyển sang phiếu giấy")
+    await head.tap("UBND tỉnh", "Điện thoại", "Mở bình xét", "Chuyển sang phiếu giấy")
     _, *honours = stage.rows(Motion)
     for user in users[3:]:
         await user.tap(HOME)

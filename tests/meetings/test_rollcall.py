@@ -195,7 +195,7 @@ async def test_the_head_ticks_names_corrects_and_ends(stage):
     await head.send("nhầm")
     await head.tap("🗑 Bỏ ý kiến cuối")
     await head.tap("◀️ Về danh sách")
-    await head.tap("📄 Dự thảo biên bản")
+    await head.tap("Tải biên bản")
 
     assert "- Cục Thống kê: đề nghị giảm số nội dung chấm điểm" in text_of(head.files[-1][1])
     name = "bien-ban_cum-thi-dua-so-10_2026-11-11"

@@ -76,7 +76,7 @@ async def hold_conference(cluster, head):
     head.taps += 1  # the link opens the hall screen in another tab
     await head.tap("điều hành", "Trình bảng điểm")
     await vote_by_hands(cluster, head, "Mở biểu quyết thông qua")
-    await head.tap("Phiếu giấy", "Mở bình xét")
+    await head.tap("UBND tỉnh", "Phiếu giấy", "Mở bình xét")
     await let_others_act(cluster)
     await head.tap("Công bố kết quả")
     await vote_by_hands(cluster, head, "Cục Thống kê", "Giơ tay", "Mở bầu")
@@ -103,5 +103,5 @@ async def test_from_her_invitation_to_the_sent_dossier_in_few_taps(empty_url, tm
         await head.save_archives()
         await head.tap("đã gửi hôm nay")
 
-        assert head.taps <= 74
+        assert head.taps <= 75
         await check_results(cluster, 2026)

@@ -122,7 +122,7 @@ def check_january_minutes(dossier):
     number = re.search(r"Số: (\S+)", preparatory.text)[1]
     cited = f"họp trù bị ngày 17/01/2027 (Biên bản số {number})"
     assert_says(conference, *in_both, cited, "2. Trình bày báo cáo.", "5/5 đơn vị đã ký giao ước")
-    assert_says(conference, "Hội nghị ghi nhận kết quả họp trù bị")
+    assert_says(conference, *changes, "Hội nghị ghi nhận kết quả họp trù bị")
 
 
 def check_new_year(stage):

@@ -54,6 +54,7 @@ UNDATED = """
 """
 """The letters that need not name a date."""
 
+TOLD = r"Địa điểm: .+|Đơn vị mình đạt [\d,.]+ điểm"
 NOON = "2026-11-09T05:00:00+00:00"
 MEETING, VOTE = {"meeting": 1, "unit": 2}, {"agenda": 1, "opening": 1, "motion": 1, "unit": 2}
 SEAT = {"cluster": 1, "mandate": 2, "by": 1, "request": 0, "day": "2026-11-09", "at": NOON}
@@ -242,14 +243,21 @@ def test_mail_and_push_hold_no_name_typed_text_points_or_choice(wordings):
         (name, match[0])
         for name, texts in wordings.items()
         for private in (*map(re.escape, texts.names), WORDS, r"\d điểm", "Sầm Sơn", ": Đồng ý")
-        if (match := re.search(private, f"{texts.mail}\n{texts.push}"))
+        if (match := re.search(private, re.sub(TOLD, "", f"{texts.mail}\n{texts.push}")))
     ]
 
     assert leaks == []
 
 
+def test_only_a_meetings_mail_has_its_venue_and_only_a_published_result_its_total(wordings):
+    told = {name for name, texts in wordings.items() if re.search(TOLD, texts.mail)}
+
+    assert {"invitation", "meeting-changed", "stage:published"} <= told
+    assert told - set(DATED.split()) == {"stage:published"}
+
+
 def test_a_checkpoint_comes_with_results_only_and_is_explained(wordings):
-    mails = {name: texts.mail for name, texts in wordings.items() if "Mốc nhật ký" in texts.mail}
+    mails = {name: texts.mail for name, texts in wordings.items() if "Mã đối chiếu" in texts.mail}
 
     assert {"ballot-results", "stage:agreed", "stage:published"} <= mails.keys()
     assert not mails.keys() & {"stage:closed", *DATED.split()}

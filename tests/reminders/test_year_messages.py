@@ -79,7 +79,7 @@ def test_every_routine_message_has_a_date_and_no_checkpoint(year):
     texts = [one.text for one in year.messages if {*one.kinds} <= ROUTINE]
 
     assert texts
-    assert [text for text in texts if not DAY.search(text) or "Mốc nhật ký" in text] == []
+    assert [text for text in texts if not DAY.search(text) or "Mã đối chiếu" in text] == []
 
 
 @on_each_channel
@@ -99,7 +99,7 @@ def test_a_unit_that_has_not_answered_hears_of_the_meeting_until_its_eve(year, c
     assert days == ["04/01", "08/01", "12/01", "13/01", "14/01"]
 
 
-def test_a_meetings_mail_has_a_calendar_file_with_cluster_kind_and_time_only(year):
+def test_a_meetings_mail_and_its_calendar_file_have_cluster_kind_time_and_venue_only(year):
     [sent] = [one for one in year.read("late", "mail") if f"{one.at:%d/%m}" == "04/01"]
     notification = Notification("a@b.vn", "", sent.text, "1", sent.at, calendars=sent.calendars)
     mail = build_mail(MailServer("localhost", 25, "thidua@tinh.gov.vn"), notification)
@@ -111,7 +111,8 @@ def test_a_meetings_mail_has_a_calendar_file_with_cluster_kind_and_time_only(yea
     assert event["summary"] == "Hội nghị tổng kết · Cụm thi đua số 10"
     assert event["dtstart"].to_ical() == b"20270115T010000Z"
     assert event["uid"].endswith(".thidua")
-    assert not event.keys() & {"LOCATION", "DESCRIPTION", "URL"}
+    assert f"Địa điểm: {event['location']}." in sent.text
+    assert not event.keys() & {"DESCRIPTION", "URL"}
 
 
 @on_each_channel

@@ -524,7 +524,7 @@ async def test_the_home_card_names_the_next_step_that_the_unit_has_not_done(stag
     await phone.send("/start")
 
     assert "Đăng ký chỉ tiêu" not in phone.card
-    assert "Báo cáo, tự chấm điểm 6 tháng" in phone.card
+    assert "Tự chấm điểm 6 tháng" in phone.card
 
 
 async def test_in_january_the_home_card_looks_at_both_years(stage):

@@ -4,10 +4,12 @@ import re
 from datetime import date
 
 import pytest
+from sqlalchemy import delete
 
 from models.criteria.actions import store_draft
 from models.criteria.queries import find_current, read_table_document
 from models.criteria.tables import CriteriaSet
+from models.dossier.tables import Dossier
 from models.elections.actions.succession import name_successor
 from models.elections.refusals import ElectionFirst
 from models.elections.tables import Handover
@@ -20,10 +22,11 @@ from models.scoring.tables import Period, PeriodCode
 from models.shared.dates import end_of_day, is_working, local_date
 from models.shared.messaging_tables import Letter
 from models.shared.refusals import StaleCard
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import find_review_year, year_calendar
 from models.year.rules.steps import YearStep
 from models.year.tables import CalendarStep
 from tests.home.walking import draw
+from tests.pledges.agreement_helpers import NINE
 from tests.year.calendar_helpers import Year
 from tests.year.following import find_main, follow_main, jump_to, live_until, press_main
 from tests.year.next_year_helpers import MEMBER, NEW, OLD, finish_year, pass_office_to
@@ -54,7 +57,7 @@ async def test_the_main_button_leads_both_heads_into_the_next_year(either_stage)
     assert await follow_main(stage, old, 3) == ["handover.show", "handover.all", "handover.give"]
     assert await follow_main(stage, new, 3) == ["handover.show", "handover.take", "year.start"]
     assert "Dùng lại bảng năm 2026" in new.card
-    assert new.card.count("Báo cáo, tự chấm điểm cuối năm: thứ Ba 23/11/2027") == 1
+    assert new.card.count("Tự chấm điểm cuối năm: thứ Ba 23/11/2027") == 1
     assert not stage.rows(CriteriaSet, year=2027), "nothing happens before she confirms"
 
     payload = new.data("Xác nhận, bắt đầu")
@@ -289,3 +292,27 @@ async def test_home_leads_on_in_every_month_of_an_idle_year(stage):
         jump_to(stage, 2027, month, 20)
         assert find_main(stage, new) == "year.start:1:2027", month
     assert find_main(stage, new, "period.due:1:2027:TK") == "year.start:1:2027"
+
+
+# -- the agreement and the dossier at the turn of the year ----------------------------------------
+
+
+async def test_the_outgoing_head_writes_the_agreement_and_her_successor_signs_first(stage):
+    old, new = await stage.head(), await stage.joins(NEW)
+    finish_year(stage)
+    stage.do(lambda session: session.execute(delete(Dossier)).rowcount)
+    jump_to(stage, 2027, 1, 8)
+    await old.send("soạn giao ước thi đua năm 2027")
+    await old.tap("Soạn giao ước")
+    await old.send(NINE)
+    await old.tap("Tiếp tục")
+    await old.tap("Gửi các đơn vị ký")
+
+    assert find_main(stage, new).startswith("agreement.")
+
+
+def test_in_spring_the_papers_are_last_years_only_if_the_cluster_has_had_that_year(flat):
+    def find(day):
+        return flat.do(lambda session: find_review_year(session, 1, day))
+
+    assert (find(date(2026, 3, 1)), find(date(2027, 3, 1))) == (2026, 2026)

@@ -17,7 +17,7 @@ from tests.voting.room import Room, SparseSitting
 from tests.voting.sessions import SessionDriver
 from tests.zalo.zalo_chat_helpers import join_without_page, notified, start
 
-CHECKPOINT = "Mốc nhật ký"
+CHECKPOINT = "Mã đối chiếu"
 
 
 async def decide(sitting, title):

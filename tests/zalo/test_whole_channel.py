@@ -3,11 +3,13 @@
 import re
 from datetime import date, timedelta
 
+from models.meetings.actions import rollcall
 from models.people.tables import Office, OfficeTerm
 from models.pledges.tables import AgreementWord
 from models.voting.rules.motion import VotingForm
 from tests.documents.sample_files import picture
 from tests.meetings.meetings import Gathering
+from tests.meetings.rollcall_helpers import EIGHT, CalledMeeting
 from tests.scoring.way import PeriodDriver
 from tests.voting.room import SparseSitting
 from tests.voting.sessions import SessionDriver
@@ -49,11 +51,10 @@ async def test_a_result_leaves_the_letters_of_an_open_menu_valid(stage):
 
 
 async def test_words_that_do_nothing_are_told_the_way(stage):
-    head, member = await join_without_page(stage, "Cục Thuế", "Kho bạc")
+    head, _ = await join_without_page(stage, "Cục Thuế", "Kho bạc")
     await head.send("/bieuquyet Họp ngày 10/12?")
 
     assert "Nhắn MỞ để mở biểu quyết" in await head.send("được rồi, mở đi")
-    assert "không gửi được biên bản" in await member.send("cho tôi xin biên bản")
 
 
 async def test_verbs_set_the_dates_and_open_the_review(stage):
@@ -210,3 +211,12 @@ async def test_a_yes_saves_her_own_text_that_was_read_back(stage):
 
     assert (await member.send("Lê Thị Mai")).endswith("Nhắn CHỐT để lưu lại.")
     assert "Đã lưu họ tên" in await member.send("vâng")
+
+
+async def test_asking_for_a_closed_meetings_minutes_is_told_where_files_are(stage):
+    (member,) = await join_without_page(stage, "Kho bạc")
+    meeting = CalledMeeting(stage)
+    stage.clock.advance(EIGHT - stage.clock())
+    meeting.opened().doing(rollcall.end_meeting, "Cục Thuế")
+
+    assert "không làm được qua Zalo" in await member.send("cho tôi xin biên bản")

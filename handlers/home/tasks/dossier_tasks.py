@@ -39,6 +39,17 @@ def list_report_tasks(here: Situation) -> Iterator[Task]:
             )
 
 
+def list_agreement_tasks(here: Situation) -> Iterator[Task]:
+    """Between the preparatory meeting and the conference, lead to the text that is signed there."""
+    year = review_year(here.turn.today)
+    meetings = here.get_records(year).meetings if here.chairs else ()
+    is_prepared = any(row.kind is MeetingKind.PREPARATORY and row.closed_at for row in meetings)
+    is_due = is_prepared and is_conference_ahead(here, year, PeriodCode.YEAR_END)
+    if is_due and not here.get_records(year + 1).agreements:
+        label = here.t("Write the agreement")
+        yield make_task_from_button(button(label, "agreement.new", here.cluster_id, year + 1))
+
+
 def list_review_wrap_up_tasks(here: Situation) -> Iterator[Task]:
     """Lead the head, also an outgoing one, to the papers of a review that is over."""
     if here.is_head:

@@ -94,10 +94,10 @@ def _list_office_tasks(situation: Situation) -> Iterator[Task]:
     """List the day's meeting before open votes; once it is closed, its papers wait for them."""
     meeting = _find_todays_meeting(situation)
     votes = _list_votes_to_follow(situation) if situation.chairs else ()
-    if meeting is not None and meeting.closed_at:
-        return chain(votes, _list_meetings(situation, meeting))
     if meeting is not None and _is_left_to_predecessor(situation, meeting.year):
         return iter(votes)
+    if meeting is not None and meeting.closed_at:
+        return chain(votes, _list_meetings(situation, meeting))
     return chain(_list_meetings(situation, meeting), votes, _list_meetings_to_close(situation))
 
 

@@ -25,6 +25,7 @@ from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions import stage_changes
 from models.scoring.actions.score_table.self_scores import publish_self_scores
+from models.scoring.queries.derived_periods import load_agreed_totals
 from models.scoring.queries.period import PeriodState, period_state
 from models.scoring.queries.progress_board import load_board
 from models.scoring.queries.score_table.ranking import objections_in, score_table
@@ -210,6 +211,10 @@ def write_stage_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     if period.stage is not reached_stage or not _is_latest_step(period, params):
         return None
     state = load_period_state(turn, period)
+    own = people_access.list_own_unit_ids(turn.me, period.cluster_id)
+    if reached_stage is Stage.PUBLISHED and len(own) == 1:
+        total = load_agreed_totals(turn.session, period.id).get(min(own))
+        return view.render_published_letter(state, turn.t, total)
     letter = render(state, turn.t)
     if reached_stage is not Stage.APPRAISAL:
         return letter
@@ -217,7 +222,6 @@ def write_stage_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
         if duty.thing == f"appraisal:{period.id}":
             return view.render_appraisal_call(state, duty, turn.t)
     owing = {row.unit_id for row in load_scores(turn, period).rows if not row.submitted}
-    own = people_access.list_own_unit_ids(turn.me, period.cluster_id)
     return replace(letter, silent=owing.isdisjoint(own))
 
 

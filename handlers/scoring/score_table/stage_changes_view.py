@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
+from decimal import Decimal
 
 from markupsafe import Markup
 
@@ -276,6 +277,11 @@ def render_table_agreed_letter(period: PeriodState, t: Translator) -> Screen:
     return replace(letter, silent=True)
 
 
-def render_published_letter(period: PeriodState, t: Translator) -> Screen:
-    """Announce that the result is published."""
-    return _lead_to_result(t("The result is published"), period, t)
+def render_published_letter(
+    period: PeriodState, t: Translator, total: Decimal | None = None
+) -> Screen:
+    """Announce that the result is published, with the total of the reader's unit."""
+    body = (
+        "" if total is None else t("Your unit has %(published)s points.", published=t.points(total))
+    )
+    return _lead_to_result(t("The result is published"), period, t, body)

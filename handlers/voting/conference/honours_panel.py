@@ -6,6 +6,7 @@ from handlers.honours.honour_plan_view import (
     choose_top_rows,
     explain_suggested_honours,
     lay_out_ranking,
+    list_levels,
     list_plan_links,
     warn_of_quotas,
 )
@@ -34,6 +35,9 @@ def render_honours_panel(context: StepContext) -> Panel:
         Layout(context.title), _offer_next(context, plan)
     )
     votes, may_edit = context.next_votes, context.may(Right.RUN) and not is_over
+    if plan.lacks_level and may_edit and not votes.drafts:
+        layout = Layout(context.title, question=t("Choose the level of honours"))
+        return Panel(layout, links=(panel.action,), rows=list_levels(plan, meeting.id, t))
     if votes.lot or votes.again:
         return panel
     if votes.can_open:

@@ -107,7 +107,7 @@ def describe_replacement(state: Minutes, t: Translator) -> str:
         return ""
     sentence = t(
         "This copy of %(day)s corrects and replaces the minutes of the same number "
-        "that were sent on %(sent)s.",
+        "in the dossier of %(sent)s.",
         day=t.date(state.corrected_on),
         sent=t.date(state.sent_on),
     )

@@ -18,7 +18,7 @@ from handlers.voting.papers.meeting_minutes_paper import build_minutes_paper as 
 from models.dossier.queries.dossier import DossierState, dossier_state, dossiers_sent, read_details
 from models.dossier.queries.dossier_facts import list_differences
 from models.dossier.rules.dossier import PaperKind
-from models.meetings.queries.rollcall import Roll
+from models.meetings.queries.rollcall import Roll, load_roll_call
 from models.meetings.tables import MeetingKind
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.rules.stages import TableApproval
@@ -30,8 +30,10 @@ from models.year.queries.half_years import Half
 
 @on.show("rollcall.minutes", needs="file")
 def send_minutes(turn: Turn, meeting_id: int, with_annex: bool = False) -> Screen:
-    """Send the minutes as drafted from what has happened so far."""
-    state = load_roll_as_keeper(turn, meeting_id)
+    """Send the minutes: to those who keep them as they stand, to all once the meeting is closed."""
+    state = load_roll_call(turn.session, turn.me, meeting_id, turn.today)
+    if not state.has_minutes:
+        state = load_roll_as_keeper(turn, meeting_id)
     screen = view.render_attendance(state, 0, turn.now, turn.t)
     table, dates = _find_reviewed_table(turn, state), _find_correction_dates(turn, state)
     files = make_minutes_files(turn, state, table, *dates, with_annex=with_annex, is_handout=True)

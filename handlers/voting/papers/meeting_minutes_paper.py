@@ -103,7 +103,8 @@ def build_minutes_paper(
     if state.preparation:
         add_decisions(paper, state.preparation, next(parts), t)
     if state.score_changes or state.table_events:
-        add_score_changes(paper, state, next(parts), t)
+        paper.heading(f"{next(parts)}. {to_paper_text(t('POINTS CHANGED AT THE MEETING'))}")
+        add_score_changes(paper, state, state.results, t)
     if table is not None:
         explanation = explain_corrected_table(state, table, t, is_as_closed=bool(closing_table))
         _add_agreed_points(paper, state, closing_table or table, explanation, next(parts), t)

@@ -2,19 +2,26 @@
 
 from handlers.documents.paper_content import Official, to_paper_text
 from handlers.i18n import Translator
+from handlers.scoring.papers.score_table_words import format_points
 from handlers.voting.papers.corrections import add_corrections
 from handlers.voting.papers.resolution import (
     add_criteria_changes,
     describe_votes,
     drop_table_versions,
 )
+from handlers.voting.papers.score_changes import add_score_changes
 from models.voting.queries.minutes import Preparation
 
 
 def list_decisions(preparation: Preparation, t: Translator) -> list[str]:
-    """Word each decision with its votes."""
+    """Word each decision with its votes, and then each change of points."""
+    changes = (
+        f"- {change.short_name}, {change.code}: {format_points(change.old_points, t)} → "
+        f"{format_points(change.new_points, t)}"
+        for change in preparation.score_changes
+    )
     results = drop_table_versions(preparation.results, 0, t)
-    return [f"- {describe_votes(result, (), t)}" for result in results]
+    return [*(f"- {describe_votes(result, (), t)}" for result in results), *changes]
 
 
 def add_decisions(paper: Official, preparation: Preparation, part: str, t: Translator) -> None:
@@ -31,7 +38,11 @@ def add_decisions(paper: Official, preparation: Preparation, part: str, t: Trans
     paper.say(to_paper_text(lead))
     if preparation.results:
         paper.point(to_paper_text(t("Decided before this conference:")), bold=False)
-    for result, line in zip(preparation.results, list_decisions(preparation, t), strict=True):
+    for result, line in zip(preparation.results, list_decisions(preparation, t), strict=False):
         paper.say(line)
         add_criteria_changes(paper, result, t, "+")
         add_corrections(paper, t, result)
+    if preparation.score_changes or preparation.table_events:
+        heading = to_paper_text(t("POINTS CHANGED AT THE MEETING")).capitalize()
+        paper.point(f"{heading} ({day}):", bold=False, sticky=True)
+        add_score_changes(paper, preparation, preparation.change_votes, t)

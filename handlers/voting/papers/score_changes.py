@@ -1,5 +1,7 @@
 """The part of a meeting's minutes that lists the changes of points."""
 
+from collections.abc import Sequence
+
 from markupsafe import Markup
 
 from handlers.documents.paper_content import Column, Official, to_paper_text
@@ -12,16 +14,18 @@ from handlers.voting.outcome.results_words import get_base_size
 from models.scoring.queries.score_table.changes import ListedChange
 from models.shared import audit_verbs
 from models.voting.queries.conferences.table_events import TableEvent
-from models.voting.queries.minutes import Minutes
+from models.voting.queries.minutes import Minutes, Preparation
+from models.voting.queries.results import Result
 from models.voting.rules.motion import YES
 
 
-def add_score_changes(paper: Official, state: Minutes, part: str, t: Translator) -> None:
+def add_score_changes(
+    paper: Official, meeting: Minutes | Preparation, votes: Sequence[Result], t: Translator
+) -> None:
     """Add each change with its unit, item, points before and after, reason and approval.
 
     Grounds, paper sheets and departures follow as sentences.
     """
-    paper.heading(f"{part}. {to_paper_text(t('POINTS CHANGED AT THE MEETING'))}")
     columns = [
         Column(to_paper_text(t("Unit and item")), 4.2),
         Column(to_paper_text(t("Points before")), 1.6, centred=True),
@@ -35,13 +39,13 @@ def add_score_changes(paper: Official, state: Minutes, part: str, t: Translator)
             format_points(change.old_points, t),
             format_points(change.new_points, t),
             get_change_reason(change, t) + _name_proposer(change, t),
-            _describe_approval(change, state, t),
+            _describe_approval(change, votes, t),
         ]
-        for change in state.score_changes
+        for change in meeting.score_changes
     ]
     if rows:
         paper.table(columns, rows, may_break=True)
-    for event in state.table_events:
+    for event in meeting.table_events:
         sentences = (
             _describe_event(event, t),
             event.why and t("Reason: %(why)s", why=event.why.rstrip(".") + "."),
@@ -76,8 +80,8 @@ def _name_confirmer(name: str, t: Translator) -> Markup:
     return t("Confirmed by %(name)s, without a vote of its own.", name=name)
 
 
-def _describe_approval(change: ListedChange, state: Minutes, t: Translator) -> str:
-    for vote in state.results:
+def _describe_approval(change: ListedChange, votes: Sequence[Result], t: Translator) -> str:
+    for vote in votes:
         if vote.motion_id == change.motion_id and vote.count and not vote.few:
             figures = {"votes": vote.count.votes.get(YES, 0), "size": get_base_size(vote)}
             passed = t("Passed by a vote, with %(votes)s/%(size)s in favour", **figures)

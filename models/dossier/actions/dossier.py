@@ -172,7 +172,9 @@ def finish_paper(
             return
         row.sqlmodel_update(facts)
         session.add(row)
-    _changed(session, me, (cluster_id, year), "paper finished", now, part=kind.value, new=file_name)
+    note_change(
+        session, me, (cluster_id, year), "paper finished", now, part=kind.value, new=file_name
+    )
 
 
 def restore_drafted_paper(
@@ -186,19 +188,20 @@ def restore_drafted_paper(
     row = session.get(DossierPaper, (cluster_id, year, kind))
     if row is not None:
         session.delete(row)
-        _changed(session, me, (cluster_id, year), "paper drafted again", now, part=kind.value)
+        note_change(session, me, (cluster_id, year), "paper drafted again", now, part=kind.value)
 
 
 def _noted(
     session: Session, me: Actor, row: Dossier, verb: str, now: datetime, **facts: object
 ) -> None:
-    _changed(session, me, (row.cluster_id, row.year), verb, now, **facts)
+    note_change(session, me, (row.cluster_id, row.year), verb, now, **facts)
     recheck_reminders(session, row.cluster_id, now)
 
 
-def _changed(
+def note_change(
     session: Session, me: Actor, key: tuple[int, int], verb: str, now: datetime, **facts: object
 ) -> None:
+    """Log a change to the dossier of that cluster and year, and redraw the screens of others."""
     thing = f"dossier:{key[0]}:{key[1]}"
     write_audit_entry(session, now, verb, thing, person_id=me.person_id, cluster_id=key[0], **facts)
     invalidate_screens(session, cluster_topic(key[0]), but=me.chat)

@@ -5,14 +5,11 @@ from datetime import datetime
 from sqlalchemy import delete
 from sqlmodel import Session, select
 
-from models.dossier.actions.dossier import lock_dossier
+from models.dossier.actions.dossier import lock_dossier, note_change
 from models.dossier.queries.dossier_facts import list_facts
 from models.dossier.rules.dossier import FactKind
 from models.dossier.tables import DossierFact
 from models.people.access import Actor
-from models.people.outbox import invalidate_screens
-from models.shared.audit import write_audit_entry
-from models.shared.topic_names import cluster_topic
 
 
 def remember_facts(session: Session, cluster_id: int, year: int, wording: str) -> None:
@@ -41,11 +38,7 @@ def accept_spellings(
     """
     lock_dossier(session, me, cluster_id, year)
     today = {(row.kind, row.ref): row.value for row in list_facts(session, cluster_id, year)}
-    subject = f"dossier:{cluster_id}:{year}"
     for fact in session.exec(select(DossierFact).filter_by(cluster_id=cluster_id, year=year)).all():
         if fact.kind.is_name:
             fact.value = today.get((fact.kind.value, fact.ref)) or fact.value
-    write_audit_entry(
-        session, now, "spellings accepted", subject, person_id=me.person_id, cluster_id=cluster_id
-    )
-    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
+    note_change(session, me, (cluster_id, year), "spellings accepted", now)

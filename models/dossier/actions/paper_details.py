@@ -4,7 +4,7 @@ from datetime import datetime
 
 from sqlmodel import Session
 
-from models.dossier.actions.dossier import lock_dossier
+from models.dossier.actions.dossier import lock_dossier, note_change
 from models.dossier.queries.paper_details import MINUTES_CODE, PaperDetails, list_taken_serials
 from models.dossier.refusals import MinutesNumberTaken, NumberAlreadySent
 from models.dossier.rules.paper_details import (
@@ -18,7 +18,6 @@ from models.meetings.tables import Meeting
 from models.people.access import Actor
 from models.people.outbox import invalidate_screens
 from models.people.tables import Cluster
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.issued_papers import list_editions
 from models.shared.refusals import UnknownButton
@@ -84,10 +83,7 @@ def set_detail(
         case _:
             draft.report_texts = {**draft.report_texts, details.name(detail): value}
     facts = {"part": detail.value, "old": details.values[detail], "new": value}
-    write_audit_entry(
-        session, now, "detail set", thing, person_id=me.person_id, cluster_id=cluster_id, **facts
-    )
-    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
+    note_change(session, me, (cluster_id, year), "detail set", now, **facts)
 
 
 def _is_sent_number(session: Session, subject: str, sent: str, number: str, now: datetime) -> bool:

@@ -105,6 +105,11 @@ class DossierState:
         return 0 if count.sha256 else count.missing
 
     @property
+    def download_subject(self) -> str:
+        """The subject under which the papers are kept that the head took to be signed."""
+        return f"download:{self.cluster_id}:{self.year}"
+
+    @property
     def _sending(self) -> str:
         return str(self.sent_at.timestamp()) if self.sent_at else ""
 

@@ -207,8 +207,9 @@ def confirm_given(
 ) -> None:
     """Confirm the list for the outgoing unit, and ask the incoming unit to confirm it.
 
-    Who: anybody who speaks for the outgoing unit. When: each line is handed over or explained. A
-    second time changes nothing. Refuses: NotForYou, NotYourCluster, HandoverChanged, HandoverOpen.
+    Who: anybody who speaks for the outgoing unit. When: each recorded thing is handed over or
+    explained. A second time changes nothing. Refuses: NotForYou, NotYourCluster, HandoverChanged,
+    HandoverOpen.
     """
     row = handover_for(session, me, handover_id, lock=True)
     signer = _require_side(session, me, row, row.outgoing_id, now)

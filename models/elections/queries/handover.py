@@ -57,7 +57,7 @@ class HandoverState:
 
     @property
     def settled(self) -> bool:
-        """Whether every line is handed over or explained."""
+        """Whether everything that is recorded is handed over or explained."""
         return all(line.settled for line in self.lines)
 
     @property
@@ -87,8 +87,20 @@ def list_handover_rows(session: Session, handover_id: int) -> list[HandoverItem]
 
 def list_handover_lines(session: Session, row: Handover) -> tuple[HandoverLine, ...]:
     """List a handover's lines as frozen values, in order."""
-    items = list_handover_rows(session, row.id)
-    return tuple(HandoverLine(item.code, item.title, item.given, item.note) for item in items)
+    year = load_records(session, [row.cluster_id], [row.year], local_date(row.made_at))
+    records = {
+        "regulation": year.criteria,
+        "agreement": year.agreements,
+        "sheets": year.periods,
+        "summary": [period for period in year.periods if period.stage.is_fixed],
+        "minutes": [meeting for meeting in year.meetings if meeting.closed_at],
+        "dossier": year.dossiers,
+        "contacts": year.members,
+    }
+    return tuple(
+        HandoverLine(x.code, x.title, x.given, x.note, bool(x.title or records.get(x.code)))
+        for x in list_handover_rows(session, row.id)
+    )
 
 
 def find_absent_side(

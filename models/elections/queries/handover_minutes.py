@@ -50,7 +50,7 @@ def load_handover_minutes(
         max(row.outgoing_at, row.incoming_at),
         _load_party(session, cluster_id, row.outgoing_id, row.outgoing_by, given_on),
         taker,
-        list_handover_lines(session, row),
+        tuple(line for line in list_handover_lines(session, row) if line.is_stated),
         find_elected_name(session, term, taker.unit) if term else "",
     )
 

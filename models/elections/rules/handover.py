@@ -13,7 +13,7 @@ ITEMS = (
     "sheets",
     "summary",
     "minutes",
-    "submission",
+    "dossier",
     "contacts",
     "questions",
     "pennant",
@@ -22,8 +22,8 @@ ITEMS = (
 """The codes of the standard lines, in the order of the list.
 
 They stand for: regulation, criteria and plan; the signed agreement; score sheets with evidence; the
-summary table; minutes and count minutes; submission and reply; the contact list; open questions;
-the rotating pennant (*cờ luân lưu*); money.
+summary table; minutes and count minutes; the dossier; the contact list; open questions; the
+rotating pennant (*cờ luân lưu*); money. Older lists have `submission`, the dossier with its reply.
 """
 OWN = "own:"
 OWN_AT_MOST = 10
@@ -39,17 +39,24 @@ class HandoverLine:
     title: str
     given: bool
     note: str
+    is_recorded: bool = True
+    """The thing is known to exist. Any other is handed over only by a tick of its own."""
+
+    @property
+    def is_stated(self) -> bool:
+        """Whether the item is handed over, or a note explains why not."""
+        return self.given or bool(self.note)
 
     @property
     def settled(self) -> bool:
-        """Whether the item is handed over, or a note explains why not."""
-        return self.given or bool(self.note)
+        """Whether the list can be confirmed as far as this item goes."""
+        return self.is_stated or not self.is_recorded
 
 
 def find_line_position(code: str) -> int:
     """Return a line's position: the standard lines first, then added ones in their order."""
-    if code in ITEMS:
-        return ITEMS.index(code)
+    if not code.startswith(OWN):
+        return ITEMS.index("dossier" if code == "submission" else code)
     return len(ITEMS) + int(code.removeprefix(OWN))
 
 

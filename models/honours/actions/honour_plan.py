@@ -10,11 +10,12 @@ from models.dossier.actions.dossier import lock_dossier
 from models.honours.actions.honours import name_proposal, note_honours
 from models.honours.queries.honour_list import list_honour_motions
 from models.honours.queries.honour_plan import HonourPlan, Stand, draft_plan, load_plan
-from models.honours.rules.honour_plan import NAME_AT_MOST, UNNAMED, find_same, make_honour
+from models.honours.rules.honour_plan import LEVELS, NAME_AT_MOST, UNNAMED, find_same, make_honour
 from models.honours.rules.honours import strip_honour_prefix
 from models.honours.tables import HonourChoice, NamedHonour
 from models.people import access
 from models.people.access import Actor, Right
+from models.people.tables import Cluster
 from models.shared.refusals import NothingTyped, UnknownButton
 from models.shared.tables import insert_new
 from models.shared.text import one_line
@@ -69,6 +70,20 @@ def name_honour(
     if honour is named:
         _keep_name(session, cluster_id, year, honour)
     choose_honour(session, me, cluster_id, year, [unit_id], honour.code, now)
+
+
+def set_level(
+    session: Session, me: Actor, cluster_id: int, year: int, level: str, now: datetime
+) -> None:
+    """Record whose honours are suggested, from now on. What is chosen or proposed stays.
+
+    Who: the head of that year. Refuses: NotForYou, NotYourCluster, UnknownButton.
+    """
+    lock_dossier(session, me, cluster_id, year)
+    if level not in LEVELS:
+        raise UnknownButton
+    session.get_one(Cluster, cluster_id).honour_level = level
+    note_honours(session, me, (cluster_id, year), "honour-level", now, new=level)
 
 
 def _keep_name(session: Session, cluster_id: int, year: int, honour: Honour) -> None:

@@ -11,6 +11,7 @@ from models.criteria.queries import find_current, get_cached_table
 from models.criteria.rules.settings import Honour
 from models.criteria.tables import CriteriaSet
 from models.honours.rules.honour_plan import (
+    LEVELS,
     USUAL,
     HonourSource,
     find_same,
@@ -19,6 +20,7 @@ from models.honours.rules.honour_plan import (
     read_honour_from_title,
 )
 from models.honours.tables import HonourProposal, HonourState, NamedHonour
+from models.people.tables import Cluster
 from models.scoring.queries.period import find_period
 from models.scoring.tables import PeriodCode
 from models.voting.rules.motion import MotionKind
@@ -40,14 +42,16 @@ class HonourList:
 
 
 def list_honours(session: Session, cluster_id: int, year: int) -> HonourList:
-    """List the table's honours, else last year's, else the usual ones; then all others known."""
+    """List the table's honours, else last year's, else its level's; then all others known."""
     scored, adopted = _read_tables(session, cluster_id, year)
     stated, last_year = scored or adopted, _read_proposed(session, cluster_id, year - 1)
-    source, honours = HonourSource.USUAL, USUAL
     if stated:
         source, honours = HonourSource.TABLE, stated
     elif any(honour.count for honour in last_year):
         source, honours = HonourSource.LAST_YEAR, merge_honours((), last_year)
+    else:
+        level = session.get_one(Cluster, cluster_id).honour_level
+        source, honours = HonourSource.USUAL, LEVELS.get(level, ())
     named = session.exec(select(NamedHonour).filter_by(cluster_id=cluster_id, year=year)).all()
     motions = list_honour_motions(session, cluster_id, year)
     used = {motion.subject.get("honour") for motion in motions}

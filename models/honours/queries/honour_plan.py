@@ -86,6 +86,8 @@ class HonourPlan:
     ground: ProposalBasis
     rows: tuple[PlanRow, ...]
     ties: tuple[Tie, ...]
+    lacks_level: bool = False
+    """Nothing can be suggested until the head says whose honours the cluster proposes."""
 
     def select(self, *stands: Stand) -> list[UnitHonour]:
         """List the units' honours in one of these states, in the order of the ranking."""
@@ -175,7 +177,9 @@ def load_plan(
         replace(row, left_on=departures.get(row.unit_id))
         for row in _list_rows(session, ground, version, stands, proposals)
     )
-    return HonourPlan(cluster_id, year, ground, tuple(rows), ties)
+    is_blank = not (stands or choices or any(map(ground.quota, ground.table.honours)))
+    lacks_level = suggests and is_blank and ground.source is HonourSource.USUAL
+    return HonourPlan(cluster_id, year, ground, tuple(rows), ties, lacks_level)
 
 
 def find_due_review(session: Session, cluster_id: int, year: int, now: datetime) -> int | None:

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import StrEnum
 from hashlib import sha256
 
@@ -43,6 +43,15 @@ USUAL: tuple[Honour, ...] = (
     make_honour("Bằng khen của Thủ tướng Chính phủ", english="the Prime Minister's Certificate"),
     make_honour("Bằng khen của Chủ tịch UBND tỉnh", 2, english="the Chairman's Certificate"),
 )
+LEVELS: Mapping[str, tuple[Honour, ...]] = {
+    "province": (USUAL[1], USUAL[3]),
+    "ministry": (
+        make_honour("Cờ thi đua của Bộ", 1, english="the ministry's Emulation Flag"),
+        make_honour("Bằng khen của Bộ trưởng", 2, english="the Minister's Certificate"),
+    ),
+    "central": (replace(USUAL[0], count=1), replace(USUAL[2], count=2)),
+}
+"""The flag and the certificate of each authority that a cluster may belong to."""
 UNNAMED = make_honour("Khen thưởng", english="a commendation")
 """Stands for the honour of a motion that names none."""
 

@@ -125,6 +125,11 @@ class Roll:
         """Whether roll has been called and the list is not fixed yet."""
         return self.opened_at is not None and self.closed_at is None and self.cancelled_at is None
 
+    @property
+    def has_minutes(self) -> bool:
+        """Whether the meeting was held and closed, so that the units get its minutes."""
+        return self.opened_at is not None and self.closed_at is not None
+
     @cached_property
     def quorum(self) -> Quorum:
         """The quorum by current attendance; after the meeting, by attendance at its end."""

@@ -485,6 +485,14 @@ def find_working_year(session: Session, cluster_id: int, today: date) -> int:
     return find_year_at_hand(records, cluster_id, today)
 
 
+def find_review_year(session: Session, cluster_id: int, today: date) -> int:
+    """Return the year whose papers are due; this one if the cluster has nothing of the last."""
+    if (year := review_year(today)) == today.year:
+        return year
+    last = load_records(session, [cluster_id], [year], today)
+    return year if last.years or last.periods or last.meetings else today.year
+
+
 def find_year_at_hand(records: YearRecords, cluster_id: int, today: date) -> int:
     """Return `find_working_year` from records of this year and the last."""
     year = today.year - 1

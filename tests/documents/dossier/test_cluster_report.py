@@ -4,6 +4,7 @@ import re
 from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
+from types import SimpleNamespace
 
 import pytest
 from sqlalchemy import delete
@@ -11,7 +12,7 @@ from sqlalchemy import delete
 from handlers.documents.paper.letterhead import load_letterhead
 from handlers.documents.paper_content import render_docx
 from handlers.dossier.cluster_report import build_cluster_report_paper
-from handlers.dossier.cluster_report_scores import to_sentence_case
+from handlers.dossier.cluster_report_scores import _compare_means, to_sentence_case
 from models.dossier.queries.cluster_report import cluster_report
 from models.movements import actions as movement
 from models.movements.rules import MovementPlan
@@ -203,3 +204,12 @@ async def test_with_every_feature_the_report_tells_each_of_them(stage):
     mid_year = " ".join(read(write_report(stage, year.phone, PeriodCode.MID_YEAR))[0])
     assert "Trong 6 tháng cuối năm 2026" in mid_year
     assert not re.search("Chuyển đổi số|Thuế điện tử|tham dự|2027|Cờ thi đua", mid_year)
+
+
+def test_the_change_of_the_average_is_rounded_once():
+    def scored(*totals):
+        rows = [SimpleNamespace(unit_id=n, final=Decimal(total)) for n, total in enumerate(totals)]
+        return SimpleNamespace(rows=rows, table=SimpleNamespace(sections=()))
+
+    # 93,33 - 90,67 would make it 2,66.
+    assert "2,67" in _compare_means(scored(94, 93, 93), scored(90, 91, 91), "năm 2025", VI)

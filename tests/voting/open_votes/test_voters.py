@@ -103,11 +103,11 @@ async def test_results_carry_a_checkpoint_by_mail_and_in_the_text_to_paste(stage
     await stage.settle()
     await stage.later(**GATHERED_BY)
     await head.tap("Tin gửi nhóm Zalo")
-    letter, pasted = (text for text in head.texts if "Mốc nhật ký" in text)
+    letter, pasted = (text for text in head.texts if "Mã đối chiếu" in text)
 
     assert "Xin giữ tin này để đối chiếu kết quả" in letter
     for text in (stage.notifiers[AddressKind.MAIL].arrived[-1].text, letter, pasted):
-        (mark,) = re.findall(r"Mốc nhật ký năm 2026: (2:[0-9a-f]{16})", text)
+        (mark,) = re.findall(r"Mã đối chiếu năm 2026: (2:[0-9a-f]{16})", text)
         assert "ĐẠT" in checked(stage, mark)
 
 
