@@ -99,7 +99,7 @@ def read_decided_facts(
         select(Motion, ReviewSession.year)
         .join(ReviewSession, col(ReviewSession.id) == Motion.session_id)
         .where(Motion.cluster_id == cluster_id, Motion.state == MotionState.CLOSED)
-        .where(Motion.kind != MotionKind.QUICK, ReviewSession.year >= since)
+        .where(ReviewSession.year >= since)
         .order_by(col(Motion.closed_at), col(Motion.id))
     ).all()
     adopted = (
