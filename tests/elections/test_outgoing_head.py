@@ -66,7 +66,7 @@ async def test_she_locks_proposes_downloads_and_sends(either_stage):
         review.by(steps.lock_agreed_table, review.period_id, who="Hải quan")
     await stage.later(minutes=1)
     await head.send("/start")
-    for label in ("Hồ sơ đề nghị", "Bảng tổng hợp điểm", "Chốt bảng điểm", "🔒", "➡️", "📣"):
+    for label in ("Hồ sơ đề nghị", "Bảng tổng hợp điểm", "Thống nhất bảng điểm", "🔒", "➡️", "📣"):
         await head.tap(label)
     assert stage.rows(Period)[0].stage is Stage.PUBLISHED
 

@@ -233,7 +233,7 @@ async def test_today_is_taken_for_the_conference_after_its_usual_hour(stage):
         await head.send(text)
 
         assert "09:00" in head.card
-        assert head.buttons[0] == "Điều hành hội nghị"
+        assert head.buttons[0] == "Điều hành cuộc họp"
 
 
 async def test_a_former_head_is_offered_only_the_repairs_of_her_year(stage):

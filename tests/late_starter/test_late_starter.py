@@ -48,7 +48,7 @@ async def count_open_ballots(stage, users):
 
 async def hold_the_conference(stage, users):
     head = users[0]
-    await head.tap(HOME, "Điều hành hội nghị", "Có mặt đủ 8", "Trình bảng điểm")
+    await head.tap(HOME, "Điều hành", "Có mặt đủ 8", "Trình bảng điểm")
     await approve_the_table(head)
     await stage.later(minutes=5)
     await head.tap("Cờ thi đua của UBND tỉnh")

@@ -118,7 +118,7 @@ async def test_the_hall_goes_from_roll_call_to_the_paper_count(stage, head, user
         "Lương Minh Huyền"
     ]
 
-    await head.tap(HOME, "Điều hành hội nghị")
+    await head.tap(HOME, "Điều hành")
     await approve_the_table(head)
     await head.tap("UBND tỉnh", "Điện thoại", "Mở bình xét", "Chuyển sang phiếu giấy")
     _, *honours = stage.rows(Motion)

@@ -127,7 +127,7 @@ async def test_a_chair_names_her_substitute_for_another_meeting(stage):
     await head.send("Nguyễn Văn An")
     await head.send("Ghi nhầm")  # it could be a request, so the field first tries it
 
-    assert "Về điều hành hội nghị" in head.buttons
+    assert "Về điều hành cuộc họp" in head.buttons
     assert "Nguyễn Văn An" in head.card
 
 

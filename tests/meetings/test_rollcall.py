@@ -183,7 +183,7 @@ async def test_the_head_ticks_names_corrects_and_ends(stage):
 
     assert "danh sách đã chốt" in card(head)
     assert not any("Điểm danh hộ" in label for label in buttons(head))
-    assert [label for label in buttons(head) if "Mở" in label] == ["Mở lại hội nghị"]
+    assert [label for label in buttons(head) if "Mở" in label] == ["Mở lại cuộc họp"]
 
     await member.tap("✅ Có mặt")
 

@@ -228,7 +228,7 @@ class EarlyClosing(MistakeOfTheHall):
 
     async def mend(self, user):
         assert "Chưa xong" in user.browser.text
-        await user.repair("Mở lại hội nghị")
+        await user.repair("Mở lại cuộc họp")
 
 
 class WrongHonour(Mistake):

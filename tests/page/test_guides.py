@@ -92,8 +92,7 @@ async def test_only_guides_and_pictures_are_served(stage):
 async def test_help_on_the_page_links_by_role_without_a_public_address(stage, unit, paths):
     async with served(stage) as url:
         person = await Visitor(stage, url).joins(unit)
-        await person.tap("Thêm")
-        await person.tap("Hướng dẫn")
+        await person.look("/s/help.show")
 
         assert person.tree.xpath("//section[@id='card']//a[@target]/@href") == paths
 

@@ -108,7 +108,7 @@ async def test_the_review_of_the_old_year_goes_on_across_new_year(stage):
     way.open(days=1)
     move_clock(stage, "07/01 14:00")
     await stage.later(seconds=1)
-    await follow_home(stage, head, "Điều hành hội nghị")
+    await follow_home(stage, head, "Điều hành")
     await head.tap("Có mặt đủ")
     way.agree()
     sitting = SessionDriver(stage)
@@ -120,7 +120,7 @@ async def test_the_review_of_the_old_year_goes_on_across_new_year(stage):
     sitting.open()
     sitting.cast_all(motion_id, *["yes"] * 8)
     await sitting.run_out(motion_id)
-    await follow_home(stage, head, "Điều hành hội nghị")
+    await follow_home(stage, head, "Điều hành")
     await head.tap_data(f"chair.show:{meeting.id}:close")
     await head.tap("Bế mạc")
 

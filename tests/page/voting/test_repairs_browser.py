@@ -222,7 +222,7 @@ async def test_a_conference_closed_too_early(stage, tmp_path):
     await hall.tap("Cả chương trình", "Bế mạc", "Bế mạc dù còn")
 
     async with use_phone(stage, f"chair.show:{hall.meeting.id}", tmp_path) as finger:
-        assert await finger.repair("Mở lại hội nghị", "Mở lại hội nghị") == 2
+        assert await finger.repair("Mở lại cuộc họp", "Mở lại cuộc họp") == 2
 
     assert stage.rows(Meeting)[0].closed_at is None
 

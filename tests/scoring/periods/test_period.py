@@ -317,7 +317,7 @@ async def test_the_year_can_come_of_its_quarters(stage):
     await stage.settle()
     await open_new(head, "Tổng kết năm")
 
-    assert "Quý III/2026 · ✅ đã chốt\nQuý IV/2026 · ⏳ cần chốt trước" in head.card
+    assert "Quý III/2026 · ✅ đã khóa\nQuý IV/2026 · ⏳ cần khóa trước" in head.card
     assert not any("Lập bảng" in label for label in head.buttons)
 
     stage.do(lambda s: agreed(s, periods[1], {2: "91.01", 4: "118.4"}))

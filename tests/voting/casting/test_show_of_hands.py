@@ -174,7 +174,7 @@ async def test_a_unit_that_votes_itself_keeps_its_row_and_has_the_chairs_words(s
     head, member, room, motion = await open_named(stage, kind=MotionKind.CHOICE, options=PLAIN)
     await head.tap_data(f"chair.show:{room.meeting.id}")
     await head.tap("Ghi giơ tay")
-    assert "Về điều hành hội nghị" not in head.buttons
+    assert "Về điều hành cuộc họp" not in head.buttons
     before = [label.partition(":")[0] for label in head.buttons if "còn lại" not in label]
     assert "Không có ý kiến" in before
 

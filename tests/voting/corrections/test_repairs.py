@@ -466,7 +466,7 @@ async def test_a_conference_is_reopened_on_its_day_and_the_minutes_say_so(stage)
     assert hall.action == "Họp tiếp"
     await hall.tap("Bế mạc dù còn 2 việc chưa xong")
 
-    assert await repair(hall, "Mở lại hội nghị", "Mở lại hội nghị") == 2
+    assert await repair(hall, "Mở lại cuộc họp", "Mở lại cuộc họp") == 2
     assert "0/8" in hall.text
     await hall.follow("Có mặt đủ 8")
 
@@ -476,7 +476,7 @@ async def test_a_conference_is_reopened_on_its_day_and_the_minutes_say_so(stage)
     assert list_elected_heads(stage) == [hall.votes.unit("Kho bạc")]
     stage.clock.advance(timedelta(days=1))
     await hall.show()
-    assert "Mở lại hội nghị" not in hall.phone.buttons
+    assert "Mở lại cuộc họp" not in hall.phone.buttons
 
 
 async def test_a_skipped_election_of_the_deputy_is_named_alone_and_stays_skipped(stage):
@@ -490,7 +490,7 @@ async def test_a_skipped_election_of_the_deputy_is_named_alone_and_stays_skipped
     await hall.tap("Bế mạc", "Bế mạc dù còn")
 
     assert "Đã bỏ qua: Bầu Cụm phó\nChưa xong: Ký giao ước năm 2027" in hall.text
-    await hall.tap("Mở lại hội nghị")
+    await hall.tap("Mở lại cuộc họp")
     assert "Đã bỏ qua: Bầu Cụm phó\nChưa xong: Ký giao ước năm 2027" in hall.text
 
 
@@ -509,11 +509,11 @@ async def test_a_reopened_conference_is_closed_on_a_later_day(stage):
     await close(hall)
     await hall.phone.send("mở lại hội nghị")
     assert hall.card.route.startswith("chair.reopening")
-    await hall.tap("Mở lại hội nghị")
+    await hall.tap("Mở lại cuộc họp")
     stage.clock.advance(timedelta(days=20))
 
     await hall.phone.send("/start")
-    await hall.tap("Bế mạc hội nghị")
+    await hall.tap("Bế mạc cuộc họp")
     assert any("Bế mạc dù còn" in label for label in hall.phone.buttons)
     await hall.phone.send("/start")
     await hall.phone.send("điều hành hội nghị")

@@ -339,7 +339,7 @@ async def test_the_preview_warns_of_what_may_go_wrong(stage):
     card = living(head)
     assert "Nội dung 1 (Chưa xong) chưa hoàn chỉnh: Đồng chí chọn tỷ lệ" in card
     assert "Nghị định 91/2017/NĐ-CP, Điều 45) hiện không có hiệu lực" in card
-    assert "không gắn với hội nghị nào" in card
+    assert "không gắn với cuộc họp nào" in card
     assert "Chưa có người bỏ phiếu cho: " in card
     assert "7/8 đơn vị có đại diện" in card
     assert primary(head) == []

@@ -72,7 +72,7 @@ async def test_the_usual_items_of_a_meeting_are_prepared_with_one_press(either_s
     await head.tap("📋 Chương trình thường lệ")
 
     assert "Đã đưa 7 nội dung vào chương trình" in head.card
-    assert "Tại hội nghị lúc 08:00 ngày 15/12/2026" in head.card
+    assert "Tại cuộc họp lúc 08:00 ngày 15/12/2026" in head.card
     assert facts(stage) == [
         ("score_table", "open", "Thông qua bảng điểm thi đua năm 2026"),
         ("honour", "secret",
