@@ -7,7 +7,7 @@ from datetime import UTC, date, datetime
 from decimal import Decimal
 from graphlib import TopologicalSorter
 from pathlib import Path
-from typing import get_type_hints
+from typing import Any, get_type_hints
 
 import grimp
 import pytest
@@ -28,6 +28,7 @@ from tests.architecture_helpers import ROOT, sources
 
 NOON = datetime(2026, 11, 9, 5, tzinfo=UTC)
 EXAMPLES = {
+    list[dict[str, Any]]: [],
     datetime: NOON,
     date: NOON.date(),
     Decimal: Decimal("92.5"),

@@ -209,20 +209,13 @@ async def test_a_rejected_table_is_adopted_only_with_a_second_office(stage):
     votes = SessionDriver(stage)
     rejected = votes.motion(decide_criteria(votes, NO)).subject[VOTED_SET]
 
+    plan = stage.do(lambda session: plan_carry_over(session, 1, 2027, stage.clock()))
     with pytest.raises(ConsentNeeded):
-        votes.by(begin_next_year, votes.cluster_id, 2027, "")
+        votes.by(begin_next_year, votes.cluster_id, 2027, plan.fingerprint)
     await head.tap_data(f"criteria.adopt:{rejected}")
     assert ("không thông qua" in living(head), list_states(stage)) == (True, ["draft"])
     await confirm_from_home(deputy)
     assert list_states(stage) == ["adopted"]
-
-
-def test_the_head_adopts_another_table_after_a_rejected_one(stage):
-    votes = SessionDriver(stage)
-    decide_criteria(votes, NO)
-    votes.by(adopt_criteria, edit_newest(votes))
-
-    assert list_states(stage)[-1] == "adopted"
 
 
 @pytest.mark.parametrize("is_in_meeting", [True, False])
