@@ -26,8 +26,8 @@ from tests.newcomer.mind import read_as_meant
 LATE, EXPLAIN, OBJECT = "Nhận nộp muộn", "Đơn vị giải trình", "Ý kiến về bảng điểm"
 TABLE = "Mở bảng điểm"
 SHEETS = {
-    PeriodCode.MID_YEAR: "Báo cáo, tự chấm điểm 6 tháng đầu năm",
-    PeriodCode.YEAR_END: "Báo cáo, tự chấm điểm cuối năm",
+    PeriodCode.MID_YEAR: "Tự chấm điểm 6 tháng đầu năm",
+    PeriodCode.YEAR_END: "Tự chấm điểm cuối năm",
 }
 APPRAISALS = {PeriodCode.MID_YEAR: "Thẩm định", PeriodCode.YEAR_END: "Thẩm định bảng tự chấm điểm"}
 ANNOUNCEMENTS = ("schedule", "timer-set", "moved", "plan-moved")

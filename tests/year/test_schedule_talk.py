@@ -69,7 +69,7 @@ async def test_home_leads_from_the_conference_day_to_an_open_period(either_stage
     await follow_home(stage, head, "Chọn ngày hội nghị")
     await head.send("07/01")
 
-    assert "Báo cáo, tự chấm điểm cuối năm: 17:00 thứ Tư 30/12" in head.card
+    assert "Tự chấm điểm cuối năm: 17:00 thứ Tư 30/12" in head.card
     assert not stage.rows(CalendarStep)
 
     await head.tap(ADOPT)

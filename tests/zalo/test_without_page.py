@@ -119,7 +119,7 @@ async def test_new_deadlines_are_told_with_their_dates(stage):
     await wait_for_notification(stage)
 
     assert "Hội nghị tổng kết: 08:00 thứ Sáu 25/12/2026" in working.last
-    assert "Báo cáo, tự chấm điểm cuối năm: 17:00 thứ Năm 03/12" in reminded.last
+    assert "Tự chấm điểm cuối năm: 17:00 thứ Năm 03/12" in reminded.last
 
 
 async def test_a_head_in_zalo_is_warned_of_paper_and_led_to_the_page_at_the_machine(stage):
