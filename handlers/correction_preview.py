@@ -45,7 +45,7 @@ def preview_correction(
     layout = Layout(
         correction.change,
         context=correction.context,
-        body=join_lines(correction.reason and t("Reason: %(why)s", why=correction.reason)),
+        body=join_lines(correction.reason and t("Reason: %(reason)s", reason=correction.reason)),
         entries=_list_consequences(correction.consequences, t),
         question=correction.question,
         footnote=correction.stays,

@@ -73,7 +73,7 @@ def render_delivery_status(
         and button(remind, "announce.remind", announcement_id, style="" if mine else "primary"),
         *pager.turning,
         len(announcement.said) > EXCERPT_LENGTH
-        and button(t("Read it in full"), "announce.read", announcement_id, role="link"),
+        and button(t("Read the whole text"), "announce.read", announcement_id, role="link"),
         *list_file_rows(announcement, t),
         may_run
         and (

@@ -119,7 +119,7 @@ def render_comment(
         entries=collect(
             bool(comment.seconds)
             and Entry(
-                t("Seconded by %(units)s", units=t.joined(name for _, name in comment.seconds))
+                t("Seconded by: %(units)s", units=t.joined(name for _, name in comment.seconds))
             ),
             bool(voted) and Entry(voted),
             bool(comment.why) and fact(t("The head's explanation"), comment.why),

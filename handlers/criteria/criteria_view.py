@@ -148,7 +148,9 @@ def _offer_rule_repairs(state: CriteriaScreenState, t: Translator) -> list[Entry
 
 def _make_part_entry(part: TablePart, name: str, t: Translator) -> Entry:
     points = (
-        t("no cap") if part.max == UNCAPPED else t("%(points)s points", points=t.points(part.max))
+        t("without limit")
+        if part.max == UNCAPPED
+        else t("%(points)s points", points=t.points(part.max))
     )
     return Entry(f"{part.code}. {name}", points)
 
@@ -391,9 +393,7 @@ def render_draft(
     )
     if table.unused:
         label = t("Not used (%(count)s)", count=len(table.unused))
-        layout = replace(
-            layout, entries=(warn(label, t("Look at it"), pack("outline.unused", set_id)),)
-        )
+        layout = replace(layout, entries=(warn(label, t("View"), pack("outline.unused", set_id)),))
     layout = _add_outline(layout, outline, t)
     entries = (*layout.entries, *list_rule_entries(table, t), *_list_change_entries(state, t))
     edit_rows, edit_rules = _edit_buttons(set_id, t)
@@ -433,7 +433,7 @@ def confirm_adoption(
     set_id = state.version.set_id
     added = warn_of_added_rules(table, t)
     check = replace(
-        warn(added, t("Look at it"), pack("rules.show", set_id)), short=t("Grades, honours, votes")
+        warn(added, t("View"), pack("rules.show", set_id)), short=t("Grades, honours, votes")
     )
     layout = Layout(
         t(

@@ -74,7 +74,7 @@ class OutlineGrid(Grid):
         t, table = self.t, self.table
         is_draft = table.state == SetState.DRAFT
         return Summary(
-            t("Criteria of %(year)s", year=table.data["year"]),
+            t("Criteria table %(year)s", year=table.data["year"]),
             Status(t("Version %(number)s", number=table.version)),
             t("Unsent draft")
             if is_draft

@@ -15,8 +15,8 @@ def describe_scoring(item: Item, code: str, t: Translator) -> Markup:
     if item.tiers:
         return Markup("; ").join(
             t(
-                "%(level)s: %(points)s points",
-                level=t.pick(tier.vi, tier.en),
+                "%(name)s: %(points)s points",
+                name=t.pick(tier.vi, tier.en),
                 points=t.points(tier.points),
             )
             for tier in item.tiers

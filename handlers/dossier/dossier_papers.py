@@ -51,7 +51,7 @@ def build_submission_paper(
     paper.head(format_letterhead(head, t))
     paper.compact()
     paper.title(to_paper_text(t("SUBMISSION")), subject)
-    paper.centred(to_paper_text(t("To: %(council)s", council=head.parent or BLANK * 4)))
+    paper.centred(to_paper_text(t("To: %(unit)s", unit=head.parent or BLANK * 4)))
     paper.basis(basis, t)
     paper.say(to_paper_text(_state_grounds(proposals, year, head.issuer, t)))
     for line in format_proposal_lines(proposals, t):

@@ -199,7 +199,7 @@ def save_notes(turn: Turn, handover_id: int) -> Screen:
     if not notes:
         raise NoSuchHandoverLine(len(_load_own_list(turn, handover_id).lines))
     act.set_line_notes(turn.session, turn.me, handover_id, notes, turn.now)
-    return _show_list(turn, handover_id).with_notice(turn.t("✅ Noted."))
+    return _show_list(turn, handover_id).with_notice(turn.t("✅ Recorded."))
 
 
 @on.show("handover.more")
@@ -221,7 +221,7 @@ def confirm_handover_as_outgoing(turn: Turn, handover_id: int, version: int) -> 
     act.confirm_given(turn.session, turn.me, handover_id, version, turn.now)
     screen = _show_list(turn, handover_id)
     if _load_state(turn, handover_id).stands_in:
-        return screen.with_notice(turn.t("✅ Noted."))
+        return screen.with_notice(turn.t("✅ Recorded."))
     notice = turn.t("✅ Confirmed. The unit that takes over is being asked to confirm.")
     return screen.with_notice(notice)
 

@@ -69,7 +69,7 @@ def render_handover(
     layout = Layout(
         _name_handover(handover.year, t),
         context=handover.cluster_name,
-        status=Status(t("Done"), "good") if handover.done else Status(t("Not done yet"), "waiting"),
+        status=Status(t("Done"), "good") if handover.done else Status(t("Not finished"), "waiting"),
         body=join_paragraphs(
             first_day and announce_next_head_term(first_day, handover.year + 1, t),
             join_lines(_name_sides(handover, t), _describe_confirmations(handover, t)),

@@ -83,7 +83,7 @@ def render_home_screen(here: Situation, seats: Mapping[int, str]) -> Screen:
         way.to.startswith("sheet.") for way in (first.action, *listed)
     ):
         position = SECTIONS.index(SCORING)
-        sections[position] = replace(sections[position], badge=Status(t("Handed in"), "good"))
+        sections[position] = replace(sections[position], badge=Status(t("Submitted"), "good"))
     place = ("" if here.turn.by_page else cluster, here.unit_name)
     unreached = warn_of_unreached_units(here) if here.is_head else ()
     contradicted = warn_of_contradicted_rules(here) if here.is_head else ()

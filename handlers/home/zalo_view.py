@@ -205,12 +205,12 @@ def name_arrow(button: Button, t: Translator) -> Button:
 
 def introduce_part(line: Markup, t: Translator) -> Markup:
     """Put a word before a line that begins with the code of a part."""
-    return t("Part %(line)s", line=line)
+    return t("Part %(code)s", code=line)
 
 
 def introduce_item(line: Markup, t: Translator) -> Markup:
     """Put a word before a line that begins with the code of an item."""
-    return t("Item %(line)s", line=line)
+    return t("Item %(code)s", code=line)
 
 
 def say_message_unreadable(t: Translator) -> Markup:

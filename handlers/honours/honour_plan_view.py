@@ -116,7 +116,7 @@ def _describe_row(row: PlanRow, t: Translator) -> Status | None:
         return Status(t("tied, to be chosen"), "waiting")
     if Stand.PROPOSED in stands and Stand.PLANNED not in stands:
         return Status(t("is proposed"), "good")
-    return Status(t("shares the rank"), "waiting") if row.shares_rank and stands else None
+    return Status(t("tied"), "waiting") if row.shares_rank and stands else None
 
 
 def explain_suggested_honours(plan: HonourPlan, t: Translator) -> Markup:

@@ -98,7 +98,7 @@ def _name_asker(inquiry: InquiryState, t: Translator) -> Markup:
 
 
 def _describe_state(inquiry: InquiryState, t: Translator) -> Status:
-    return Status(t("Replied"), "good") if inquiry.reply else Status(t("No reply yet"), "waiting")
+    return Status(t("Replied"), "good") if inquiry.reply else Status(t("No answer yet"), "waiting")
 
 
 def _render_inquiry(turn: Turn, inquiry_id: int, reply: str = "") -> Screen:

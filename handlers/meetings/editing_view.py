@@ -236,7 +236,7 @@ def render_changes_saved(state: MeetingState, t: Translator) -> Screen:
         kind="success",
     )
     rows = make_rows(
-        button(t("See the meeting"), "meeting.show", state.meeting_id, style="primary"),
+        button(t("Open the meeting"), "meeting.show", state.meeting_id, style="primary"),
         home_button(t),
     )
     route = pack("meeting.show", state.meeting_id)

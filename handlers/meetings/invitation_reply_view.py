@@ -161,7 +161,7 @@ def _lay_out_question(
         context=own.name,
         entries=(*list_time_and_place(state, t), *entries),
         question=question,
-        section=t("Answers to the invitation"),
+        section=t("Answers to invitations"),
     )
 
 
@@ -223,7 +223,7 @@ def ask_correct_name(state: MeetingState, own: InvitedUnit, t: Translator) -> Sc
         t("Correct the name"),
         context=own.delegate,
         question=t("Please type the person's full name."),
-        section=t("Answers to the invitation"),
+        section=t("Answers to invitations"),
         placeholder=t("Full name"),
     )
     return compose(

@@ -33,7 +33,7 @@ PAGE = 3000
 def format_meeting_kind(kind: MeetingKind, t: Translator) -> Markup:
     """Return the official name of a kind of meeting."""
     return {
-        MeetingKind.SIGNING: t("Signing of the agreement"),
+        MeetingKind.SIGNING: t("Signing of the emulation agreement"),
         MeetingKind.MID_YEAR: t("Mid-year conference"),
         MeetingKind.PREPARATORY: t("Preparatory meeting"),
         MeetingKind.YEAR_END: t("Year-end conference"),
@@ -302,14 +302,14 @@ def _render_letter(
     label = unescape_markup(t("Answer to the invitation: %(title)s", title=state.title))
     rows = (*make_answer_rows(state, invitee, t), *make_paper_rows(state, t))
     action = (
-        t("See the meeting") if invitee.stands else t("Please answer the invitation to a meeting")
+        t("Open the meeting") if invitee.stands else t("Please answer the invitation to a meeting")
     )
     link = button(action, "invited.show", state.meeting_id, 0, invitee.unit_id, style="primary")
     return compose(layout, rows, link=link, tells=() if invitee.stands else ((duty.key, label),))
 
 
 def _make_open_row(t: Translator, *args: int) -> tuple[Button, ...]:
-    return (button(t("See the invitation"), "invited.show", *args),)
+    return (button(t("Open the invitation"), "invited.show", *args),)
 
 
 def unescape_markup(words: Markup) -> str:
@@ -462,7 +462,7 @@ def render_cancellation(state: MeetingState, own: InvitedUnit, t: Translator) ->
 
 def render_observer_letter(state: MeetingState, t: Translator) -> Screen:
     """Render the invitation or the cancellation for the standing body's observers."""
-    rows = make_rows(button(t("See the meeting"), "meeting.show", state.meeting_id))
+    rows = make_rows(button(t("Open the meeting"), "meeting.show", state.meeting_id))
     if state.is_cancelled:
         return compose(_lay_out_cancellation(state, t), rows)
     layout = Layout(

@@ -350,7 +350,7 @@ def mark_cancelled(layout: Layout, state: MeetingState, t: Translator) -> Layout
     return replace(
         layout,
         status=Status(t("The meeting is cancelled"), "bad"),
-        body=t("Reason: %(why)s", why=state.cancelled_why),
+        body=t("Reason: %(reason)s", reason=state.cancelled_why),
         figure=None,
         progress=None,
     )

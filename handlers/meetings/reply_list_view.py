@@ -43,7 +43,7 @@ def render_invitation_answers(
     answered = sum(invitee.stands for invitee in invited)
     entries = [_make_answer_entry(meeting_id, invitee, t) for invitee in invited]
     layout = Layout(
-        t("Answers to the invitation"),
+        t("Answers to invitations"),
         context=state.title,
         due=t("Answers wanted by: %(when)s", when=t.moment(state.answer_by)) if ahead else "",
         figure=count_units(answered, len(invited), t("units have answered")),
@@ -75,7 +75,7 @@ def _make_answer_entry(meeting_id: int, invitee: InvitedUnit, t: Translator) -> 
     why = to_plain_text(" ".join(invitee.why.split()), MAX_REASON_SHOWN)
     notes = collect(
         reply != format_reply_label(invitee, t) and reply,
-        bool(why) and t("Reason: %(why)s", why=why),
+        bool(why) and t("Reason: %(reason)s", reason=why),
         bool(invitee.proof) and t("with an authorisation"),
     )
     has_details = invitee.reply in (Reply.SUBSTITUTE, Reply.EXCUSED)

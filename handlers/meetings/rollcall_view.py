@@ -277,7 +277,7 @@ def render_notes(state: Roll, page: int, t: Translator) -> Screen:
 def make_exit_row(state: Roll, t: Translator) -> tuple[Button, ...]:
     """Make the row of buttons to the meeting and to the home screen."""
     route = "meeting.show" if state.may_run else "invited.show"
-    meeting = button(t("◀️ The meeting"), route, state.meeting_id, role="back")
+    meeting = button(t("◀️ Back to the meeting"), route, state.meeting_id, role="back")
     return (meeting, home_button(t))
 
 

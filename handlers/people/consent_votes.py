@@ -43,7 +43,7 @@ def describe_vote_request(session: Session, request: ConsentRequest, t: Translat
             effect = Markup("{}: {} → {}").format(title, correction.code, correction.typed)
     else:
         effect = describe_differences(session, request, t)
-    return join_lines(effect, why and t("Reason: %(why)s", why=why))
+    return join_lines(effect, why and t("Reason: %(reason)s", reason=why))
 
 
 def offer_next_step(request: ConsentRequest, t: Translator) -> Rows:

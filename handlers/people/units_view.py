@@ -137,7 +137,7 @@ def ask_name(
         if merges
         else t("Type the unit's full name as it is to be."),
         footnote=t("A short name may follow a semicolon: Department of Home Affairs; Home Affairs"),
-        placeholder=t("The unit's name"),
+        placeholder=t("Name of the unit"),
     )
     rows = [
         (

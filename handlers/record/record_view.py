@@ -51,7 +51,7 @@ def describe_milestone(entry: RecordEntryView, t: Translator) -> Markup:
         "restarted": t("Started again after a trial, which is archived"),
         "voter-admitted": t("A unit joined during the vote: %(title)s", title=title),
         "voters-noted": t("New voters and proxies announced"),
-        "honours": t("Honours proposed"),
+        "honours": t("Proposed honours"),
         "honour-decided": {
             "forwarded": t("Dossier of honours sent to the standing body"),
             "proposed": t("Dossier of honours recorded as not sent"),

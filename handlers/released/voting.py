@@ -83,7 +83,7 @@ def confirm_void(state: VoteBoard, why: str, t: Translator) -> Screen:
     motion_id = state.progress.motion_id
     layout = Layout(
         format_title(state.progress.title, state.progress.round, t),
-        body=t("Reason: %(why)s", why=why),
+        body=t("Reason: %(reason)s", reason=why),
         footnote=t("This cannot be taken back: a repetition is a new vote."),
     )
     rows = (

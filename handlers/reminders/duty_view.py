@@ -211,7 +211,7 @@ def lay_out_duty(duty: Duty, names: Names, now: datetime, t: Translator) -> Layo
     elif duty.is_suggested:
         when = format_duty_deadline(duty, now, t)
     elif duty.is_overdue(now):
-        status = Status(t("Not done yet"), "bad")
+        status = Status(t("Not finished"), "bad")
         when = t("Overdue since %(when)s", when=t.moment(duty.due_at))
     is_past_suggestion = duty.is_suggested and now > duty.due_at
     layout = Layout(

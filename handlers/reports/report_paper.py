@@ -21,7 +21,7 @@ def render_unit_report(report: ReportState, t: Translator) -> bytes:
     paper = Official(subject_line, report.unit_name)
     paper.head(format_letterhead(head, t))
     paper.title(to_paper_text(t("REPORT")), subject_line)
-    paper.centred(to_paper_text(t("To: %(council)s", council=report.cluster_name)))
+    paper.centred(to_paper_text(t("To: %(unit)s", unit=report.cluster_name)))
     known = report.known  # a report leaves out what is still to be done
     state = known.state if known.points is not None else None
     for line in list_known_facts(replace(known, state=state, signed=known.signed or None), t):

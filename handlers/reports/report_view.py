@@ -166,7 +166,7 @@ def _find_status(overview: Reports, report: ReportState, t: Translator) -> Statu
         return Status(t("Handed in at %(when)s", when=t.moment(report.handed_in_at)), "good")
     if overview.sent_on is not None:
         return Status(t("The unit handed in no report"), "bad")
-    return Status(t("Not handed in yet"), "waiting")
+    return Status(t("Not submitted"), "waiting")
 
 
 def _list_parts(report: ReportState, t: Translator, *, is_editable: bool) -> tuple[Entry, ...]:
@@ -288,9 +288,9 @@ def render_report_list(
     entries = [
         Entry(
             report.short_name,
-            status=Status(t("Handed in"), "good")
+            status=Status(t("Submitted"), "good")
             if report.handed_in_at
-            else Status(t("Not handed in yet"), "waiting"),
+            else Status(t("Not submitted"), "waiting"),
             to=pack("report.show", *key, report.unit_id),
         )
         for report in reports.units

@@ -51,7 +51,7 @@ def render_settings(
         entries.insert(1, Entry(t("Being told of news"), to="bells.show"))
     if seat and seat.unit_id and not me.body:
         own_unit = pack("seats.show", seat.cluster_id, seat.unit_id)
-        entries.append(Entry(t("Who represents the units"), to=own_unit))
+        entries.append(Entry(t("Representatives of the units"), to=own_unit))
     if seat and len(me.everywhere) > 1:
         entries.insert(
             0, Entry(t("Cluster at hand"), note=seats[seat.mandate_id], to="settings.seats")

@@ -149,7 +149,7 @@ def link_to_ballot(votes: Sequence[VoteProgress], bot_name: str, t: Translator) 
     if first is None:
         return ()
     url = f"https://t.me/{bot_name}?start={BALLOT_LINK}{first.motion_id}"
-    return ((Button(t("🗳 Cast the vote").unescape(), url=url),),)
+    return ((Button(t("🗳 Vote").unescape(), url=url),),)
 
 
 def describe_results(results: Sequence[Result], size: PostSize, t: Translator) -> Markup:

@@ -189,7 +189,7 @@ def warn_of_unreached(
     names = ", ".join(shorten_names(units[:UNITS_NAMED], 200))
     note = f"{names}…" if len(units) > UNITS_NAMED else names
     if can_join and not group.is_linked:
-        return warn(label, t("Link Zalo group"), pack("zalo.show", group.cluster_id), note)
+        return warn(label, t("Link the Zalo group"), pack("zalo.show", group.cluster_id), note)
     if group.is_linked:
         return warn(label, t("Check Zalo group"), pack("zalo.show", group.cluster_id), note)
     return warn(label, t("Remind in Zalo"), pack("zalo.text", group.cluster_id), note)

@@ -80,7 +80,7 @@ def warn_of_contradicted_rules(here: Situation) -> tuple[Entry, ...]:
                 len(codes),
             )
             route = pack("criteria.show", row.cluster_id, row.year)
-            return (warn(label, here.t("Look at it"), route),)
+            return (warn(label, here.t("View"), route),)
     return ()
 
 

@@ -119,7 +119,7 @@ def make_board_task(here: Situation, glance: Glance) -> Task:
     period, t = glance.period, here.t
     layout = Layout(
         t("Progress, %(period)s", period=period_name(period.code, period.year, t)),
-        figure=Figure(str(glance.submitted), t("/%(all)s units have handed in", all=glance.units)),
+        figure=Figure(str(glance.submitted), t("/%(all)s units have submitted", all=glance.units)),
         progress=ProgressBar(glance.submitted, glance.units),
     )
     if period.stage is Stage.SCORING:
@@ -141,7 +141,7 @@ def make_sheet_task(here: Situation, period: Period, sheet: Sheet) -> Task:
             title,
             status=Status(t("Entered for the unit"))
             if here.proxy
-            else Status(t("Handed in"), "good"),
+            else Status(t("Submitted"), "good"),
             figure=Figure(t.points(sheet.points), t("self-scored points")),
             body=describe_proxy(here.proxy, t) if here.proxy else "",
         )

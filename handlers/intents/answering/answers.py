@@ -95,7 +95,7 @@ def _tell_extensions(facts: Facts) -> Answer:
     link = button(t("Progress board"), "board.show", facts.period)
     sentence = join_lines(*lines) or t("No unit has a later deadline, or has asked for one.")
     if facts.subordinate and facts.running and facts.unsent and facts.may_ask_time:
-        link = button(t("Request more time"), "ask.command", Verb.ASK_TIME)
+        link = button(t("Ask for more time"), "ask.command", Verb.ASK_TIME)
         return join_lines(sentence, t("Your unit may ask for more time.")), link
     return sentence, link
 
@@ -190,7 +190,7 @@ def _describe_sheet(status: SheetStatus, t: Translator) -> Markup:
     if status.state == SheetState.RETURNED:
         return join_lines(
             t("The sheet was returned to be corrected, and is not handed in again yet."),
-            status.returned_why and t("Reason: %(why)s", why=status.returned_why),
+            status.returned_why and t("Reason: %(reason)s", reason=status.returned_why),
         )
     return t("The unit has scored %(done)s/%(all)s items and has not handed in.", **counts)
 
@@ -199,7 +199,7 @@ def _make_sheet_button(status: SheetStatus, t: Translator) -> Button:
     if not status.editable:
         return button(t("Open the sheet"), "sheet.show", status.sheet_id)
     if status.answered >= status.countable:
-        return button(t("Check and hand in"), "sheet.check", status.sheet_id)
+        return button(t("Check and submit"), "sheet.check", status.sheet_id)
     return button(t("Go on scoring"), "sheet.next", status.sheet_id)
 
 

@@ -94,7 +94,7 @@ def _describe_deadline(facts: Facts, command: Command) -> Markup | str:
 
 def describe_reason(facts: Facts, command: Command) -> Markup | str:
     """Return the line with the reason; empty without one."""
-    return command.text and facts.turn.t("Reason: %(why)s", why=command.text)
+    return command.text and facts.turn.t("Reason: %(reason)s", reason=command.text)
 
 
 def _link_board(facts: Facts, command: Command) -> Button:
@@ -172,7 +172,7 @@ class MoveDeadline(_OfPeriod):
     needs, required = ("run", "scoring"), (CommandSlot.AT,)
 
     def name(self, facts: Facts) -> Markup:
-        return facts.turn.t("Move the deadline")
+        return facts.turn.t("Change the deadline")
 
     def complete(self, facts: Facts, command: Command) -> Command:
         start = max(facts.turn.now, _get_period(facts, command).due_at)
@@ -205,7 +205,7 @@ class AskTime(_OfPeriod):
     )
 
     def name(self, facts: Facts) -> Markup:
-        return facts.turn.t("Request more time")
+        return facts.turn.t("Ask for more time")
 
     def complete(self, facts: Facts, command: Command) -> Command:
         turn, command = facts.turn, super().complete(facts, command)

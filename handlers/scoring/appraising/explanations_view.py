@@ -373,7 +373,7 @@ def render_question(
             layout,
             question=t("Please type the answer (at most 1000 characters)."),
             footnote=t("Files and pictures that prove it may be sent here, too."),
-            placeholder=t("Your answer to it"),
+            placeholder=t("Your answer"),
         )
     return compose(
         layout,

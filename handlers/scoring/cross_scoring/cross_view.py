@@ -225,7 +225,7 @@ def format_points(item: CrossItem, t: Translator) -> Markup:
     if item.given is None:
         return Markup("{}").format(declared)
     given = t.points(item.given.points)
-    return t("%(declared)s → <b>%(given)s</b>", declared=declared, given=given)
+    return t("%(declared)s → <b>%(recognised)s</b>", declared=declared, recognised=given)
 
 
 def _offer_neighbours(task: TaskView, part: Group, t: Translator) -> tuple[Button, ...]:

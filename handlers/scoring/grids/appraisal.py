@@ -103,7 +103,7 @@ class AppraisalGrid(SheetGrid):
         columns["answer"] = format_declared_points(appraised, t)
         columns["points"] = Cell("points", value, proposed=declared) if is_open else value
         columns["note"] = Cell("note", reason) if is_open else reason
-        columns["evidence"] = self.count_evidence(appraised.state) or t("Look at it")
+        columns["evidence"] = self.count_evidence(appraised.state) or t("View")
         hint = join_lines(
             mark_stated_points(appraised.state, t),
             appraised.computed and t("Enter the result; points follow once the unit is told."),

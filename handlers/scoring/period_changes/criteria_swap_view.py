@@ -169,7 +169,7 @@ def preview_criteria_table_swap(
     details = [*_list_units(plan, names, t), *_list_losses(plan, t)]
     listed = select_page(details, page, PER_PAGE, "swap.plan", *swap.key, swap.same)
     warnings = (
-        row for doubt, to in doubts for row in list_warnings(doubt, action=t("Look at it"), to=to)
+        row for doubt, to in doubts for row in list_warnings(doubt, action=t("View"), to=to)
     )
     correction = Correction(
         t("Swap the criteria table"),

@@ -336,7 +336,7 @@ def _render_receipt(title: Markup, period: PeriodState, t: Translator) -> Screen
 def ask_new_deadline(period: PeriodState, now: datetime, t: Translator) -> Screen:
     """Ask the head to type another deadline."""
     layout = lay_out_period(
-        t("Move the deadline"),
+        t("Change the deadline"),
         period,
         t,
         due=format_deadline(period.due_at, now, t),

@@ -234,7 +234,7 @@ def render_unit(
         context=period_of(state.period, t),
         body=join_lines(
             format_unit_progress(row, t),
-            not people and t("This unit has no representative."),
+            not people and t("This unit has no representative yet."),
             row.reminded_today and t("Reminded today already."),
         ),
         entries=(

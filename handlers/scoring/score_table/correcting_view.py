@@ -291,7 +291,7 @@ def render_waiting(change: ChangeEffect, t: Translator, *, may_drop: bool) -> Sc
         correction.change,
         context=correction.context,
         status=Status(t("Waiting for confirmation"), "waiting"),
-        body=t("Reason: %(why)s", why=change.reason),
+        body=t("Reason: %(reason)s", reason=change.reason),
         entries=(_name_confirmers(change, t),),
         section=correction.section,
     )
@@ -304,7 +304,7 @@ def render_correction_request(change: ChangeEffect, t: Translator, *, decides: b
     """Announce a requested correction; a reader who `decides` gets a button for that."""
     period, unit = change.before.period, change.pair_rows()[0][0].short_name
     title = t("The head asks to correct the points of %(unit)s", unit=unit)
-    body = join_lines(_describe(change, t).change, t("Reason: %(why)s", why=change.reason))
+    body = join_lines(_describe(change, t).change, t("Reason: %(reason)s", reason=change.reason))
     if not decides:
         return render_letter_with_table_link(title, period, t, body)
     decide = button(
@@ -324,7 +324,7 @@ def render_corrected_letter(
     )
     body = join_lines(
         name_change(request.code, request.old_points, request.new_points, t),
-        t("Reason: %(why)s", why=request.why),
+        t("Reason: %(reason)s", reason=request.why),
         t("Done, confirmed by %(who)s", who=by)
         if by
         else t("The units have voted for this change."),

@@ -235,7 +235,7 @@ def render_letter_with_table_link(
 
 def _lead_to_result(title: Markup, period: PeriodState, t: Translator, body: str = "") -> Screen:
     """Return a letter that leads to the reader's own result, and then to the whole table."""
-    own = button(t("See the result of scoring"), "ranking.own", period.period_id, style="primary")
+    own = button(t("See the results"), "ranking.own", period.period_id, style="primary")
     table = make_secondary_button(t("🏆 See the score table"), "ranking.show", period.period_id, 0)
     return compose(lay_out_news(title, period, t, body=body), ((own,), (table,)))
 

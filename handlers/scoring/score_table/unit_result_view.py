@@ -140,7 +140,7 @@ def make_total_figure(row: TableRow, t: Translator) -> Figure | None:
     """Return a unit's total, with its self-score if that differs."""
     declared = row.layers.get(Layer.SELF)
     if row.final is None:
-        return None if declared is None else Figure(t.points(declared), t("points self-scored"))
+        return None if declared is None else Figure(t.points(declared), t("self-scored points"))
     is_changed = declared is not None and declared != row.final
     caption = join_with_dots(
         t("points"), is_changed and format_layers(row.layers, (Layer.SELF,), t)
@@ -260,7 +260,7 @@ def list_layers(row: TableRow, item: Item, t: Translator) -> tuple[Entry, ...]:
         for layer, points in scores.layers.items()
     ]
     if scores.why:
-        entries.append(Entry(t("Reason of the change"), note=join_reasons(scores, t)))
+        entries.append(Entry(t("Reason for the change"), note=join_reasons(scores, t)))
     return tuple(entries)
 
 

@@ -342,7 +342,7 @@ def _describe_row(
 
 
 def _describe_open_item(view: SheetView, state: ItemState, t: Translator) -> Markup:
-    highest = t("at most %(max)s", max=format_highest_points(state.item, t))
+    highest = t("at most %(points)s", points=format_highest_points(state.item, t))
     is_needed = state.item.code in view.loaded.table.standard_codes
     mark = t("put off") if state.item.code in view.postponed else t("no answer")
     return join_with_dots(

@@ -282,7 +282,7 @@ def _offer_secondary(view: SheetView, now: datetime, missing_papers: Rows, t: Tr
     if not view.receipt:
         return set_button_role("link", split_into_rows(links, 2))
     review = button(t("Review the whole sheet"), "sheet.parts", sheet_id)
-    paper = button(t("Download the PDF"), "sheet.paper", sheet_id)
+    paper = button(t("Download as PDF"), "sheet.paper", sheet_id)
     return (
         *missing_papers,
         (paper,),

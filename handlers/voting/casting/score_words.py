@@ -15,7 +15,9 @@ _UNFOLDED = 3
 def describe_score_motion(change: ScoreMotion | None, t: Translator) -> Markup:
     """Name the item and the reason of a motion to change points; nothing for other motions."""
     return (
-        join_lines(change.item_name, t("Reason: %(why)s", why=change.why)) if change else NO_WORDS
+        join_lines(change.item_name, t("Reason: %(reason)s", reason=change.why))
+        if change
+        else NO_WORDS
     )
 
 

@@ -283,7 +283,7 @@ def render_ended(state: BallotState, t: Translator, outcome: str = "") -> Screen
     """Show an ended vote, its outcome, and whether the reader's units have voted."""
     rows = []
     if state.state is not MotionState.OPEN:
-        label = t("📊 See the result")
+        label = t("📊 See the results")
         rows.append((button(label, "results.show", state.motion_id, style="primary"),))
     if state.state is MotionState.CLOSED and any(
         line.by_hand or line.written for line in state.lines

@@ -559,6 +559,6 @@ def render_dispute_notice(result: Result, reservations: Sequence[Markup], t: Tra
     )
     return compose(
         layout,
-        ((button(t("📊 See the result"), "results.show", result.motion_id),),),
+        ((button(t("📊 See the results"), "results.show", result.motion_id),),),
         matter=layout.title,
     )

@@ -278,7 +278,7 @@ def _render_open_votes(
     )
     has_room = len(entitled) <= _TILES_BELOW_TABLE
     if change and has_room and (effect := _tabulate_effect(session, conference, change, now, t)):
-        reason = t("Reason: %(why)s", why=change.why)
+        reason = t("Reason: %(reason)s", reason=change.why)
         return Slide(replace(layout, body=reason), "tiles", table=effect)
     return Slide(layout, "tiles")
 

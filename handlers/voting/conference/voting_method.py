@@ -26,7 +26,7 @@ def offer_voting_methods(context: StepContext) -> tuple[Button, ...]:
     labels = {
         Manner.HANDS: t("By hands"),
         Manner.PHONES: t("On phones"),
-        Manner.PAPER: t("On paper slips"),
+        Manner.PAPER: t("Paper ballots"),
     }
     allowed = [
         manner

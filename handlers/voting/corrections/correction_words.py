@@ -70,7 +70,9 @@ def name_standing_correction(vote: Result | MotionItem, t: Translator) -> Markup
 def state_reason(why: str, t: Translator) -> Markup:
     """Return a reason as a sentence of one line."""
     reason = " ".join(why.split())
-    return t("Reason: %(why)s", why=reason if reason.endswith((".", "!", "?")) else f"{reason}.")
+    return t(
+        "Reason: %(reason)s", reason=reason if reason.endswith((".", "!", "?")) else f"{reason}."
+    )
 
 
 def _list_sentences(result: Result, named: NamedCorrection, t: Translator) -> Iterator[Markup]:

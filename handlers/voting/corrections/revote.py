@@ -319,4 +319,4 @@ def write_replaced_election_letter(turn: Turn, params: Mapping[str, Any]) -> Scr
         context=f"{result.title} · {result.cluster_name}",
         body=body,
     )
-    return compose(layout, ((button(t("📊 See the result"), "results.show", result.motion_id),),))
+    return compose(layout, ((button(t("📊 See the results"), "results.show", result.motion_id),),))

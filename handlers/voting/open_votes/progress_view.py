@@ -381,7 +381,7 @@ def render_ended_vote(state: VoteBoard, t: Translator, result: Result | None = N
         else t("The votes were counted at %(when)s.", when=when)
     )
     outcome = join_lines(result and state_result(result, t), outcome)
-    details = button(t("📊 Result"), "results.show", progress.motion_id, style="primary")
+    details = button(t("📊 Results"), "results.show", progress.motion_id, style="primary")
     minutes = offer_minutes(result, t) if result and state.may_prepare else ()
     rows = ((details,), *minutes, _list_board_exits(progress, t))
     route = pack("voting.show", progress.motion_id)

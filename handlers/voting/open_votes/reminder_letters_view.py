@@ -40,5 +40,5 @@ def render_reminder(
     if is_extended:
         title = t("Voting has been extended until %(when)s", when=t.moment(votes[0].closes_at))
         layout = replace(layout, title=title, body=layout.title, due="")
-    cast = button(t("🗳 Cast the vote"), "ballot.list", session_id, style="primary")
+    cast = button(t("🗳 Vote"), "ballot.list", session_id, style="primary")
     return compose(layout, ((cast,),))

@@ -98,7 +98,7 @@ def _list_options(result: Result, count: Count, t: Translator) -> list[Markup]:
         figure = (
             t("%(points)s points", points=votes)
             if result.method is Method.RANK
-            else t("%(votes)s/%(size)s votes", votes=votes, size=size)
+            else t("%(votes)s/%(base)s votes", votes=votes, base=size)
         )
         is_sole_winner = result.elected == (key,) and not count.further
         figures.append(

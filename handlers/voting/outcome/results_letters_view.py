@@ -53,7 +53,7 @@ def render_results_letter(
     """Render one letter for all votes that were opened together; `shares`: for an organiser."""
     only = results[0] if len(results) == 1 else None
     link = (
-        button(t("📊 See the result"), "results.show", only.motion_id, style="primary")
+        button(t("📊 See the results"), "results.show", only.motion_id, style="primary")
         if only
         else button(
             t("📊 See the results"), "results.list", session_results.session_id, 0, style="primary"
@@ -129,7 +129,7 @@ def render_lot_announcement(result: Result, bot: str, t: Translator) -> Screen |
         return None
     candidates = result.count.candidates if result.count else ()
     layout = Layout(
-        t("A lot is announced: %(title)s", title=results_words.format_result_title(result, t)),
+        t("Lot announced: %(title)s", title=results_words.format_result_title(result, t)),
         context=t("Among: %(names)s", names=t.joined(result.by_name(candidates))),
         body=join_lines(
             t("Public source of the number: %(source)s", source=lot.source),
@@ -152,7 +152,7 @@ def _announce_lot_result(result: Result, t: Translator) -> Layout:
 
 def render_lot_letter(result: Result, t: Translator) -> Screen:
     """Render the letter that tells every member what a lot has decided."""
-    link = button(t("📊 See the result"), "results.show", result.motion_id, style="primary")
+    link = button(t("📊 See the results"), "results.show", result.motion_id, style="primary")
     return compose(_announce_lot_result(result, t), ((link,),))
 
 

@@ -72,7 +72,7 @@ def render_results(
     rows = (
         *current_page.turning,
         *_list_export_buttons(results, reader, t),
-        list_ways_back(button(t("◀️ The agenda"), "agenda.show", results.session_id), t),
+        list_ways_back(button(t("◀️ Agenda"), "agenda.show", results.session_id), t),
     )
     table = _tabulate_results(results.results, reader, t)
     return compose(layout, rows, route=current_page.route, table=table)

@@ -105,7 +105,7 @@ def describe_thresholds(result: Result, t: Translator) -> list[Markup]:
         for threshold, need in zip(result.terms.thresholds, count.needs, strict=False)
     ]
     if result.terms.min_yes:
-        phrases.append(t("and in any case at least %(count)s votes", count=result.terms.min_yes))
+        phrases.append(t("and at least %(count)s votes for it", count=result.terms.min_yes))
     return phrases
 
 

@@ -128,7 +128,7 @@ def _lay_out(state: PaperCounts, t: Translator) -> Layout:
 
 def _describe_state(state: PaperCounts, t: Translator) -> Status:
     if state.state is MotionState.VOID:
-        return Status(t("Ended without a result"), "bad")
+        return Status(t("Without a result"), "bad")
     if state.units < state.needed:
         entered = t("%(count)s/2 counts entered", count=state.units)
         return Status(entered if state.needed > 1 else t("No count entered yet"), "waiting")
@@ -215,7 +215,7 @@ def _list_actions(state: PaperCounts, t: Translator) -> Rows:
 
 
 def _link_result(state: PaperCounts, t: Translator) -> Rows:
-    return ((button(t("📊 Result"), "results.show", state.motion_id, style="primary"),),)
+    return ((button(t("📊 Results"), "results.show", state.motion_id, style="primary"),),)
 
 
 # -- one's own ------------------------------------------------------------------------------------

@@ -132,7 +132,7 @@ def render_opinion(state: Writing, opinion: Opinion, t: Translator) -> Screen:
     )
     links = as_links(
         button(t("📎 See the paper"), "tellers.paper", *args),
-        button(t("✏️ Enter again"), "tellers.fill", *args, 0) if state.is_open else None,
+        button(t("✏️ Type it again"), "tellers.fill", *args, 0) if state.is_open else None,
     )
     return compose(
         layout, (*links, _list_opinion_exits(state, t)), route=pack("tellers.opinion", *args)

@@ -377,7 +377,7 @@ def _format_closing(state: CountMinutes, t: Translator) -> str:
 
 
 def _add_signatures(paper: Official, state: CountMinutes, t: Translator) -> None:
-    office = t("CHAIR OF THE MEETING") if state.meeting_title else _name_head(state, t).upper()
+    office = t("CHAIR") if state.meeting_title else _name_head(state, t).upper()
     head = _make_signer(office, get_real_name(state.head))
     paper.signatures(
         [

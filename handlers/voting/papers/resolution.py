@@ -209,7 +209,7 @@ def describe_option(result: Result, key: str, t: Translator) -> str:
     name = results_words.name_choice(result, key, t)
     if result.method is Method.RANK and result.count:
         points = result.count.votes.get(key, 0)
-        return to_paper_text(t("%(name)s: %(count)s points", name=name, count=points))
+        return to_paper_text(t("%(name)s: %(points)s points", name=name, points=points))
     figures = _measure_votes(result, key, t)
     return to_paper_text(t("%(name)s: %(votes)s (%(share)s)", name=name, **figures))
 

@@ -48,7 +48,7 @@ def add_score_changes(
     for event in meeting.table_events:
         sentences = (
             _describe_event(event, t),
-            event.why and t("Reason: %(why)s", why=event.why.rstrip(".") + "."),
+            event.why and t("Reason: %(reason)s", reason=event.why.rstrip(".") + "."),
             event.confirmer and _name_confirmer(event.confirmer, t),
         )
         paper.say(" ".join(to_paper_text(sentence) for sentence in sentences if sentence))

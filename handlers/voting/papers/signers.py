@@ -29,7 +29,7 @@ def list_recipients(issuer: Issuing, t: Translator) -> list[str]:
     """List the lines under *Nơi nhận*."""
     council = issuer.parent
     recipients = [
-        t("- %(council)s (for information);", council=council) if council else "",
+        t("- %(council)s (for reporting);", council=council) if council else "",
         t("- The units of the cluster;"),
         t("- Kept: registry, file of the meeting."),
     ]

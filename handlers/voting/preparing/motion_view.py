@@ -210,7 +210,7 @@ def _describe_document(item: MotionItem, t: Translator) -> Markup:
 def _offer_vote_or_result(item: MotionItem, t: Translator) -> tuple[Button, ...]:
     if item.state is MotionState.OPEN:
         return (button(t("📊 Follow the vote"), "voting.show", item.motion_id, style="primary"),)
-    return (button(t("📊 Result"), "results.show", item.motion_id, style="primary"),)
+    return (button(t("📊 Results"), "results.show", item.motion_id, style="primary"),)
 
 
 def list_rules(item: MotionItem, units: int, _today: date, t: Translator) -> Screen:

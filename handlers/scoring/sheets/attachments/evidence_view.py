@@ -360,7 +360,7 @@ def _offer_changes(view: SheetView, piece: Piece, t: Translator) -> Rows:
     if not view.may_change(piece):
         return ()
     name = button(t("✏️ Number, date, issuer"), "evidence.describe", piece.evidence_id)
-    drop = button(t("🗑 Remove"), "evidence.drop", piece.evidence_id)
+    drop = button(t("🗑 Delete"), "evidence.drop", piece.evidence_id)
     move = button(_name_move([piece], t), "evidence.where", piece.evidence_id)
     return set_button_role("menu", ([name], [move] if view.status.editable else [], [drop]))
 
@@ -422,7 +422,7 @@ def confirm_removal(view: SheetView, piece: Piece, number: int, t: Translator) -
     )
     rows = (
         (button(t("◀️ Keep it"), "evidence.piece", piece.evidence_id, style="primary"),),
-        (button(t("🗑 Remove"), "evidence.remove", piece.evidence_id, style="danger"),),
+        (button(t("🗑 Delete"), "evidence.remove", piece.evidence_id, style="danger"),),
     )
     return compose(
         layout,

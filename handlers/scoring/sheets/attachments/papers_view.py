@@ -109,7 +109,7 @@ def ask_for_paper(
         if not file.by_proxy
     ][-REMOVALS_OFFERED:]
     if is_signed_sheet and not is_present:
-        links.insert(0, make_secondary_button(t("Download the PDF"), "sheet.paper", sheet_id))
+        links.insert(0, make_secondary_button(t("Download as PDF"), "sheet.paper", sheet_id))
     done = (button(t("Finished"), onward, sheet_id, style="primary"),)
     return compose(
         layout,

@@ -283,7 +283,7 @@ def render_form(
         InputField(
             code,
             to_plain_text(format_with_code(item, t), 300),
-            to_plain_text(t("at most %(max)s", max=format_highest_points(item, t))),
+            to_plain_text(t("at most %(points)s", points=format_highest_points(item, t))),
             to_plain_text(format_answer(item, answers[code], t)) if code in answers else "",
             wrong=draft.warnings.get(code, ""),
         )

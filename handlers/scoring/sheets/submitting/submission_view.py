@@ -193,7 +193,7 @@ def list_evidence_warnings(
             "The same evidence is used more than once (%(codes)s); one achievement counts once.",
             codes=_join_codes(reused, t),
         )
-        warnings.append(lead_to_first(reused, label, t("Look at it")))
+        warnings.append(lead_to_first(reused, label, t("View")))
     return warnings
 
 
@@ -263,7 +263,7 @@ def list_answer_warnings(view: SheetView, t: Translator) -> Iterator[Entry]:
     sheet_id = view.status.sheet_id
     if missing := view.missing():
         part = pack("sheet.part", sheet_id, find_part_index(view, missing[0].item.code))
-        row = warn(warn_missing(view, t), t("Look at it"), part, _join_codes(missing, t))
+        row = warn(warn_missing(view, t), t("View"), part, _join_codes(missing, t))
         yield replace(row, short=t("Items without an answer"))
     if implausible := _describe_implausible(view, t):
         code, answers = next(iter(implausible)), [*implausible.values()]
