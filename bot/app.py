@@ -26,7 +26,8 @@ from bot.jobs.clock_steps import PAUSE_AFTER_STEP, ClockRepair
 from bot.jobs.dead_processes import find_jobs_with_work
 from bot.jobs.issued_papers import PaperKeeper
 from bot.jobs.lost_replies import CHECK_REPLIES_EVERY, LossyChannel, ask_again
-from bot.jobs.maintenance import HEARTBEAT_EVERY, Upkeep
+from bot.jobs.maintenance import Upkeep
+from bot.jobs.presence import HEARTBEAT_EVERY
 from bot.jobs.reminders import ReminderJobs
 from bot.jobs.unattended_votes import settle_unattended_votes
 from bot.jobs.vote_counting import VoteCounter
@@ -202,7 +203,7 @@ class App:
             "heartbeat": (self.upkeep.record_heartbeat, repeat_every(HEARTBEAT_EVERY)),
             "recover": (self.upkeep.recover_abandoned_work, repeat_every(5 * SECOND)),
             "editions": (self.papers.issue_missing, repeat_every(SECOND)),
-            "count": (self.counting.count_due_votes, repeat_every(SECOND)),
+            "count": (self._count_due_votes, repeat_every(SECOND)),
             "addresses": (notifications.refresh_addresses, repeat_every(REFRESH_ADDRESSES_EVERY)),
             "traffic": (self.traffic.store, repeat_every(STORED_EVERY)),
             "notify": (notifications.send_due, repeat_every(SECOND)),
@@ -276,7 +277,7 @@ class App:
             await self.shown.flush()
             await self.upkeep.wait_until_idle()
             waits = await self._find_jobs_with_work()
-            done = await self.counting.count_due_votes() if waits else 0
+            done = await self._count_due_votes() if waits else 0
             for name, job in self._on_demand.items():
                 done += await job() if name in waits else 0
             done += await self.notification_sender.send_due() if "bells" in waits else 0
@@ -289,7 +290,12 @@ class App:
             self._add_watched_job(name, self._on_demand[name])
 
     async def _find_jobs_with_work(self) -> frozenset[str]:
-        return await self.database.run(partial(find_jobs_with_work, now=self.clock()))
+        async with self.upkeep.presence.attend():
+            return await self.database.run(partial(find_jobs_with_work, now=self.clock()))
+
+    async def _count_due_votes(self) -> int:
+        async with self.upkeep.presence.attend():
+            return await self.counting.count_due_votes()
 
     def on_telegram(self, telegram: Channel | None) -> None:
         """Use Telegram once it has answered; None if it did not at the start."""
@@ -301,10 +307,7 @@ class App:
 
     def on_alive(self) -> None:
         """Note that Telegram has answered a poll, or the check of its webhook."""
-        was_silent = self.upkeep.is_telegram_silent()
         self.upkeep.note_poll_answered()
-        if was_silent:  # people whose presses were lost should not wait for the next heartbeat
-            self.jobs.add_job("outage", self.upkeep.record_heartbeat)
 
     def on_token(self, valid: bool) -> None:
         """Note whether Telegram accepts the bot's token."""
@@ -328,14 +331,15 @@ class App:
         if any(identify_channel(lane) == "telegram" for lane in map(get_lane_id, raws) if lane):
             self.traffic.note("telegram", "heard_at")
         write = partial(inbox.store_updates, raws=raws, now=self.clock())
-        written = self.database.soon(partial(self.database.do, write))
-        if self.database.is_sqlite:  # their turns come next, and are committed with them
-            for lane in filter(None, map(get_lane_id, raws)):
+        async with self.upkeep.presence.attend():
+            written = self.database.soon(partial(self.database.do, write))
+            if self.database.is_sqlite:  # their turns come next, and are committed with them
+                for lane in filter(None, map(get_lane_id, raws)):
+                    self.lanes.schedule_update(lane)
+                await written
+                return
+            for lane in await written:
                 self.lanes.schedule_update(lane)
-            await written
-            return
-        for lane in await written:
-            self.lanes.schedule_update(lane)
 
     async def _serve_lane(self, lane: int) -> bool:
         """Handle a lane's next update and start its effects; False if there was none."""

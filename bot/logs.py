@@ -1,5 +1,6 @@
 """Logs one line per turn to standard output, without tokens, texts, names or values."""
 
+import errno
 import logging
 import sys
 import threading
@@ -82,12 +83,20 @@ def describe_frames(error: BaseException) -> str:
     return " < ".join(reversed(ours[-6:])) or "-"
 
 
+def _name_cause(error: object) -> str:
+    """Name what a disk or a database has refused, by its code alone, as in `(SQLITE_FULL)`."""
+    name = getattr(error, "sqlite_errorname", errno.errorcode.get(getattr(error, "errno", 0)))
+    if hasattr(error, "sqlstate"):  # PostgreSQL's driver has a class for each code
+        name = type(error).__name__ if error.sqlstate else "database-unreachable"
+    return f"({name})" if name else ""
+
+
 def log_error(where: str, error: BaseException, reference: str = "-") -> None:
     """Log an error's type and our innermost frames; never its message, which may hold input."""
     LOG.error(
         "trouble where=%s reference=%s error=%s at=%s",
         where,
         reference,
-        type(error).__name__,
+        type(error).__name__ + _name_cause(getattr(error, "orig", error)),
         describe_frames(error),
     )

@@ -38,7 +38,7 @@ def is_name(turn: Turn) -> bool:
 def is_moment(turn: Turn) -> bool:
     """Say whether the text is a day or a time, apart from courtesies."""
     try:
-        parse_moment(turn.text, turn.now)
+        parse_moment(turn.text, turn.written)
     except Refusal:
         return False
     return True

@@ -176,14 +176,28 @@ def describe_unsent_file(t: Translator) -> Markup:
     return t("⚠️ The file could not be sent. If it has not arrived, please press the button again.")
 
 
-def describe_outage(t: Translator, since: datetime, until: datetime) -> Markup:
-    """Tell people on their screens that the service was interrupted for a long time."""
+def describe_absence(t: Translator, since: datetime, until: datetime) -> Markup:
+    """Say when the bot could not receive or store anything."""
     return t(
-        "⚠️ The system was interrupted from %(since)s to %(until)s. If a button was pressed in that "
-        "time, please check the content below.",
+        "The system was interrupted from %(since)s to %(until)s.",
         since=t.time(since) if local_date(since) == local_date(until) else t.moment(since),
         until=t.moment(until),
     )
+
+
+def explain_extension(t: Translator, since: datetime, until: datetime) -> Markup:
+    """Say in the record and in minutes that an absence has extended a vote."""
+    return Markup("{} {}.").format(describe_absence(t, since, until), t("Voting has been extended"))
+
+
+def warn_of_lost_input(t: Translator) -> Markup:
+    """Say what an absence means for those who answered during it."""
+    return t("What you sent or chose in that time may be lost. Please check, and repeat it.")
+
+
+def describe_outage(t: Translator, since: datetime, until: datetime) -> Markup:
+    """Tell people on their screens that the service was interrupted for a long time."""
+    return Markup("⚠️ {} {}").format(describe_absence(t, since, until), warn_of_lost_input(t))
 
 
 def explain_lower_grade(held: HeldBack, t: Translator) -> Markup:

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
-from datetime import date, datetime
+from datetime import UTC, date, datetime, timedelta
 from random import Random
 from typing import Any, TypeVar, TypeVarTuple, cast
 
@@ -73,6 +73,8 @@ class Turn:
     """Returns the criteria table that comes with the program."""
     overtaken_at: frozenset[datetime] = frozenset()
     """For a press in a group: when the person's later updates arrived, if they came first."""
+    sent_at: int = 0
+    """When the text was written, in milliseconds of its channel's clock; 0 if unknown."""
 
     def parse(self, function: Callable[[*Args], Result], *args: *Args) -> Result:
         """Return `function(*args)`, computed in a worker process while no transaction is open.
@@ -89,6 +91,13 @@ class Turn:
     def today(self) -> date:
         """The date in Vietnam."""
         return local_date(self.now)
+
+    @property
+    def written(self) -> datetime:
+        """The moment from which “mai” counts: the text may have waited for the bot."""
+        sent = datetime.fromtimestamp(self.sent_at / 1000, UTC)
+        # A smaller difference is one between two clocks.
+        return sent if self.sent_at and sent < self.now - timedelta(minutes=1) else self.now
 
     @property
     def by_page(self) -> bool:

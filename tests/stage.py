@@ -66,6 +66,7 @@ class Stage:
         self.notifiers = {}
         self.pusher = None
         self.address = ""
+        self.absent_after = timedelta.max  # tests skip days, in which the bot is taken to have run
         self.quota, self.talks_in_zalo = Quota(), False
         self.app = self.new_app()
 
@@ -102,6 +103,7 @@ class Stage:
             pusher=self.pusher,
             address=self.address,
         )
+        app.upkeep.presence.absent_after = self.absent_after
         self.site = Site(
             self.database, self.page, app.accept, self.keys, self.clock, store=self.store
         ).app()

@@ -4,7 +4,7 @@ from datetime import datetime
 from functools import partial
 from pathlib import Path
 
-from sqlalchemy import inspect
+from sqlalchemy import delete, inspect
 
 from bot.backups.archive import DATABASE, extract_files, open_sqlite, read_archive
 from bot.backups.database_copy import Told, is_empty, move_into
@@ -12,6 +12,7 @@ from bot.backups.temp_folders import make_scratch
 from bot.config import Config
 from bot.files.store import Store, sync_folder
 from bot.refusals import DatabaseInUse, IncompleteBackup
+from models.shared.messaging_tables import Lease
 from models.voting.actions.open_votes import stop_restored_secret_votes
 
 
@@ -34,6 +35,8 @@ def restore_backup(
         extract_files(path, Store(config.files_dir), told)
         with open_sqlite(copy) as copied:
             void = copied.do(partial(stop_restored_secret_votes, now=now))
+            # The time since the backup is no absence: the original may have counted those votes.
+            copied.do(lambda session: session.execute(delete(Lease)))
             if target is None:
                 move_into(copied, config.database_url, told)
         if target is not None:

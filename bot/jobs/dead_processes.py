@@ -24,6 +24,7 @@ from models.people.tables import NotificationAddress, PushSubscription
 from models.reminders.rules.plan import AT_LEAST
 from models.shared.issued_papers import PaperFile
 from models.shared.messaging_tables import (
+    HEARTBEAT,
     IS_WAITING,
     Alarm,
     Card,
@@ -97,16 +98,14 @@ class ProcessLiveness:
         cards = update(Card).where(col(Card.held_by).in_(dead))
         session.execute(cards.values(held_by=None, held_until=None))
         jobs = session.execute(
-            delete(Lease)
-            .where(col(Lease.owner).in_(dead), col(Lease.name) != "alive")
-            .returning(col(Lease.name))
+            delete(Lease).where(col(Lease.owner).in_(dead)).returning(col(Lease.name))
         )
         if outbox.SENDING in jobs.scalars().all():
             outbox.release_held_letters(session)
 
     def _list_other_holders(self, session: Session) -> set[str]:
         holders = select(col(Card.held_by)).where(col(Card.held_by).is_not(None)).distinct()
-        owners = select(col(Lease.owner)).where(col(Lease.name) != "alive")
+        owners = select(col(Lease.owner)).where(col(Lease.name) != HEARTBEAT)
         names = {*session.execute(holders).scalars(), *session.execute(owners).scalars()}
         return {name for name in names if name is not None} - {self._holder}
 

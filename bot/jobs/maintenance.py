@@ -13,6 +13,7 @@ from sqlmodel.sql.expression import SelectOfScalar
 from bot.clock import Clock
 from bot.database import TRANSIENT, Database
 from bot.jobs.dead_processes import ProcessLiveness
+from bot.jobs.presence import AFTER_OUTAGE, OUTAGE, Presence
 from bot.logs import log_error
 from bot.sending import cards, outbox
 from bot.sending.card_sender import CardSender
@@ -31,16 +32,10 @@ from models.people.tables import PAGE_NUMBERS
 from models.scoring.actions.membership import align_sheets, list_scoring_clusters
 from models.shared.dates import local_date
 from models.shared.duties import list_clusters_to_recheck
-from models.shared.messaging_tables import Card, Lease
-from models.shared.tables import insert_new
+from models.shared.messaging_tables import Card
 
-OUTAGE = timedelta(seconds=150)
-"""After this long, Telegram has discarded the button presses that were waiting."""
-HEARTBEAT_EVERY = timedelta(seconds=20)
 POLL_SILENCE = timedelta(seconds=75)
 """A long poll ends within 50 s; after this long without one, Telegram counts as unavailable."""
-AFTER_OUTAGE = timedelta(days=3)
-"""Cards drawn within this time before an outage get a notice about it."""
 EACH_DAY = timedelta(days=400)
 """Cards drawn within this time are redrawn daily; deadlines recur once a year."""
 MEANWHILE, AHEAD = timedelta(days=3), timedelta(days=7)
@@ -68,6 +63,7 @@ class Upkeep:
         self._holder, self._dispatcher = holder, dispatcher
         self._card_sender, self._lanes = card_sender, lanes
         self._liveness = ProcessLiveness(database.engine, holder)
+        self.presence = Presence(database, clock, machine, self._report_outage)
         self._heard_at: datetime | None = None
         self._day: date | None = None
         self._is_forced = False
@@ -79,8 +75,8 @@ class Upkeep:
     async def recover_at_start(self) -> None:
         """Resume unfinished work, report an outage, and redraw cards for today."""
         await self._record_bot_account()
-        await self.recover_abandoned_work()
         await self.record_heartbeat()
+        await self.recover_abandoned_work()
         await self.start_new_day()
 
     # -- invalidation -------------------------------------------------------------------------
@@ -260,26 +256,23 @@ class Upkeep:
     # -- outages ------------------------------------------------------------------------------
 
     def note_poll_answered(self) -> None:
-        """Note that Telegram answered a poll. Heartbeats stop while polls go unanswered."""
-        self._heard_at = self._machine()
+        """Note that Telegram answered; after a long silence, tell its people of the outage."""
+        since, self._heard_at = self._heard_at, self._machine()
+        if since is not None and self._heard_at - since > OUTAGE:
+            self._report_outage(since, self._heard_at)
 
     def note_telegram_unavailable(self) -> None:
-        """Note that Telegram did not answer at the start, so that no heartbeat is written."""
+        """Note that Telegram did not answer at the start."""
         self._heard_at = self._machine() - POLL_SILENCE
 
-    def is_telegram_silent(self) -> bool:
-        """Say whether Telegram is polled and has stopped answering."""
-        return self._heard_at is not None and self._machine() - self._heard_at >= POLL_SILENCE
-
     async def record_heartbeat(self) -> None:
-        """Record that the bot is serving; after a long gap, tell people of the outage."""
-        now = self._machine()
-        if self.is_telegram_silent():
-            return
-        since = await self._database.run(partial(_write_heartbeat, holder=self._holder, now=now))
-        if since is not None and now - since > OUTAGE:
-            notice = partial(formatting.describe_outage, since=since, until=now)
-            self._start_redrawing(self._redraw_after_outage(notice))
+        """Record that the bot is serving, and make up for an absence that ends with this."""
+        async with self.presence.attend(beats=True):
+            pass
+
+    def _report_outage(self, since: datetime, until: datetime) -> None:
+        notice = partial(formatting.describe_outage, since=since, until=until)
+        self._start_redrawing(self._redraw_after_outage(notice))
 
 
 def _find_stale_with_lease(session: Session, holder: str, now: datetime) -> cards.StaleCards | None:
@@ -295,16 +288,6 @@ def _finish_invalidations(session: Session, stale: cards.StaleCards, now: dateti
         recheck_reminders(session, cluster_id, now)
     postponed = stale.postponed | requeue_vote_cards(session, stale.marks, now)
     return cards.delete_invalidations(session, replace(stale, postponed=postponed))
-
-
-def _write_heartbeat(session: Session, holder: str, now: datetime) -> datetime | None:
-    """Store a heartbeat, and return the time of the previous one."""
-    lease = session.get(Lease, "alive", with_for_update=True)
-    if lease is None:
-        insert_new(session, Lease, name="alive", owner=holder, until=now)
-        return None
-    before, lease.owner, lease.until = lease.until, holder, now
-    return before
 
 
 def _select_active_chats(since: datetime) -> SelectOfScalar[int]:

@@ -1,5 +1,6 @@
 """The connection trial in Telegram. Importing it loads no library."""
 
+import asyncio
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from typing import Any
@@ -9,8 +10,10 @@ from sqlmodel import Session
 
 from bot.app import App
 from bot.channel import ChannelError
+from bot.database import TRANSIENT
 from bot.turns.connection_trial import TrialRunner
 from bot.turns.events import parse_event
+from handlers.i18n import translator
 from models.shared.connection_trial import BUTTON, TrialMessage, TrialStep
 
 STEPS = (TrialStep.LONG_TEXT, TrialStep.BURST, TrialStep.PHOTO, TrialStep.BUTTON, TrialStep.GROUP)
@@ -25,7 +28,18 @@ class TelegramTrial(TrialRunner):
 
     async def accept(self, raws: list[Mapping[str, Any]]) -> None:
         """Answer the trial's updates, and store all others in the inbox."""
-        await self._app.accept([raw for raw in raws if not await self._take_update(raw)])
+        try:
+            await self._app.accept([raw for raw in raws if not await self._take_update(raw)])
+        except TRANSIENT:
+            await asyncio.gather(*map(self._say_not_saved, raws), return_exceptions=True)
+            raise
+
+    async def _say_not_saved(self, raw: Mapping[str, Any]) -> None:
+        """Answer a press without the database. Telegram shows only the first answer."""
+        if (event := parse_event(raw)) and event.callback_id:
+            t = translator("vi")
+            text = t("Not saved yet. Please check again in a few minutes.")
+            await self._app.ways.answer_callback(event.chat_id, event.callback_id, text, loud=True)
 
     async def _take_update(self, raw: Mapping[str, Any]) -> bool:
         try:

@@ -80,7 +80,7 @@ class Event:
     update_id: int = 0
     """Set only where a browser waits for the reply."""
     sent_at: int = 0
-    """When a message was written in Zalo, in milliseconds of Zalo's clock."""
+    """When a message was written, in milliseconds of its channel's clock."""
     withheld: bool = False
     """Its content was discarded before the inbox: it may have been a secret choice."""
     is_queued: bool = False
@@ -227,7 +227,8 @@ def _parse_message(message: Json) -> Event | None:
     elif user is None or user.get("is_bot") or "sender_chat" in message:
         return None
     thread = message["message_thread_id"] if message.get("is_topic_message") else 0
-    event = _make_event("text", chat, user, message["message_id"], thread=thread)
+    sent_at = message.get("date", 0) * 1000
+    event = _make_event("text", chat, user, message["message_id"], thread=thread, sent_at=sent_at)
     text = message.get("text")
     if text is not None and text.startswith("/"):
         word = text.split(maxsplit=1)[0]

@@ -265,7 +265,7 @@ def ask_deadline(turn: Turn, consultation_id: int) -> Screen:
 @on.text("consult.dated", kind=ForOthers())
 def preview_typed_deadline(turn: Turn, consultation_id: int) -> Screen:
     """Ask before the draft is sent with the typed deadline."""
-    return confirm_sending(turn, consultation_id, parse_moment(turn.text, turn.now))
+    return confirm_sending(turn, consultation_id, parse_moment(turn.text, turn.written))
 
 
 @on.show("consult.sending")
@@ -308,7 +308,7 @@ def extend_deadline(turn: Turn, consultation_id: int, comment_by: datetime) -> S
 @on.text("consult.extended", kind=ForOthers())
 def extend_to_typed_deadline(turn: Turn, consultation_id: int) -> Screen:
     """Let the units comment until the typed deadline."""
-    return extend_deadline(turn, consultation_id, parse_moment(turn.text, turn.now))
+    return extend_deadline(turn, consultation_id, parse_moment(turn.text, turn.written))
 
 
 @on.act("consult.put")

@@ -85,7 +85,7 @@ def take_typed_term(turn: Turn, motion_id: int) -> Screen:
     parts = dates if len(dates) > 1 else [part for part in _BETWEEN.split(text) if part.strip()]
     if len(parts) != len(("first", "last")):
         raise TwoDaysNeeded(usual.from_on, usual.to_on)
-    first = parse_moment(parts[0], turn.now)
+    first = parse_moment(parts[0], turn.written)
     try:
         last = parse_moment(parts[1], first)
     except DateInPast:  # the last day is before the first

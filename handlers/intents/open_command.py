@@ -49,7 +49,7 @@ def serve_on_quick_vote(turn: Turn, place: TypingPlace) -> Reply:
     ).tokens or not rest.find(_TIME):
         return ""
     minutes = read_duration(sentence)
-    until = "" if minutes else read_moment(sentence, turn.now, DEADLINE_HOURS)
+    until = "" if minutes else read_moment(sentence, turn.written, DEADLINE_HOURS)
     return pack("quick.new", unpack(place.asks)[1][0], minutes, "", until)
 
 

@@ -88,7 +88,7 @@ def advance_draft(turn: Turn, draft: Draft) -> Screen:
         return ask_about_draft(turn, draft)
     replaced = _cancel_replaced(turn, draft)
     if draft.text:
-        letter_id = act.schedule_own_reminder(session, turn.me, draft.text, at, turn.now)
+        letter_id = act.schedule_own_reminder(session, turn.me, draft.text, at, turn.written)
     else:
         letter_id = snooze_duties_until(session, turn.me, at, turn.now)
     promise, links = requested.promise_reminder(turn, at)

@@ -106,7 +106,7 @@ def _offer_snooze(turn: Turn, place: TypingPlace, sentence: Sentence) -> Screen 
     if when is None or (place.asks and not place.is_at_sheet) or COMMAND in turn.kept:
         return None
     with suppress(Refusal):
-        at = times.read_reminder_time(when, turn.now)
+        at = times.read_reminder_time(when, turn.written)
     if at is None or not list_duties_to_snooze(turn.session, turn.me, at, turn.now):
         return None
     label = turn.t("Remind at %(when)s?", when=format_reminder_time(turn, at))
@@ -283,7 +283,8 @@ def _apply_time(turn: Turn, draft: Draft, when: Sentence) -> Screen:
     vague = Sentence.read(" ".join(when.list_typed(times.VAGUE)))
     draft = replace(draft, is_next_week=bool(vague.find("tuần (?:sau|tới)")))
     try:
-        at = times.read_reminder_time(when, turn.now, draft.moment, _find_event(turn, draft, when))
+        event = _find_event(turn, draft, when)
+        at = times.read_reminder_time(when, turn.written, draft.moment, event)
     except DateInPast as refusal:
         at = refusal.moment
     except Refusal as refusal:

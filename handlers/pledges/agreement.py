@@ -373,7 +373,7 @@ def ask_deadline(turn: Turn, cluster_id: int, year: int) -> Screen:
 @on.text("agreement.dated", kind=OwnDraft())
 def save_deadline(turn: Turn, cluster_id: int, year: int, suggestion: str = "") -> Screen:
     """Make a pressed suggestion, or else the typed day, the draft's deadline for signing."""
-    moment = parse_moment(suggestion or turn.text, turn.now)
+    moment = parse_moment(suggestion or turn.text, turn.written)
     if moment <= turn.now:
         raise DateInPast(moment)
     return _render_draft(turn, replace(_load_draft(turn, cluster_id, year), sign_by=moment))

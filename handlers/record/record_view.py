@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.formatting import bot_button
+from handlers.formatting import bot_button, explain_extension
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Figure, Layout
 from handlers.navigation import make_home_row
@@ -30,6 +30,8 @@ TITLE = 80
 def describe_milestone(entry: RecordEntryView, t: Translator) -> Markup:
     """Describe in a few words what a milestone records."""
     title, number = to_plain_text(entry.title, TITLE), entry.number
+    if entry.absent_until:
+        return Markup("{} · {}").format(title, explain_extension(t, entry.at, entry.absent_until))
     return {
         "opened": t("Vote opened: %(title)s", title=title),
         "extended": t("Vote given more time: %(title)s", title=title),

@@ -205,5 +205,8 @@ def write_units_receipt(turn: Turn, params: Mapping[str, Any]) -> Screen:
     t, units = turn.t, params["reminded"]
     duties = _name_duties(turn, params["cluster"], params["things"]).striptags() if units else ""
     title = _name_reminder(turn, datetime.fromisoformat(params["promised"]))
-    layout = Layout(title, body=describe_outcome(turn, params["text"] or duties, units))
-    return compose(layout, ((home_button(t),),), silent=units is not None)
+    body = describe_outcome(turn, params["text"] or duties, units)
+    if units is None and "is_late" in params:
+        reason = t("Not sent: the system was interrupted. Check its dates, and send it again.")
+        body = join_lines(reason, quote(params["text"]))
+    return compose(Layout(title, body=body), ((home_button(t),),), silent=units is not None)

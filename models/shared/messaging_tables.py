@@ -238,6 +238,10 @@ class PendingNotification(Table, table=True):
     """The kinds of address that did not respond for this notification."""
 
 
+HEARTBEAT = "present"
+"""The lease without an owner, whose `until` is when any process last could receive and store."""
+
+
 class Lease(Table, table=True):
     """A lease on a job that only one process may run at a time, such as sending letters."""
 

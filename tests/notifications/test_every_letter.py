@@ -34,7 +34,7 @@ DATED = """
     meeting-observed meeting-observed-soon meeting-papers moved movement objected opened pass-on
     period-restored plan-made plan-moved registration remind reminder returned roll-open schedule
     stage:opened-table stage:reopened time-asked time-declined time-granted timer-set week withdrawn
-    own-reminder units-reminder
+    own-reminder units-reminder absence
 """
 """The letters that tell of a deadline or a meeting."""
 UNDATED = """
@@ -80,6 +80,7 @@ UNQUEUED = {
     ],
     "period": [
         (1, "criteria-offered", {"set": 3}),
+        (1, "absence", {"period": 1, "since": NOON, "until": NOON, "due": NOON}),
         (1, "cross-ended proxy-replaced", {"period": 1, "sheet": 2, "unit": 2}),
     ],
     "agreement": [(2, "agreement-signed", {"agreement": 1})],

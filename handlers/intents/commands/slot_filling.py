@@ -145,7 +145,7 @@ def fill_time(facts: Facts, command: Command, sentence: Sentence) -> Command:
                 choose_start(facts.turn.today, facts.turn.now, hours[""])
             ).time()
     try:
-        moment = read_moment(sentence, facts.turn.now, hours, day)
+        moment = read_moment(sentence, facts.turn.written, hours, day)
     except Refusal as refusal:
         return replace(command, at="").remark(refusal.said(t))
     if moment:

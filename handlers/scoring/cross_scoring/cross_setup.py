@@ -133,7 +133,7 @@ def choose_deadline(turn: Turn, period_id: int, due_at: datetime) -> Screen:
 @on.text("cross.due", kind=OwnDraft())
 def read_deadline(turn: Turn, period_id: int) -> Screen:
     """Set the draft's deadline to the typed one."""
-    return choose_deadline(turn, period_id, parse_moment(turn.text, turn.now))
+    return choose_deadline(turn, period_id, parse_moment(turn.text, turn.written))
 
 
 @on.show("cross.again")
@@ -240,7 +240,7 @@ def ask_new_deadline(turn: Turn, period_id: int, due_at: datetime | None = None)
 @on.text("cross.move", kind=ForOthers())
 def read_new_deadline(turn: Turn, period_id: int) -> Screen:
     """Read the typed deadline back for confirmation."""
-    due_at = parse_moment(turn.text, turn.now)
+    due_at = parse_moment(turn.text, turn.written)
     if due_at <= turn.now:
         raise DateInPast(due_at)
     # Show the moment as the confirming button will carry it.

@@ -99,7 +99,7 @@ def _preview_grant(turn: Turn, sheet_id: int, due_at: datetime, reason: str) -> 
 @on.text("extension.date", kind=ForOthers())
 def read_extension_deadline(turn: Turn, sheet_id: int) -> Screen:
     """Read a typed deadline."""
-    return _preview_grant(turn, sheet_id, parse_moment(turn.text, turn.now), "")
+    return _preview_grant(turn, sheet_id, parse_moment(turn.text, turn.written), "")
 
 
 @on.show("extension.confirm")

@@ -60,7 +60,7 @@ def show_running_time_limits(turn: Turn, period_id: int, name: str) -> Screen:
 @on.text("timer.show", kind=ForOthers())
 def read_typed_time_limit(turn: Turn, period_id: int, name: str) -> Screen:
     """Read a typed end, to be confirmed."""
-    return _ask_or_confirm_end(turn, period_id, name, parse_moment(turn.text, turn.now))
+    return _ask_or_confirm_end(turn, period_id, name, parse_moment(turn.text, turn.written))
 
 
 @on.show("timer.confirm")

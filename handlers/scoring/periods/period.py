@@ -181,7 +181,7 @@ def add_up_periods(
 def read_deadline(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> Screen:
     """Preview the period with the typed deadline."""
     access.require(turn.me, cluster_id, Right.RUN, year)
-    return preview_period(turn, cluster_id, year, code, parse_moment(turn.text, turn.now))
+    return preview_period(turn, cluster_id, year, code, parse_moment(turn.text, turn.written))
 
 
 @on.show("period.preview")
@@ -283,7 +283,7 @@ def ask_new_deadline(turn: Turn, period_id: int) -> Screen:
 @on.text("period.move", kind=ForOthers())
 def read_new_deadline(turn: Turn, period_id: int) -> Screen:
     """Read the typed deadline back for confirmation."""
-    return confirm_new_deadline(turn, period_id, parse_moment(turn.text, turn.now))
+    return confirm_new_deadline(turn, period_id, parse_moment(turn.text, turn.written))
 
 
 @on.show("period.sure")
@@ -302,6 +302,12 @@ def move_deadline(turn: Turn, period_id: int, due_at: datetime) -> Screen:
     """Move the period's deadline."""
     act.move_deadline(turn.session, turn.me, period_id, due_at, turn.now)
     return view.render_deadline_moved(_load_period(turn, period_id), turn.t)
+
+
+@on.act("period.extend", idempotent=True)
+def extend_deadline(turn: Turn, period_id: int, due_at: datetime) -> Screen:
+    """Move the deadline from a letter, which may be old, and so never to an earlier time."""
+    return move_deadline(turn, period_id, max(due_at, _load_period(turn, period_id).due_at))
 
 
 def _find_own_sheet(turn: Turn, period: PeriodState) -> int | None:

@@ -159,7 +159,7 @@ def _list_unappraised(state: ScoreTable) -> tuple[str, ...]:
 def read_review_deadline(turn: Turn, period_id: int) -> Screen:
     """Read a typed end of objections; the next button opens the table."""
     period = access.period_to_finish(turn.session, turn.me, period_id)
-    return _confirm_opening(turn, period, parse_moment(turn.text, turn.now))
+    return _confirm_opening(turn, period, parse_moment(turn.text, turn.written))
 
 
 @on.show("agreeing.until")

@@ -159,7 +159,7 @@ def _close_plan_at(plan: OpeningPlan, moment: datetime, now: datetime) -> Openin
 def take_typed_closing_time(turn: Turn, session_id: int) -> Screen:
     """Put the typed closing time into the plan."""
     state = _load_opening(turn, session_id)
-    moment = parse_moment(turn.text, turn.now)
+    moment = parse_moment(turn.text, turn.written)
     return _render_preview(turn, state, _close_plan_at(_load_plan(turn, state), moment, turn.now))
 
 
@@ -416,7 +416,7 @@ def ask_extension(turn: Turn, motion_id: int) -> Screen:
 @on.text("voting.later", kind=ForOthers())
 def take_typed_extension(turn: Turn, motion_id: int) -> Screen:
     """Read the typed closing time back."""
-    return confirm_extension(turn, motion_id, parse_moment(turn.text, turn.now))
+    return confirm_extension(turn, motion_id, parse_moment(turn.text, turn.written))
 
 
 @on.show("voting.later")

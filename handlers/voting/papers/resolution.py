@@ -7,6 +7,7 @@ from types import MappingProxyType
 
 from handlers.criteria.version_words import introduce_changes_in_minutes, list_criteria_changes
 from handlers.documents.paper_content import Official, to_paper_text
+from handlers.formatting import explain_extension
 from handlers.i18n import Translator
 from handlers.voting.outcome import results_words
 from handlers.voting.outcome.hands_words import describe_who_witnessed, list_reservations
@@ -255,7 +256,8 @@ def list_vote_notes(results: Sequence[Result], t: Translator) -> list[str]:
         for index, result in enumerate(votes):
             which = f" ({name_round(votes, index, t).lower()})" if len(votes) > 1 else ""
             voters = describe_voter_exceptions(result.voter_notes, t, names_people=True)
-            for note in (*_describe_hands(result, t), *map(to_paper_text, voters)):
+            absences = (explain_extension(t, *times) for times in result.absences)
+            for note in (*_describe_hands(result, t), *map(to_paper_text, (*voters, *absences))):
                 numbers[note].append(f"{number}{which}")
     notes = defaultdict[str, list[str]](list)
     for note, items in numbers.items():

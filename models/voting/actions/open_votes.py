@@ -15,6 +15,7 @@ from models.people.outbox import (
     invalidate_screens,
     recheck_reminders,
 )
+from models.people.queries.delivery_settings import find_quiet_hours_ends
 from models.people.queries.members import list_reachable_people, office_people
 from models.people.tables import Account
 from models.record.actions import append_entry
@@ -48,7 +49,12 @@ from models.voting.queries.motion import (
     result_readers,
     session_for,
 )
-from models.voting.queries.open_votes import list_reachable_pending_voters, opened_together
+from models.voting.queries.open_votes import (
+    list_pending_voters,
+    list_reachable_pending_voters,
+    load_vote_progress,
+    opened_together,
+)
 from models.voting.refusals import (
     ClosingTooLate,
     EverybodyVoted,
@@ -78,6 +84,8 @@ from models.voting.tables import (
 
 LONGEST = timedelta(days=60)
 """How long a vote may stay open."""
+MADE_UP = timedelta(minutes=10), timedelta(hours=4)
+"""The least and the most time that a vote gets after an absence."""
 WHY_AT_MOST = 500
 
 
@@ -111,20 +119,67 @@ def extend_vote(
         raise NoSooner
     if motion.opened_at is not None and closes_at > motion.opened_at + LONGEST:
         raise ClosingTooLate(LONGEST.days)
+    record_extension(session, me, motion, closes_at, now)
+    _tell_extension(session, me, motion, closes_at, now)
+
+
+def extend_interrupted_votes(session: Session, since: datetime, now: datetime) -> None:
+    """Extend the votes whose end an absence has hit while a unit is missing, and tell the units.
+
+    Who: the scheduler. Each gets its own length again, within `MADE_UP`; unless its meeting goes
+    on, from the end of its voters' quiet hours.
+    """
+    least, most = MADE_UP
+    is_hit = col(Motion.closes_at).between(since, now + min(now - since, least))
+    hit = select(Motion).where(is_hit, Motion.form != VotingForm.PAPER).order_by(col(Motion.id))
+    motions = session.exec(hit.filter_by(state=MotionState.OPEN, void_why="").with_for_update())
+    for vote in load_vote_progress(session, motions.all(), now):
+        motion = session.get_one(Motion, vote.motion_id)
+        there = list_units_present_now(
+            session, session.get_one(ReviewSession, vote.session_id), now
+        )
+        if not (missing := [unit.person_id or 0 for unit in list_pending_voters(vote, there)]):
+            continue
+        is_in_session = there and now - since < most
+        start = now if is_in_session else max(find_quiet_hours_ends(session, missing, now).values())
+        length = min(max(vote.closes_at - vote.opened_at, least), most)
+        closes_at = (start + length).replace(second=0, microsecond=0) + timedelta(minutes=1)
+        # Verifiers allow no extension after the end, so it takes effect when the absence began.
+        began = max(min(since, vote.closes_at - timedelta(seconds=1)), vote.opened_at)
+        record_extension(session, None, motion, closes_at, began)
+        facts = {"cluster_id": motion.cluster_id, "new": now.isoformat()}
+        write_audit_entry(session, began, audit_verbs.ABSENCE, f"motion:{motion.id}", **facts)
+        _tell_extension(session, None, motion, closes_at, now)
+        enqueue = enqueue_letters if is_in_session else enqueue_daytime_letters
+        key, people = f"{vote.session_id}:{closes_at}", result_readers(session, motion, now)
+        times = {"since": since.isoformat(), "until": now.isoformat()}
+        enqueue(session, now, "absence", key, people, motion=motion.id, **times)
+
+
+def record_extension(
+    session: Session,
+    me: Actor | None,
+    motion: Motion,
+    closes_at: datetime,
+    now: datetime,
+    *,
+    told: bool = True,
+) -> None:
+    """Move a locked vote's closing time, and write that into the record."""
     motion.closes_at = closes_at
-    agenda = session.get_one(ReviewSession, motion.session_id)
+    year = session.get_one(ReviewSession, motion.session_id).year
     facts = {"ballot": motion.seal, "closes_at": closes_at.isoformat()}
-    append_entry(session, motion.cluster_id, agenda.year, "extended", facts, now, me)
-    invalidate_motion_screens(session, [motion], by=me.chat)
-    recheck_reminders(session, motion.cluster_id, now)
-    if motion.form is not VotingForm.PAPER:
-        _tell_extension(session, me, motion, closes_at, now)
+    append_entry(session, motion.cluster_id, year, "extended", facts, now, me, told=told)
 
 
 def _tell_extension(
-    session: Session, me: Actor, motion: Motion, closes_at: datetime, now: datetime
+    session: Session, me: Actor | None, motion: Motion, closes_at: datetime, now: datetime
 ) -> None:
     """Queue one letter for all votes of the opening that get this closing time."""
+    invalidate_motion_screens(session, [motion], by=me.chat if me else None)
+    recheck_reminders(session, motion.cluster_id, now)
+    if motion.form is VotingForm.PAPER:
+        return
     votes = opened_together(session, motion.session_id, motion.opening, now)
     units = [
         x
@@ -137,7 +192,8 @@ def _tell_extension(
     key = f"{motion.session_id}:{motion.opening}:until:{closes_at:%Y%m%dT%H%M%S}"
     params = {"agenda": motion.session_id, "opening": motion.opening, "extended": motion.id}
     enqueue = enqueue_letters if closes_at <= now + SOON else enqueue_daytime_letters
-    enqueue(session, now, "ballot-remind", key, [x for x in people if x != me.person_id], **params)
+    others = [person for person in people if me is None or person != me.person_id]
+    enqueue(session, now, "ballot-remind", key, others, **params)
 
 
 def announce_full_turnout(session: Session, turnout: FullTurnout, now: datetime) -> None:

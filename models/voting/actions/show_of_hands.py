@@ -21,7 +21,6 @@ from models.people.outbox import (
 )
 from models.people.queries.members import list_reachable_people
 from models.people.tables import Unit
-from models.record.actions import append_entry
 from models.shared.audit import note_all
 from models.shared.dates import local_date
 from models.shared.topic_names import (
@@ -31,6 +30,7 @@ from models.shared.topic_names import (
     person_topic,
     turnout_topic,
 )
+from models.voting.actions.open_votes import record_extension
 from models.voting.actions.vote_messages import (
     freeze_witness_requests,
     keep_hand_messages,
@@ -301,10 +301,8 @@ def leave_time_to_replace(
     earliest = now + TELL_AFTER + NOTICE
     if motion.closes_at is None or motion.closes_at >= earliest:
         return
-    motion.closes_at = earliest.replace(second=0, microsecond=0) + timedelta(minutes=1)
-    facts = {"ballot": motion.seal, "closes_at": motion.closes_at.isoformat()}
-    year = session.get_one(ReviewSession, motion.session_id).year
-    append_entry(session, motion.cluster_id, year, "extended", facts, now, me, told=False)
+    closes_at = earliest.replace(second=0, microsecond=0) + timedelta(minutes=1)
+    record_extension(session, me, motion, closes_at, now, told=False)
 
 
 def _announce(

@@ -1,12 +1,14 @@
-"""Who has allowed a vote to be held below the cluster's own rule."""
+"""A vote's exceptions: who allowed a lower rule than the cluster's, and what extended it."""
 
 from collections.abc import Sequence
 from dataclasses import replace
+from datetime import datetime
 
 from sqlmodel import Session, col, select
 
 from models.people.queries.members import unit_names
 from models.shared.audit import Audit
+from models.shared.audit_verbs import ABSENCE
 from models.shared.dates import local_date
 from models.voting.queries.results import Result
 
@@ -15,10 +17,19 @@ SECONDED = "second-office"
 
 
 def add_rule_consents(session: Session, results: Sequence[Result]) -> tuple[Result, ...]:
-    """Fill in `rule_confirmed_by` for the papers that give these results."""
+    """Fill in `rule_confirmed_by` and `absences` for the papers that give these results."""
     things = {f"motion:{result.motion_id}": result for result in results}
-    entries = select(Audit).where(col(Audit.thing).in_(things), Audit.verb == SECONDED)
-    for entry in session.exec(entries).all():
+    entries = select(Audit).where(
+        col(Audit.thing).in_(things), col(Audit.verb).in_((SECONDED, ABSENCE))
+    )
+    for entry in session.exec(entries.order_by(col(Audit.id))).all():
+        if entry.verb == ABSENCE:
+            absences = (
+                *things[entry.thing].absences,
+                (entry.at, datetime.fromisoformat(entry.new)),
+            )
+            things[entry.thing] = replace(things[entry.thing], absences=absences)
+            continue
         name = ""
         if unit_id := entry.unit_id:
             name = unit_names(session, [unit_id], local_date(entry.at))[unit_id][0]
