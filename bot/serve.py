@@ -20,6 +20,7 @@ from bot.clock import system_clock
 from bot.config import Config
 from bot.database import Database
 from bot.files.store import Store
+from bot.jobs.receiver_lease import ReceiverLease
 from bot.jobs.silent_channels import SilenceAlarm
 from bot.jobs.webhook_watch import store_receiving
 from bot.logs import LOG, log_error
@@ -61,9 +62,9 @@ PRELOAD_AFTER = timedelta(seconds=1)
 def make_callbacks(app: App) -> Callbacks:
     """Return the app's methods that the Telegram channel calls."""
     report = partial(store_receiving, app.database, app.clock, "telegram")
-    accept = TelegramTrial(app).accept
+    accept, lease = TelegramTrial(app).accept, ReceiverLease(app.database, "telegram", app.holder)
     return Callbacks(
-        accept, app.on_alive, app.is_ready, app.on_telegram, app.on_token, report, app.clock
+        accept, app.on_alive, app.is_ready, app.on_telegram, app.on_token, report, app.clock, lease
     )
 
 
@@ -133,9 +134,11 @@ async def serve_until_stopped(config: Config, webhook: str | None = None) -> Non
     """
     # A webhook's secret derives from the bot's token, so an administrator who entered that could
     # forge messages. Such a bot is polled.
-    url = webhook if config.is_fixed("telegram") else None
+    if webhook and not config.is_fixed("telegram"):
+        LOG.warning("--webhook is ignored: it needs TELEGRAM_TOKEN in .env or the environment")
+        webhook = None
     raise_open_file_limit()
-    await serve_with_stored_settings(config, partial(_serve, url), listen_for_stop())
+    await serve_with_stored_settings(config, partial(_serve, webhook), listen_for_stop())
 
 
 async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind: Bind) -> None:
@@ -222,8 +225,9 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
             if await _started(app, stop):
                 schedule_silence_alarm(app, config)
                 schedule_preloading(app)
+                lease = ReceiverLease(database, AddressKind.ZALO_BOT.value, app.holder)
                 await stack.enter_async_context(
-                    receive_zalo_messages(notifiers, door, zalo_webhook)
+                    receive_zalo_messages(notifiers, door, zalo_webhook, lease)
                 )
                 await stack.enter_async_context(schedule_backups(config, database, system_clock))
                 if telegram is not None:

@@ -1,8 +1,4 @@
-"""Watches a webhook for as long as the bot runs, and polls while it is broken.
-
-Each process watches by itself. A webhook that another one has deleted counts as failing, and any of
-them tries it again, so they end up receiving in the same way.
-"""
+"""Watches a webhook for as long as the bot runs, and polls while it is broken."""
 
 import asyncio
 from collections.abc import Awaitable, Callable
@@ -53,6 +49,7 @@ class WebhookWatch:
 
     async def run(self, stop: asyncio.Event, seconds: float) -> None:
         """Look every so many seconds, until told to stop or cancelled."""
+        self._is_registered, self._polling = False, None  # another process may have had its turn
         try:
             while not stop.is_set():
                 try:

@@ -8,6 +8,7 @@ from typing import Any
 
 from bot.channel import Channel
 from bot.clock import Clock, system_clock
+from bot.jobs.receiver_lease import UNRIVALLED, ReceiverLease
 from bot.jobs.webhook_watch import Report
 from models.shared.channel_status import Receiving
 
@@ -35,6 +36,7 @@ class Callbacks:
     """Told whether Telegram has accepted the token."""
     on_receiving: Report = _report_nowhere
     clock: Clock = system_clock
+    lease: ReceiverLease = UNRIVALLED
 
 
 @dataclass(frozen=True, slots=True)

@@ -46,20 +46,24 @@ async def initialise_bot(bot: Bot) -> None:
 
 async def initialise_with_retries(bot: Bot, stop: asyncio.Event) -> bool:
     """Retry until Telegram answers; False if stopped first. Raises TokenUnknownError."""
+    return await _retry(lambda: initialise_bot(bot), stop)
+
+
+async def _retry(call: Callable[[], Awaitable[object]], stop: asyncio.Event) -> bool:
+    """Repeat a call until it succeeds, waiting as long as Telegram asks; False if stopped first."""
     while not stop.is_set():
+        asked = 0.0
         try:
-            await initialise_bot(bot)
+            await call()
+        except BadRequest as error:  # its text says what the operator has to fix
+            LOG.error("Telegram refuses: %s", error.message)
         except (TelegramError, TimeoutError) as error:
             log_error("telegram", error)
-            await sleep_unless_stopped(stop, _choose_pause(error))
+            asked = read_retry_after(error) if isinstance(error, RetryAfter) else 0
         else:
             return True
+        await sleep_unless_stopped(stop, max(RETRY_SECONDS, asked))
     return False
-
-
-def _choose_pause(error: Exception) -> float:
-    """Return the seconds until the next try: at least as many as Telegram asks for."""
-    return max(RETRY_SECONDS, read_retry_after(error) if isinstance(error, RetryAfter) else 0)
 
 
 class Connection:
@@ -114,13 +118,9 @@ async def set_commands(bot: Bot) -> None:
 async def connect_and_poll(bot: Bot, callbacks: Callbacks, stop: asyncio.Event) -> None:
     """Connect, remove any webhook, and receive updates by long polling until told to stop."""
     await callbacks.on_receiving(Receiving.POLLING, "")
-    await _poll_without_webhook(bot, callbacks, stop)
-
-
-async def _poll_without_webhook(bot: Bot, callbacks: Callbacks, stop: asyncio.Event) -> None:
-    if await _heard(bot, callbacks, stop) and await _told(bot, stop, bot.delete_webhook):
-        LOG.info("polling as @%s", bot.username)
-        await poll_updates(bot, callbacks, stop)
+    source = TelegramSource(bot, "", callbacks, stop)
+    if await _heard(bot, callbacks, stop):
+        await callbacks.lease.run(lambda: source.poll(stop), source.check, stop)
 
 
 async def _heard(bot: Bot, callbacks: Callbacks, stop: asyncio.Event) -> bool:
@@ -135,36 +135,22 @@ async def _heard(bot: Bot, callbacks: Callbacks, stop: asyncio.Event) -> bool:
 
 async def _told(bot: Bot, stop: asyncio.Event, how: Callable[[], Awaitable[object]]) -> bool:
     """Register the delivery method with retries, then the menu; False if stopped first."""
-    while not stop.is_set():
-        try:
-            await how()
-        except BadRequest as error:  # its text says what the operator has to fix
-            LOG.error("Telegram refuses: %s", error.message)
-            await sleep_unless_stopped(stop, RETRY_SECONDS)
-        except TelegramError as error:
-            log_error("telegram", error)
-            await sleep_unless_stopped(stop, _choose_pause(error))
-        else:
-            await _try_setting_commands(bot)
-            return True
-    return False
-
-
-async def _try_setting_commands(bot: Bot) -> None:
-    """Register the command menu if Telegram lets us; the commands also work without it."""
+    if not await _retry(how, stop):
+        return False
     try:
         await set_commands(bot)
-    except TelegramError as error:
+    except TelegramError as error:  # the commands also work without their menu
         log_error("command menu", error)
+    return True
 
 
 async def poll_updates(bot: Bot, callbacks: Callbacks, stop: asyncio.Event) -> None:
     """Receive by long polling until told to stop; then acknowledge the stored updates."""
     poller = Poller(bot, callbacks.accept, callbacks.on_alive, callbacks.on_token)
-    task = asyncio.create_task(poller.run())
-    await stop.wait()
-    task.cancel()
-    await asyncio.gather(task, return_exceptions=True)
+    async with asyncio.TaskGroup() as tasks:
+        task = tasks.create_task(poller.run())
+        await stop.wait()
+        task.cancel()
     try:
         async with asyncio.timeout(1.0):
             await poller.confirm()
@@ -189,7 +175,7 @@ async def serve_and_register_webhook(
     async with serve_on_socket(app, listener):
         if await _heard(bot, callbacks, stop):
             watch = WebhookWatch("Telegram", source, callbacks.clock, callbacks.on_receiving)
-            await watch.run(stop, WATCH_SECONDS)
+            await callbacks.lease.run(lambda: watch.run(stop, WATCH_SECONDS), source.check, stop)
 
 
 async def fetch_webhook_state(bot: Bot) -> WebhookState:
@@ -229,8 +215,6 @@ class TelegramSource:
                 )
             except BadRequest as error:
                 fault = error.message
-            else:
-                fault = ""
 
         if await _told(self._bot, self._stop, set_webhook) and not fault:
             LOG.info("webhook at %s as @%s", urlparse(self._url).netloc, self._bot.username)
@@ -260,4 +244,6 @@ class TelegramSource:
 
     async def poll(self, stop: asyncio.Event) -> None:
         """Delete the webhook, and poll until told to stop."""
-        await _poll_without_webhook(self._bot, self._callbacks, stop)
+        if await _told(self._bot, stop, self._bot.delete_webhook):
+            LOG.info("polling as @%s", self._bot.username)
+            await poll_updates(self._bot, self._callbacks, stop)

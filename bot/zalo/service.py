@@ -14,7 +14,8 @@ from starlette.types import ASGIApp
 
 from bot.channel import Notifier
 from bot.config import Config, is_local_host
-from bot.jobs.webhook_watch import Report, WebhookWatch, store_receiving
+from bot.jobs.receiver_lease import UNRIVALLED, ReceiverLease
+from bot.jobs.webhook_watch import WebhookWatch, store_receiving
 from bot.zalo.incoming import Doorway
 from bot.zalo.webhook import Webhook
 from models.people.tables import AddressKind
@@ -76,33 +77,31 @@ def add_webhooks(
     return page
 
 
-def make_webhook_watch(bot: "ZaloBot", door: Doorway, url: str) -> WebhookWatch:
-    """Create the watch that keeps the bot receiving, by the webhook `url` whenever that works."""
+async def _receive(bot: "ZaloBot", door: Doorway, webhook: str) -> None:
+    """Keep the bot receiving, by the URL `webhook` whenever there is one and it works."""
     from bot.zalo.webhook_check import ZaloSource
 
-    return WebhookWatch("Zalo", ZaloSource(bot, door, url), door.clock, _make_report(door))
-
-
-def _make_report(door: Doorway) -> Report:
-    return partial(store_receiving, door.database, door.clock, AddressKind.ZALO_BOT.value)
-
-
-async def _receive(bot: "ZaloBot", door: Doorway, webhook: str) -> None:
+    report = partial(store_receiving, door.database, door.clock, AddressKind.ZALO_BOT.value)
     if webhook:
-        await make_webhook_watch(bot, door, webhook).run(asyncio.Event(), WATCH_SECONDS)
+        watch = WebhookWatch("Zalo", ZaloSource(bot, door, webhook), door.clock, report)
+        await watch.run(asyncio.Event(), WATCH_SECONDS)
     else:
-        await _make_report(door)(Receiving.POLLING, "")
+        await report(Receiving.POLLING, "")
         await bot.listen(door)
 
 
 @asynccontextmanager
 async def receive_zalo_messages(
-    notifiers: Mapping[AddressKind, Notifier], door: Doorway, webhook: str = ""
+    notifiers: Mapping[AddressKind, Notifier],
+    door: Doorway,
+    webhook: str = "",
+    lease: ReceiverLease = UNRIVALLED,
 ) -> AsyncIterator[None]:
     """Receive Zalo's messages during a block. Without the URL `webhook`, the bot is polled."""
     tasks = []
-    if bot := notifiers.get(AddressKind.ZALO_BOT):
-        tasks.append(asyncio.create_task(_receive(cast("ZaloBot", bot), door, webhook)))
+    if bot := cast("ZaloBot | None", notifiers.get(AddressKind.ZALO_BOT)):
+        receive = partial(_receive, bot, door, webhook)
+        tasks.append(asyncio.create_task(lease.run(receive, bot.greet, asyncio.Event())))
     if account := notifiers.get(AddressKind.ZALO_OA):
         tasks.append(asyncio.create_task(cast("OfficialAccount", account).listen(door)))
     try:

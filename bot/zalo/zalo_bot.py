@@ -200,7 +200,7 @@ class ZaloBot:
         self._pause = FIRST_PAUSE
         for _ in range(TRIES):
             try:
-                await self._greet()
+                await self.greet()
                 result = await self._call("setWebhook", url=url, secret_token=self._secret)
             except MessageRejected:
                 return REFUSED
@@ -241,7 +241,7 @@ class ZaloBot:
             try:
                 if may_have_webhook:
                     await self._call("deleteWebhook")
-                    await self._greet()
+                    await self.greet()
                     may_have_webhook = False
                 update = await self._call(
                     "getUpdates", POLL_SECONDS + 10, timeout=f"{POLL_SECONDS}"
@@ -257,7 +257,8 @@ class ZaloBot:
             elif fruitless >= FRUITLESS_POLLS:
                 await sleep_unless_stopped(stop, began + self.poll_pause - now())
 
-    async def _greet(self) -> None:
+    async def greet(self) -> None:
+        """Fetch the bot's identity, unless it is known."""
         if not self.contact:
             LOG.info("Zalo bot %s", await self.check_connection())
 

@@ -102,7 +102,7 @@ def _shake_hands(proxy):
 
 
 @contextmanager
-def nginx(folder, *ports, changes=None):
+def nginx(folder, *ports, changes=None, webhook_ports=()):
     program, port = need("nginx"), free_port()
     folder = folder / f"nginx-{port}"
     folder.mkdir()
@@ -112,6 +112,9 @@ def nginx(folder, *ports, changes=None):
     subprocess.run(command, cwd=folder, check=True, capture_output=True)
     own = {
         "server 127.0.0.1:8080;": " ".join(f"server 127.0.0.1:{port};" for port in ports),
+        "server 127.0.0.1:8443;": " ".join(
+            f"server 127.0.0.1:{port};" for port in webhook_ports or [free_port()]
+        ),
         "listen 80;": f"listen 127.0.0.1:{free_port()};",
         "listen 443": f"listen 127.0.0.1:{port}",
         "/etc/ssl/thidua": str(folder),

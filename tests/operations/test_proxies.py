@@ -5,6 +5,7 @@ import re
 from collections import Counter
 from contextlib import AsyncExitStack, closing, contextmanager, suppress
 
+import aiohttp
 import httpx
 import pytest
 
@@ -12,7 +13,11 @@ from bot.clock import system_clock
 from bot.commands.doctor import run_checks
 from bot.page.endpoints import BALLOT_BLOCK
 from bot.page.signing_in.visitor_cookies import COOKIE
+from bot.playground.server import serve
+from bot.playground.telegram.state import DEFAULT_TOKEN, World
+from bot.playground.telegram.user_actions import send_user_text
 from models.scoring.tables import Evidence, Sheet
+from models.shared.messaging_tables import Inbox
 from models.voting.tables import MotionState
 from tests.bench import programs
 from tests.documents import sample_files
@@ -25,6 +30,7 @@ from tests.page.voting.ballots_helpers import CHOICES
 from tests.scoring.attachments.evidence_helpers import B4
 from tests.stage import Stage
 from tests.voting.sessions import SessionDriver
+from tests.zalo.zalo_bot_helpers import sees
 
 LARGE_PDF = sample_files.pdf() + b"\n" * 3 * 2**20
 
@@ -39,8 +45,9 @@ def open_installation(url):
 
 
 @contextmanager
-def run_program(stage, folder, port, **more):
-    program = Forked(folder, f"bot-{port}", "-m", "bot", "run", **settings_of(stage, port, **more))
+def run_program(stage, folder, port, *options, **more):
+    settings = settings_of(stage, port, **more)
+    program = Forked(folder, f"bot-{port}", "-m", "bot", "run", *options, **settings)
     try:
         programs.wait_for(port, "/live", program)
         yield program
@@ -192,3 +199,37 @@ async def test_two_processes_on_postgresql_hold_a_vote_while_one_is_killed(
         assert all("turn kind=" in log for log in logs), logs
         # PostgreSQL may end a transaction to break a deadlock; its work is then done again.
         assert set(re.findall(r"error=(\w+)", "".join(logs))) <= {"OperationalError"}, logs
+
+
+async def test_telegrams_updates_pass_nginx_while_one_process_is_killed(postgresql_url, tmp_path):
+    world, hooks = World(system_clock), [programs.free_port(), programs.free_port()]
+    person, delivery = world.person(world.add_person("An")), world.updates.delivery
+    async with AsyncExitStack() as stack:
+        stage = stack.enter_context(open_installation(postgresql_url))
+        proxy = stack.enter_context(nginx(tmp_path, programs.free_port(), webhook_ports=hooks))
+        trusting = aiohttp.ClientSession(connector=aiohttp.TCPConnector(ssl=proxy.trust))
+        await stack.enter_async_context(trusting)
+        delivery._http = lambda: trusting
+        api, running = await stack.enter_async_context(serve(world)), []
+        for hook in hooks:
+            program = run_program(
+                *(stage, tmp_path, programs.free_port(), "--webhook", proxy.url),
+                TELEGRAM_TOKEN=DEFAULT_TOKEN,
+                TELEGRAM_API_URL=api,
+                WEBHOOK_LISTEN=f"127.0.0.1:{hook}",
+            )
+            running.append(await asyncio.to_thread(stack.enter_context, program))
+            await asyncio.to_thread(programs.wait_for, hook, "/live", running[-1])
+        await sees(lambda: delivery.webhook)
+
+        for number in range(4):
+            if number == 2:
+                running[0].kill()
+            send_user_text(world, person, world.chat_for(person), f"text {number}")
+            await sees(lambda: not world.updates.pending)
+
+        assert len(stage.rows(Inbox)) == 4
+        assert (delivery.webhook.url, delivery.webhook.last_error_date) == (
+            f"{proxy.url}/telegram",
+            None,
+        )
