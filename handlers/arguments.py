@@ -8,7 +8,6 @@ from inspect import signature
 from types import NoneType, UnionType
 from typing import Annotated, Any, Concatenate, TypeVar, get_args
 
-from handlers.screen import Screen
 from handlers.turn import Turn
 from models.shared.refusals import UnknownButton
 
@@ -44,19 +43,6 @@ def with_args(handler: Callable[Concatenate[Turn, ...], _Result]) -> Callable[[T
         count = max(required, len(turn.args))
         given = (readers + rest * count)[:count]
         return handler(turn, *(read(turn, position) for position, read in enumerate(given)))
-
-    return call
-
-
-def allow_turn_alone(handler: Callable[..., Screen]) -> Callable[..., Screen]:
-    """Let scripts call a handler with only the turn, as they did before it had parameters."""
-    second = list(signature(handler).parameters.values())[1:2]
-    if not any(x.kind is x.POSITIONAL_OR_KEYWORD and x.default is x.empty for x in second):
-        return handler
-
-    @wraps(handler)
-    def call(turn: Turn, *args: Any, **kwargs: Any) -> Screen:
-        return handler(turn, *args, **kwargs) if args or kwargs else with_args(handler)(turn)
 
     return call
 

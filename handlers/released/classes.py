@@ -1,10 +1,10 @@
-"""Let today's classes take the arguments, and have the members, that they had in 0.3.0.
+"""Let today's classes and handlers have the arguments and members that they had in 0.3.0.
 
 Each function is given its class while the class's module is still being imported. So this module
 imports the program only inside the calls that scripts make.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from functools import wraps
 from gettext import NullTranslations
 from inspect import signature
@@ -79,3 +79,22 @@ def extend_snapshot(cls: Any) -> None:
         initialize(*args, **kwargs)
 
     cls.__init__ = call
+
+
+def extend_registration(register: Any) -> Callable[..., Any]:
+    """Make the decorators of `handlers.on` return handlers that also take the turn alone."""
+    return lambda *route: lambda handler: allow_turn_alone(register(*route)(handler))
+
+
+def allow_turn_alone(handler: Callable[..., Any]) -> Callable[..., Any]:
+    """Let scripts call a handler with only the turn, as they did before it had parameters."""
+    from handlers.arguments import with_args
+
+    second = list(signature(handler).parameters.values())[1:2]
+    needs_more = any(x.kind is x.POSITIONAL_OR_KEYWORD and x.default is x.empty for x in second)
+
+    @wraps(handler)
+    def call(turn: Any, *args: Any, **kwargs: Any) -> Any:
+        return handler(turn, *args, **kwargs) if args or kwargs else with_args(handler)(turn)
+
+    return call if needs_more else handler

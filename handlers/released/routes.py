@@ -1,8 +1,9 @@
 """Handlers under the parameters that they had in 0.3.0. Each also takes the turn alone."""
 
-from handlers.arguments import allow_turn_alone, with_args
+from handlers.arguments import with_args
 from handlers.dossier.dossier import show_editable_papers
 from handlers.home import feature_switches
+from handlers.released.classes import allow_turn_alone
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.open_votes.voter_invitations import issue_voter_invitation_codes

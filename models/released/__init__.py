@@ -18,7 +18,7 @@ class:
 
     module:Class.old -> new                  a renamed method or field; keywords may follow
     module:function -> function before=now   a renamed keyword alone; also of `Class.__init__`
-    module:Class -> other.module:function    a function that adapts the class in any other way
+    module:Class -> other.module:function    a function that adapts it, or returns its replacement
 
 Code that only scripts need stands in `bot/released`, `handlers/released` and `calls.py`.
 
@@ -252,7 +252,7 @@ def _add_old_members(module: ModuleType) -> None:
         class_name, _, old = path.rpartition(".")
         owner = getattr(module, class_name) if class_name else module
         if ":" in today:
-            resolve_name(today)(getattr(owner, old))
+            setattr(owner, old, resolve_name(today)(getattr(owner, old)) or getattr(owner, old))
         elif old == today:
             setattr(owner, old, _accept_old_keywords(getattr(owner, old), keywords))
         else:
