@@ -2,7 +2,6 @@
 
 import hashlib
 import io
-import logging
 import re
 import unicodedata
 import zipfile
@@ -47,8 +46,6 @@ _MAIN_PARTS: dict[UploadKind, bytes] = {
 _HEIC = (b"ftypheic", b"ftypheix", b"ftypmif1")
 """An iPhone's photo, which shares its container with MP4."""
 _MACROS = re.compile(r"vbaproject\.bin$|(^|/)macrosheets/", re.IGNORECASE)
-
-logging.getLogger("pypdf").setLevel(logging.CRITICAL)  # its warnings would quote uploaded files
 
 
 def inspect_upload(name: str, content: bytes, caption: str = "") -> Upload:
@@ -126,15 +123,15 @@ def safe_name(name: str, extension: str) -> str:
 
 def _check_pdf(content: bytes) -> None:
     """Check that a PDF opens and has a page. An encrypted one is accepted as it is."""
-    import pypdf  # a third of a second, which no start has to wait for
+    from pypdfium2 import raw  # loads slowly; its `PdfDocument` takes an empty file for damaged
 
-    try:
-        reader = pypdf.PdfReader(io.BytesIO(content), strict=False)
-        pages = 1 if reader.is_encrypted else len(reader.pages)
-    except Exception:  # noqa: BLE001 - untrusted bytes can make the parser raise anything
-        raise FileDamaged from None
-    if not pages:
-        raise PdfEmpty
+    if document := raw.FPDF_LoadMemDocument64(content, len(content), None):
+        pages = raw.FPDF_GetPageCount(document)
+        raw.FPDF_CloseDocument(document)
+        if not pages:
+            raise PdfEmpty
+    elif raw.FPDF_GetLastError() not in (raw.FPDF_ERR_PASSWORD, raw.FPDF_ERR_SECURITY):
+        raise FileDamaged
 
 
 # -- Word and Excel ---------------------------------------------------------------------------

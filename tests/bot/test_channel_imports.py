@@ -9,7 +9,7 @@ from tests.bench import programs
 
 LIBRARIES = {"telegram", "aiohttp", "httpx", "smtplib", "webpush"} | {
     *("docx", "lxml", "openpyxl", "xlrd", "xlsxwriter"),
-    *("pdfplumber", "pypdf", "pypdfium2", "typst", "PIL"),
+    *("pdfplumber", "pypdfium2", "typst", "PIL"),
     *("alembic", "icalendar", "markdown_it"),
 }
 SET_UP_CHANNELS = """

@@ -6,9 +6,8 @@ It knows only the command and the page. It needs neither pytest nor anything tha
 import json
 import re
 from contextlib import AsyncExitStack
-from io import BytesIO
 
-from pypdf import PdfReader
+from pypdfium2 import PdfDocument
 
 from tests.criteria.own_tables import word_file
 from tests.windows.installation import Installation, find_free_port, wait_until
@@ -129,8 +128,8 @@ async def read_minutes(head, label):
     await open_results(head, "Biên bản kiểm phiếu")
     await head.tap(label)
     [link] = [link for link in head.files if link.get("href").endswith(".pdf")]
-    pages = PdfReader(BytesIO(await head.download(link))).pages
-    return " ".join(word for page in pages for word in page.extract_text().split())
+    with PdfDocument(await head.download(link)) as pages:
+        return " ".join(" ".join(page.get_textpage().get_text_bounded() for page in pages).split())
 
 
 def export_record(installation, year):

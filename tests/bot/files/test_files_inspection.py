@@ -107,7 +107,8 @@ def test_an_empty_file_is_refused():
         inspect_upload("a.pdf", b"")
 
 
-def test_a_pdf_without_a_page_is_refused():
+def test_a_pdf_without_a_page_is_refused_even_after_one_with_a_password():
+    assert inspect_upload("a.pdf", sample.pdf(password="x")).kind == "pdf"
     with pytest.raises(PdfEmpty):
         inspect_upload("a.pdf", sample.pdf(pages=0))
 
