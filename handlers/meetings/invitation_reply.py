@@ -502,5 +502,5 @@ def make_public_calendar_file(turn: Turn, meeting_id: int) -> File | None:
 
 def _make_calendar_file(turn: Turn, meeting: Meeting, state: MeetingState) -> File:
     stamped_at = meeting.cancelled_at or meeting.called_at or meeting.made_at
-    host = find_calendar_host(turn.session, turn.bot_name)
+    host = find_calendar_host(turn.session, turn.bot_name, meeting.called_at)
     return view.make_calendar_file(state, host, stamped_at, turn.t)
