@@ -127,7 +127,7 @@ def run_bot(
         ),
     ] = False,
 ) -> None:
-    """Serve everybody: the page for browsers, and Telegram if there is a token for it."""
+    """Serve everybody: the page for browsers, and Zalo and Telegram if they are connected."""
     from bot.system.event_loop import run_server
 
     choose_empty_folder()

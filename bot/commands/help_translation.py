@@ -1,5 +1,6 @@
 """Translates the command line's English help into the language that LANGUAGE names."""
 
+from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
 import typer
@@ -16,6 +17,9 @@ class Commands(TyperGroup):
 
     def main(self, *args: Any, **options: Any) -> Any:
         """Translate the help if LANGUAGE is Vietnamese, then run the command line."""
+        for part in _list_parts(self):
+            if getattr(part, "is_flag", False):
+                part.metavar = ""  # Typer would show `<bool>`, as if the flag took a value
         if (read_raw_setting("LANGUAGE") or "").lower().startswith("vi"):
             from handlers.i18n import translator
 
@@ -25,20 +29,23 @@ class Commands(TyperGroup):
         return super().main(*args, **options)
 
 
+def _list_parts(command: Any) -> Iterator[Any]:
+    """Yield a command and its options, and those of its subcommands."""
+    yield from (command, *command.params, command.get_help_option(typer.Context(command)))
+    for subcommand in getattr(command, "commands", {}).values():
+        yield from _list_parts(subcommand)
+
+
 def _translate(command: Any, t: "Translator") -> None:
     """Translate the help of a command, its options and its subcommands."""
     given = {
-        "--help": t("Show this message and exit."),
-        "--install-completion": t("Install completion for the current shell."),
-        "--show-completion": t("Show completion for the current shell, to copy it."),
+        "help": t("Show this message and exit."),
+        "install_completion": t("Install completion for the current shell."),
+        "show_completion": t("Show completion for the current shell, to copy it."),
     }
-    if command.help:
-        command.help = str(t(command.help))
-    for option in (*command.params, command.get_help_option(typer.Context(command))):
-        if help_text := given.get(option.opts[0]) or (option.help and t(option.help)):
-            option.help = str(help_text)
-    for subcommand in getattr(command, "commands", {}).values():
-        _translate(subcommand, t)
+    for part in _list_parts(command):
+        if part.help:
+            part.help = str(given.get(part.name) or t(part.help))
 
 
 def _name_the_parts(t: "Translator") -> None:

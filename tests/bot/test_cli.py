@@ -74,6 +74,7 @@ def test_every_command_explains_itself(words):
 
     assert result.exit_code == 0
     assert "Usage" in result.output
+    assert re.search(r"--help +Show this message", result.output)  # a flag shows no type
 
 
 def test_the_progress_bar_stops_after_a_faulty_file(place):
