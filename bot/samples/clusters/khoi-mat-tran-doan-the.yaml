@@ -1,6 +1,7 @@
 # Khối giao ước thi đua Mặt trận - Đoàn thể tỉnh Hà Giang: sáu tổ chức được nêu qua các phong trào
 # trong tin hội nghị tổng kết năm 2019; Hội Liên hiệp Phụ nữ nhận nhiệm vụ trưởng khối như trong tin
-# (dữ liệu mẫu cho năm 2026). Phó trưởng khối và họ tên cá nhân chỉ để minh họa.
+# (dữ liệu mẫu cho năm 2026, khi Hà Giang đã hợp nhất vào tỉnh Tuyên Quang).
+# Phó trưởng khối và họ tên cá nhân chỉ để minh họa.
 
 cluster:
   code: khoi-mat-tran-doan-the
@@ -8,9 +9,9 @@ cluster:
   number: null
   name: Khối giao ước thi đua Mặt trận - Đoàn thể
   short_name: KTĐMTĐT
-  council: Hội đồng Thi đua - Khen thưởng tỉnh Hà Giang
-  standing_body: Ban Thi đua - Khen thưởng tỉnh Hà Giang
-  province: Hà Giang
+  council: Hội đồng Thi đua - Khen thưởng tỉnh Tuyên Quang
+  standing_body: Ban Thi đua - Khen thưởng tỉnh Tuyên Quang
+  province: Tuyên Quang
   year: 2026
   theme: null
   settings: {points_visible: published, language: vi}
