@@ -2,7 +2,7 @@
 
 import os
 from collections.abc import Mapping
-from contextlib import suppress
+from contextlib import closing, suppress
 from dataclasses import dataclass
 from datetime import timedelta
 from functools import partial
@@ -90,7 +90,7 @@ async def run_checks() -> list[Finding]:
         ),
         _disk(config),
         database := _database(config),
-        _files(config),
+        _check_folder(t("files"), config.files_dir, "FILES_DIR"),
         _keys(config),
         *_backups(config),
         *await _page(config),
@@ -111,33 +111,22 @@ def _disk(config: Config) -> Finding:
     )
 
 
-def _files(config: Config) -> Finding:
-    """Check that FILES_DIR can be written or created."""
-    good = _can_be_written(config.files_dir)
-    return Finding(
-        t("files"),
-        good,
-        t(
-            "%(folder)s can be written" if good else "%(folder)s cannot be written",
-            folder=config.files_dir,
-        ),
-        t("give this user the folder FILES_DIR, or set it to another one"),
-    )
-
-
-def _can_be_written(path: Path) -> bool:
+def _check_folder(what: str, folder: Path, setting: str) -> Finding:
+    """Check that the folder of a setting can be written or created."""
+    path = folder
     while not path.exists():
         path = path.parent
-    return path.is_dir() and os.access(path, os.W_OK | os.X_OK)
+    good = path.is_dir() and os.access(path, os.W_OK | os.X_OK)
+    said = t("%(folder)s can be written" if good else "%(folder)s cannot be written", folder=folder)
+    mend = t("give this user the folder %(setting)s, or set it to another one", setting=setting)
+    return Finding(what, good, said, mend)
 
 
 def _keys(config: Config) -> Finding:
     """Check that KEYS_DIR is writable and separate from everything that is backed up."""
     keys = config.keys_dir.resolve()
-    if not _can_be_written(keys):
-        mend = t("give this user the folder KEYS_DIR, or set it to another one")
-        message = t("%(folder)s cannot be written", folder=config.keys_dir)
-        return Finding(t("keys"), good=False, said=message, mend=mend)
+    if not (writing := _check_folder(t("keys"), config.keys_dir, "KEYS_DIR")).good:
+        return writing
     kept = [config.files_dir.resolve(), config.backup_dir.resolve()]
     if config.sqlite_path:
         kept.append(config.sqlite_path.resolve().parent)
@@ -164,14 +153,11 @@ def _database(config: Config) -> Finding:
             mend=t("`thidua migrate` begins one; if yours lies elsewhere: thidua --home FOLDER"),
         )
     try:
-        database = Database(config.database_url)
-        try:
+        with closing(Database(config.database_url)) as database:
             revision = database.revision()
             if revision == NEWEST and not database.is_sqlite:
                 check_pooling(database.engine)
                 database.do(partial(check_folders, config=config))
-        finally:
-            database.close()
     except Refusal as refusal:
         return Finding(t("database"), good=False, said=str(refusal.said(get_translator())))
     except (SQLAlchemyError, OSError) as error:
@@ -196,10 +182,8 @@ def _backups(config: Config) -> list[Finding]:
     """Check that BACKUP_DIR is writable and the newest backup, if any, recent and complete."""
     if not config.backup_keep:
         return []
-    if not _can_be_written(config.backup_dir):
-        message = t("%(folder)s cannot be written", folder=config.backup_dir)
-        mend = t("give this user the folder BACKUP_DIR, or set it to another one")
-        return [Finding(t("backup"), good=False, said=message, mend=mend)]
+    if not (writing := _check_folder(t("backup"), config.backup_dir, "BACKUP_DIR")).good:
+        return [writing]
     now = system_clock()
     if (newest := find_newest_backup(config, now)) is None:
         return []
@@ -259,43 +243,27 @@ def _is_listening(config: Config) -> bool:
 
 
 async def _telegram(config: Config) -> list[Finding]:
+    fault = partial(Finding, t("token"), good=False)
     if config.telegram_token is None and config.web_listen:
         by_page = Finding(t("token"), good=True, said=t("none: people come by the page"))
         return [] if config.has_zalo else [by_page]
     if config.telegram_token is None:
-        return [
-            Finding(
-                t("token"),
-                good=False,
-                said=t("TELEGRAM_TOKEN is not set"),
-                mend=t("get one from @BotFather (/newbot) and put it into .env"),
-            )
-        ]
+        mend = t("get one from @BotFather (/newbot) and put it into .env")
+        return [fault(said=t("TELEGRAM_TOKEN is not set"), mend=mend)]
     bot = make_bot(config.telegram_token.get_secret_value(), config.telegram_api_url)
     try:
         with translate_errors():
             await initialise_bot(bot)
             webhook = await fetch_webhook_state(bot)
     except TokenUnknownError:
-        return [
-            Finding(
-                t("token"),
-                good=False,
-                said=t("Telegram does not know this token"),
-                mend=t("copy it again from @BotFather; it looks like 123456:ABC…"),
-            )
-        ]
+        mend = t("copy it again from @BotFather; it looks like 123456:ABC…")
+        return [fault(said=t("Telegram does not know this token"), mend=mend)]
     except CertificateUntrusted:
         return [_describe_certificate("Telegram")]
     except (ChannelError, TimeoutError) as error:
-        return [
-            Finding(
-                t("token"),
-                good=False,
-                said=t("no answer (%(kind)s)", kind=type(error.__cause__ or error).__name__),
-                mend=t("check that %(url)s can be reached from here", url=config.telegram_api_url),
-            )
-        ]
+        said = t("no answer (%(kind)s)", kind=type(error.__cause__ or error).__name__)
+        mend = t("check that %(url)s can be reached from here", url=config.telegram_api_url)
+        return [fault(said=said, mend=mend)]
     finally:
         await bot.shutdown()
     token = Finding(t("token"), good=True, said=f"@{bot.username}")
@@ -397,12 +365,10 @@ def _proofs(config: Config) -> list[Finding]:
         "zalo-oa": t("Zalo account"),
         "push": t("Notifications in browsers"),
     }
-    database, findings = Database(config.database_url), []
-    try:
+    findings = []
+    with closing(Database(config.database_url)) as database:
         for channel in config.list_channels():
             findings += database.do(partial(_examine_channel, channel, names[channel]))
-    finally:
-        database.close()
     return findings
 
 
@@ -433,12 +399,9 @@ async def _clock(config: Config) -> Finding:
         async with make_client(5.0) as client:
             answer = await client.head(config.telegram_api_url)
     except httpx.HTTPError as error:
-        return Finding(
-            t("clock"),
-            good=False,
-            said=t("cannot be compared (%(kind)s)", kind=type(error).__name__),
-            mend=t("check that %(url)s can be reached from here", url=config.telegram_api_url),
-        )
+        said = t("cannot be compared (%(kind)s)", kind=type(error).__name__)
+        mend = t("check that %(url)s can be reached from here", url=config.telegram_api_url)
+        return Finding(t("clock"), good=False, said=said, mend=mend)
     if (skew := measure_clock_skew(answer)) is None:
         message = t("cannot be compared (%(kind)s)", kind="Date")
         return Finding(t("clock"), good=True, said=message, is_open=True)

@@ -118,8 +118,8 @@ async def set_commands(bot: Bot) -> None:
 async def connect_and_poll(bot: Bot, callbacks: Callbacks, stop: asyncio.Event) -> None:
     """Connect, remove any webhook, and receive updates by long polling until told to stop."""
     await callbacks.on_receiving(Receiving.POLLING, "")
-    source = TelegramSource(bot, "", callbacks, stop)
     if await _heard(bot, callbacks, stop):
+        source = TelegramSource(bot, "", callbacks, stop)
         await callbacks.lease.run(lambda: source.poll(stop), source.check, stop)
 
 
