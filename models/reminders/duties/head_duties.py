@@ -133,24 +133,7 @@ def _scored(session: Session, criteria: Sequence[Row[Any]]) -> dict[Key, Sequenc
     }
 
 
-_GOING_ON = (
-    select_columns(
-        Period.cluster_id,
-        Period.stage,
-        Period.due_at,
-        Period.grace_days,
-        Period.late_until,
-        Period.review_due_at,
-        func.max(case((~_HANDED_IN, col(Sheet.due_at)))).label("last_due"),
-    )
-    .join(Sheet, col(Sheet.period_id) == Period.id)
-    .where(
-        col(Period.cluster_id).in_(CLUSTERS),
-        col(Period.stage).in_((Stage.SCORING, Stage.REVIEW)),
-        NOT_EXCUSED,
-    )
-    .group_by(col(Period.id))
-)
+_GOING_ON = _PERIODS.where(col(Period.stage).in_((Stage.SCORING, Stage.REVIEW)))
 
 
 def find_next_duty_times(
@@ -158,7 +141,8 @@ def find_next_duty_times(
 ) -> dict[int, datetime]:
     """Map each cluster to when a deadline next passes, which gives its head a new duty."""
     moments: dict[int, datetime] = {}
-    for row in fetch_prepared(session, _GOING_ON, clusters=cluster_ids):
+    this = local_date(now).year
+    for row in fetch_prepared(session, _GOING_ON, clusters=cluster_ids, years=[this - 1, this]):
         ends = _last_moment(row) if row.stage is Stage.SCORING else row.review_due_at
         if ends is not None and ends >= now:
             near = ends + timedelta(seconds=1)
