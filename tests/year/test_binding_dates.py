@@ -59,6 +59,8 @@ async def test_an_early_appraisal_leaves_the_published_time_to_explain(either_st
     move_clock(stage, "14/01 08:00")
     await head.send("/start")
     assert "Mở bảng điểm" in head.buttons[0]
+    await member.send("tôi muốn giải trình mục I.1.1")
+    assert "đã kết thúc lúc 17:00 ngày 13/01/2027" in member.card
 
 
 async def test_a_unit_sees_its_own_limit_until_new_deadlines_lengthen_it(stage):

@@ -280,6 +280,11 @@ def render_item(
     elif appraised.waits:
         hint = t("Until the answer comes, files and pictures may be added here.")
         layout = replace(layout, footnote=hint)
+    elif (
+        appraised.mark is AppraisalMark.CHANGED and view.explain_until and now > view.explain_until
+    ):
+        ended = t("Explanations were received until %(when)s.", when=t.moment(view.explain_until))
+        layout = replace(layout, footnote=ended)
     return compose(
         layout,
         (
