@@ -149,7 +149,8 @@ async def test_of_two_leaders_of_a_unit_the_second_reads_who_has_signed(stage):
     first, second = await stage.joins("Kho bạc"), await stage.joins("Kho bạc")
     await put_up(stage)
     for phone in (first, second):
-        await phone.seeks("Giao ước thi đua năm 2026")
+        await phone.seeks("Giao ước thi đua")
+        await phone.tap("2026")
         await phone.tap("Ký giao ước")
     pressed = second.data("✅ Ký")
     await first.tap("✅ Ký")
