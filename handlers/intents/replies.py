@@ -153,9 +153,8 @@ def compose_reply(turn: Turn, request: Request) -> tuple[Markup, list[Button]]:
     if not request.is_sure or (request.is_guess and not request.is_answered):
         return _explain_doubt(turn, request)
     if not request.is_answered:
-        return join_lines(point_to_screen(turn, offers[0]), _mention_unused(turn, request)), offers[
-            :1
-        ]
+        sentence = join_lines(point_to_screen(turn, offers[0]), _mention_unused(turn, request))
+        return sentence, offers[:1]
     answer = _render_route(turn, offers[0].to)
     return answer.text, [link for row in answer.rows for link in row if link.role != "back"]
 

@@ -141,9 +141,8 @@ def fill_time(facts: Facts, command: Command, sentence: Sentence) -> Command:
         elif command.verb is Verb.MOVE_MEETING and facts.coming:
             hours[""] = to_local_time(facts.coming.starts_at).time()
         if [fold_text(typed) for typed in sentence.list_typed(DAY)] == ["hom nay"]:
-            hours[""] = to_local_time(
-                choose_start(facts.turn.today, facts.turn.now, hours[""])
-            ).time()
+            start = choose_start(facts.turn.today, facts.turn.now, hours[""])
+            hours[""] = to_local_time(start).time()
     try:
         moment = read_moment(sentence, facts.turn.written, hours, day)
     except Refusal as refusal:
@@ -179,9 +178,8 @@ def _read_more_time(facts: Facts, wording: Wording, last: LastQuestion) -> Comma
     if not (command.at or command.days):
         command = fill_time(facts, command, mark_bare_day(frame.drop(VAGUE)))
     if not facts.look_up("run"):
-        is_for_others = set(frame.list_values(UNIT)) - {facts.unit} or frame.find(
-            f"cho (?:{EVERYBODY})"
-        )
+        others = set(frame.list_values(UNIT)) - {facts.unit}
+        is_for_others = others or frame.find(f"cho (?:{EVERYBODY})")
         return command if is_for_others else replace(command, verb=Verb.ASK_TIME, units=())
     if command.units or frame.find(_WHO):
         return command
