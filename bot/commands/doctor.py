@@ -146,12 +146,9 @@ def _keys(config: Config) -> Finding:
 
 def _database(config: Config) -> Finding:
     if config.sqlite_path and not config.sqlite_path.exists():
-        return Finding(
-            t("database"),
-            good=False,
-            said=t("none yet at %(path)s", path=config.sqlite_path),
-            mend=t("`thidua migrate` begins one; if yours lies elsewhere: thidua --home FOLDER"),
-        )
+        said = t("none yet at %(path)s", path=config.sqlite_path)
+        mend = t("`thidua migrate` begins one; if yours lies elsewhere: thidua --home FOLDER")
+        return Finding(t("database"), good=False, said=said, mend=mend)
     try:
         with closing(Database(config.database_url)) as database:
             revision = database.revision()

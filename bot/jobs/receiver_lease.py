@@ -35,7 +35,7 @@ class ReceiverLease:
                     while await self._take(self.database, was_held=True):
                         await asyncio.wait([task], timeout=RENEW_SECONDS)
                         if task.done():
-                            task.result()
+                            task.result()  # raises what has ended it
                             return
                 finally:
                     task.cancel()
