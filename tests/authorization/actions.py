@@ -29,6 +29,8 @@ def record_actions():
         code = frame.f_code
         if event != "call" or "actions" not in code.co_filename:
             return
+        if code.co_name == "keep_decisions":  # it runs the handler, and is no action of its own
+            return
         by_handler = frame.f_back.f_globals["__name__"].startswith("handlers.")
         if by_handler and {"session", "me"} <= frame.f_locals.keys():
             calls.append((frame.f_globals[code.co_name], dict(frame.f_locals)))
