@@ -11,6 +11,7 @@ from handlers.navigation import home_button
 from handlers.screen import Screen, button, compose, join_lines
 from handlers.turn import Turn
 from models.reminders.queries import own_duties
+from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
 from models.shared.dates import end_of_day
 from models.voting.queries.motion import list_session_motions
@@ -30,7 +31,9 @@ def write_absence_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
         votes = list_session_motions(turn.session, motion.session_id)
         body = join_lines(body, *(quote(x.title) for x in votes if x.closes_at == motion.closes_at))
     elif "period" in params:
-        period = turn.session.get_one(Period, params["period"])
+        period = turn.session.get(Period, params["period"])
+        if period is None or period.stage is not Stage.SCORING:
+            return None
         missed, due_at = (
             datetime.fromisoformat(params["due"]),
             end_of_day(turn.today + timedelta(1)),

@@ -24,6 +24,7 @@ from handlers.i18n import translator
 from handlers.record.record import serialize_export
 from models.people.actions.roster import assign_target
 from models.people.tables import Cluster, Unit
+from models.shared.messaging_tables import HEARTBEAT, Lease
 from models.voting.queries.record import export_record
 from models.voting.tables import RESTORED, Motion, MotionState
 from tests.bot.backups.backup_helpers import config_of, flat, rows_of, unheard, vote_on  # noqa: F401 - fixtures
@@ -58,7 +59,11 @@ async def test_a_backup_made_while_it_runs_is_restored_elsewhere(flat, tmp_path)
     assert restore_backup(there, path, now, unheard) == 1
 
     assert Store(there.files_dir).get(paper) == b"what is voted on"
-    changed = ("motion", "envelope", "recordentry", "letter", "mark", "alarm", "audit")
+    changed = ("motion", "envelope", "recordentry", "letter", "mark", "alarm", "audit", "lease")
+    restored = Database(there.database_url)
+    assert flat.rows(Lease, name=HEARTBEAT)
+    assert restored.do(lambda session: session.get(Lease, HEARTBEAT)) is None
+    restored.close()
     assert rows_of(there.database_url, *changed) == rows_of(flat.url, *changed)
     with pytest.raises(DatabaseInUse):
         restore_backup(there, path, now, unheard)
