@@ -12,7 +12,7 @@ from bot.backups.temp_folders import make_scratch
 from bot.config import Config
 from bot.files.store import Store, sync_folder
 from bot.refusals import DatabaseInUse, IncompleteBackup
-from models.shared.messaging_tables import Lease
+from models.shared.messaging_tables import HEARTBEAT, Lease
 from models.voting.actions.open_votes import stop_restored_secret_votes
 
 
@@ -36,7 +36,7 @@ def restore_backup(
         with open_sqlite(copy) as copied:
             void = copied.do(partial(stop_restored_secret_votes, now=now))
             # The time since the backup is no absence: the original may have counted those votes.
-            copied.do(lambda session: session.execute(delete(Lease)))
+            copied.do(lambda session: session.execute(delete(Lease).filter_by(name=HEARTBEAT)))
             if target is None:
                 move_into(copied, config.database_url, told)
         if target is not None:

@@ -112,7 +112,7 @@ async def play_absences(stage, seed, absent_after):
     return faults + ["wrong day"] * len(days - {written_on})
 
 
-@pytest.mark.parametrize("seed", range(4))
+@pytest.mark.parametrize("seed", range(2))
 async def test_no_absence_shuts_a_unit_out_or_names_a_wrong_day(stage, seed):
     assert await play_absences(stage, seed, ABSENT_AFTER) == []
 

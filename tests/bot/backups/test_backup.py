@@ -49,6 +49,7 @@ def foreign_keys_of(database):
 async def test_a_backup_made_while_it_runs_is_restored_elsewhere(flat, tmp_path):
     (_, secret, named, paper), now = vote_on(flat), flat.clock()
     flat.store.put(b"sent, and then not taken")
+    flat.do(lambda session: session.add(Lease(name=HEARTBEAT, owner="", until=now)))
     path = tmp_path / "thidua.tar"
     assert back_up(config_of(flat), flat.database, path, unheard) == (1, 0)
 
@@ -61,7 +62,6 @@ async def test_a_backup_made_while_it_runs_is_restored_elsewhere(flat, tmp_path)
     assert Store(there.files_dir).get(paper) == b"what is voted on"
     changed = ("motion", "envelope", "recordentry", "letter", "mark", "alarm", "audit", "lease")
     restored = Database(there.database_url)
-    assert flat.rows(Lease, name=HEARTBEAT)
     assert restored.do(lambda session: session.get(Lease, HEARTBEAT)) is None
     restored.close()
     assert rows_of(there.database_url, *changed) == rows_of(flat.url, *changed)
