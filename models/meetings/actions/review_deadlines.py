@@ -19,10 +19,14 @@ from models.scoring.queries.sheet_deadlines import accepted_until
 from models.scoring.queries.time_limits import Timer
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
-from models.shared.audit import write_audit_entry
 from models.shared.dates import end_of_day, end_of_working_day, local_date
 from models.shared.refusals import DateInPast
-from models.year.actions.calendar import invalidate_year_screens, lock_year, store_working_days
+from models.year.actions.calendar import (
+    invalidate_year_screens,
+    lock_year,
+    log_year_change,
+    store_working_days,
+)
 from models.year.queries.calendar import YearCalendar, year_calendar
 from models.year.queries.review_deadlines import FIRST_OPEN, REVIEW_OF
 from models.year.refusals import (
@@ -214,13 +218,12 @@ def _store_dates(
         )
         row.is_chosen = any(x.is_chosen and (x.step, x.at) == (code, at) for x in calendar.steps)
         session.merge(row)
-    write_audit_entry(
+    log_year_change(
         session,
-        now,
+        me,
+        (cluster_id, year),
         "scheduled",
-        f"year:{cluster_id}:{year}",
-        person_id=me.person_id,
-        cluster_id=cluster_id,
+        now,
         old={code: at.isoformat() for code, at in before.items()},
         new={code: at.isoformat() for code, at in dates.items()},
     )

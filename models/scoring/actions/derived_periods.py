@@ -17,13 +17,13 @@ from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import invalidate_screens, recheck_reminders
 from models.people.queries.members import member_units
+from models.scoring.actions.period_helpers import log_change
 from models.scoring.queries.derived_periods import PeriodParts, load_source_periods
 from models.scoring.queries.period import find_period
 from models.scoring.queries.progress_board import period_sheets
 from models.scoring.refusals import PeriodExists, PeriodNotInTable, PeriodsNotAgreed
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Entry, Period, PeriodCode, Sheet, SheetState
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.points import ZERO
 from models.shared.topic_names import cluster_topic, group_topic
@@ -68,13 +68,12 @@ def add_up(
     sheets = period_sheets(session, period)
     for sheet in sheets.handed_in:
         sheet.points = max(sheets.totals(sheet).final, ZERO)
-    write_audit_entry(
+    log_change(
         session,
-        now,
+        me,
+        period,
         "opened",
-        f"period:{period.id}",
-        person_id=me.person_id,
-        cluster_id=cluster_id,
+        now,
         new={"code": period.code.value, "from_periods": [part.value for part in parts.agreed]},
     )
     invalidate_screens(session, cluster_topic(cluster_id), group_topic(cluster_id), but=me.chat)

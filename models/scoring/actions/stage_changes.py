@@ -27,7 +27,7 @@ from models.record.rules import hash_value
 from models.record.tables import RecordEntry
 from models.scoring import access
 from models.scoring.actions.outside_bodies import notify_outside_bodies
-from models.scoring.actions.period_helpers import list_period_topics
+from models.scoring.actions.period_helpers import list_period_topics, log_change
 from models.scoring.actions.score_table.versions import begin_version, freeze_targets
 from models.scoring.actions.sheets.submission import compute_leaders
 from models.scoring.queries.score_table.ranking import serialize_score_table
@@ -64,7 +64,6 @@ from models.scoring.tables import (
     TableVersion,
 )
 from models.shared import audit_verbs
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.refusals import DateInPast
 from models.shared.tables import select_columns
@@ -427,13 +426,12 @@ def drop_reopening(session: Session, me: Actor, period_id: int, now: datetime) -
 def _note(
     session: Session, me: Actor, period: Period, verb: str, now: datetime, why: str = "", **new: str
 ) -> None:
-    write_audit_entry(
+    log_change(
         session,
-        now,
+        me,
+        period,
         verb,
-        f"period:{period.id}",
-        person_id=me.person_id,
-        cluster_id=period.cluster_id,
+        now,
         new={"stage": period.stage.value, "version": period.version} | new,
         why=why,
     )

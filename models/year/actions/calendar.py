@@ -67,6 +67,14 @@ def lock_year(session: Session, cluster_id: int, year: int) -> EmulationYear:
     )
 
 
+def log_year_change(
+    session: Session, me: Actor, key: tuple[int, int], verb: str, now: datetime, **facts: object
+) -> None:
+    """Add a line to the audit log about the year that `key` names as (cluster id, year)."""
+    thing = f"year:{key[0]}:{key[1]}"
+    write_audit_entry(session, now, verb, thing, person_id=me.person_id, cluster_id=key[0], **facts)
+
+
 def invalidate_year_screens(session: Session, me: Actor, cluster_id: int) -> None:
     """Invalidate the screens about the cluster after a change to its year."""
     invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
@@ -84,8 +92,7 @@ def put_in_force(session: Session, me: Actor, cluster_id: int, year: int, now: d
         return
     store_working_days(session, me, cluster_id, year, now)
     row.planned_at = now
-    thing = f"year:{cluster_id}:{year}"
-    write_audit_entry(session, now, "planned", thing, person_id=me.person_id, cluster_id=cluster_id)
+    log_year_change(session, me, (cluster_id, year), "planned", now)
     told = list_other_people(session, me, cluster_id, local_date(now))
     enqueue_letters(
         session, now, "plan-made", f"{cluster_id}:{year}", told, cluster=cluster_id, year=year
@@ -161,13 +168,12 @@ def copy_year(
     copied_dates = list_copyable_dates(session, cluster_id, year, now)
     for copied_date in copied_dates:
         set_date(session, me, (cluster_id, year), copied_date.step, copied_date.at, now)
-    write_audit_entry(
+    log_year_change(
         session,
-        now,
+        me,
+        (cluster_id, year),
         "copied-year",
-        f"year:{cluster_id}:{year}",
-        person_id=me.person_id,
-        cluster_id=cluster_id,
+        now,
         new={copied_date.step.value: copied_date.at.isoformat() for copied_date in copied_dates},
     )
     invalidate_year_screens(session, me, cluster_id)
@@ -188,16 +194,7 @@ def set_theme(
     row = lock_year(session, cluster_id, year)
     if row.theme == theme:
         return
-    write_audit_entry(
-        session,
-        now,
-        "theme",
-        f"year:{cluster_id}:{year}",
-        person_id=me.person_id,
-        cluster_id=cluster_id,
-        old=row.theme,
-        new=theme,
-    )
+    log_year_change(session, me, (cluster_id, year), "theme", now, old=row.theme, new=theme)
     row.theme = theme
     invalidate_year_screens(session, me, cluster_id)
 
@@ -249,14 +246,13 @@ def set_done(
         raise CalendarNotMade(year)
     if not _ticked(session, me, (cluster_id, year, step, unit_id), done=done, now=now):
         return
-    write_audit_entry(
+    log_year_change(
         session,
-        now,
+        me,
+        (cluster_id, year),
         "step-done" if done else "step-undone",
-        f"year:{cluster_id}:{year}",
-        person_id=me.person_id,
+        now,
         unit_id=unit_id,
-        cluster_id=cluster_id,
         part=step.value,
     )
     invalidate_year_screens(session, me, cluster_id)
@@ -419,15 +415,8 @@ def drop_preparatory_date(
     if not year_calendar(session, cluster_id, year, now).can_drop_preparatory:
         return
     row = session.get_one(CalendarStep, (cluster_id, year, YearStep.PREPARATORY.value))
-    write_audit_entry(
-        session,
-        now,
-        "undated-step",
-        f"year:{cluster_id}:{year}",
-        person_id=me.person_id,
-        cluster_id=cluster_id,
-        part=row.code,
-        old=row.at.isoformat(),
+    log_year_change(
+        session, me, (cluster_id, year), "undated-step", now, part=row.code, old=row.at.isoformat()
     )
     session.delete(row)
     session.flush()  # the calendar is read again without the row
@@ -445,13 +434,12 @@ def _write(
         cross_round.move_round(session, me, link.ref, change.new, now)
     else:
         set_date(session, me, (calendar.cluster_id, calendar.year), change.step, change.new, now)
-    write_audit_entry(
+    log_year_change(
         session,
-        now,
+        me,
+        (calendar.cluster_id, calendar.year),
         "moved-step",
-        f"year:{calendar.cluster_id}:{calendar.year}",
-        person_id=me.person_id,
-        cluster_id=calendar.cluster_id,
+        now,
         part=change.step.value,
         old=change.old.isoformat(),
         new=change.new.isoformat(),

@@ -6,10 +6,9 @@ from sqlmodel import Session
 
 from models.people import access
 from models.people.access import Actor, Right
-from models.shared.audit import write_audit_entry
 from models.shared.refusals import NothingTyped
 from models.shared.text import many_lines, one_line
-from models.year.actions.calendar import invalidate_year_screens, lock_year
+from models.year.actions.calendar import invalidate_year_screens, lock_year, log_year_change
 from models.year.refusals import TooManyTexts
 from models.year.rules.legal_basis import LINE_AT_MOST, LINES_AT_MOST, read_basis
 
@@ -34,16 +33,6 @@ def set_basis(
     row = lock_year(session, cluster_id, year)
     if row.basis == words:
         return
-    thing = f"year:{cluster_id}:{year}"
-    write_audit_entry(
-        session,
-        now,
-        "basis",
-        thing,
-        person_id=me.person_id,
-        cluster_id=cluster_id,
-        old=row.basis,
-        new=words,
-    )
+    log_year_change(session, me, (cluster_id, year), "basis", now, old=row.basis, new=words)
     row.basis = words
     invalidate_year_screens(session, me, cluster_id)

@@ -19,6 +19,7 @@ from models.people.refusals import NotYourCluster
 from models.people.tables import Office, Role
 from models.scoring import access
 from models.scoring.access import OpenSheet
+from models.scoring.actions.period_helpers import log_change
 from models.scoring.actions.score_table.versions import begin_version
 from models.scoring.queries.progress_board import table_for
 from models.scoring.queries.score_table.changes import favours_units, is_item_voted
@@ -400,17 +401,8 @@ def note_item(
     **values: object,
 ) -> None:
     """Add a line about an item of a sheet to the audit log."""
-    write_audit_entry(
-        session,
-        now,
-        verb,
-        f"sheet:{open_sheet.sheet.id}",
-        part=code,
-        person_id=me.person_id,
-        unit_id=open_sheet.sheet.unit_id,
-        cluster_id=open_sheet.period.cluster_id,
-        why=why,
-        **values,
+    log_change(
+        session, me, open_sheet.period, verb, now, open_sheet.sheet, part=code, why=why, **values
     )
 
 

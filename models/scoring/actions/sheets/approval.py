@@ -10,6 +10,7 @@ from models.people.queries.members import Speaker, list_representatives
 from models.people.refusals import NotForYou
 from models.people.tables import Cluster, Role
 from models.scoring.access import OpenSheet
+from models.scoring.actions.period_helpers import log_change
 from models.scoring.actions.sheets.sheet import LockedSheet, lock_sheet_for_editing, sum_up
 from models.scoring.refusals import LeaderApproves, NotAwaitingApproval, SheetEmpty
 from models.shared.audit import write_audit_entry
@@ -119,14 +120,5 @@ def _open_waiting_sheet(session: Session, me: Actor, sheet_id: int, now: datetim
 
 def _note(desk: LockedSheet, verb: str, **facts: str) -> None:
     session, sheet = desk.session, desk.sheet
-    write_audit_entry(
-        session,
-        desk.now,
-        verb,
-        f"sheet:{sheet.id}",
-        person_id=desk.me.person_id,
-        unit_id=sheet.unit_id,
-        cluster_id=desk.period.cluster_id,
-        **facts,
-    )
+    log_change(session, desk.me, desk.period, verb, desk.now, sheet, **facts)
     invalidate_screens(session, sheet_topic(sheet.id), but=desk.me.chat)

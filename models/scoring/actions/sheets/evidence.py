@@ -18,6 +18,7 @@ from models.people.access import Actor
 from models.people.outbox import invalidate_screens
 from models.scoring import access
 from models.scoring.access import OpenSheet
+from models.scoring.actions.period_helpers import log_change
 from models.scoring.actions.sheets.sheet import LockedSheet, require_editable_sheet, sum_up
 from models.scoring.queries.sheet_deadlines import check_item_due
 from models.scoring.queries.sheets.sheet import load_sheet_table
@@ -36,7 +37,6 @@ from models.scoring.rules.evidence import (
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Entry, Evidence, EvidenceKind, SheetState
 from models.shared import audit_verbs
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.refusals import Refusal
 from models.shared.tables import select_columns
@@ -351,15 +351,5 @@ def _note(
     **change: Any,
 ) -> None:
     sheet, period = open_sheet.sheet, open_sheet.period
-    write_audit_entry(
-        session,
-        now,
-        verb,
-        f"sheet:{sheet.id}",
-        part=row.code,
-        person_id=me.person_id,
-        unit_id=sheet.unit_id,
-        cluster_id=period.cluster_id,
-        **change,
-    )
+    log_change(session, me, period, verb, now, sheet, part=row.code, **change)
     invalidate_screens(session, sheet_topic(sheet.id), board_topic(period.id), but=me.chat)

@@ -16,6 +16,7 @@ from models.people.access import Actor, Right, cluster_for
 from models.people.outbox import invalidate_screens
 from models.people.tables import Person
 from models.scoring import access
+from models.scoring.actions.period_helpers import log_change
 from models.scoring.actions.sheets.sheet import (
     LockedSheet,
     finish_entering,
@@ -91,8 +92,7 @@ def postpone_item(session: Session, me: Actor, sheet_id: int, code: str, now: da
 
 def _announce_change(desk: LockedSheet, verb: str) -> None:
     session, me, sheet = desk.session, desk.me, desk.sheet
-    facts = {"unit_id": sheet.unit_id, "cluster_id": desk.period.cluster_id}
-    write_audit_entry(session, desk.now, verb, f"sheet:{sheet.id}", person_id=me.person_id, **facts)
+    log_change(session, me, desk.period, verb, desk.now, sheet)
     invalidate_screens(session, sheet_topic(sheet.id), but=me.chat)
 
 

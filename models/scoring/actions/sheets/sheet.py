@@ -21,6 +21,7 @@ from models.people.access import Actor
 from models.people.outbox import invalidate_screens
 from models.scoring import access
 from models.scoring.access import OpenSheet
+from models.scoring.actions.period_helpers import log_change
 from models.scoring.queries.sheet_deadlines import (
     check_item_due,
     days_late,
@@ -47,7 +48,7 @@ from models.scoring.rules.filled_table import needs_result
 from models.scoring.rules.stages import hash_sheet_inputs
 from models.scoring.tables import Entry, Period, Sheet, SheetState
 from models.shared import audit_verbs
-from models.shared.audit import Audit, write_audit_entry
+from models.shared.audit import Audit
 from models.shared.dates import local_date
 from models.shared.refusals import Refusal
 from models.shared.text import many_lines
@@ -164,17 +165,16 @@ def write_entry(
     desk.sheet.handed_up_at = None  # the leader approves what was shown
     entry.version += 1
     entry.by, entry.at = desk.me.person_id, desk.now
-    write_audit_entry(
+    log_change(
         desk.session,
-        desk.now,
+        desk.me,
+        desk.period,
         verb,
-        f"sheet:{desk.sheet.id}",
+        desk.now,
+        desk.sheet,
         part=code,
         old=old,
         new=_kept(entry),
-        person_id=desk.me.person_id,
-        unit_id=desk.sheet.unit_id,
-        cluster_id=desk.period.cluster_id,
     )
     return entry
 

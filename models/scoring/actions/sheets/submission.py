@@ -15,6 +15,7 @@ from models.people.access import Actor
 from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import joined_people, office_people
 from models.scoring import access
+from models.scoring.actions.period_helpers import log_change
 from models.scoring.actions.sheets.approval import require_approval
 from models.scoring.actions.sheets.evidence import include_late_evidence
 from models.scoring.actions.sheets.sheet import LockedSheet, require_editable_sheet, sum_up
@@ -238,14 +239,13 @@ def _freeze(session: Session, period: Period, now: datetime) -> None:
 
 def _announce(desk: LockedSheet, submission: Submission) -> None:
     session, now, sheet, period = desk.session, desk.now, desk.sheet, desk.period
-    write_audit_entry(
+    log_change(
         session,
-        now,
+        desk.me,
+        period,
         "submitted",
-        f"sheet:{sheet.id}",
-        person_id=desk.me.person_id,
-        unit_id=sheet.unit_id,
-        cluster_id=period.cluster_id,
+        now,
+        sheet,
         new={
             "receipt": submission.receipt,
             "points": str(submission.points),
@@ -288,16 +288,7 @@ def withdraw_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) ->
     submission.withdrawn_at = now
     sheet.state = SheetState.DRAFT
     include_late_evidence(session, sheet_id)
-    write_audit_entry(
-        session,
-        now,
-        "withdrew",
-        f"sheet:{sheet.id}",
-        person_id=me.person_id,
-        unit_id=sheet.unit_id,
-        cluster_id=period.cluster_id,
-        old={"receipt": submission.receipt},
-    )
+    log_change(session, me, period, "withdrew", now, sheet, old={"receipt": submission.receipt})
     people = joined_people(session, period.cluster_id, local_date(now), unit_id=sheet.unit_id)
     enqueue_letters(
         session,
