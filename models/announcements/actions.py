@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import delete, or_, update
+from sqlalchemy import delete
 from sqlmodel import Session, col, select
 
 from models.announcements.queries import (
@@ -24,13 +24,17 @@ from models.announcements.refusals import (
 from models.announcements.tables import Announcement, AnnouncementRead, AnnouncementUnit
 from models.people import access
 from models.people.access import Actor, Right, draft_key, list_own_unit_ids
-from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
+from models.people.outbox import (
+    enqueue_daytime_letters,
+    invalidate_screens,
+    outdate_letters,
+    recheck_reminders,
+)
 from models.people.queries.members import list_reachable_people, member_units
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.rules.evidence import shown_name
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
-from models.shared.messaging_tables import Letter, LetterState
 from models.shared.refusals import RemindedToday
 from models.shared.tables import insert_new
 from models.shared.text import checked_reason, many_lines
@@ -208,13 +212,8 @@ def _sent(session: Session, me: Actor, announcement_id: int) -> Announcement:
 
 def _edit_messages(session: Session, announcement_id: int) -> None:
     """Mark the announcement's sent letters as stale, so that they are rewritten."""
-    mine = [
-        col(Letter.key).startswith(f"{kind}:{announcement_id}:", autoescape=True)
-        for kind in ("announcement", "announcement-again")
-    ]
-    session.execute(
-        update(Letter).where(or_(*mine), col(Letter.state) == LetterState.SENT).values(stale=True)
-    )
+    for kind in ("announcement", "announcement-again"):
+        outdate_letters(session, kind, announcement_id)
 
 
 def remind_units(session: Session, me: Actor, announcement_id: int, now: datetime) -> int:

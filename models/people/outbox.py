@@ -245,3 +245,11 @@ def recheck_reminders(session: Session, cluster_id: int, now: datetime) -> None:
     """
     if not execute_write(session, _WAKE, cluster=cluster_id, now=now):
         insert_new(session, Alarm, cluster_id=cluster_id, at=now, ran_until=now)
+
+
+def outdate_letters(session: Session, kind: str, key: object) -> None:
+    """Have the sent letters of that kind and key rewritten, whoever has received them."""
+    about = col(Letter.key).startswith(f"{kind}:{key}:", autoescape=True)
+    session.execute(
+        update(Letter).where(about, col(Letter.state) == LetterState.SENT).values(stale=True)
+    )

@@ -3,12 +3,11 @@
 from dataclasses import dataclass
 from datetime import date, datetime
 
-from sqlalchemy import update
-from sqlmodel import Session, col
+from sqlmodel import Session
 
 from models.people import access
 from models.people.access import Actor, Right, draft_key, list_own_unit_ids, unit_for
-from models.people.outbox import enqueue_daytime_letters, invalidate_screens
+from models.people.outbox import enqueue_daytime_letters, invalidate_screens, outdate_letters
 from models.people.queries.members import list_other_people
 from models.practices.queries import find_practice_by_key
 from models.practices.refusals import OwnPractice, PracticeWithdrawn, UnitsShare
@@ -19,7 +18,6 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
-from models.shared.messaging_tables import Letter, LetterState
 from models.shared.tables import insert_new
 from models.shared.text import many_lines, one_line
 from models.shared.topic_names import cluster_topic
@@ -127,7 +125,7 @@ def withdraw_practice(session: Session, me: Actor, practice_id: int, now: dateti
         raise UnitsShare
     if row.withdrawn_at is None:
         row.withdrawn_at = now
-        _edit_messages(session, practice_id)
+        outdate_letters(session, "practice", practice_id)
         _noted(session, me, row.cluster_id, practice_id, "practice withdrawn", now, old=row.name)
     return row.cluster_id
 
@@ -198,14 +196,6 @@ def commend_practice(
         enqueue_daytime_letters(
             session, now, "practice", str(practice_id), people, practice=practice_id
         )
-    _edit_messages(session, practice_id)
+    outdate_letters(session, "practice", practice_id)
     verb = "practice commended" if wanted else "practice no longer commended"
     _noted(session, me, row.cluster_id, practice_id, verb, now)
-
-
-def _edit_messages(session: Session, practice_id: int) -> None:
-    """Mark the practice's sent letters as stale, so that they are rewritten."""
-    mine = col(Letter.key).startswith(f"practice:{practice_id}:", autoescape=True)
-    session.execute(
-        update(Letter).where(mine, col(Letter.state) == LetterState.SENT).values(stale=True)
-    )

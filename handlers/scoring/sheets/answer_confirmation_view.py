@@ -8,7 +8,7 @@ from markupsafe import Markup
 from handlers.criteria.kinds import get_kind_view
 from handlers.formatting import format_standard_points, period_of
 from handlers.i18n import Translator
-from handlers.layout import Status
+from handlers.layout import Layout, Status
 from handlers.route import pack
 from handlers.scoring.buttons import make_secondary_button, set_button_role
 from handlers.scoring.sheets.item_view import (
@@ -198,10 +198,8 @@ def offer_figures(
     return replace(_cover_item(screen, view, state, question, rows, t), route=route)
 
 
-def _cover_item(
-    screen: Screen, view: SheetView, state: ItemState, question: Markup, rows: Rows, t: Translator
-) -> Screen:
-    layout = replace(
+def _lay_out_unsaved(view: SheetView, state: ItemState, question: Markup, t: Translator) -> Layout:
+    return replace(
         lay_out_item(view, state, t),
         kind="question",
         status=Status(t("Not saved yet"), "waiting"),
@@ -209,6 +207,12 @@ def _cover_item(
         placeholder=get_kind_view(state.item).hint(state, t),
         file_hint=name_file_target(state, t),
     )
+
+
+def _cover_item(
+    screen: Screen, view: SheetView, state: ItemState, question: Markup, rows: Rows, t: Translator
+) -> Screen:
+    layout = _lay_out_unsaved(view, state, question, t)
     rows = (*rows, offer_way_back(view, state, t))
     return compose(layout, rows, topic=screen.topic, asks=screen.asks, takes=screen.takes)
 
@@ -231,14 +235,7 @@ def confirm_doubtful_answer(
             button(likely, "sheet.meant", *item_args, expected_version, 1),
             button(reading, "sheet.meant", *item_args, expected_version, 0),
         ]
-    layout = replace(
-        lay_out_item(view, state, t),
-        kind="question",
-        status=Status(t("Not saved yet"), "waiting"),
-        question=question,
-        placeholder=get_kind_view(state.item).hint(state, t),
-        file_hint=name_file_target(state, t),
-    )
+    layout = _lay_out_unsaved(view, state, question, t)
     return compose(
         layout,
         (

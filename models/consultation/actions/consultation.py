@@ -3,7 +3,6 @@
 from collections.abc import Callable, Sequence
 from datetime import datetime
 
-from sqlalchemy import update
 from sqlmodel import Session, col, select
 
 from models.consultation.queries import (
@@ -36,13 +35,17 @@ from models.consultation.tables import Comment, Consultation, ConsultedDraft
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.actions.features import set_features
-from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
+from models.people.outbox import (
+    enqueue_daytime_letters,
+    invalidate_screens,
+    outdate_letters,
+    recheck_reminders,
+)
 from models.people.queries.members import list_other_people
 from models.people.rules.features import Feature
 from models.scoring.rules.evidence import shown_name
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
-from models.shared.messaging_tables import Letter, LetterState
 from models.shared.refusals import DateInPast, UnknownButton
 from models.shared.tables import insert_new
 from models.shared.text import checked_reason, many_lines
@@ -275,10 +278,7 @@ def extend_consultation(
     if comment_by < newest.comment_by:
         raise OnlyLater(newest.comment_by)
     old, newest.comment_by = newest.comment_by, comment_by
-    mine = col(Letter.key).startswith(f"consultation:{newest.id}:", autoescape=True)
-    session.execute(
-        update(Letter).where(mine, col(Letter.state) == LetterState.SENT).values(stale=True)
-    )
+    outdate_letters(session, "consultation", newest.id)
     facts = {"old": old.isoformat(), "new": comment_by.isoformat()}
     log_consultation_change(session, me, row, "more time for comments", now, **facts)
 

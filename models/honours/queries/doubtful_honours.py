@@ -11,14 +11,13 @@ from models.honours.queries.honours import (
     DECIDED,
     GONE,
     ProposalBasis,
+    find_proposal_basis,
     list_proposals,
-    load_proposal_basis,
 )
 from models.honours.rules.honours import BARRING, Contender, judge_unit
 from models.honours.tables import HonourProposal
 from models.people.queries.members import unit_names
 from models.voting.queries.corrections import can_vote_again, list_revotes
-from models.voting.refusals import NoAgreedTable
 from models.voting.tables import Motion, MotionState
 
 
@@ -41,7 +40,7 @@ def list_doubtful_honours(
 ) -> list[DoubtfulHonour]:
     """List the undecided proposals that the agreed table no longer supports. Checks no right."""
     proposals = [row for row in list_proposals(session, cluster_id, year) if row.state is not GONE]
-    ground = _load_ground(session, cluster_id, year) if proposals else None
+    ground = find_proposal_basis(session, cluster_id, year) if proposals else None
     if ground is None:
         return []
     contenders = {contender.unit_id: contender for contender in ground.contenders}
@@ -70,16 +69,9 @@ def list_doubtful_honours(
 
 def find_present_rank(session: Session, proposal: HonourProposal) -> int | None:
     """Return the unit's rank in the agreed table; without such a table, that of the proposal."""
-    ground = _load_ground(session, proposal.cluster_id, proposal.year)
+    ground = find_proposal_basis(session, proposal.cluster_id, proposal.year)
     ranks = {unit.unit_id: unit.rank for unit in ground.contenders} if ground else {}
     return ranks.get(proposal.unit_id, proposal.rank)
-
-
-def _load_ground(session: Session, cluster_id: int, year: int) -> ProposalBasis | None:
-    try:
-        return load_proposal_basis(session, cluster_id, year)
-    except NoAgreedTable:
-        return None
 
 
 def _is_barred(ground: ProposalBasis, honour: Honour, unit: Contender) -> bool:

@@ -339,7 +339,7 @@ def year_honours(
     """
     access.seat_in(me, cluster_id)
     cluster = session.get_one(Cluster, cluster_id)
-    ground = _ground(session, cluster_id, year, as_of or end_of_day(today))
+    ground = find_proposal_basis(session, cluster_id, year, as_of or end_of_day(today))
     rows = list_proposals(session, cluster_id, year)
     unit_ids = {row.unit_id for row in rows}
     unit_ids |= {contender.unit_id for contender in ground.contenders} if ground else set()
@@ -389,9 +389,10 @@ def _map_former_names(
     return former
 
 
-def _ground(
+def find_proposal_basis(
     session: Session, cluster_id: int, year: int, as_of: datetime | None = None
 ) -> ProposalBasis | None:
+    """Return what a year's proposals rest on; None while no table is agreed."""
     try:
         return load_proposal_basis(session, cluster_id, year, as_of)
     except NoAgreedTable:

@@ -20,13 +20,14 @@ from models.shared.refusals import NothingTyped, StaleCard
 from models.shared.text import many_lines
 from models.voting.actions.corrections.replacing import replace_earlier_vote
 from models.voting.actions.open_votes import invalidate_motion_screens
+from models.voting.queries.corrections import find_year
 from models.voting.queries.motion import motion_for, result_readers
 from models.voting.queries.provisional_results import require_final_vote
 from models.voting.refusals import LotCommitted, LotNotCommitted, LotSourceNeeded, NoLot, StillOpen
 from models.voting.rules.motion import TieStep
 from models.voting.rules.paper_count_and_lots import draw_lot, hash_commitment, normalize_drawn_text
 from models.voting.rules.tally import Count, read_count
-from models.voting.tables import LotDraw, Motion, MotionState, ReviewSession, is_set_aside
+from models.voting.tables import LotDraw, Motion, MotionState, is_set_aside
 
 SOURCE_AT_LEAST, SOURCE_AT_MOST = 10, 300
 DRAWN_AT_MOST = 100
@@ -63,7 +64,7 @@ def announce_lot(session: Session, me: Actor, motion_id: int, source: str, now: 
     )
     facts = {"ballot": motion.seal, "source": clean_source, "keys": keys, "commitment": mark}
     append_entry(
-        session, motion.cluster_id, _year(session, motion), "lot-committed", facts, now, me
+        session, motion.cluster_id, find_year(session, motion), "lot-committed", facts, now, me
     )
     enqueue_group_letter(
         session, now, "lot-announced", str(motion_id), motion.cluster_id, motion=motion_id
@@ -144,7 +145,9 @@ def confirm_lot(session: Session, me: Actor, motion_id: int, mark: str, now: dat
     order = draw_lot(count.candidates, lot.commitment, lot.drawn)
     motion.result = apply_lot(count, order).stored()
     facts = {"ballot": motion.seal, "drawn": lot.drawn, "order": list(order)}
-    append_entry(session, motion.cluster_id, _year(session, motion), "lot-drawn", facts, now, me)
+    append_entry(
+        session, motion.cluster_id, find_year(session, motion), "lot-drawn", facts, now, me
+    )
     replace_earlier_vote(session, motion, now, me)
     record_vote(session, motion, now, me)
     write_audit_entry(
@@ -225,7 +228,3 @@ def _confirmers(session: Session, motion: Motion, me: Actor, now: datetime) -> l
 def _waiting(session: Session, me: Actor, motion_id: int) -> tuple[Motion, Count]:
     motion = motion_for(session, me, motion_id, Right.RUN, lock=True)
     return motion, require_count_needing_lot(motion)
-
-
-def _year(session: Session, motion: Motion) -> int:
-    return session.get_one(ReviewSession, motion.session_id).year

@@ -12,7 +12,7 @@ from handlers.scoring.sheets.answer_confirmation import confirm_doubtful_answer
 from handlers.scoring.sheets.attachments import evidence_view as view
 from handlers.scoring.sheets.attachments import evidence_words
 from handlers.scoring.sheets.follow_up_question import ask_target
-from handlers.scoring.sheets.loading import find_named_item, find_state
+from handlers.scoring.sheets.loading import find_named_item, find_state, get_item_code
 from handlers.screen import Button, Screen, button, join_lines
 from handlers.turn import Turn, Upload
 from models.criteria.queries import get_cached_table
@@ -67,16 +67,9 @@ def _load_own_sheet(turn: Turn, sheet_id: int) -> tuple[OpenSheet, SheetView]:
     return opened, my_sheet(turn.session, turn.me, sheet_id, turn.now)
 
 
-def _get_item_code(sheet: SheetView, number: int) -> str:
-    item = sheet.loaded.item_by_number(number)
-    if item is None:
-        raise UnknownButton
-    return item.code
-
-
 def _find_own_item_code(turn: Turn, sheet_id: int, number: int) -> str:
     _, sheet = _load_own_sheet(turn, sheet_id)
-    return _get_item_code(sheet, number)
+    return get_item_code(sheet, number)
 
 
 def _list_pieces(turn: Turn, sheet: SheetView, code: str) -> tuple[Piece, ...]:
@@ -133,7 +126,7 @@ def attach_file(
         raise UnknownButton
     _, sheet = _load_own_sheet(turn, sheet_id)
     file, text = convert_upload(turn.upload), turn.upload.caption
-    state = sheet.items[_get_item_code(sheet, asked or number)]
+    state = sheet.items[get_item_code(sheet, asked or number)]
     if sheet.status.editable and not result and (asked or state.answer is None):
         reading = list_readings(state.item, text, state.target, is_asked=True)[0]
         if is_answer(state.item, reading, state.target) and is_bare_answer(state.item, text):
@@ -142,7 +135,7 @@ def attach_file(
         if amount := read_lone_amount(state.item, text, state.target):
             number, text, result = state.number, "", amount
     attached = act.attach_file(
-        turn.session, turn.me, sheet_id, _get_item_code(sheet, number), file, text, turn.now
+        turn.session, turn.me, sheet_id, get_item_code(sheet, number), file, text, turn.now
     )
     if result:
         question = ask_target(turn, sheet_id, number, result)
@@ -320,7 +313,7 @@ def pack_removal(turn: Turn, sheet_id: int, on_screen: str) -> str:
     _, sheet = _load_own_sheet(turn, sheet_id)
     pieces = list_evidence_pieces(turn.session, sheet_id)
     if name == "evidence.show":
-        pieces = _list_pieces(turn, sheet, _get_item_code(sheet, int(args[1])))
+        pieces = _list_pieces(turn, sheet, get_item_code(sheet, int(args[1])))
         fresh = list_just_sent(turn.session, turn.me.person_id, sheet_id, turn.now)
         if fresh and fresh[-1] in pieces:
             return pack("evidence.remove", fresh[-1].evidence_id, fresh[0].evidence_id)
@@ -363,7 +356,7 @@ def _load_for_reviewer(turn: Turn, sheet_id: int) -> tuple[OpenSheet, SheetView]
 def list_for_reviewer(turn: Turn, sheet_id: int, number: int, page: PageNumber = 0) -> Screen:
     """List an item's evidence read-only, for anyone who may see it."""
     opened, sheet = _load_for_reviewer(turn, sheet_id)
-    return _render_reviewer_list(turn, opened, sheet, _get_item_code(sheet, number), page)
+    return _render_reviewer_list(turn, opened, sheet, get_item_code(sheet, number), page)
 
 
 def _render_reviewer_list(
@@ -447,7 +440,7 @@ def send_file_to_reviewer(turn: Turn, evidence_id: int) -> Screen:
 def send_page_of_files(turn: Turn, sheet_id: int, number: int, page: PageNumber = 0) -> Screen:
     """Send all files on a page of the reviewer's list; pictures go as an album."""
     opened, sheet = _load_for_reviewer(turn, sheet_id)
-    code = _get_item_code(sheet, number)
+    code = get_item_code(sheet, number)
     screen = _render_reviewer_list(turn, opened, sheet, code, page)
     start = page * view.SENT_AT_ONCE
     shown = _list_pieces(turn, sheet, code)[start:][: view.SENT_AT_ONCE]

@@ -10,7 +10,7 @@ from handlers.field_kinds import OwnValue
 from handlers.scoring.appraising import explanations
 from handlers.scoring.sheets.attachments import evidence, sheet_files, unassigned_files_view
 from handlers.scoring.sheets.attachments.unassigned_files_view import NOWHERE, FileOrigin
-from handlers.scoring.sheets.loading import find_named_item
+from handlers.scoring.sheets.loading import find_named_item, load_sheet
 from handlers.scoring.sheets.submitting.submission import show_checklist
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -23,7 +23,7 @@ from models.scoring.actions.sheets import evidence as act
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.queries.appraisal import load_own_appraisal
 from models.scoring.queries.progress_board import find_sheet_id, latest_period
-from models.scoring.queries.sheets.sheet import ItemState, SheetView, my_sheet
+from models.scoring.queries.sheets.sheet import ItemState, SheetView
 from models.scoring.refusals import UnknownItem
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import REVIEWS, EvidenceKind
@@ -47,7 +47,7 @@ def find_sheet_for_file(turn: Turn, about: str) -> int | None:
         return sheet_id
     for sheet_id in _list_candidates(turn, about):
         with suppress(Refusal):  # the sheet is not the person's
-            if _list_wanted_papers(turn, _load_sheet(turn, sheet_id)):
+            if _list_wanted_papers(turn, load_sheet(turn, sheet_id)):
                 return sheet_id
     return None
 
@@ -77,7 +77,7 @@ def _list_open_items(
     A returned sheet waits most for the items that its reason names.
     """
     try:
-        sheet = _load_sheet(turn, sheet_id)
+        sheet = load_sheet(turn, sheet_id)
     except Refusal:  # the sheet is not the person's
         return ()
     questioned = _find_questioned_items(turn, sheet)
@@ -116,10 +116,6 @@ def _find_requested_items(sheet: SheetView) -> set[str]:
     return {item.code for item in (*coded, *named) if item}
 
 
-def _load_sheet(turn: Turn, sheet_id: int) -> SheetView:
-    return my_sheet(turn.session, turn.me, sheet_id, turn.now)
-
-
 def _find_questioned_items(turn: Turn, sheet: SheetView) -> frozenset[str]:
     """Return the codes of the items with a question or explanation that awaits its answer."""
     if sheet.status.period.stage is not Stage.APPRAISAL:
@@ -154,7 +150,7 @@ def _render_question(
     origin: FileOrigin,
     page: int = 0,
 ) -> Screen:
-    sheet, open_items = _load_sheet(turn, sheet_id), _list_open_items(turn, sheet_id, origin)
+    sheet, open_items = load_sheet(turn, sheet_id), _list_open_items(turn, sheet_id, origin)
     papers = [
         paper
         for paper in _list_wanted_papers(turn, sheet)
@@ -191,21 +187,21 @@ def ask_item(
 @on.show("filing.parts")
 def list_parts(turn: Turn, sheet_id: int) -> Screen:
     """Offer the sheet's parts, through which any item is found for the waiting files."""
-    sheet, takers = _load_sheet(turn, sheet_id), _list_open_items(turn, sheet_id)
+    sheet, takers = load_sheet(turn, sheet_id), _list_open_items(turn, sheet_id)
     return unassigned_files_view.ask_part(ask_item(turn, sheet_id), sheet, takers, turn.t)
 
 
 @on.text("filing.typed", kind=OwnValue())
 def attach_to_typed_item(turn: Turn, sheet_id: int, listed: int = 0) -> Screen:
     """Attach the waiting files to the item whose number or code was typed."""
-    item = find_named_item(_load_sheet(turn, sheet_id).loaded, turn.text, listed)
+    item = find_named_item(load_sheet(turn, sheet_id).loaded, turn.text, listed)
     return _attach_files(turn, sheet_id, item.code)
 
 
 @on.act("filing.put", light=True)
 def attach_to_chosen_item(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Attach the waiting files to the item whose button was pressed."""
-    item = _load_sheet(turn, sheet_id).loaded.item_by_number(number)
+    item = load_sheet(turn, sheet_id).loaded.item_by_number(number)
     if item is None:
         raise UnknownItem(str(number))
     return _attach_files(turn, sheet_id, item.code)
@@ -213,7 +209,7 @@ def attach_to_chosen_item(turn: Turn, sheet_id: int, number: int) -> Screen:
 
 def _attach_files(turn: Turn, sheet_id: int, code: str) -> Screen:
     """Attach the waiting files to the item, as if they had been sent to its screen."""
-    sheet = _load_sheet(turn, sheet_id)
+    sheet = load_sheet(turn, sheet_id)
     files = _get_held_files(turn.kept, sheet_id)
     if not files:
         raise FileNotExpected
@@ -250,7 +246,7 @@ def attach_as_signed(turn: Turn, sheet_id: int, position: int = 0) -> Screen:
 @on.act("filing.report", light=True)
 def hand_in_as_report(turn: Turn, sheet_id: int) -> Screen:
     """Hand in the one waiting file as the unit's report, and go back to the check or receipt."""
-    status, files = _load_sheet(turn, sheet_id).status, _get_held_files(turn.kept, sheet_id)
+    status, files = load_sheet(turn, sheet_id).status, _get_held_files(turn.kept, sheet_id)
     period = status.period
     if len(files) != 1 or period.code not in REVIEWS:
         raise FileNotExpected

@@ -28,6 +28,7 @@ from handlers.scoring.sheets.importing.filled_table import (
     read_filled_table,
     sum_points,
 )
+from handlers.scoring.sheets.loading import load_sheet
 from handlers.scoring.sheets.sheet_fields import MAX_REASON_LENGTH
 from handlers.scoring.sheets.submitting.submission import show_checklist
 from handlers.screen import File, Screen, to_plain_text
@@ -38,27 +39,23 @@ from models.people.access import Right, has_right
 from models.scoring.actions.sheets import sheet as act
 from models.scoring.actions.sheets.sheet import lock_sheet_for_editing
 from models.scoring.actions.sheets.sheet_files import attach_files
-from models.scoring.queries.sheets.sheet import SheetView, my_sheet
+from models.scoring.queries.sheets.sheet import SheetView
 from models.scoring.refusals import NotOurWorkbook, NoWorkbookChanges, WorkbookAgain
 from models.scoring.rules.filled_table import FilledTable
 from models.scoring.rules.sheet_papers import ORIGINAL
 from models.shared.refusals import Refusal, StaleCard
 
 
-def _load_sheet(turn: Turn, sheet_id: int) -> SheetView:
-    return my_sheet(turn.session, turn.me, sheet_id, turn.now)
-
-
 @on.show("workbook.show", needs="file")
 def show_instructions(turn: Turn, sheet_id: int) -> Screen:
     """Explain how the workbook is filled in and sent back."""
-    return workbook_view.render_instructions(_load_sheet(turn, sheet_id), turn.t)
+    return workbook_view.render_instructions(load_sheet(turn, sheet_id), turn.t)
 
 
 @on.show("workbook.get", needs="file")
 def send_workbook(turn: Turn, sheet_id: int) -> Screen:
     """Send the sheet's workbook, with the screen that receives it back."""
-    sheet = _load_sheet(turn, sheet_id)
+    sheet = load_sheet(turn, sheet_id)
     make = partial(build_sheet_workbook, sheet, turn.t, turn.now)
     caption = workbook_view.format_caption(turn.t) if sheet.status.editable else turn.t("A copy.")
     return workbook_view.render_instructions(sheet, turn.t).with_files(
@@ -85,7 +82,7 @@ def import_workbook(turn: Turn, sheet_id: int | None = None) -> Screen:
             raise NotOurWorkbook
         return _import_criteria(turn)
     sheet_id = book.sheet_id if sheet_id is None else sheet_id
-    sheet = _load_sheet(turn, sheet_id)
+    sheet = load_sheet(turn, sheet_id)
     lock_sheet_for_editing(
         turn.session, turn.me, sheet.status.sheet_id, turn.now
     )  # refuse before comparing
@@ -111,7 +108,7 @@ def receive_unassigned_file(turn: Turn, sheet_id: int, part: int = 0, answered: 
 
 def _preview_table(turn: Turn, sheet_id: int) -> Screen | None:
     """Show what the file's self-score column would change; None if it has nothing to say."""
-    sheet, upload = _load_sheet(turn, sheet_id), turn.upload
+    sheet, upload = load_sheet(turn, sheet_id), turn.upload
     if upload is None or upload.kind == "image" or not sheet.status.editable:
         return None
     try:
@@ -142,7 +139,7 @@ def _serialize_table(turn: Turn, sheet: SheetView, table: FilledTable) -> dict[s
 @on.act("workbook.column", light=True)
 def correct_reading(turn: Turn, sheet_id: int, rival: int | None = None) -> Screen:
     """Read the filled table again with what was changed in its grid, or with a chosen column."""
-    sheet = _load_sheet(turn, sheet_id)
+    sheet = load_sheet(turn, sheet_id)
     file, table = correct_file(turn, sheet_id, sheet.loaded.table, rival)
     kept = {**turn.kept, **file, **_serialize_table(turn, sheet, table)}
     return _render_preview(replace(turn, kept=kept), sheet, 0)
@@ -160,7 +157,7 @@ def is_own_editable_workbook(turn: Turn, upload: Upload) -> bool:
     """Return whether the file is the workbook of the unit's editable sheet, and so no evidence."""
     try:
         book = find_workbook(turn, upload)
-        return book is not None and _load_sheet(turn, book.sheet_id).status.editable
+        return book is not None and load_sheet(turn, book.sheet_id).status.editable
     except Refusal:
         return False
 
@@ -189,14 +186,14 @@ def _serialize_changes(changes: Sequence[WorkbookChange]) -> dict[str, Any]:
 @on.show("workbook.preview")
 def show_preview(turn: Turn, sheet_id: int, page: int) -> Screen:
     """Show a page of the workbook's changes, if the sheet has not changed since."""
-    sheet = _load_sheet(turn, sheet_id)
+    sheet = load_sheet(turn, sheet_id)
     return _render_preview(turn, sheet, page)
 
 
 @on.show("workbook.grid", needs="grid")
 def show_sent_file(turn: Turn, sheet_id: int) -> Screen:
     """Go on with the filled table that was sent in a chat; if it is gone, ask for it again."""
-    sheet = _load_sheet(turn, sheet_id)
+    sheet = load_sheet(turn, sheet_id)
     kept = find_sent_file(turn, sheet_id, "workbook")
     return _render_preview(replace(turn, kept=kept), sheet, 0)
 
@@ -270,7 +267,7 @@ def apply_changes(turn: Turn, sheet_id: int, checksum: str, scope: str = "") -> 
         return show_checklist(turn, sheet_id).with_notice(
             turn.t.n("✅ Saved: %(count)s item.", "✅ Saved: %(count)s items.", count)
         )
-    sheet = _load_sheet(turn, sheet_id)
+    sheet = load_sheet(turn, sheet_id)
     if not any(cell for cell, *_ in kept["faults"]):
         return view.render_sheet(sheet, turn.now, turn.t).with_notice(notice)
     request = turn.t("Please mend the wrong cells in the same file and send it again.")

@@ -8,6 +8,7 @@ from handlers.criteria.sheetbook.layout import compute_sheet_stamp
 from handlers.field_kinds import ForOthers
 from handlers.people import representatives
 from handlers.scoring.sheets import sheet
+from handlers.scoring.sheets.loading import load_sheet
 from handlers.scoring.sheets.submitting import approval_view as view
 from handlers.scoring.sheets.submitting.submission import show_checklist
 from handlers.screen import Screen
@@ -15,13 +16,8 @@ from handlers.turn import Turn
 from models.reports.actions.papers import submit_with_report
 from models.reports.queries.papers import list_papers
 from models.scoring.actions.sheets import approval as act
-from models.scoring.queries.sheets.sheet import SheetView, my_sheet
 from models.scoring.refusals import NotAwaitingApproval
 from models.shared.points import to_hundredths
-
-
-def _load_sheet(turn: Turn, sheet_id: int) -> SheetView:
-    return my_sheet(turn.session, turn.me, sheet_id, turn.now)
 
 
 @on.act("approval.choose")
@@ -34,7 +30,7 @@ def set_approval_required(turn: Turn, cluster_id: int, required: bool) -> Screen
 @on.act("approval.hand")
 def send_for_approval(turn: Turn, sheet_id: int, hundredths: int) -> Screen:
     """Send the sheet to the unit's leader, if its total is still the one shown."""
-    if to_hundredths(_load_sheet(turn, sheet_id).points) != hundredths:
+    if to_hundredths(load_sheet(turn, sheet_id).points) != hundredths:
         notice = turn.t("⚠️ The total has changed meanwhile. Please check again before submitting.")
         return show_checklist(turn, sheet_id).with_notice(notice)
     leader = act.request_leader_approval(turn.session, turn.me, sheet_id, turn.now)
@@ -47,7 +43,7 @@ def send_for_approval(turn: Turn, sheet_id: int, hundredths: int) -> Screen:
 @on.act("approval.submit", idempotent=True)
 def approve_and_submit(turn: Turn, sheet_id: int, checksum: str) -> Screen:
     """Submit the sheet that the leader was shown; if it has changed since, show it first."""
-    state = _load_sheet(turn, sheet_id)
+    state = load_sheet(turn, sheet_id)
     if not state.status.editable:
         return sheet.show_sheet(turn, sheet_id)
     if compute_sheet_stamp(state) != checksum:
@@ -60,7 +56,7 @@ def approve_and_submit(turn: Turn, sheet_id: int, checksum: str) -> Screen:
 @on.show("approval.back")
 def ask_return_reason(turn: Turn, sheet_id: int) -> Screen:
     """Ask the leader what the officer should correct."""
-    state = _load_sheet(turn, sheet_id)
+    state = load_sheet(turn, sheet_id)
     if not state.status.editable:
         return sheet.show_sheet(turn, sheet_id)
     if state.status.handed_up_at is None:
@@ -80,7 +76,7 @@ def return_to_officer(turn: Turn, sheet_id: int) -> Screen:
 @on.letter("approval")
 def write_approval_request(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Ask the leader to approve the sheet, if it still waits unchanged."""
-    state = _load_sheet(turn, params["sheet"])
+    state = load_sheet(turn, params["sheet"])
     sent_at = state.status.handed_up_at
     if sent_at is None or sent_at.isoformat() != params["at"]:
         return None
@@ -90,5 +86,5 @@ def write_approval_request(turn: Turn, params: Mapping[str, Any]) -> Screen | No
 @on.letter("handed-back")
 def write_return_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell the officers that the sheet was returned, unless it has been sent or submitted since."""
-    status = _load_sheet(turn, params["sheet"]).status
+    status = load_sheet(turn, params["sheet"]).status
     return view.render_return_letter(status, turn.t) if status.handed_back_why else None
