@@ -13,7 +13,6 @@ from handlers.field_kinds import OwnValue, is_name
 from handlers.people import representatives_view as view
 from handlers.people.invitation_files import find_ways_in
 from handlers.people.invitation_view import format_invitation
-from handlers.people.name_corrections_view import render_names_of_unit, render_unit_names
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.dossier.queries.dossier import dossiers_sent
@@ -52,7 +51,7 @@ def list_units(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     access.require(turn.me, cluster_id, Right.RESPELL)
     if not access.may(turn.me, cluster_id, Right.INVITE):
         units = member_units(turn.session, cluster_id, turn.today)
-        return render_unit_names(cluster_id, units, page, turn.t)
+        return view.render_unit_names(cluster_id, units, page, turn.t)
     return _render_units(turn, cluster_id, page)
 
 
@@ -81,6 +80,11 @@ def _load_managed_unit(
     turn: Turn, cluster_id: int, unit_id: int, right: Right = Right.INVITE
 ) -> MemberUnit:
     access.require(turn.me, cluster_id, right)
+    return find_member_unit(turn, cluster_id, unit_id)
+
+
+def find_member_unit(turn: Turn, cluster_id: int, unit_id: int) -> MemberUnit:
+    """Return a unit that belongs to the cluster today. Raises NotYourCluster."""
     for unit in member_units(turn.session, cluster_id, turn.today):
         if unit.unit_id == unit_id:
             return unit
@@ -97,7 +101,7 @@ def show_unit(turn: Turn, cluster_id: int, unit_id: int) -> Screen:
     kind = turn.session.get_one(Cluster, cluster_id).kind
     people = list_representatives(turn.session, cluster_id, turn.today, unit_id=unit_id)
     if not access.may(turn.me, cluster_id, Right.INVITE):
-        return render_names_of_unit(cluster_id, member, people, turn.t)
+        return view.render_names_of_unit(cluster_id, member, people, turn.t)
     declined = {
         speaker.mandate_id
         for speaker in people

@@ -30,6 +30,7 @@ from models.people.rules.invitation_expiry import last_day
 from models.people.rules.unit_change import ChangeKind
 from models.people.tables import NAME_AT_MOST, ClusterKind, Role
 
+NAMES_PER_PAGE = 8
 PER_PAGE = 12
 MAY_BE_NAMED = (Role.LEADER, Role.OFFICER, Role.SUBSTITUTE)
 
@@ -501,3 +502,35 @@ def render_unreachable_letter(name: str, place: str, cluster_id: int, t: Transla
         ),
     )
     return _compose_letter(layout, cluster_id, t)
+
+
+# -- for an outgoing head, who corrects the spelling of names but manages no seats -----------------
+
+
+def render_unit_names(
+    cluster_id: int, units: Sequence[MemberUnit], page: int, t: Translator
+) -> Screen:
+    """List the units, each leading to its names."""
+    listed = select_page(units, page, NAMES_PER_PAGE, "people.show", cluster_id)
+    entries = tuple(
+        Entry(unit.name, to=pack("people.unit", cluster_id, unit.unit_id), short=unit.short_name)
+        for unit in listed.rows
+    )
+    layout = Layout(t("Correct names of units, people"), entries=entries)
+    return compose(layout, (*listed.turning, make_home_row(t)), route=listed.route)
+
+
+def render_names_of_unit(
+    cluster_id: int, unit: MemberUnit, people: Sequence[Speaker], t: Translator
+) -> Screen:
+    """Offer to correct the name of a unit, or of one of its people."""
+    entries = tuple(
+        Entry(person.name, to=pack("people.rename", person.mandate_id)) for person in people
+    )
+    label = t("Correct the unit's name")
+    respell = button(label, "units.ask", cluster_id, ChangeKind.RENAME.value, unit.unit_id)
+    return compose(
+        Layout(unit.name, entries=entries, section=t("Correct names of units, people")),
+        ((respell,), make_units_row(cluster_id, t)),
+        route=pack("people.unit", cluster_id, unit.unit_id),
+    )

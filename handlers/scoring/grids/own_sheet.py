@@ -1,6 +1,7 @@
 """A unit's own sheet as a grid."""
 
-from collections.abc import Iterable, Mapping
+import re
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from decimal import Decimal
 from functools import cached_property
@@ -17,15 +18,16 @@ from handlers.grid import (
     Edit,
     NotSavedError,
     PastedReading,
+    Press,
     Row,
     RowDetail,
     Summary,
     write_number,
 )
+from handlers.i18n import Translator
 from handlers.layout import Figure, Status
 from handlers.scoring.grids.base import SheetGrid, make_key
 from handlers.scoring.grids.cells import combine_cells_into_answer, edit_cells, make_cells
-from handlers.scoring.grids.row_buttons import list_presses, serve_press
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.sheets.answer_confirmation_view import explain_how_answer_was_read
 from handlers.scoring.sheets.attachments.evidence import convert_upload
@@ -34,6 +36,7 @@ from handlers.scoring.sheets.item_hints_view import (
     KnownTarget,
     describe_known_target,
     describe_midyear,
+    lacks_attachments,
 )
 from handlers.scoring.sheets.item_view import (
     explain_stating_points,
@@ -42,10 +45,11 @@ from handlers.scoring.sheets.item_view import (
     mark_stated_points,
     name_required_evidence,
 )
+from handlers.scoring.sheets.part_view import name_confirmation
 from handlers.scoring.sheets.submitting.submission_view import describe_approval, describe_lateness
 from handlers.scoring.sheets.typed_lines_view import describe_reading
 from handlers.screen import button, join_lines, to_plain_text
-from handlers.turn import Upload
+from handlers.turn import Turn, Upload
 from models.criteria.refusals import UnknownLevel, YesOrNoNeeded
 from models.criteria.rules.answers import IN_POINTS, PERCENT
 from models.criteria.rules.kinds import RuleKind
@@ -59,13 +63,13 @@ from models.criteria.rules.plausibility import find_doubt, replace_result
 from models.criteria.rules.readings import list_readings
 from models.criteria.rules.table import CriteriaTable, Item
 from models.scoring import access
-from models.scoring.actions.sheets import evidence
+from models.scoring.actions.sheets import evidence, midyear, parts
 from models.scoring.actions.sheets import sheet as act
-from models.scoring.queries.sheets.claims import find_claim
+from models.scoring.queries.sheets.claims import find_claim, find_latest_batch, list_claims
 from models.scoring.queries.sheets.evidence import find_reused_evidence
 from models.scoring.queries.sheets.sheet import ItemState, SheetRows, SheetView, sheet_view
 from models.scoring.tables import SheetState
-from models.shared.refusals import Refusal
+from models.shared.refusals import Refusal, UnknownButton
 
 CHOICE_FITS = 16
 """Characters that a closed list shows; a longer choice is repeated under the item."""
@@ -196,7 +200,7 @@ class OwnGrid(SheetGrid):
             changed_by=state.by,
             takes_files=takes_files,
             target=cells.get("target"),
-            presses=tuple(list_presses(self.view, state, t)) if is_editable else None,
+            presses=tuple(_list_presses(self.view, state, t)) if is_editable else None,
         )
 
     def _describe_claim(self, state: ItemState) -> str:
@@ -321,7 +325,7 @@ class OwnGrid(SheetGrid):
             self.view = self._load_view(act.finish_entering(self.desk))
 
     def press(self, key: str, payload: str) -> None:
-        serve_press(self.turn, self.subject_id, self.find_item(key).code, payload)
+        _serve_press(self.turn, self.subject_id, self.find_item(key).code, payload)
         self._pressed.add(key)
         self.view = self._load_view()
 
@@ -358,3 +362,50 @@ class OwnGrid(SheetGrid):
             turn.session, turn.me, self.subject_id, code, convert_upload(upload), "", turn.now
         )
         del self.view
+
+
+# -- the buttons in the rows: confirm a part, undo that, copy from mid-year ------------------------
+
+_PAYLOAD = re.compile(r"([a-z]+)((?:-[0-9]{1,9})+)")
+
+
+def _list_presses(view: SheetView, state: ItemState, t: Translator) -> Iterator[Press]:
+    """Yield an item's buttons. Those of a whole part stand at its last item, below all claims."""
+    code = state.item.code
+    if state.answer is None and code in view.midyear:
+        yield _make_press(t("As at mid-year"), "midyear", state.version)
+    elif lacks_attachments(view, state):
+        yield _make_press(t("Take the mid-year note and evidence"), "reuse", state.version)
+    part = next(part for part in view.loaded.table.parts if part.code == state.part)
+    if code != part.items[-1].code:
+        return
+    states = view.in_part(part.code)
+    if claims := list_claims(view, states):
+        label = name_confirmation(claims, t, is_whole=len(claims) == len(states))
+        stamps = (claim.stamp for claim in claims)
+        yield _make_press(t("Part %(code)s", code=part.code) + ": " + label, "rest", *stamps)
+    if batch := find_latest_batch(states):
+        count = sum(other.batch == batch for other in states)
+        yield _make_press(t("Undo the %(count)s confirmed items", count=count), "unrest", batch)
+
+
+def _make_press(label: str, verb: str, *numbers: int) -> Press:
+    return Press(to_plain_text(label, len(label)), "-".join(map(str, (verb, *numbers))))
+
+
+def _serve_press(turn: Turn, sheet_id: int, code: str, payload: str) -> None:
+    """Do what a button in an item's row stands for. Raises a Refusal."""
+    parsed = _PAYLOAD.fullmatch(payload)
+    numbers = [int(number) for number in parsed[2].split("-")[1:]] if parsed else []
+    args = (turn.session, turn.me, sheet_id)
+    match parsed and parsed[1]:
+        case "rest":
+            parts.confirm_together(*args, set(numbers), turn.now)
+        case "unrest":
+            parts.undo_batch(*args, numbers[0], turn.now)
+        case "midyear":
+            midyear.copy_answer(*args, code, numbers[0], turn.now)
+        case "reuse":
+            midyear.copy_attachments(*args, code, turn.now)
+        case _:
+            raise UnknownButton

@@ -6,7 +6,7 @@ from dataclasses import replace
 from markupsafe import Markup
 
 from handlers.formatting import bot_button
-from handlers.i18n import Translator
+from handlers.i18n import Translator, translator
 from handlers.layout import Entry, Layout
 from handlers.screen import (
     Screen,
@@ -22,16 +22,19 @@ from handlers.voting.outcome.hands_words import (
     describe_who_counted_ballots,
     describe_who_witnessed,
 )
-from handlers.voting.outcome.headline import sum_up_results
 from handlers.voting.outcome.result_sentence import describe_sequel, state_result
 from handlers.voting.outcome.results_view import (
     SENTENCE,
     describe_result,
     make_share_button,
+    name_verdict,
     offer_minutes,
 )
+from handlers.voting.outcome.results_words import describe_outcome
 from handlers.voting.outcome.tie_break_lots_view import format_drawn_number, make_confirm_button
+from handlers.voting.words import format_vote_number
 from models.voting.queries.results import Result, SessionResults
+from models.voting.rules.motion import MotionKind
 from models.voting.tables import MotionState
 
 # -- results letters ------------------------------------------------------------------------------
@@ -62,7 +65,7 @@ def render_results_letter(
     minutes = offer_minutes(only, t) if only else ()
     rows = ((link,), *minutes, (make_share_button(session_results, t),)) if shares else ((link,),)
     return compose(
-        _announce_results(session_results, results, t), rows, matter=sum_up_results(results, t)
+        _announce_results(session_results, results, t), rows, matter=_sum_up_results(results, t)
     )
 
 
@@ -173,3 +176,24 @@ def render_lot_confirmation_letter(result: Result, mark: str, t: Translator) -> 
     )
     link = button(t("🎲 The lot"), "lots.show", result.motion_id)
     return compose(layout, ((make_confirm_button(result, mark, t),), (link,)))
+
+
+def _sum_up_results(results: Sequence[Result], t: Translator) -> Markup:
+    """Say how a letter's votes ended, for a notification that passes through third parties.
+
+    Typed titles and options are left out, since they may name anybody.
+    """
+    outcomes = (_sum_up_result(result, t, is_alone=len(results) == 1) for result in results)
+    return Markup("{}. {}").format(t("Result of the vote"), Markup(" ").join(outcomes))
+
+
+def _sum_up_result(result: Result, t: Translator, *, is_alone: bool) -> Markup:
+    is_election = result.kind in (MotionKind.HEAD, MotionKind.DEPUTY)
+    if is_election and result.passed and not (result.standing_correction or result.is_provisional):
+        return describe_outcome(result, translator(t.locale))  # the elected unit may be named
+    verdict = name_verdict(result, t).label
+    if is_alone:
+        if result.count is None:
+            return t("The vote is void.")
+        return Markup("{}.").format(verdict) if result.options else state_result(result, t)
+    return t("Motion %(number)s: %(verdict)s.", number=format_vote_number(result), verdict=verdict)
