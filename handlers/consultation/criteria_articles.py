@@ -5,18 +5,12 @@ from dataclasses import replace
 from itertools import count
 
 from handlers.consultation.first_draft import list_criteria_articles
-from handlers.i18n import Translator, translator
+from handlers.documents.stored_editions import in_cluster_language
 from handlers.turn import Turn
 from models.consultation.queries import ConsultationState, ConsultedTable
 from models.consultation.rules.consultation import WHOLE, Article
 from models.criteria.queries import read_table_document, require_version
 from models.criteria.rules.table import read_table
-from models.people.tables import Cluster
-
-
-def load_cluster_language(turn: Turn, cluster_id: int) -> Translator:
-    """Return the language of the cluster's documents, whatever the reader's is."""
-    return translator(turn.session.get_one(Cluster, cluster_id).locale)
 
 
 def convert_criteria_to_articles(
@@ -24,7 +18,7 @@ def convert_criteria_to_articles(
 ) -> tuple[Article, ...]:
     """Return the table's rows as articles, with the keys under which comments name them."""
     criteria = read_table(read_table_document(require_version(turn.session, turn.me, table.set_id)))
-    articles = list_criteria_articles(criteria, load_cluster_language(turn, state.cluster_id))
+    articles = list_criteria_articles(criteria, in_cluster_language(turn, state.cluster_id).t)
     hashes = {row.label: row.row_hash for row in table.rows}
     keys = {row.label: key for key, row in table.matches.items()}
     last_key = max((article.key for article in state.known_articles), default=WHOLE)

@@ -15,11 +15,11 @@ from handlers.consultation.commenting_view import ARTICLES_PER_PAGE
 from handlers.consultation.consultation_paper import remove_our_title
 from handlers.consultation.criteria_articles import (
     convert_criteria_to_articles,
-    load_cluster_language,
 )
 from handlers.consultation.docx_import_view import prepend_import_summary
 from handlers.consultation.first_draft import write_plan_text
 from handlers.documents.docx_draft_text import read_word_text
+from handlers.documents.stored_editions import in_cluster_language
 from handlers.field_kinds import ForOthers, OwnDraft, OwnValue
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -95,7 +95,7 @@ def _start_draft(turn: Turn, cluster_id: int, year: int, kind: ConsultedKind) ->
         )
     elif kind is ConsultedKind.PLAN and not draft.articles:
         calendar = year_calendar(session, cluster_id, year, turn.now)
-        if text := write_plan_text(calendar, load_cluster_language(turn, cluster_id)):
+        if text := write_plan_text(calendar, in_cluster_language(turn, cluster_id).t):
             act.append_draft_text(session, me, consultation_id, text)
     return consultation_id
 

@@ -3,9 +3,9 @@
 from handlers import on
 from handlers.consultation import rewording_view as view
 from handlers.consultation.commenting import load_consultation, show_comment
-from handlers.consultation.criteria_articles import load_cluster_language
 from handlers.consultation.drafting import show_newest_draft
 from handlers.consultation.rewording_view import Rewording
+from handlers.documents.stored_editions import in_cluster_language
 from handlers.field_kinds import ForOthers
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -73,7 +73,7 @@ def _answer_comment(turn: Turn, rewording: Rewording) -> None:
         return
     verdict, reason = CommentVerdict.ACCEPTED, ""
     if comment.proposes and rewording.wording != state.read_proposal(comment):
-        t = load_cluster_language(turn, state.cluster_id)
+        t = in_cluster_language(turn, state.cluster_id).t
         verdict = CommentVerdict.PARTLY
         reason = t("Changed to: “%(wording)s”", wording=rewording.wording).striptags()
     answer_comment(turn.session, turn.me, comment.comment_id, verdict, reason, turn.now)

@@ -44,7 +44,7 @@ from handlers.documents.list_workbook.writing import (
 )
 from models.criteria.rules.kinds import ADDED, RULES, RuleKind
 from models.criteria.rules.numbering import SHORT, assign_unique_codes
-from models.shared.document_validation import Path, as_list, as_mapping, as_number
+from models.shared.document_validation import Path, as_list, as_mapping, as_number, get_at_path
 
 if TYPE_CHECKING:
     from xlsxwriter.worksheet import Worksheet
@@ -287,13 +287,13 @@ def list_rows(data: Data) -> Iterator[tuple[Listing, list[Data]]]:
     kinds = as_mapping(data.get("evidence_types"))
     yield EVIDENCE, [{"code": code, **as_mapping(entry)} for code, entry in kinds.items()]
     for sheet, path in LISTS:
-        yield sheet, [as_mapping(entry) for entry in as_list(_get_at_path(data, path))]
+        yield sheet, [as_mapping(entry) for entry in as_list(get_at_path(data, path))]
 
 
 def collect_form_values(data: Data) -> dict[str, Any]:
     """Return the form's values by key, including every key that no list holds."""
     values = {
-        form_field.key: _get_at_path(data, form_field.path) for form_field in INFORMATION.fields
+        form_field.key: get_at_path(data, form_field.path) for form_field in INFORMATION.fields
     }
     listed = {".".join(map(str, path)) for _, path in LISTS}
     for key, value in _list_leaves(data, ""):
@@ -312,12 +312,6 @@ def _list_leaves(value: Any, key: str) -> Iterator[tuple[str, Any]]:
         return
     for name, inner in value.items():
         yield from _list_leaves(inner, f"{key}.{name}" if key else str(name))
-
-
-def _get_at_path(data: Any, path: tuple[Any, ...]) -> Any:
-    for step in path:
-        data = as_mapping(data).get(step)
-    return data
 
 
 def _list_nodes(data: Data) -> Iterator[tuple[Data, Data]]:

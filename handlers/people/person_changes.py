@@ -10,6 +10,7 @@ from handlers.field_kinds import ForOthers
 from handlers.people import person_changes_view as view
 from handlers.people.representatives import (
     describe_sent_dossier,
+    find_member_unit,
     invite_person,
     load_managed_seat,
     show_person,
@@ -21,8 +22,7 @@ from models.people import access
 from models.people.access import Right, may
 from models.people.actions import person_moves as act
 from models.people.actions.person_names import read_name
-from models.people.queries.members import MemberUnit, find_mandate_cluster_and_unit, member_units
-from models.people.refusals import NotYourCluster
+from models.people.queries.members import find_mandate_cluster_and_unit, member_units
 from models.shared.refusals import UnknownButton
 
 
@@ -97,14 +97,7 @@ def ask_new_unit(turn: Turn, mandate_id: int, page: PageNumber = 0) -> Screen:
 def confirm_move(turn: Turn, mandate_id: int, unit_id: int) -> Screen:
     """Ask before moving the person to another unit."""
     cluster_id, speaker, place = load_managed_seat(turn, mandate_id)
-    return view.confirm_move(speaker, place, _find_member_unit(turn, cluster_id, unit_id), turn.t)
-
-
-def _find_member_unit(turn: Turn, cluster_id: int, unit_id: int) -> MemberUnit:
-    for unit in member_units(turn.session, cluster_id, turn.today):
-        if unit.unit_id == unit_id:
-            return unit
-    raise NotYourCluster
+    return view.confirm_move(speaker, place, find_member_unit(turn, cluster_id, unit_id), turn.t)
 
 
 @on.act("moving.move")

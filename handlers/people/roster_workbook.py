@@ -23,7 +23,7 @@ from handlers.documents.list_workbook.reading import (
     read_form,
 )
 from handlers.documents.list_workbook.writing import WorkbookContent, Writer
-from models.shared.document_validation import as_list, as_mapping
+from models.shared.document_validation import as_list, as_mapping, get_at_path
 
 # -- roster layout --------------------------------------------------------------------------------
 
@@ -194,7 +194,7 @@ def build_roster_workbook(data: Mapping[str, Any]) -> bytes:
         *((sheet, tuple(map(as_mapping, as_list(data.get(key))))) for sheet, key in _LISTS),
     )
     cluster = {"cluster": data.get("cluster")}
-    values = {field.key: _get_at_path(cluster, field.path) for field in CLUSTER.fields}
+    values = {field.key: get_at_path(cluster, field.path) for field in CLUSTER.fields}
     title = str(values.get("cluster.name") or "Cụm, khối thi đua")
     writer = Writer()
     sheets = writer.write(
@@ -202,12 +202,6 @@ def build_roster_workbook(data: Mapping[str, Any]) -> bytes:
     )
     sheets[CLUSTER.title].activate()
     return writer.finish()
-
-
-def _get_at_path(data: Any, path: tuple[Any, ...]) -> Any:
-    for step in path:
-        data = as_mapping(data).get(step)
-    return data
 
 
 def read_roster_workbook(content: bytes) -> WorkbookDocument:

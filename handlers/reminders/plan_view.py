@@ -13,7 +13,11 @@ from handlers.layout import Details, Entry, Layout, Status, warn
 from handlers.navigation import make_back_row, make_home_row
 from handlers.paging import select_page
 from handlers.reminders.duty_view import Names, name_shared_duty
-from handlers.reminders.reminders_view import MAX_UNITS_NAMED, Reminder, render_reminder
+from handlers.reminders.reminders_view import (
+    Reminder,
+    join_unit_names,
+    render_reminder,
+)
 from handlers.reminders.schedules_view import format_step_day, format_tone
 from handlers.route import pack
 from handlers.screen import (
@@ -160,12 +164,7 @@ def _list_recipients(state: SlotState, t: Translator) -> Iterable[Entry]:
 
 
 def _join_unit_names(unit_ids: tuple[int, ...], units: Mapping[int, str], t: Translator) -> str:
-    names = [units.get(unit_id, "") for unit_id in unit_ids]
-    return (
-        t.joined(names)
-        if len(names) <= MAX_UNITS_NAMED
-        else f"{', '.join(names[:MAX_UNITS_NAMED])}, …"
-    )
+    return join_unit_names([units.get(unit_id, "") for unit_id in unit_ids], t)
 
 
 def _format_sample(state: SlotState, t: Translator) -> Markup:
@@ -271,12 +270,7 @@ def _make_due_entry(pending: DutyGroup, now: datetime, t: Translator) -> Entry:
 
 
 def _make_behind_entry(pending: DutyGroup, t: Translator) -> Entry:
-    names = pending.units
-    units = (
-        t.joined(names)
-        if len(names) <= MAX_UNITS_NAMED
-        else f"{', '.join(names[:MAX_UNITS_NAMED])}, …"
-    )
+    units = join_unit_names(pending.units, t)
     since = t("Overdue since %(when)s", when=t.moment(pending.duty.due_at))
     note = Markup(" · ").join((units, since, _name_next_action(pending.duty, t)))
     return Entry(name_shared_duty(pending.duty, t), note=note)

@@ -270,7 +270,7 @@ def _lay_out_behind(
     """Lay out a duty that other units have not finished."""
     duty, names = duties[0], state.names
     units = sorted({names.units.get(other.unit_id, "") for other in duties})
-    count, listed = len(units), _join_unit_names(units, t)
+    count, listed = len(units), join_unit_names(units, t)
     if any((own.cluster_id, own.thing) == (duty.cluster_id, duty.thing) for own in state.own):
         unit_list = t.n(
             "%(count)s other unit has not finished: %(units)s",
@@ -294,7 +294,8 @@ def _lay_out_behind(
     )
 
 
-def _join_unit_names(units: Sequence[str], t: Translator) -> str:
+def join_unit_names(units: Sequence[str], t: Translator) -> str:
+    """Join the names of units; a long list is cut off."""
     return (
         t.joined(units)
         if len(units) <= MAX_UNITS_NAMED

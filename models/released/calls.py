@@ -12,7 +12,7 @@ from models.criteria.rules.plausibility import find_doubt
 from models.criteria.rules.setting_origins import RULE_KEYS
 from models.criteria.rules.settings import Honour
 from models.criteria.rules.transcript.model import FileRow
-from models.honours.queries.honours import _ground, list_proposals
+from models.honours.queries.honours import find_proposal_basis, list_proposals
 from models.honours.rules.honours import judge_unit
 from models.meetings.queries.meeting import ROLL_AFTER, ROLL_BEFORE
 from models.meetings.tables import Meeting
@@ -75,7 +75,7 @@ def waiting_in(session: Session, period_id: int) -> dict[int, int]:
 
 def list_proposable(session: Session, cluster_id: int, year: int) -> list[tuple[int, Honour]]:
     """List the units that the table or a vote names for an honour and that have no proposal."""
-    ground = _ground(session, cluster_id, year)
+    ground = find_proposal_basis(session, cluster_id, year)
     if ground is None:
         return []
     known = {(row.unit_id, row.code) for row in list_proposals(session, cluster_id, year)}
@@ -90,7 +90,7 @@ def list_proposable(session: Session, cluster_id: int, year: int) -> list[tuple[
 
 def awaits_ballot(session: Session, cluster_id: int, year: int) -> bool:
     """Return whether the ranking names a unit for an honour that has not been voted on yet."""
-    ground = _ground(session, cluster_id, year)
+    ground = find_proposal_basis(session, cluster_id, year)
     return ground is None or any(
         honour.needs_ballot and (contender.unit_id, honour.code) not in ground.votes
         for honour in ground.table.honours

@@ -360,3 +360,10 @@ def expect_record(required: Mapping[str, Check], optional: Mapping[str, Check]) 
                 yield from known[name]((*path, name), entry)
 
     return check
+
+
+def get_at_path(data: Any, path: tuple[Any, ...]) -> Any:
+    """Return the value under these keys of nested mappings, or None."""
+    for step in path:
+        data = as_mapping(data).get(step)
+    return data

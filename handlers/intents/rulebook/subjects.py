@@ -4,7 +4,7 @@ A subject is an item's number, or a heading's with a minus sign.
 """
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from functools import lru_cache
 
 from handlers.intents.definitions import ITEM
@@ -12,7 +12,7 @@ from handlers.intents.facts import Facts
 from handlers.intents.parsing.normalization import split_words
 from handlers.intents.parsing.sentence import Sentence
 from models.criteria.rules.item_names import MENTIONED, Names, choose_among, rank_names
-from models.criteria.rules.table import Group, Item
+from models.criteria.rules.table import Group, walk_tree
 from models.scoring.rules.clauses import read_clauses
 
 _ALSO_CALLED = {
@@ -30,14 +30,8 @@ _ALSO_CALLED = {
 
 def list_headings(facts: Facts) -> list[Group]:
     """Return all headings of the table, in its order."""
-
-    def walk(nodes: Sequence[Group | Item]) -> Iterator[Group]:
-        for node in nodes:
-            if isinstance(node, Group):
-                yield node
-                yield from walk(node.children)
-
-    return list(walk(facts.criteria.table.parts)) if facts.criteria else []
+    parts = facts.criteria.table.parts if facts.criteria else ()
+    return [node for node in walk_tree(parts) if isinstance(node, Group)]
 
 
 def find_by_code(facts: Facts, sentence: Sentence) -> int:

@@ -63,7 +63,6 @@ from models.scoring.rules.appraiser_replies import (
     parse_appraisal_command,
 )
 from models.scoring.rules.clauses import drop_agreement_with_rest
-from models.scoring.rules.stages import TypedVerdict
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points, find_just_saved
 from models.scoring.tables import ExchangeKind
 from models.shared.dates import end_of_working_day
@@ -308,20 +307,14 @@ def save_proposed_points(
     _load_appraisal(turn, sheet_id).by_number(number)
     rulings = load_confirmed_rulings(turn, number, version, checksum)
     codes = [
-        _change_item(turn, sheet_id, str(key), TypedVerdict(ruling.value, ruling.reason), seen)
+        act.change_item(
+            turn.session, turn.me, sheet_id, str(key), ruling.value, ruling.reason, seen, turn.now
+        )
         for key, (ruling, seen) in sorted(rulings.rows.items())
     ]
     if rulings.accepts_rest:
         act.agree_rest(turn.session, turn.me, sheet_id, "", turn.now)
     return _show_next_item(turn, sheet_id, *codes)
-
-
-def _change_item(
-    turn: Turn, sheet_id: int, key: str, verdict: TypedVerdict, version: int | None
-) -> str:
-    return act.change_item(
-        turn.session, turn.me, sheet_id, key, verdict.value, verdict.reason, version, turn.now
-    )
 
 
 def _show_next_item(turn: Turn, sheet_id: int, *saved_codes: str) -> Screen:
@@ -441,16 +434,17 @@ def send_question(turn: Turn, sheet_id: int, number: int) -> Screen:
     return replace(show_item(turn, sheet_id, number).with_notice(notice), unasked=True)
 
 
-def _load_exchange(
+def load_exchange(
     turn: Turn, exchange_id: int
 ) -> tuple[AppraisalView, AppraisedItem, ItemExchange]:
+    """Return an exchange with its item and sheet, only to those who appraise it."""
     return load_exchange_with_item(turn.session, load_appraisal, turn.me, exchange_id, turn.now)
 
 
 @on.letter("replied")
 def write_reply_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Bring the unit's answer to the appraiser who asked."""
-    return explanations_view.render_reply_letter(*_load_exchange(turn, params["exchange"]), turn.t)
+    return explanations_view.render_reply_letter(*load_exchange(turn, params["exchange"]), turn.t)
 
 
 @on.letter("explained")

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from handlers import on
 from handlers.scoring.appraising import appraised_item_view as view
-from handlers.scoring.appraising.appraisal import describe_judged_item
+from handlers.scoring.appraising.appraisal import describe_judged_item, load_exchange
 from handlers.scoring.appraising.appraisal_overview import read_overview
 from handlers.scoring.appraising.appraisal_view import can_appraise
 from handlers.scoring.typed_points import (
@@ -21,35 +21,27 @@ from models.scoring.queries.appraisal import (
     AppraisalView,
     AppraisedItem,
     ItemExchange,
-    load_appraisal,
-    load_exchange_with_item,
 )
 from models.scoring.refusals import AnsweredAlready, PointsNeeded
 from models.scoring.rules.typed_points import Ruling
 
 
-def _load_exchange(
-    turn: Turn, exchange_id: int
-) -> tuple[AppraisalView, AppraisedItem, ItemExchange]:
-    return load_exchange_with_item(turn.session, load_appraisal, turn.me, exchange_id, turn.now)
-
-
 @on.show("appraisal.exchange")
 def show_explanation(turn: Turn, exchange_id: int) -> Screen:
     """Show a unit's explanation to the appraiser who is to answer it."""
-    return view.render_explanation(*_load_exchange(turn, exchange_id), turn.t)
+    return view.render_explanation(*load_exchange(turn, exchange_id), turn.t)
 
 
 @on.show("appraisal.keep")
 def ask_reason_to_keep(turn: Turn, exchange_id: int) -> Screen:
     """Ask why the recognised points stay despite the explanation."""
-    return view.ask_reason_to_keep(*_load_exchange(turn, exchange_id), turn.t)
+    return view.ask_reason_to_keep(*load_exchange(turn, exchange_id), turn.t)
 
 
 @on.text("appraisal.conceded", "appraisal.granted", "appraisal.kept", kind=ANSWER_FIELD)
 def read_back_answer(turn: Turn, exchange_id: int) -> Screen:
     """Read the typed answer back, and ask for the points or the reason that it lacks."""
-    exchange = appraisal, item, explanation = _load_exchange(turn, exchange_id)
+    exchange = appraisal, item, explanation = load_exchange(turn, exchange_id)
     if not explanation.waits:
         raise AnsweredAlready
     usual_reason = turn.t("Accept the explanation").unescape()
@@ -64,7 +56,7 @@ def read_back_answer(turn: Turn, exchange_id: int) -> Screen:
 @on.show("appraisal.granting")
 def confirm_answer(turn: Turn, exchange_id: int) -> Screen:
     """Show the unsent answer again; the explanation if there is none."""
-    return _render_answer(turn, _load_exchange(turn, exchange_id), load_ruling(turn))
+    return _render_answer(turn, load_exchange(turn, exchange_id), load_ruling(turn))
 
 
 def _render_answer(
@@ -81,7 +73,7 @@ def _render_answer(
 @on.act("appraisal.reply")
 def send_answer(turn: Turn, exchange_id: int, checksum: str) -> Screen:
     """Accept or decline the explanation with the answer on screen, and go on to the next."""
-    appraisal, *_ = _load_exchange(turn, exchange_id)  # a stranger learns nothing from a stamp
+    appraisal, *_ = load_exchange(turn, exchange_id)  # a stranger learns nothing from a stamp
     ruling = load_confirmed_ruling(turn, checksum)
     if ruling.lacks_points:
         raise PointsNeeded

@@ -9,6 +9,7 @@ from handlers import on
 from handlers.arguments import PageNumber
 from handlers.field_kinds import ForOthers, OwnDraft
 from handlers.scoring.appraising import explanations_view as view
+from handlers.scoring.sheets.attachments.evidence import convert_upload
 from handlers.screen import Screen
 from handlers.turn import Turn, Upload
 from models.scoring.actions import explanations as act
@@ -21,7 +22,6 @@ from models.scoring.queries.appraisal import (
     load_own_appraisal,
 )
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import EvidenceKind
 from models.shared.refusals import FileNotExpected
 from models.shared.text import many_lines, says_something
 
@@ -110,9 +110,7 @@ def _read_upload(upload: Upload | None) -> tuple[NewEvidence, str]:
     """Return the uploaded file as evidence, and its caption."""
     if upload is None:
         raise FileNotExpected
-    return NewEvidence(
-        EvidenceKind(upload.kind), upload.sha256, upload.name, upload.size
-    ), upload.caption
+    return convert_upload(upload), upload.caption
 
 
 @on.act("explaining.accept")

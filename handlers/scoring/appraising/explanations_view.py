@@ -23,6 +23,7 @@ from handlers.scoring.appraising.appraisal_view import (
     format_points,
     format_recognised_points,
     list_appraised_item,
+    make_item_route_args,
 )
 from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.layouts import (
@@ -161,7 +162,7 @@ def render_result(view: AppraisalView, now: datetime, t: Translator, page: int =
         replace(
             list_appraised_item(item, t, REASON_SHOWN),
             status=_make_item_status(item, t),
-            to=pack("explaining.item", *_locate_item(view, item)),
+            to=pack("explaining.item", *make_item_route_args(view, item)),
             action=t("Explain") if is_item_open_for_explanation(view, item, now) else "",
         )
         for item in listed.rows
@@ -263,7 +264,7 @@ def render_item(
     view: AppraisalView, appraised: AppraisedItem, now: datetime, t: Translator
 ) -> Screen:
     """Show an item's appraisal; a typed text or a file begins the unit's explanation."""
-    args = _locate_item(view, appraised)
+    args = make_item_route_args(view, appraised)
     is_explainable = is_item_open_for_explanation(view, appraised, now)
     layout = replace(
         lay_out_appraised_item(view, appraised, t),
@@ -329,19 +330,15 @@ def _list_item_buttons(view: AppraisalView, item: AppraisedItem, t: Translator) 
     count = item.state.proof.pieces
     if count:
         label = t("📎 Evidence (%(count)s)", count=count)
-        rows.append((button(label, "evidence.of", *_locate_item(view, item)),))
+        rows.append((button(label, "evidence.of", *make_item_route_args(view, item)),))
     return tuple(rows)
-
-
-def _locate_item(view: AppraisalView, item: AppraisedItem) -> tuple[int, int]:
-    return view.sheet.status.sheet_id, item.state.number
 
 
 def confirm_explanation(
     view: AppraisalView, appraised: AppraisedItem, text: str, t: Translator
 ) -> Screen:
     """Read the explanation back before it is sent."""
-    args = _locate_item(view, appraised)
+    args = make_item_route_args(view, appraised)
     layout = replace(
         lay_out_appraised_item(view, appraised, t),
         body=join_lines(bold(t("Explanation of the unit")), quote(text)),
@@ -436,7 +433,10 @@ def render_reply_letter(
 ) -> Screen:
     """Bring the unit's answer to the appraiser who asked."""
     look = button(
-        t("⚖️ Go to the item"), "appraisal.item", *_locate_item(view, appraised), style="primary"
+        t("⚖️ Go to the item"),
+        "appraisal.item",
+        *make_item_route_args(view, appraised),
+        style="primary",
     )
     layout = _put_under_title(
         t("A unit has answered your question about its sheet"),
@@ -466,7 +466,7 @@ def render_answer_letter(
     """Tell the unit how its explanation was answered, and the points that count now."""
     current = format_recognised_points(appraised, t) or format_points(appraised, t)
     points = Entry(t("Points now"), current.striptags())
-    look = button(t("⚖️ See the item"), "explaining.item", *_locate_item(view, appraised))
+    look = button(t("⚖️ See the item"), "explaining.item", *make_item_route_args(view, appraised))
     layout = _put_under_title(
         t("Your unit's explanation has been answered"),
         _lay_out_exchange(view, appraised, exchange, t),

@@ -39,7 +39,6 @@ from models.scoring.queries.cross_round import find_round
 from models.scoring.queries.cross_scores import CrossItem, TaskView, my_tasks, task_view
 from models.scoring.rules.appraiser_replies import Order, only_agrees, parse_appraisal_command
 from models.scoring.rules.clauses import drop_agreement_with_rest
-from models.scoring.rules.stages import TypedVerdict
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points, find_just_saved
 from models.scoring.tables import Period
 from models.shared.dates import local_date
@@ -206,20 +205,14 @@ def save_proposed_points(
     _load_task(turn, task_id).by_number(number)
     rulings = load_confirmed_rulings(turn, number, version, checksum)
     codes = [
-        _score_item(turn, task_id, str(key), TypedVerdict(ruling.value, ruling.reason), seen)
+        act.give_points(
+            turn.session, turn.me, task_id, str(key), ruling.value, ruling.reason, seen, turn.now
+        )
         for key, (ruling, seen) in sorted(rulings.rows.items())
     ]
     if rulings.accepts_rest:
         agree_with_rest(turn, task_id, len(_load_task(turn, task_id).missing))
     return _show_next_item(turn, task_id, *codes)
-
-
-def _score_item(
-    turn: Turn, task_id: int, key: str, verdict: TypedVerdict, version: int | None
-) -> str:
-    return act.give_points(
-        turn.session, turn.me, task_id, key, verdict.value, verdict.reason, version, turn.now
-    )
 
 
 def _show_next_item(turn: Turn, task_id: int, *saved_codes: str) -> Screen:

@@ -1,7 +1,7 @@
 """What the grids of a sheet share: its criteria table as rows, and the evidence beside them."""
 
 from abc import abstractmethod
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 from decimal import Decimal
 from functools import cached_property, lru_cache
@@ -17,7 +17,7 @@ from handlers.scoring.sheets.attachments.evidence_words import (
 from handlers.screen import Button, join_lines
 from handlers.turn import Turn
 from models.criteria.refusals import TableChanged
-from models.criteria.rules.table import CriteriaTable, Group, Item
+from models.criteria.rules.table import CriteriaTable, Group, Item, walk_tree
 from models.scoring.access import OpenSheet
 from models.scoring.queries.sheet_deadlines import sheet_closes_at, sheet_due
 from models.scoring.queries.sheets.evidence import Uses, list_evidence_pieces
@@ -32,13 +32,6 @@ _stamp_cached = lru_cache(maxsize=5000)(make_change_digest)
 def make_key(node: Group | Item) -> str:
     """Return a row's key. It covers the name, as another table may use the same code."""
     return _stamp_cached(node.code, node.name_vi, isinstance(node, Item) and node.kind.value)
-
-
-def _walk(nodes: Iterable[Group | Item]) -> Iterator[Group | Item]:
-    for node in nodes:
-        yield node
-        if isinstance(node, Group):
-            yield from _walk(node.children)
 
 
 class SheetGrid(Grid):
@@ -58,7 +51,7 @@ class SheetGrid(Grid):
     @cached_property
     def nodes(self) -> dict[str, Group | Item]:
         """The headings and items by their keys."""
-        return {make_key(node): node for node in _walk(self.table.parts)}
+        return {make_key(node): node for node in walk_tree(self.table.parts)}
 
     def read_revision(self) -> str:
         status = sheet_status(self.found, self.turn.now)

@@ -19,7 +19,7 @@ from handlers.scoring.papers import score_table_words
 from handlers.scoring.score_table.tie_breaks import sort_by_honour
 from models.criteria.rules.points import counts_in_full
 from models.criteria.rules.settings import Layer
-from models.criteria.rules.table import Group, Item
+from models.criteria.rules.table import Group, Item, walk_tree
 from models.scoring.queries.score_table.scores import ScoreTable, TableItem, TableRow
 from models.scoring.rules.totals_only import WHOLE
 from models.shared.points import ZERO
@@ -137,10 +137,7 @@ def _build_annex_page(
 
 def walk_nodes(part: Group) -> Iterator[Group | Item]:
     """Yield a part's headings and criteria in document order, without the part itself."""
-    for child in part.children:
-        yield child
-        if isinstance(child, Group):
-            yield from walk_nodes(child)
+    return walk_tree(part.children)
 
 
 def _build_annex_row(

@@ -4,7 +4,7 @@ The numbers are data: a real cluster changes the tree every year. Points and max
 Decimals, rates run from 0 to 1, percentages from 0 to 100.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
@@ -97,7 +97,7 @@ class Group:
     @cached_property
     def items(self) -> tuple[Item, ...]:
         """Every leaf below, in the order of the document."""
-        return tuple(_leaves(self))
+        return tuple(node for node in walk_tree(self.children) if isinstance(node, Item))
 
     @cached_property
     def codes(self) -> frozenset[str]:
@@ -256,23 +256,9 @@ class CriteriaTable:
     def part_of(self, code: str) -> Group:
         """Return the top-level part that holds the group or item `code`. Raises KeyError."""
         for part in self.parts:
-            if code in _codes(part):
+            if any(node.code == code for node in walk_tree([part])):
                 return part
         raise KeyError(code)
-
-
-def _leaves(group: Group) -> Iterator[Item]:
-    for child in group.children:
-        if isinstance(child, Item):
-            yield child
-        else:
-            yield from _leaves(child)
-
-
-def _codes(node: Group | Item) -> Iterator[str]:
-    yield node.code
-    for child in node.children if isinstance(node, Group) else ():
-        yield from _codes(child)
 
 
 def read_table(data: Data) -> CriteriaTable:
@@ -391,3 +377,11 @@ def _violation(data: Data) -> Violation:
         auto_from=data.get("auto_from"),
         every=data.get("every", 1),
     )
+
+
+def walk_tree(nodes: Iterable[Group | Item]) -> Iterator[Group | Item]:
+    """Yield these headings and items, and all below them, in document order."""
+    for node in nodes:
+        yield node
+        if isinstance(node, Group):
+            yield from walk_tree(node.children)

@@ -7,7 +7,7 @@ Every filled cell of the column is used, reported, or adds nothing to its criter
 import re
 from bisect import bisect_right
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
@@ -18,7 +18,7 @@ from models.criteria.rules.items import (
 )
 from models.criteria.rules.kinds import ADDED
 from models.criteria.rules.kinds.rule import Compared
-from models.criteria.rules.table import CriteriaTable, Group, Item
+from models.criteria.rules.table import CriteriaTable, Group, Item, walk_tree
 from models.criteria.rules.transcript.structure.tables import FileRow
 from models.scoring.refusals import NoSelfScores
 from models.scoring.rules.score_column import (
@@ -173,19 +173,13 @@ def _shorten(labels: Sequence[str]) -> str:
     return " ".join(" ".join(labels).split())[:_SHOWN]
 
 
-def _walk(node: Group | Item) -> Iterator[Group | Item]:
-    yield node
-    for child in node.children if isinstance(node, Group) else ():
-        yield from _walk(child)
-
-
 class _Matcher:
     """Follows a file's rows through the criteria, so that equal names are told apart by order."""
 
     def __init__(self, table: CriteriaTable, corrections: Mapping[str, str]) -> None:
         self.table, self.found = table, FilledTable()
-        self.nodes = [node for part in table.parts for node in _walk(part)]
-        self.extras_from = sum(1 for part in table.sections for _ in _walk(part))
+        self.nodes = list(walk_tree(table.parts))
+        self.extras_from = sum(1 for _ in walk_tree(table.sections))
         self.names = [_split_words(node.name_vi) for node in self.nodes]
         self.named: dict[Words, list[int]] = defaultdict(list)
         self.beginning: dict[Words, list[int]] = defaultdict(list)
