@@ -16,7 +16,7 @@ from models.people.access import Actor, Seat
 from models.people.refusals import Stranger
 from models.people.tables import identify_channel
 from models.shared.dates import local_date
-from models.shared.refusals import TextTooLong, UnknownButton
+from models.shared.refusals import FileNotExpected, TextTooLong, UnknownButton
 from models.voting.ballot_sealing import Keys, NoKeys
 
 _NUMBER = re.compile(r"-?[0-9]{1,9}")
@@ -128,6 +128,12 @@ class Turn:
     def draft_id(self) -> str:
         """An id for a draft that is begun in this turn."""
         return self.now.strftime("%Y%m%d%H%M%S%f")
+
+    def require_upload(self) -> Upload:
+        """Return the file that was sent. Raises FileNotExpected if there is none."""
+        if self.upload is None:
+            raise FileNotExpected
+        return self.upload
 
     def number(self, position: int) -> int:
         """Return an integer argument. Raises UnknownButton if it is missing or malformed."""

@@ -36,7 +36,7 @@ from models.consultation.rules.consultation import ConsultedKind, apply_proposed
 from models.people import access
 from models.people.access import Right
 from models.shared.dates import end_of_day, parse_moment, working_day_from
-from models.shared.refusals import DateInPast, FileNotExpected, OldWordUnreadable, UnknownButton
+from models.shared.refusals import DateInPast, OldWordUnreadable, UnknownButton
 from models.year.queries.calendar import year_calendar
 
 USUAL_DAYS = 10
@@ -185,9 +185,7 @@ def import_word_text(turn: Turn, consultation_id: int) -> Screen:
 @on.file("consult.enclose")
 def attach_or_import_file(turn: Turn, consultation_id: int) -> Screen:
     """Attach the uploaded file; a Word file becomes the text of a draft that has none yet."""
-    upload = turn.upload
-    if upload is None:
-        raise FileNotExpected
+    upload = turn.require_upload()
     notice = turn.t("📎 Added: %(name)s", name=upload.name)
     if upload.kind == "docx" and not _load_unsent(turn, consultation_id)[1].articles:
         try:

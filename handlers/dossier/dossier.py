@@ -25,7 +25,7 @@ from models.honours.queries.doubtful_honours import list_doubtful_honours
 from models.honours.rules.honours import parse_past_day
 from models.people import access
 from models.people.access import Right
-from models.shared.refusals import FileNotExpected, UnknownButton
+from models.shared.refusals import UnknownButton
 from models.voting.queries.provisional_results import list_provisional
 from models.year.queries.half_years import find_dossier_sent_day
 from models.year.rules.steps import review_year
@@ -146,9 +146,7 @@ def send_paper_draft(turn: Turn, cluster_id: int, year: int, name: PaperKind) ->
 @on.file("dossier.file")
 def replace_draft_with_upload(turn: Turn, cluster_id: int, year: int, name: PaperKind) -> Screen:
     """Put the head's own file in the place of a draft."""
-    dossier, upload, t = load_dossier(turn, cluster_id, year), turn.upload, turn.t
-    if upload is None:
-        raise FileNotExpected
+    dossier, upload, t = load_dossier(turn, cluster_id, year), turn.require_upload(), turn.t
     args = (turn.session, turn.me, cluster_id, year, name)
     act.finish_paper(*args, upload.sha256, upload.name, turn.now)
     return show_editable_papers(turn, cluster_id, year).with_notice(

@@ -36,7 +36,7 @@ from models.pledges.queries.agreement import (
 from models.pledges.refusals import TooManyContents
 from models.pledges.rules.agreement import CONTENTS_AT_MOST, AgreementItem, read_contents
 from models.shared.dates import end_of_day, parse_moment, working_day_from
-from models.shared.refusals import DateInPast, FileNotExpected, UnknownButton
+from models.shared.refusals import DateInPast, UnknownButton
 from models.shared.text import checked_reason, many_lines
 from models.year.queries.calendar import year_calendar
 from models.year.rules.steps import YearStep
@@ -218,9 +218,7 @@ def ask_signed_page(turn: Turn, agreement_id: int, unit_id: int) -> Screen:
 @on.file("agreement.page")
 def save_signed_page(turn: Turn, agreement_id: int, unit_id: int) -> Screen:
     """Record the uploaded page as a signature on paper."""
-    upload = turn.upload
-    if upload is None:
-        raise FileNotExpected
+    upload = turn.require_upload()
     act.record_paper_signature(
         turn.session, turn.me, agreement_id, unit_id, upload.sha256, upload.name, turn.now
     )

@@ -18,7 +18,7 @@ from models.pledges.actions import goal as act
 from models.pledges.queries.goal import GoalsState, UnitGoals, load_goals
 from models.scoring.queries.progress_board import find_sheet_id, latest_period
 from models.scoring.rules.stages import Stage
-from models.shared.refusals import FileNotExpected, UnknownButton
+from models.shared.refusals import UnknownButton
 
 
 def _load_goals(turn: Turn, cluster_id: int, year: int | None) -> GoalsState:
@@ -111,9 +111,7 @@ def set_goal_done(
 @on.file("goal.proof")
 def attach_proof(turn: Turn, cluster_id: int, year: int, unit_id: int, key: str) -> Screen:
     """Keep the uploaded file as proof of the target's progress."""
-    upload = turn.upload
-    if upload is None:
-        raise FileNotExpected
+    upload = turn.require_upload()
     act.attach_progress_file(
         turn.session, turn.me, (cluster_id, year, unit_id), key, convert_upload(upload), turn.now
     )

@@ -40,7 +40,7 @@ from models.pledges.rules.registration import WHY_AT_MOST, read_targets, with_ti
 from models.reminders.actions.schedules import remind_now
 from models.reminders.queries import load_snapshots
 from models.reminders.rules.plan import hash_duty_subject
-from models.shared.refusals import FileNotExpected, UnknownButton
+from models.shared.refusals import UnknownButton
 from models.shared.text import checked_reason
 from models.year.refusals import NotAMember
 from models.year.rules.steps import YearStep
@@ -419,9 +419,7 @@ def ask_signed_page(turn: Turn, cluster_id: int, year: int, unit_id: int) -> Scr
 @on.file("registration.take")
 def save_signed_page(turn: Turn, cluster_id: int, year: int, unit_id: int) -> Screen:
     """Record the uploaded page as the unit's registration; its contents can be typed next."""
-    upload = turn.upload
-    if upload is None:
-        raise FileNotExpected
+    upload = turn.require_upload()
     key = (cluster_id, year, unit_id)
     act.record_paper_registration(turn.session, turn.me, key, upload.sha256, upload.name, turn.now)
     notice = turn.t("✅ The registration on paper has been noted.")

@@ -27,7 +27,7 @@ from models.practices.queries import (
     practice_for,
 )
 from models.practices.refusals import PracticeWithdrawn, UnitsShare
-from models.shared.refusals import FileNotExpected, UnknownButton
+from models.shared.refusals import UnknownButton
 from models.year.rules.steps import review_year
 
 
@@ -185,9 +185,7 @@ def save_form(turn: Turn, cluster_id: int) -> Screen:
 @on.file("practice.take")
 def attach_file(turn: Turn, cluster_id: int) -> Screen:
     """Attach the uploaded picture or file to the draft."""
-    upload = turn.upload
-    if upload is None:
-        raise FileNotExpected
+    upload = turn.require_upload()
     draft = replace(
         _load_draft(turn, cluster_id),
         sha256=upload.sha256,

@@ -24,7 +24,7 @@ from models.reminders.rules.plan import hash_duty_subject
 from models.reports.actions import report as act
 from models.reports.queries.report import Reports, ReportState, load_reports
 from models.scoring.tables import REVIEWS, PeriodCode
-from models.shared.refusals import FileNotExpected, Refusal, UnknownButton
+from models.shared.refusals import Refusal, UnknownButton
 from models.year.queries.calendar import STEP_OF, StepState, year_calendar
 from models.year.queries.half_years import Half
 
@@ -238,9 +238,7 @@ def hand_in_report(
 @on.file("report.file")
 def hand_in_file(turn: Turn, cluster_id: int, year: int, code: PeriodCode, unit_id: int) -> Screen:
     """Hand in the uploaded file as the unit's report."""
-    upload = turn.upload
-    if upload is None:
-        raise FileNotExpected
+    upload = turn.require_upload()
     overview = _load_reports(turn, cluster_id, year, code)
     act.attach_report_file(
         turn.session, turn.me, overview.half, unit_id, upload.sha256, upload.name, turn.now

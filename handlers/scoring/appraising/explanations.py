@@ -11,9 +11,8 @@ from handlers.field_kinds import ForOthers, OwnDraft
 from handlers.scoring.appraising import explanations_view as view
 from handlers.scoring.sheets.attachments.evidence import convert_upload
 from handlers.screen import Screen
-from handlers.turn import Turn, Upload
+from handlers.turn import Turn
 from models.scoring.actions import explanations as act
-from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.queries.appraisal import (
     AppraisalView,
     AppraisedItem,
@@ -22,7 +21,6 @@ from models.scoring.queries.appraisal import (
     load_own_appraisal,
 )
 from models.scoring.rules.stages import Stage
-from models.shared.refusals import FileNotExpected
 from models.shared.text import many_lines, says_something
 
 
@@ -74,7 +72,8 @@ def send_explanation(turn: Turn, sheet_id: int, key: str) -> Screen:
 @on.file("explaining.take")
 def attach_to_explanation(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Attach a file to the explanation. Its caption is offered as one if none was typed yet."""
-    evidence, caption = _read_upload(turn.upload)
+    upload = turn.require_upload()
+    evidence, caption = convert_upload(upload), upload.caption
     act.attach_explanation_evidence(
         turn.session, turn.me, sheet_id, str(number), evidence, caption, turn.now
     )
@@ -86,7 +85,8 @@ def attach_to_explanation(turn: Turn, sheet_id: int, number: int) -> Screen:
 @on.file("explaining.enclose")
 def attach_to_answer(turn: Turn, exchange_id: int) -> Screen:
     """Attach a file to the item that the appraiser's question is about."""
-    evidence, caption = _read_upload(turn.upload)
+    upload = turn.require_upload()
+    evidence, caption = convert_upload(upload), upload.caption
     appraisal, item, _ = _load_exchange(turn, exchange_id)
     sheet_id = appraisal.sheet.status.sheet_id
     act.attach_explanation_evidence(
@@ -104,13 +104,6 @@ def show_added_evidence(turn: Turn, sheet_id: int, code: str, name: str) -> Scre
 
 def _say_added(turn: Turn, name: str) -> Markup:
     return turn.t("📎 Added: %(name)s", name=name)
-
-
-def _read_upload(upload: Upload | None) -> tuple[NewEvidence, str]:
-    """Return the uploaded file as evidence, and its caption."""
-    if upload is None:
-        raise FileNotExpected
-    return convert_upload(upload), upload.caption
 
 
 @on.act("explaining.accept")

@@ -16,7 +16,7 @@ from models.criteria.tables import SetState
 from models.people.access import Right, may
 from models.people.queries.members import member_units
 from models.people.tables import Cluster
-from models.shared.refusals import FileNotExpected, UnknownButton
+from models.shared.refusals import UnknownButton
 from models.shared.text import fold_text
 from models.voting.actions import motion as act
 from models.voting.queries.agenda import Agenda, MotionItem, load_agenda, load_motion_item
@@ -248,9 +248,7 @@ def set_motion_unit_and_honour(
 @on.file("agenda.take")
 def attach_document(turn: Turn, motion_id: int) -> Screen:
     """Attach the uploaded document, which the motion is to adopt."""
-    upload = turn.upload
-    if upload is None:
-        raise FileNotExpected
+    upload = turn.require_upload()
     act.attach_document(turn.session, turn.me, motion_id, upload.sha256, upload.name, turn.now)
     return show_motion(turn, motion_id).with_notice(turn.t("📎 Added: %(name)s", name=upload.name))
 

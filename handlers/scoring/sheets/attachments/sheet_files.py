@@ -18,7 +18,7 @@ from models.scoring.rules.sheet_papers import SIGNED
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import SheetFile
 from models.scoring.visibility import build_reader
-from models.shared.refusals import FileNotExpected, UnknownButton
+from models.shared.refusals import UnknownButton
 
 
 def _load_files(turn: Turn, sheet_id: int) -> tuple[OpenSheet, list[SheetFile]]:
@@ -95,9 +95,8 @@ def send_file(turn: Turn, sheet_id: int, file_id: int) -> Screen:
 @on.file("sheetfiles.take")
 def attach_file(turn: Turn, sheet_id: int, position: int = 0) -> Screen:
     """Attach the uploaded file to the sheet as its signed copy, or as the paper at `position`."""
-    if turn.upload is None:
-        raise FileNotExpected
-    return attach_signed_copy(turn, sheet_id, {turn.upload.sha256: turn.upload.name}, position)
+    upload = turn.require_upload()
+    return attach_signed_copy(turn, sheet_id, {upload.sha256: upload.name}, position)
 
 
 def attach_signed_copy(turn: Turn, sheet_id: int, files: act.Files, position: int = 0) -> Screen:

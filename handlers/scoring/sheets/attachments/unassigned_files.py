@@ -126,9 +126,7 @@ def _find_questioned_items(turn: Turn, sheet: SheetView) -> frozenset[str]:
 
 def keep_upload_and_ask_item(turn: Turn, sheet_id: int, origin: FileOrigin = NOWHERE) -> Screen:
     """Keep the file with the card and ask for its item. Several files may come in a row."""
-    if turn.upload is None:
-        raise FileNotExpected
-    upload = turn.upload
+    upload = turn.require_upload()
     file = {
         "kind": upload.kind,
         "sha256": upload.sha256,

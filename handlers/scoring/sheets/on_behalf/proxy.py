@@ -43,7 +43,7 @@ from models.scoring.queries.sheets.sheet import (
 from models.scoring.refusals import OldWorkbook, ProxyChanged, ReceivedDayNeeded, SheetFilesFull
 from models.scoring.rules.filled_table import FilledTable, fill_with_totals
 from models.scoring.tables import SheetState
-from models.shared.refusals import FileNotExpected, Refusal, StaleCard
+from models.shared.refusals import Refusal, StaleCard
 from models.shared.text import fold_text
 
 _DAY = re.compile(r"(?:ngay )?([0-9]{1,2})[/.-]([0-9]{1,2})(?:[/.-](?:20)?([0-9]{2}))?")
@@ -190,8 +190,7 @@ def enter_form_points(turn: Turn, sheet_id: int) -> Screen:
 def attach_original(turn: Turn, sheet_id: int) -> Screen:
     """Attach a file as the original, and put its points into the draft if they can be read."""
     opened, draft = open_draft(turn, sheet_id)
-    if (upload := turn.upload) is None:
-        raise FileNotExpected
+    upload = turn.require_upload()
     draft.files[upload.sha256] = upload.name
     if len(draft.files) > FILES_AT_MOST:
         raise SheetFilesFull(FILES_AT_MOST)
