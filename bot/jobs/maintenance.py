@@ -265,6 +265,10 @@ class Upkeep:
         """Note that Telegram did not answer at the start."""
         self._heard_at = self._machine() - POLL_SILENCE
 
+    def is_telegram_silent(self) -> bool:
+        """Say whether Telegram is polled and has stopped answering."""
+        return self._heard_at is not None and self._machine() - self._heard_at >= POLL_SILENCE
+
     async def record_heartbeat(self) -> None:
         """Record that the bot is serving, and make up for an absence that ends with this."""
         async with self.presence.attend(beats=True):

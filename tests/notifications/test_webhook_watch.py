@@ -9,7 +9,6 @@ from functools import partial
 import httpx
 import pytest
 
-from bot.jobs.maintenance import POLL_SILENCE
 from bot.playground.server import serve
 from bot.playground.telegram.state import DEFAULT_TOKEN, World
 from bot.playground.telegram.update_queue import LIFETIMES
@@ -264,7 +263,7 @@ async def test_telegrams_webhook_dies_in_the_second_week_and_comes_back(stage, t
 
     assert telegram.taken == [*(f"day {day}" for day in range(9)), "a ballot", "again"]
     assert rounds.read("telegram") == ("webhook", "")
-    assert stage.clock() - stage.app.upkeep._heard_at < POLL_SILENCE
+    assert not stage.app.upkeep.is_telegram_silent()
 
 
 async def test_one_failed_delivery_keeps_telegrams_webhook(telegram, rounds):
