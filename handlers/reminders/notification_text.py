@@ -39,6 +39,7 @@ _WARNINGS = (
     "seat-ended",
     "wrong-pins",
     "consent-asked",
+    "consent-overdue",
     "seat-changed",
     "hands-counted",
     "witness-asked",

@@ -50,7 +50,7 @@ UNDATED = """
     stage:agreed stage:closed stage:published standing-notice table-changed table-corrected
     table-swapped tellers-called unit-changed unit-respelled units-changed unreachable
     voter-admitted voter-named voter-registered voter-released witness-asked wrong-pins
-    year-to-begin meeting-checkpoint
+    year-to-begin meeting-checkpoint consent-overdue
 """
 """The letters that need not name a date."""
 

@@ -310,10 +310,10 @@ def play_revote(play):
     head.press("agenda.make:1:0:0:1")
     add_motion(play, "score_table")
     open_votes(play)
-    cast_votes(play, 1)
-    head.press("voting.end:1")
     head.type("objections.changed:2:2", scoring.CHANGE)
-    head.press("objections.record:2:2", "agreeing.revote:1")
+    head.press("objections.record:2:2")
+    cast_votes(play, 1)
+    head.press("voting.end:1", "agreeing.revote:1")
 
 
 def play_corrections(play):
