@@ -255,6 +255,8 @@ def _list_unused(
     # While a vote is open, a name may be somebody's choice, which is never repeated.
     if facts.named_units == (facts.unit,) or facts.votes:
         del takes[UNIT]
+    if not facts.named_period:  # “năm nay” is what every screen shows
+        del takes[PERIOD]
     unused = [slot for slot, facts_of in takes.items() if facts_of.isdisjoint(target.needs)]
     is_about_today = intent in ("tasks", "score", "calendar", "help", "home")
     further = sentence.list_typed(UNIT)[1:] if UNIT in takes and UNIT not in unused else []

@@ -6,12 +6,13 @@ from handlers.intents.answering.small_talk import Remark
 from handlers.intents.commands import confirmation
 from handlers.intents.commands.command import Command, CommandSlot, Verb
 from handlers.intents.commands.corrections import WRITTEN, correct_command, fill_slot
-from handlers.intents.commands.free_text import EVERYBODY
+from handlers.intents.commands.free_text import EVERYBODY, MARKS_DEADLINE
 from handlers.intents.commands.slot_filling import ABOUT_DEADLINE, DEADLINE_HOURS, read_duration
 from handlers.intents.conversation_keys import COMMAND, DONE
 from handlers.intents.current_screen import Reply, TypingPlace, reply_aside
 from handlers.intents.definitions import UNIT
 from handlers.intents.facts import Facts
+from handlers.intents.fields.unconfirmed_text import read_draft
 from handlers.intents.follow_ups import FILLERS, LastQuestion
 from handlers.intents.interpretation import Request
 from handlers.intents.parsing import grammar
@@ -44,10 +45,14 @@ def serve_on_quick_vote(turn: Turn, place: TypingPlace) -> Reply:
     rest = sentence.drop(f"để|thôi|đi|luôn|này|{FILLERS}")
     if rest.find(_GIVING_UP):
         return _render_dropped(turn)
-    if rest.drop(
-        f"{_TIME}|{EVERYBODY}|{ABOUT_DEADLINE}|biểu quyết|bỏ phiếu|mở|:"
-    ).tokens or not rest.find(_TIME):
+    usual = f"{_TIME}|{EVERYBODY}|{ABOUT_DEADLINE}|biểu quyết|bỏ phiếu|trả lời|mở|:"
+    question, is_marked = read_draft(turn, place.asks), sentence.find(MARKS_DEADLINE)
+    if rest.drop(usual).tokens or not (rest.find(_TIME) and (question or is_marked)):
         return ""
+    is_deadline = is_marked or place.route.startswith("quick.edit")
+    if not is_deadline and mark_slots(Facts(turn), question).find(_TIME):
+        doubt = turn.t("Nothing has changed. Is that the deadline, or a change to the question?")
+        return place.redraw().with_notice(doubt)
     minutes = read_duration(sentence)
     until = "" if minutes else read_moment(sentence, turn.written, DEADLINE_HOURS)
     return pack("quick.new", unpack(place.asks)[1][0], minutes, "", until)

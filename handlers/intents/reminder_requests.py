@@ -29,7 +29,7 @@ from handlers.intents.reminder_draft import (
 )
 from handlers.intents.replies import point_to_screen
 from handlers.intents.reply_view import add_reply
-from handlers.intents.request import extract_meaningful_words
+from handlers.intents.request import extract_meaningful_words, match_text_to_intent
 from handlers.reminders import requested
 from handlers.reminders.requested import format_reminder_time
 from handlers.route import unpack
@@ -45,6 +45,7 @@ from models.reminders.requested import (
     list_duties_to_snooze,
     list_pending_reminders,
 )
+from models.scoring.rules.clauses import decides_points, read_clauses
 from models.shared.duties import Duty, DutyKind
 from models.shared.leftovers import refuse_leftovers
 from models.shared.refusals import DateInPast, Refusal
@@ -94,10 +95,19 @@ def _begin_reminder(turn: Turn, place: TypingPlace, request: ReminderRequest) ->
         notice = turn.t("Nothing was set or done: no words are kept during a secret ballot.")
         return place.redraw().with_notice(notice)
     draft = _begin_draft(turn, place, request)
-    refuse_leftovers((), request.leftovers)
+    refuse_leftovers((), request.leftovers or (x for x in request.asides if _is_request(turn, x)))
     if request.is_immediate:
         return ask_about_draft(turn, replace(draft, at=turn.now.isoformat(), is_immediate=True))
     return _apply_time(turn, draft, request.when)
+
+
+def _is_request(turn: Turn, words: str) -> bool:
+    """Say whether words give an item its result or give an order, which a reminder would bury."""
+    facts, is_order = Facts(turn), grammar.is_imperative(extract_meaningful_words(words))
+    clauses = read_clauses(words, facts.criteria) if words and facts.criteria else []
+    if any(x.items and (decides_points(x) or "%" in x.value) for x in clauses):
+        return True
+    return is_order and bool(match_text_to_intent(facts, words).command)
 
 
 def _offer_snooze(turn: Turn, place: TypingPlace, sentence: Sentence) -> Screen | None:

@@ -69,7 +69,7 @@ def _render_route(turn: Turn, route: str) -> Screen:
 def serve_requests(turn: Turn, requests: list[Request]) -> Screen | ScreenOpening:
     """Serve the one or two requests of a message. Raises WordsLeftOver."""
     first, *rest = requests
-    orders = (x for x in requests if x.command and x.offers and not x.is_question)
+    orders = (x for x in requests if x.command and x.offers and (rest or not x.is_question))
     refuse_leftovers((), (words for order in orders for words in order.unused))
     return keep_text(turn, _serve_two(turn, first, rest[0])) if rest else _serve_one(turn, first)
 
@@ -81,11 +81,13 @@ def keep_text(turn: Turn, screen: Screen) -> Screen:
 
 
 def _serve_two(turn: Turn, first: Request, second: Request) -> Screen:
-    if first.command and second.command and not _find_lack(turn, first.command):
+    # A button to another screen would leave the command behind.
+    must_wait = second.command or (second.is_sure and not second.is_answered)
+    if first.command and must_wait and not _find_lack(turn, first.command):
         screen = card.render_command(Facts(turn), replace(first.command, then=second.text))
         if not screen.route.startswith("ask.offer"):
             return screen
-        # There is nothing to confirm, so the second command comes at once.
+        # There is nothing to confirm, so the second request comes at once.
         return serve_without_opening(turn, [second]).with_notice(screen.text)
     for request, other in ((first, second), (second, first)):
         if request.command and not _find_lack(turn, request.command):

@@ -39,7 +39,7 @@ from models.voting.queries.conferences.scoring_session import find_scoring_meeti
 _EDITOR = "agreeing.correcting"
 _SHEET_ROUTES = frozenset({_EDITOR, "ranking.unit", "ranking.item"})
 _CHANGING = "sửa|chỉnh|trừ|cộng|nâng|hạ|giảm|tăng|bớt|còn|lên|xuống|đề nghị|bỏ điểm"
-_OTHER_REQUEST = "nhắc|nhắn|thông báo|gia hạn|hỏi|biểu quyết|hoãn|dời|sửa tên|xem(?! lại)"
+_OTHER_REQUEST = "nhắc|nhắn|thông báo|gia hạn|hỏi(?! nghị)|biểu quyết|hoãn|dời|sửa tên|xem(?! lại)"
 
 
 def serve_score_change(turn: Turn, place: TypingPlace) -> Screen | None:
@@ -50,7 +50,7 @@ def serve_score_change(turn: Turn, place: TypingPlace) -> Screen | None:
         return None
     sentence = Sentence.read(BECAUSE.split(turn.text, maxsplit=1)[0])
     is_explicit = bool(sentence.find(_CHANGING))
-    if grammar.is_question(sentence) or is_supposed(sentence) or sentence.find(_OTHER_REQUEST):
+    if grammar.is_question(sentence) or is_supposed(sentence):
         return None
     facts, shown = Facts(turn), None
     if route in _SHEET_ROUTES:
@@ -82,7 +82,10 @@ def _read_sentence(
         return None
     opened = access.any_sheet(turn.session, turn.me, sheet_id, turn.today)
     clause, *others = read_score_clauses(rest, load_sheet_table(turn.session, opened))
-    if is_editing and not (units or clause.code):  # it amends the change on screen
+    # Names are left out, since without diacritics “xã hội” ends like “hỏi”.
+    words = Sentence.read(", ".join(f"{x.lead} {x.value}" for x in (clause, *others)))
+    amends_shown = is_editing and not (units or clause.code)
+    if amends_shown or words.find(_OTHER_REQUEST):
         return None
     if clause.item is None:
         is_other_unit = units and not (is_editing and opened is shown)

@@ -33,6 +33,7 @@ _ALTERATIONS = {
     "trừ|bớt|giảm": "cộng",
     "cộng|tăng": "trừ",
 }
+_SECOND_THOUGHT = r"\w\W+([Àaà] (?:m[aà] )?(?:kh[oô]ng|ko|th[oô]i|nh[aầ]m|l[oộ]n)\W+\w.*)"
 _PART = re.compile(r"(?:[^,;\n]|,(?=[0-9]))+")
 
 
@@ -49,6 +50,11 @@ def refuse_leftovers(unused: Iterable[str], recognised: Iterable[str] = ()) -> N
     """Raise WordsLeftOver if `find_leftovers` finds any."""
     if leftovers := find_leftovers(unused, recognised):
         raise WordsLeftOver("”, “".join(leftovers))
+
+
+def list_second_thoughts(text: str) -> list[str]:
+    """Return the “à không, …” with which a text takes back its own earlier words."""
+    return re.findall(_SECOND_THOUGHT, text)
 
 
 def list_ignored(

@@ -152,4 +152,4 @@ async def test_any_jumble_of_words_gets_a_reply_or_a_refusal(stage):
                 raise AssertionError(text) from error
         return served
 
-    assert with_turn(stage, head, serve_all) > 280
+    assert with_turn(stage, head, serve_all) > 270

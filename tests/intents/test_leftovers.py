@@ -10,13 +10,20 @@ import pytest
 
 from bot.turns.events import Event
 from bot.turns.routing import handle_event
-from handlers.intents.parsing.score_sentences import read_ruling, read_score_clauses
+from handlers.intents.parsing.score_sentences import (
+    list_other_names,
+    read_ruling,
+    read_score_clauses,
+    split_off_units,
+)
 from models.criteria.actions import add_version, adopt_version
 from models.criteria.queries import parse_stored_table
 from models.criteria.rules.transcript.structure.tables import find_criteria_tables
+from models.people.queries.members import MemberUnit
+from models.scoring.rules.clauses import read_clauses
 from models.scoring.rules.typed_points import JudgedItem
 from models.scoring.tables import Entry
-from models.shared.leftovers import find_leftovers
+from models.shared.leftovers import find_leftovers, list_second_thoughts
 from models.shared.messaging_tables import Card, Letter
 from models.shared.refusals import Refusal, WordsLeftOver
 from models.shared.text import strip_courtesies
@@ -223,3 +230,167 @@ def test_a_courtesy_is_not_taken_from_a_choice_that_ends_like_one():
     assert strip_courtesies("Dạ, tôi đồng ý em ạ.") == "đồng ý"
     assert find_named_choice("trẻ em ạ", {"a": "Trẻ em", "b": "Người già"}) == "a"
     assert find_named_choice("anh em ạ", {"a": "Anh", "b": "Anh em"}) is None
+
+
+@pytest.mark.parametrize(
+    ("text", "thoughts"),
+    [
+        ("họp 14h à nhầm 15h", ["à nhầm 15h"]),
+        ("den 24/11, a thoi 25/11", ["a thoi 25/11"]),
+        ("à nhầm, 15h", []),
+        ("phòng A không nộp", []),
+        ("da khong nop", []),
+    ],
+)
+def test_a_second_thought_follows_what_it_takes_back(text, thoughts):
+    assert list_second_thoughts(text) == thoughts
+
+
+def test_a_second_thought_may_give_other_points(document):
+    assert read_change(document, "I.3 còn 6 vì chậm, à nhầm 7") == "7"
+
+
+@pytest.mark.parametrize(
+    ("words", "thought"),
+    [("cho 5 vì chậm", "à không, bên kia cơ"), ("cho 5", "à không, cho 6 vì chậm")],
+)
+def test_a_second_thought_is_neither_a_reason_nor_a_denial(document, words, thought):
+    with pytest.raises(WordsLeftOver) as refusal:
+        read_change(document, f"I.3 {words}, {thought}")
+
+    assert refusal.value.text == thought
+
+
+UNITS = [
+    MemberUnit(n, name, name, frozenset()) for n, name in enumerate(("Bảo hiểm xã hội", "Y tế"), 1)
+]
+
+
+def cut_change(document, text):
+    table = parse_stored_table(json.dumps(document, default=str))
+    return read_score_clauses(split_off_units(text, UNITS)[1], table)[0]
+
+
+@pytest.mark.parametrize(
+    ("rest", "names"), [("à không, Y tế 4 điểm", ["Y tế"]), ("kém hơn cả Y tế", [])]
+)
+def test_a_unit_in_a_second_thought_is_no_remark(document, rest, names):
+    clause = cut_change(document, f"Bảo hiểm xã hội I.2 5 điểm, {rest}")
+
+    assert list_other_names(clause, UNITS, has_unit=True) == names
+
+
+async def test_a_word_of_a_name_is_no_other_request(stage, period):
+    head = await stage.head()
+    period.submit_all()
+    period.close()
+    period.appraise_all()
+    period.open()
+    await head.tap_data(f"ranking.show:{period.period_id}")
+    for text, is_change in (
+        ("bao hiem xa hoi tru 1 diem muc I.2 vi tre han", True),
+        ("theo hoi nghi, hai quan I.2 con 19 vi phai nhac nho", True),
+        ("nhan hai quan sua muc I.2 con 19 vi tre han", False),
+    ):
+        assert ("20 → 19" in str(reply_to(stage, head, text))) == is_change, text
+
+
+@pytest.mark.parametrize(
+    ("text", "codes"),
+    [("mục 2 cho 8", ["I.2", "II.2"]), ("mục 3 cho 8", ["I.3"]), ("mục 4 cho 8", ["II.1"])],
+)
+def test_a_number_is_that_of_any_part_while_none_is_in_view(document, text, codes):
+    (clause,) = read_clauses(text, parse_stored_table(json.dumps(document, default=str)))
+
+    assert [item.code for item in clause.items] == codes
+
+
+async def test_the_overview_has_no_part_in_view(stage, period):
+    member = await stage.joins("Hải quan")
+    await member.tap_data(f"sheet.show:{period.sheet_of('Hải quan')}")
+    for text, expected in (
+        ("mục 2 cho 8 điểm", "cần việc nào"),
+        ("2=8, còn lại đạt hết", "Cải cách hành chính: <b>8/20"),
+        ("tất cả tối đa, riêng I.1 thì 28", "Phong trào văn nghệ: <b>10/10"),
+    ):
+        assert expected in reply_to(stage, member, text), text
+
+
+async def test_neither_this_year_nor_too_many_points_are_called_unused(stage, period):
+    member = await stage.joins("Hải quan")
+    await member.tap_data(f"sheet.show:{period.sheet_of('Hải quan')}")
+
+    assert reply_to(stage, member, "xem bảng tiêu chí năm nay").startswith("<b>I. Chuyên môn")
+
+    await member.send("II.2 12 điểm")
+
+    assert "vượt mức tối đa cho phép (10)" in member.card
+
+
+async def test_a_command_waits_for_a_second_request_but_not_for_a_condition(stage, period):
+    head = await stage.head()
+    await head.tap_data("help.show")
+    for text, leftover in (
+        ("Nếu đến 19/11 mà Kho bạc chưa nộp thì nhắc chị gọi điện cho họ", "Nếu đến 19/11"),
+        ("gia han den 24/11 a thoi 25/11 cho du ngay", "a thoi 25/11 cho du ngay"),
+        ("mời họp 14h 20/11 à nhầm 15h", "à nhầm 15h"),
+    ):
+        refusal = reply_to(stage, head, text)
+
+        assert (type(refusal), leftover in refusal.text) == (WordsLeftOver, True), text
+    for rest in ("rồi nhắc Kho bạc", "rồi báo cho các đơn vị luôn"):
+        reply = reply_to(stage, head, f"gia hạn cho Hải quan đến 25/11 {rest}")
+
+        assert f"Việc tiếp theo: “{rest}”" in reply
+
+
+async def test_the_reason_for_a_return_begins_where_the_order_ends(stage, period):
+    head = await stage.head()
+    period.submit_all()
+    await head.tap_data("help.show")
+    for lead in ("", "để ", "vì cần "):
+        reply = reply_to(stage, head, f"Trả phiếu cho Hải quan {lead}bổ sung minh chứng phần II")
+
+        assert f"Lý do: {lead.partition(' ')[2]}bổ sung minh chứng phần II\n" in reply
+
+
+async def test_a_reminder_does_not_bury_a_score_or_an_order(stage, period):
+    head = await stage.head()
+    await head.tap_data("help.show")
+    for text, leftover in (
+        ("I.2 18 điểm, với lại 8h mai nhắc chị chấm tiếp", "I.2 18 điểm"),
+        ("8h mai nhắc chị in bảng, với lại giải ngân 93%", "giải ngân 93%"),
+        ("gia hạn cho Hải quan đi, 8h mai nhắc tôi gọi họ", "gia hạn cho Hải quan"),
+    ):
+        await head.send(text)
+
+        assert f"chưa rõ ý “{leftover}" in head.card
+    assert not stage.rows(Letter, kind="own-reminder")
+
+    await head.send("8h mai nhắc tôi sửa I.2 thành 18 điểm")
+    await head.send("mục I.2 còn thiếu minh chứng, 9h mai nhắc tôi xin")
+
+    assert len(stage.rows(Letter, kind="own-reminder")) == 2
+
+
+async def test_a_day_that_may_be_the_questions_is_not_taken_for_the_deadline(stage, period):
+    head = await stage.head()
+    await head.send("/bieuquyet Giao lưu ngày 12/12?")
+    await head.send("đổi thành ngày 13/12")
+
+    assert "Hạn: 1 ngày" in head.card
+    assert "hạn biểu quyết hay" in head.card
+
+    await head.send("cho hạn trả lời đến 16h thứ 5 tuần này")
+
+    assert "Hạn 16:00 thứ Năm 12/11" in head.card
+
+    await head.tap("Đổi hạn")
+    await head.send("17h thứ sáu")
+
+    assert "Hạn 17:00 thứ Sáu 13/11" in head.card
+
+    await head.tap("Sửa câu hỏi")
+    await head.send("ngày 14/12")
+
+    assert "Hạn 17:00 thứ Sáu 13/11" in head.card

@@ -16,6 +16,7 @@ EVERYBODY = (
     r"| trong (?:cụm|khối))?"
     r"|mọi người|(?:cả|toàn) (?:cụm|khối|bộ)|tất cả|anh em|chung|everyone|everybody|all units"
 )
+MARKS_DEADLINE = "trong|hạn|đến|tới|trước|hết|chốt|đóng|kết thúc"
 _COURTESY = (
     rf"(?:(?:nhé|ạ|nhỉ|với|đi|luôn|giúp(?: (?:{PERSON}))?|(?:có )?được không|(?:xin "
     rf"|{PERSON} )?cảm ơn(?: \S+){{0,3}}"
@@ -24,6 +25,7 @@ _COURTESY = (
 _BECAUSE = (
     r"(?:lý do(?: là| vì)?|(?:bởi |tại )?vì(?<!đơn vi)|because)(?: :)? (?!sao)(?P<reason>\S+ .+)"
 )
+_BEFORE_REASON = rf"{UNIT}|{'|'.join(TIMES)}|[,;:]|để|vì|do|là|yêu cầu|đề nghị|nhé|đi|giúp \S+"
 _HONORIFIC = "đồng chí|anh|chị|ông|bà|cô|chú|em|duoc"
 _POSITION = (
     r"(?:phó |quyền )?(?:tổng )?(?:giám đốc|(?:chi )?cục (?:trưởng|phó)|chánh \S+ \S+"
@@ -69,6 +71,12 @@ class Wording:
             start = sentence.locate(order)[1] if order else start
             stop = len(sentence.tokens) if sentence.cut(stop).find("^[^,;]*hay [^,;]+$") else stop
             parts = {**parts, FreeTextKind.TEXT: [range(start, stop)]}
+        if intent == "return_sheet" and (texts := parts.get(FreeTextKind.TEXT)):
+            # The order ends with its unit, and the model may begin the reason in mid-phrase.
+            before = sentence.cut(0, texts[0].start)
+            if before.find(f"trả .*{UNIT}") and not before.find(f"(?:{_BEFORE_REASON})$"):
+                *_, lead = before.split(_BEFORE_REASON)
+                texts[0] = range(texts[0].start - len(lead.tokens), texts[0].stop)
         if runs := parts.get(FreeTextKind.PLACE):
             # The unit in “tại hội trường Lê Lợi” is where they meet, not who is invited.
             host = sentence.cut(runs[-1].stop).find(f"^(?:của )?{UNIT}")

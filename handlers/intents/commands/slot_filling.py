@@ -30,7 +30,7 @@ from handlers.intents.parsing.slots import THEM
 from handlers.intents.rulebook.subjects import find_item_subject
 from models.meetings.rules import choose_start
 from models.shared.dates import local_date, to_local_time
-from models.shared.leftovers import find_leftovers
+from models.shared.leftovers import find_leftovers, list_second_thoughts
 from models.shared.refusals import Refusal
 from models.shared.text import fold_text
 from models.shared.time_parsing import Hour
@@ -87,6 +87,8 @@ def _list_leftovers(facts: Facts, command: Command, frame: Sentence) -> list[str
         recognised += frame.extract(manner, "how").drop(_USUAL_MANNER).list_runs()
     if command.verb in (Verb.EXTEND, Verb.RETURN) and fold_text(command.text).startswith("neu "):
         recognised.append(command.text)  # a condition is no reason
+    if command.verb not in (Verb.ANNOUNCE, Verb.QUICK_VOTE):  # which show all of her words
+        recognised = list_second_thoughts(frame.text) or recognised
     rest = replace(frame, tokens=tuple(x for x in frame.tokens if x.value is None))
     used = r"[0-9]\S*|không|đừng" if command.hours else "[0-9]+ (?:đơn vị|bên)|lần [0-9]"
     return find_leftovers(rest.drop(used).list_runs(), recognised)
@@ -274,7 +276,7 @@ def read_duration(sentence: Sentence) -> int:
 
 def _read_quick_vote(facts: Facts, wording: Wording, _last: LastQuestion) -> Command | None:
     # A time that is not called the deadline is left over: “mai mở biểu quyết …”.
-    is_deadline = wording.frame.find("trong|hạn|đến|tới|trước|hết|chốt|đóng|kết thúc")
+    is_deadline = wording.frame.find(free_text.MARKS_DEADLINE)
     frame = wording.frame if is_deadline else wording.frame.drop(f"{DAY}|{HOUR}")
     question = wording.get_words(FreeTextKind.TEXT)
     if not question.tokens:

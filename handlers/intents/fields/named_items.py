@@ -94,7 +94,8 @@ def propose_named_items(turn: Turn, place: TypingPlace) -> Reply | None:
     first, *others = clauses = _cut_message(place, sheet, text, number, is_list=is_list)
     is_shown = sheet.loaded.item_by_number(number) in first.items
     is_named = first.code or (first.name and (is_list or not is_shown))
-    amends = is_correction(sentence) if is_list else amendment and not _is_of_last_item(amendment)
+    rejects_shown = amendment and not split_off_address(amendment).corrects_last
+    amends = is_correction(sentence) if is_list else rejects_shown
     if not (has_rest or others or (first.items and (is_named or amends))):
         follow = _ask_which_item if place.is_at_item else _follow_question
         return follow(turn, place, sheet, first)
@@ -116,10 +117,6 @@ def _is_lone_answer(place: TypingPlace, text: str) -> bool:
     value = strip_wording(text[:LONGEST]).removesuffix(" diem")
     is_lone = is_syllable(fold_text(text)) or (text[:1].isdigit() and " " not in value)
     return place.is_at_item and is_lone
-
-
-def _is_of_last_item(text: str) -> bool:
-    return split_off_address(text).corrects_last
 
 
 def _is_asked(sentence: Sentence) -> bool:
@@ -161,7 +158,7 @@ def _cut_message(
 
     read = partial(
         read_clauses,
-        re.sub(r"(?<![\w.])([0-9]+) ?=", r"mục \1 ", text),
+        re.sub(r"(?<![\w.])([0-9]+) ?=", r"mục \1= ", text),
         sheet.loaded,
         nearby=[x.item.code for x in list_part_items(sheet, page.part_index)] if page else (),
         has_value=has_value,
@@ -383,7 +380,7 @@ def _read_answer(sheet: SheetView, clause: Clause, item: Item) -> str:
 def _find_rest(turn: Turn, place: TypingPlace, sheet: SheetView, numbers: list[int]) -> PartPage:
     """Return the list that “the rest” is: the one in view if it has these items, else the sheet."""
     first, *others = {find_page(sheet, get_item_code(sheet, number)) for number in numbers}
-    is_shown = place.is_at_sheet and _find_shown_page(place, sheet, numbers[0]) == first
+    is_shown = place.is_at_sheet and _find_shown_page(place, sheet, place.exchange.beside) == first
     if not others and (is_shown or Sentence.read(turn.text).find("phần")):
         return first
     if len(sheet.items) > _LONGEST_LIST:

@@ -46,6 +46,8 @@ class ReminderRequest:
     """The words with their date, if that may be part of the message instead of its time."""
     leftovers: tuple[str, ...] = ()
     """Words that may change the time or the addressees, and were not used for them."""
+    asides: tuple[str, ...] = ()
+    """The parts of `text` that the verb does not govern, and that may be requests of their own."""
 
 
 _ME = (
@@ -274,6 +276,7 @@ def _read_own(
         ", ".join(filter(None, (lead, words))),
         is_explicit=is_for_me and not lead and bool(when.tokens),
         leftovers=_list_leftovers(when, before, after),
+        asides=(lead, *(x.typed for x in [*after.split("với lại|tiện thể|nhân tiện")][1:])),
     )
 
 

@@ -23,6 +23,7 @@ from models.scoring.rules.typed_points import (
     read_points,
     read_whole_clause,
 )
+from models.shared.leftovers import list_second_thoughts
 from models.shared.text import fold_text, is_syllable
 
 _NAMES = rf"(?:của )?{UNIT}(?: (?:, |và |với )+{UNIT})*(?: mỗi (?:đơn vị|bên|trường|sở|xã|tỉnh))?"
@@ -75,8 +76,9 @@ def read_score_clauses(text: str, table: ItemIndex) -> list[Clause]:
 
 def list_other_names(clause: Clause, units: Sequence[MemberUnit], *, has_unit: bool) -> list[str]:
     """List the units beside a clause's points; unless it `has_unit`, whatever may be one."""
-    # A remark after a comma may speak of anybody.
+    # A remark after a comma may speak of anybody, unless it takes back what was said.
     words = re.split(r", \S+ \S+ \S", GROUNDS.split(f"{clause.lead} {clause.value}")[0])[0]
+    words = ", ".join([words, *(GROUNDS.split(x)[0] for x in list_second_thoughts(clause.words))])
     named = mark_units(Sentence.read(words), units).list_typed(UNIT, STRANGER)
     lead = (x for x in re.findall(r"[^\W\d]{2,}", clause.lead) if fold_text(x) not in _LEAD_IN)
     initials = (x for x in re.findall(r"[^\W\d]{3,}", words) if not is_syllable(fold_text(x)))

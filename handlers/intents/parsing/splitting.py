@@ -23,7 +23,6 @@ LIKELY, POSSIBLE = 0.5, 0.12
 """The probabilities of a joint from which its parts are two requests: any, and two clear ones."""
 CLEAR = 0.85
 _SHORTEST_PAIR = 5
-_JOINING = r"^(?:(?:,|;|và|rồi|với lại|với|xong|à|mà|tiện thể|đồng thời|sau đó|nhân tiện) )+"
 _BETWEEN_QUESTIONS = r"[,;?]|và|với lại"
 _SHORTEST_QUESTION = 3
 _VOTE_ORDER = r"^(?:mở |tạo )?(?:biểu quyết|bỏ phiếu|bình chọn)(?: kín| nhanh)? :"
@@ -92,8 +91,8 @@ def _read_pair(facts: Facts, sentence: Sentence, last: LastQuestion) -> list[Req
     joint, likelihood = find_joint(sentence)
     if likelihood < POSSIBLE:
         return []
-    start, rest = sentence.cut(0, joint), sentence.cut(joint).drop(_JOINING)
-    is_list = start.find(f"{UNIT}$") and sentence.cut(joint).find(f"^(?:và|với) {UNIT}")
+    start, rest = sentence.cut(0, joint), sentence.cut(joint)
+    is_list = start.find(f"{UNIT}$") and rest.find(f"^(?:và|với) {UNIT}")
     if is_list or (rest.find("^nếu") and not grammar.is_question(rest.cut(1))):
         return []  # a condition belongs to the request before it
     # Without the rest of the text, a dictated message ends where the second request begins.
@@ -110,7 +109,10 @@ def _read_pair(facts: Facts, sentence: Sentence, last: LastQuestion) -> list[Req
         are_requests = are_requests and any(request.is_understood for request in both)
     else:
         are_requests = all(x.is_understood and x.certainty >= CLEAR for x in both)
-    return list(both) if are_requests and _differ(first, second) else []
+    # A part that is no request by itself may be the other's condition or correction.
+    unclear = [x.text for x in both if not x.is_understood or (x.command and x.is_guess)]
+    pair = [replace(x, unused=(*unclear,)) if x.command and unclear else x for x in both]
+    return pair if are_requests and _differ(first, second) else []
 
 
 def _read_questions(facts: Facts, sentence: Sentence, last: LastQuestion) -> list[Request]:

@@ -150,6 +150,7 @@ def propose_answer(
         return _propose_answer(turn, sheet, state, figures, is_doubtful=is_doubtful)
     if question := ask_for_rest(turn, sheet_id, str(number), figures):
         return question
+    parse_answer(state.item, figures, state.target)  # raises the field's own refusal
     sentence = turn.t("I could not use “%(words)s” here.", words=figures)
     return render_item(turn, sheet, state.item.code).with_notice(sentence)
 

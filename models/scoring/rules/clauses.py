@@ -368,6 +368,12 @@ def _list_codes(
     for match in (*list_item_codes(text), *rows):
         code = match[match.lastindex or 0]
         items = _find_by_code(table, code, nearby, beside)
+        is_running = code.isdecimal() and code not in table.items
+        if is_running and not (nearby or beside or text.startswith("=", match.end())):
+            # With no part in view, “mục 4” may be that of any part; only `4=` is the fourth.
+            items = tuple(
+                x for x in table.items.values() if x in items or x.code.partition(".")[2] == code
+            )
         yield ItemName(match.start(), match.end(), items, is_clear=True), code
     for match in _SHORT_CODE.finditer(text):
         code = f"{match[1]}.{match[2]}" if match[1] else match[0]

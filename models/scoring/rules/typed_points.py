@@ -40,7 +40,7 @@ from models.scoring.rules.appraiser_replies import (
 )
 from models.scoring.rules.clauses import Clause, list_unused
 from models.scoring.rules.stages import read_verdict
-from models.shared.leftovers import FIGURE, refuse_leftovers
+from models.shared.leftovers import FIGURE, list_second_thoughts, refuse_leftovers
 from models.shared.points import parse_points
 from models.shared.refusals import Refusal
 from models.shared.text import REASON_AT_LEAST
@@ -183,7 +183,8 @@ def read_whole_clause(clause: Clause, read: Callable[[Clause], Ruling]) -> Rulin
         return ruling.value, "" if is_whole else _OTHER_POINTS.sub("", ruling.reason)
 
     if (ruling := read(clause)).value:
-        refuse_leftovers(list_unused(clause, read_shown))
+        unread = f"{ruling.value} {ruling.reason}" if names_points(clause.words) else clause.words
+        refuse_leftovers(list_unused(clause, read_shown), list_second_thoughts(unread))
     return ruling
 
 
