@@ -60,7 +60,7 @@ async def test_what_the_appraiser_means_is_saved(clinic, texts, saved):
         ([*CUT, "II.2 cho 5", "bảo họ gửi thêm giấy tờ"], "chưa áp dụng được “bảo họ gửi"),
         ([*CUT, "sao giường bệnh lại 9 điểm?"], "Đơn vị tự chấm: 95%"),
         (["Còn trường nào chưa thẩm định xong?"], "Chưa thẩm định xong: "),
-        (["Còn lại tôi nhất trí với đơn vị"], "8 mục"),
+        (["Còn lại tôi nhất trí với đơn vị"], "đồng chí bấm “✅ Công nhận"),
     ],
 )
 async def test_the_appraiser_is_told_how_things_stand(clinic, texts, answer):
