@@ -12,7 +12,7 @@ from handlers.i18n import translator
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.people.access import Actor, load_actor
-from models.people.actions.consent import call_for_second_office, record_consent
+from models.people.actions.consent import call_for_second_office
 from models.people.refusals import ConsentNeeded, RequestOutdated
 from models.people.rules.consent import ConsentKind
 from models.people.tables import ConsentRequest
@@ -20,7 +20,7 @@ from models.shared.dates import local_date
 from models.shared.refusals import Refusal
 from models.voting.actions.corrections.comparison import keep_decisions, list_office_clusters
 from models.voting.actions.corrections.decision_guard import log_second_office
-from models.voting.actions.units.consent import carry_out_request
+from models.voting.actions.units.consent import grant_request
 from models.voting.refusals import DecisionDiffers
 
 _TABLES = {
@@ -80,19 +80,9 @@ def _guard(table: str, route: str, ask: ShowRequest) -> on.Handler:
 
 
 def give_consent(session: Session, me: Actor | None, request_id: int, now: datetime) -> None:
-    """Agree to a request, and make its change if nobody else has to.
-
-    Who: somebody of the unit or of a second office; the operator (`me` is none). When: the request
-    waits. Does: runs the action in the asker's name, with all its checks. Refuses: NotYourCluster,
-    NotYoursToConfirm, RequestOver, RequestOutdated, and what that action refuses.
-    """
-    request = record_consent(session, me, request_id, now)
-    if request is None:
-        return
-    if request.kind is ConsentKind.DECISION:
+    """Do `grant_request`, and repeat a screen's request that it has confirmed."""
+    if request := grant_request(session, me, request_id, now):
         _repeat(session, request, now)
-    else:
-        carry_out_request(session, me, request, now)
 
 
 def _repeat(session: Session, request: ConsentRequest, now: datetime) -> None:

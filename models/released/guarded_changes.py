@@ -48,7 +48,7 @@ def _make(
     kind: ConsentKind,
     asked: Mapping[str, Any],
 ) -> T:
-    """Do the work, or raise ConsentNeeded with what `carry_out_request` needs to do it later."""
+    """Do the work, or raise ConsentNeeded with what `grant_request` needs to do it later."""
     try:
         return keep_decisions(session, me, list_office_clusters(me), now, work)
     except DecisionDiffers as refusal:

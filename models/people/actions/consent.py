@@ -4,6 +4,7 @@ An action calls `require_consent`. Its caller catches ConsentNeeded and calls `a
 a yes, `handlers.people.second_office` runs the action again with the answered request.
 """
 
+from collections.abc import Collection
 from dataclasses import asdict, replace
 from datetime import datetime, timedelta
 from typing import Any
@@ -69,7 +70,9 @@ def ask_consent(session: Session, change: SeatChange, now: datetime) -> ConsentR
     """
     asked = asdict(change)
     for waiting in list_waiting(session, change.cluster_id, now):
-        if all(getattr(waiting, name) == value for name, value in asked.items()):
+        is_same = all(getattr(waiting, name) == value for name, value in asked.items())
+        # Two screens may lead to one and the same change.
+        if is_same or waiting.details.get("differences", 0) == change.details.get("differences"):
             return waiting
     request = ConsentRequest(**asked, awaited=change.units, state=ConsentState.WAITING, at=now)
     session.add(request)
@@ -203,6 +206,16 @@ def drop_requests_to_cancel(
     """End the requests to cancel a vote that has ended meanwhile."""
     for request in list_waiting(session, cluster_id, now):
         if request.kind is ConsentKind.CANCEL and motion_id in request.details["motions"]:
+            request.state = ConsentState.WITHDRAWN
+            _redraw(session, request)
+
+
+def drop_overtaken_requests(
+    session: Session, cluster_id: int, kinds: Collection[str], now: datetime
+) -> None:
+    """End the requests for differences of these kinds, since their matter has moved on."""
+    for request in list_waiting(session, cluster_id, now) if kinds else ():
+        if any(x["kind"] in kinds for x in request.details.get("differences", ())):
             request.state = ConsentState.WITHDRAWN
             _redraw(session, request)
 

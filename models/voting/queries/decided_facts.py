@@ -46,6 +46,7 @@ from models.voting.tables import Motion, MotionState, ReviewSession, is_set_asid
 
 Difference = dict[str, Any]
 """Its `kind` is `term`, `honour`, `criteria`, `period`, `table` or `ranking`."""
+SCORE_DIFFERENCES = frozenset({"period", "table", "ranking"})
 YEARS_BACK = 2
 """Votes and periods of earlier years are not read: no office can act on them any more."""
 _ENDED = (HonourState.WITHDRAWN, HonourState.NOT_AWARDED)
@@ -88,6 +89,20 @@ class DecidedFacts:
     score_counts: frozenset[int]
     """The counted votes on a score table or on a change of points."""
     consents: frozenset[int]
+
+    def list_changed_kinds(self, later: "DecidedFacts") -> set[str]:
+        """List the kinds of difference about whose matter a later reading says something else."""
+        kinds = {
+            "term": self.terms != later.terms,
+            "honour": self.honours_as_voted != later.honours_as_voted,
+            "criteria": self.criteria != later.criteria,
+            **dict.fromkeys(SCORE_DIFFERENCES, _list_versions(self) != _list_versions(later)),
+        }
+        return {kind for kind, has_changed in kinds.items() if has_changed}
+
+
+def _list_versions(facts: DecidedFacts) -> list[tuple[Stage, int, TableApproval]]:
+    return [(x.stage, x.version, x.approval) for _, x in sorted(facts.scores.items())]
 
 
 def read_decided_facts(

@@ -117,6 +117,25 @@ async def test_a_rejected_table_leads_to_a_new_vote(stage):
     assert (stage.period().stage, stage.rows(ConsentRequest)) == (Stage.LOCKED, [])
 
 
+@pytest.mark.parametrize("step", ["edit", "vote"])
+async def test_a_request_to_lock_is_filed_once_and_ends_when_the_table_moves_on(stage, step):
+    head, review = await stage.head(), reject_table(stage)
+    await stage.later(minutes=1)
+    await presses(head, f"agreeing.agreed:{review.period_id}")
+    await presses(head, f"chair.lock:{review.meeting.id}")
+    assert [request.state for request in stage.rows(ConsentRequest)] == ["waiting"]
+
+    if step == "vote":
+        review.open_vote()
+    else:
+        sheet_id = review.way.sheet_of("Hải quan")
+        await presses(head, f"agreeing.correct:{sheet_id}:1")
+        await head.send(f"100 vì {WHY}")
+        await head.tap_data(f"objections.record:{sheet_id}:1")
+
+    assert [request.state for request in stage.rows(ConsentRequest)] == ["withdrawn"]
+
+
 def test_a_table_that_was_locked_before_its_rejection_is_not_published(stage):
     review = Review(stage)
     review.lock()

@@ -58,9 +58,17 @@ async def test_a_term_of_one_day_waits_for_a_second_office(stage):
 
 
 async def test_the_usual_term_needs_nobody_and_outdates_the_request(stage):
-    head, _, sitting, motion = await ask_for_one_day(stage)
+    head, _, _, motion = await ask_for_one_day(stage)
     await presses(head, f"election.show:{motion}")
     await head.tap("✅ Ghi nhận")
+
+    assert [request.state for request in stage.rows(ConsentRequest)] == ["withdrawn"]
+    assert [term.to_on for term in stage.rows(OfficeTerm, motion_id=motion)] == [USUAL[1]]
+
+
+async def test_a_request_that_no_longer_makes_the_shown_change_is_refused(stage):
+    _, _, sitting, motion = await ask_for_one_day(stage)
+    sitting.records(motion)
 
     (request,) = stage.rows(ConsentRequest, kind="decision")
     with pytest.raises(RequestOutdated):

@@ -7,6 +7,7 @@ from typing import TypeVar
 from sqlmodel import Session
 
 from models.people.access import Actor
+from models.people.actions.consent import drop_overtaken_requests
 from models.people.queries.consent import needs_second_office
 from models.scoring.access import forget_sheets
 from models.shared.dates import local_date
@@ -40,7 +41,8 @@ def keep_decisions(
 
     Who: whatever serves an officer or an administrator (`me` is none). `confirmed` is what a second
     office has agreed to; the work must then change exactly that. A head whom no other unit has
-    ever joined has nobody to ask, and passes. Refuses: DecisionDiffers, and what `work` refuses.
+    ever joined has nobody to ask, and passes. Work that passes ends the requests which it has
+    overtaken. Refuses: DecisionDiffers, and what `work` refuses.
     """
     before = _read(session, me, cluster_ids, now)
     for _ in range(_ATTEMPTS):
@@ -49,6 +51,10 @@ def keep_decisions(
             after = _read(session, me, cluster_ids, now) if savepoint.has_written() else before
             refusal = _compare(session, me, before, after, now)
             if refusal.differences == list(confirmed):
+                for old, new in zip(before, after, strict=True):
+                    drop_overtaken_requests(
+                        session, old.cluster_id, old.list_changed_kinds(new), now
+                    )
                 return result
             savepoint.undo()
         # On PostgreSQL the difference may be somebody else's, committed between the two readings.

@@ -19,7 +19,7 @@ from models.people.access import (
     Actor,
     Right,
 )
-from models.people.actions.consent import call_for_second_office
+from models.people.actions.consent import call_for_second_office, drop_overtaken_requests
 from models.people.queries.consent import find_seconding_unit, needs_second_office
 from models.people.queries.members import member_units
 from models.people.rules.consent import WAITS_FOR, ConsentKind, ConsentState
@@ -71,6 +71,8 @@ def guard_decisions(
         if is_weaker_vote(session, draft, entitled, local_date(now)):
             raise RevoteWeaker
         name_replaced_vote(session, draft, entitled, now)
+        if draft.kind is MotionKind.SCORE_TABLE:  # the units answer in place of a second office
+            drop_overtaken_requests(session, draft.cluster_id, {"table"}, now)
 
 
 def name_replaced_vote(session: Session, motion: Motion, entitled: int, now: datetime) -> None:

@@ -6,6 +6,7 @@ from sqlmodel import Session
 
 from models.people import access
 from models.people.access import Actor
+from models.people.actions.consent import record_consent
 from models.people.actions.joining import admit_waiting_account
 from models.people.actions.mandates import end_mandate
 from models.people.actions.person_moves import move_person
@@ -25,18 +26,24 @@ from models.voting.actions.voters.late_voters import admit_late_voter
 from models.voting.actions.voters.past_votes import notify_of_past_votes
 
 
-def carry_out_request(
-    session: Session, me: Actor | None, request: ConsentRequest, now: datetime
-) -> None:
-    """Make the change to which `me`, or else the operator, has just given the last consent.
+def grant_request(
+    session: Session, me: Actor | None, request_id: int, now: datetime
+) -> ConsentRequest | None:
+    """Agree to a request, and make its change if nobody else has to.
 
-    Does: runs the action in the asker's name, with all its checks. Refuses: RequestOutdated, and
-    what that action refuses.
+    Who: somebody of the unit or of a second office; the operator (`me` is none). When: the request
+    waits. Does: runs the action in the asker's name, with all its checks. A screen's request is
+    returned instead, for the caller to repeat. Refuses: NotYourCluster, NotYoursToConfirm,
+    RequestOver, RequestOutdated, and what that action refuses.
     """
+    request = record_consent(session, me, request_id, now)
+    if request is None or request.kind is ConsentKind.DECISION:
+        return request
     try:
         _carry_out(session, me, request, now)
     except (ConsentNeeded, NotForYou, NotYourCluster):
         raise RequestOutdated from None  # another unit has a say by now, or the asker has none
+    return None
 
 
 def _carry_out(session: Session, me: Actor | None, request: ConsentRequest, now: datetime) -> None:
