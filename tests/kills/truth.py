@@ -83,6 +83,7 @@ def check_presses(robot, lines, outcome):
         toast["callback_query_id"]
         for toast in robot.person.toasts
         if toast["show_alert"] or toast["text"] == UNREAD  # which is said in passing
+        if not toast["text"].startswith("Chưa lưu được")  # the platform delivers it again
     }
     told = sum(press.query in alerts for press in robot.presses)
     outcome.pressed += len(robot.presses)

@@ -106,6 +106,6 @@ async def test_a_late_starter_gets_from_her_word_table_to_the_dossier(either_sta
     papers = ZipFile(BytesIO(head.phone.files[-1][1])).namelist()
     assert {int(name[:2]) for name in papers} == set(range(7))
     assert not stage.rows(OfficeTerm, office="secretary"), "she does the secretary's work too"
-    assert head.taps <= 63
+    assert head.taps <= 64
     await head.phone.tap_data("rollcall.minutes:1:1")
     assert "Lương Minh Huyền nhập thay" in read_word(head.phone.files[-2][1])

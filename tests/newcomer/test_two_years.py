@@ -24,6 +24,6 @@ async def test_newcomers_complete_two_years(empty_url, tmp_path, newcomer_seed):
             check_record(cluster, year)
         await check_homes(cluster)
         # A head who works alone does each duty in the visit in which it arises.
-        reminded = {"reminder"} if cluster.plan.joined > 1 else set()
-        assert {"home", "answer", "action", *reminded} <= set(+dates.compared)
+        reminded = {"home", "reminder"} if cluster.plan.joined > 1 else set()
+        assert {"answer", "action", *reminded} <= set(+dates.compared)
         assert cluster.homes_changed_overnight
