@@ -86,6 +86,9 @@ async def the_provinces_wait_for_three_votes(played):
 
 async def the_right_four_of_eight_are_reminded(played):
     written_to(played)
+    assert await to_next_reminder(played) == "09/11 09:58", "the provinces' open votes"
+    assert [line for _, line in written_to(played)] == ["Kính nhắc: Bỏ phiếu: còn 2/2 nội dung"] * 3
+
     assert await to_next_reminder(played) == "11/11 09:00"
     assert all("(Cụm 10)" not in who for who, _ in written_to(played))
 
@@ -117,7 +120,7 @@ async def the_heads_home_card_leads_to_the_whole_year(played):
         ("Lịch năm", "Đã qua · thứ Hai 15/06"),  # July's review was held without it
         ("Cuộc họp", "Họp trù bị bình xét thi đua năm 2026 · ⏳ 3/8 đơn vị đã trả lời"),
         ("Thông báo", "4/8 đơn vị đã xác nhận"),
-        ("Phong trào thi đua", "Thi đua cao điểm quý IV"),
+        ("Phong trào", "Thi đua cao điểm quý IV"),
         ("Lịch nhắc", "09:00 thứ Năm 12/11"),
     ):
         await head.seeks(label)
