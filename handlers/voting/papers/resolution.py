@@ -54,14 +54,16 @@ def sort_by_programme(results: Sequence[Result]) -> list[Result]:
 
 
 def drop_table_versions(results: Sequence[Result], current: int, t: Translator) -> list[Result]:
-    """Mark a vote on a score table that was changed since in words, not by a version number."""
-    latest = max([current, *(result.table_version for result in results)])
+    """Name the version in each vote on a table that was changed since, as a question of its own."""
+    versions = {result.motion_id: result.table_version for result in results}
     plain = []
     for result in results:
-        title = result.title
-        if 0 < result.table_version < latest:
-            title = to_paper_text(t("%(title)s (before it was changed)", title=title.rstrip(".")))
-        plain.append(replace(result, title=title, table_version=0))
+        title, version = result.title, result.table_version
+        if 0 < version < max(current, *versions.values()):
+            named = t("%(title)s (table No. %(n)s, changed)", title=title.rstrip("."), n=version)
+            title = to_paper_text(named)
+        repeats = result.next_round if versions.get(result.next_round, version) == version else 0
+        plain.append(replace(result, title=title, table_version=0, next_round=repeats))
     return plain
 
 

@@ -37,7 +37,7 @@ def add_score_changes(
         [
             f"{change.unit_name}\n{to_plain_text(f'{change.code} {change.item_name}', 80)}",
             format_points(change.old_points, t),
-            format_points(change.new_points, t),
+            format_points(change.new_points, t) + _name_version(change, votes, t),
             get_change_reason(change, t) + _name_proposer(change, t),
             _describe_approval(change, votes, t),
         ]
@@ -93,6 +93,12 @@ def _describe_approval(change: ListedChange, votes: Sequence[Result], t: Transla
     if not change.why:
         return to_paper_text(t("See below."))
     return to_paper_text(t("Without a vote of its own."))
+
+
+def _name_version(change: ListedChange, votes: Sequence[Result], t: Translator) -> str:
+    """Name the table that a change led to, if an earlier one was put to the vote."""
+    follows_vote = any(0 < vote.table_version < change.version for vote in votes)
+    return "\n" + to_paper_text(t("(table No. %(n)s)", n=change.version)) if follows_vote else ""
 
 
 def _name_proposer(change: ListedChange, t: Translator) -> str:

@@ -20,6 +20,7 @@ from models.scoring.tables import Period
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Letter
 from models.voting.actions import agenda
+from models.voting.actions.open_votes import void_vote
 from models.voting.queries.score_table_votes import find_approval
 from models.voting.rules.motion import MotionKind
 from models.voting.tables import Motion
@@ -108,6 +109,23 @@ def test_a_vote_that_named_no_version_is_about_the_one_of_its_day(either_stage):
     assert review.read(find_approval) is TableApproval.OUTDATED
 
 
+async def test_the_minutes_tell_the_tables_that_were_voted_on_apart(stage):
+    head, review = await stage.head(), Review(stage)
+    review.by(void_vote, review.open_vote(), "Mở nhầm")
+    review.change_points("29")
+    review.decide(review.open_vote(), "no")
+    review.change_points("28")
+    review.decide(review.open_vote())
+    await stage.later(minutes=1)
+    await head.tap_data(f"rollcall.minutes:{review.meeting.id}:1")
+    minutes = words(head.files[-2][1])
+
+    assert "1. Thông qua bảng điểm (bản thứ 1, trước khi điều chỉnh): Cụm trưởng đã hủy" in minutes
+    assert "2. Thông qua bảng điểm (bản thứ 2, trước khi điều chỉnh): Không đạt" in minutes
+    assert "thống nhất thông qua bảng điểm, với 8/8" in minutes
+    assert ("29,00\n(bản thứ 2)" in minutes, "28,00\n(bản thứ 3)" in minutes) == (True, True)
+
+
 async def test_changed_points_go_nowhere_until_they_are_approved(either_stage):
     stage = either_stage
     head, member = await stage.head(), await stage.joins("Hải quan")
@@ -130,7 +148,7 @@ async def test_changed_points_go_nowhere_until_they_are_approved(either_stage):
 
     minutes = await read_minutes()
     assert "CHƯA" in minutes
-    assert "thống nhất thông qua bảng điểm (trước khi điều chỉnh)" in minutes
+    assert "thống nhất thông qua bảng điểm (bản thứ 1, trước khi điều chỉnh)" in minutes
     with pytest.raises(ApprovalOutdated):
         review.by(honours.propose_units, *year, picks)
     await press(head, f"honours.sent:{review.cluster_id}:2026")
