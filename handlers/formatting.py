@@ -268,3 +268,8 @@ def describe_late_cost(per_day: Decimal, cap: Decimal, t: Translator) -> Markup:
         late_rate=t.points(per_day),
         late_cap=t.points(cap),
     )
+
+
+def capitalise(text: str) -> str:
+    """Begin a text with a capital, and leave its other letters as they are."""
+    return text[:1].upper() + text[1:]

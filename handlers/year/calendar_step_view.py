@@ -203,8 +203,8 @@ def confirm_step_rescheduling(
 ) -> Screen:
     """Show the old and the new date, what else would move, and warnings about days off.
 
-    `ways` maps each way of moving the step to its changes; a way that would break the order of the
-    steps is missing. `better` is a working day near a date that is a day off.
+    `ways` maps each way of moving the step to its changes; see `list_move_modes` for those that are
+    missing. `better` is a working day near a date that is a day off.
     """
     key, changes = _get_step_key(calendar, state), next(iter(ways.values()))
     new = next(change.new for change in changes if change.step is state.step)

@@ -38,7 +38,7 @@ from handlers.year.review_deadlines_view import make_replan_button, warn_of_over
 from models.people.tables import Office
 from models.shared.dates import local_date, name_holiday
 from models.shared.topic_names import cluster_topic
-from models.year.queries.calendar import LinkKind, StepState, YearCalendar
+from models.year.queries.calendar import LinkKind, StepState, YearCalendar, find_listed_date
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.review_deadlines import Milestone
 from models.year.rules.steps import Copied, YearStep
@@ -84,7 +84,10 @@ def render_calendar(
     steps = calendar.steps if is_visible else ()
     lines = [_make_step_line(calendar, state, reader, now, t) for state in steps]
     lines = sorted((*lines, *_list_deadline_lines(calendar, steps, t)), key=lambda line: line.at)
-    warnings = _list_order_warnings(calendar, now, t) if reader.may_run else ()
+    meetings = ((review, review.find_next_meeting(now)) for review in calendar.reviews.values())
+    overruns = list_warnings(warn_of_overrun(review, at, t) for review, at in meetings if at)
+    disorder = list_warnings([warn_of_disorder(calendar, now, t)]) if is_visible else ()
+    warnings = (*(list_disorder(calendar, now, t) if reader.may_run else disorder), *overruns)
     if is_visible:
         body = t("Today: %(day)s", day=t.day(now, get_reference_day(calendar)))
     elif reader.heads_from:
@@ -149,9 +152,8 @@ def _make_step_line(
         to=pack("calendar.step", *get_calendar_key(calendar), state.step.value),
         short=name,
     )
-    return _Line(
-        state.at, entry, _describe_date(calendar, state, t), _describe_owner(calendar, state, t)
-    )
+    at = find_listed_date(state, calendar.steps)
+    return _Line(at, entry, _describe_date(calendar, state, t), _describe_owner(calendar, state, t))
 
 
 def _list_deadline_lines(
@@ -177,12 +179,6 @@ def list_disorder(calendar: YearCalendar, now: datetime, t: Translator) -> tuple
     step = pair[1] if calendar.state(pair[1]).movable else pair[0]
     move = pack("calendar.move", *get_calendar_key(calendar), step.value)
     return list_warnings([warn_of_disorder(calendar, now, t)], t("Move the date"), move)
-
-
-def _list_order_warnings(calendar: YearCalendar, now: datetime, t: Translator) -> tuple[Entry, ...]:
-    meetings = ((review, review.find_next_meeting(now)) for review in calendar.reviews.values())
-    overruns = (warn_of_overrun(review, at, t) for review, at in meetings if at)
-    return (*list_disorder(calendar, now, t), *list_warnings(overruns))
 
 
 def _lay_out_heading(calendar: YearCalendar, t: Translator) -> Layout:

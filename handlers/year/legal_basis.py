@@ -10,6 +10,7 @@ from handlers.screen import File, Screen
 from handlers.turn import Turn
 from handlers.year import legal_basis_view as view
 from handlers.year.calendar import load_visible_calendar, show_calendar
+from handlers.year.calendar_words import warn_of_disorder
 from handlers.year.plan_paper import CODE, render_plan_file
 from models.people import access
 from models.people.access import Right
@@ -50,5 +51,6 @@ def export_year_plan(turn: Turn, cluster_id: int, year: int | None = None) -> Sc
     head = load_letterhead(turn.session, cluster_id, turn.today, CODE, calendar.year)
     texts = load_basis(turn.session, cluster_id, calendar.year, turn.today).lines
     name = build_file_name("ke-hoach-thi-dua", calendar.cluster_name, str(calendar.year), "docx")
-    make = partial(render_plan_file, calendar, texts, head, turn.t)
+    warning = warn_of_disorder(calendar, turn.now, turn.t)
+    make = partial(render_plan_file, calendar, texts, head, turn.t, warning)
     return show_calendar(turn, cluster_id, year).with_files(File(name, make))

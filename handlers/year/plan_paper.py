@@ -11,7 +11,7 @@ from handlers.documents.paper.letterhead import (
     list_signers,
 )
 from handlers.documents.paper_content import Column, Official, render_docx, to_paper_text
-from handlers.formatting import office_name
+from handlers.formatting import capitalise, office_name
 from handlers.i18n import Translator
 from handlers.year.calendar_words import (
     describe_step_task,
@@ -20,7 +20,7 @@ from handlers.year.calendar_words import (
     name_step_owner,
 )
 from models.people.tables import Office
-from models.year.queries.calendar import StepState, YearCalendar
+from models.year.queries.calendar import StepState, YearCalendar, find_listed_date
 from models.year.rules.steps import YearStep
 
 CODE = "KH"
@@ -28,14 +28,14 @@ CODE = "KH"
 
 
 def render_plan_file(
-    calendar: YearCalendar, basis: Sequence[str], head: Letterhead, t: Translator
+    calendar: YearCalendar, basis: Sequence[str], head: Letterhead, t: Translator, warning: str = ""
 ) -> bytes:
     """Render the plan as a Word file, which the head can add to."""
-    return render_docx(build_plan_paper(calendar, basis, head, t), t)
+    return render_docx(build_plan_paper(calendar, basis, head, t, warning), t)
 
 
 def build_plan_paper(
-    calendar: YearCalendar, basis: Sequence[str], head: Letterhead, t: Translator
+    calendar: YearCalendar, basis: Sequence[str], head: Letterhead, t: Translator, warning: str = ""
 ) -> Official:
     """Build the plan: legal basis, theme, each step with its day, and the head's signature."""
     paper = Official(to_paper_text(t("Plan %(year)s", year=calendar.year)), head.issuer)
@@ -69,12 +69,14 @@ def build_plan_paper(
                 to_paper_text(word(state.step, t))
                 for word in (name_calendar_step, describe_step_task)
             ),
-            _capitalize(format_step_date(state.at, t)),
-            _capitalize(to_paper_text(name_step_owner(state.step, calendar.kind, t))),
+            capitalise(_describe_date(calendar, state, t)),
+            capitalise(to_paper_text(name_step_owner(state.step, calendar.kind, t))),
         ]
         for number, state in enumerate(_list_planned(calendar), start=1)
     ]
     paper.table(columns, rows)
+    if warning:
+        paper.say(to_paper_text(warning).removeprefix("⚠️ "))
     paper.heading(f"{next(parts)}. {to_paper_text(t('HOW IT IS CARRIED OUT'))}")
     closing = t(
         "The units carry out this plan. Whoever meets with difficulties tells the %(head)s, who "
@@ -100,6 +102,7 @@ def _list_planned(calendar: YearCalendar) -> list[StepState]:
     return [state for state in calendar.steps if state.done or not is_unplanned(state)]
 
 
-def _capitalize(text: str) -> str:
-    """Capitalize the first letter, and leave the others as they are."""
-    return text[:1].upper() + text[1:]
+def _describe_date(calendar: YearCalendar, state: StepState, t: Translator) -> str:
+    day = format_step_date(state.at, t)
+    is_overtaken = find_listed_date(state, calendar.steps) < state.at
+    return to_paper_text(t("done; it was due %(day)s", day=day)) if is_overtaken else day

@@ -9,6 +9,8 @@ from models.pledges.rules.agreement import AgreementItem
 from models.scoring.tables import Sheet
 from models.shared.dates import end_of_day
 from models.year.rules.steps import YearStep
+from tests.documents.minutes.minutes_helpers import words
+from tests.meetings.meetings import Gathering
 from tests.scoring.way import PeriodDriver
 from tests.year.calendar_helpers import Year, opens
 from tests.year.rules.schedule_helpers import at
@@ -131,6 +133,48 @@ async def test_a_preparatory_meeting_among_the_deadlines_has_them_counted_again(
 
     assert "Ý kiến về bảng điểm: 17:00 thứ Năm 14/01" in member.text
     assert "Họp trù bị: thứ Hai 18/01/2027" in member.text, "no hour was given"
+
+
+async def test_a_conference_that_is_brought_forward_overtakes_nothing_silently(stage):
+    way, member, year = PeriodDriver(stage), await stage.joins(UNIT), Year(stage, 2026)
+    head = await adopt(stage)
+    cut_points(way, is_sent=True)
+    Gathering(stage, starts_at=at("10/11 09:00"))
+    await stage.later(seconds=2)
+    warning = "cần diễn ra trước “Hội nghị tổng kết” (10/11/2026)"
+
+    await opens(member, year)
+    assert warning in member.card
+    assert member.card.index(". Tự chấm điểm cuối năm") < member.card.index(". Hội nghị tổng kết")
+    assert "Đổi ngày" not in "".join(member.buttons)
+
+    await member.tap_data(f"basis.plan:{year.at()}")
+    plan = words(member.files[-1][1])
+    assert warning in plan
+    assert plan.index("Đã xong (hạn ") < plan.index("09:00 thứ Ba 10/11/2026")
+
+    await head.tap_data(f"agreeing.next:{way.period_id}")
+    assert [label for label in head.buttons if "nhận ý kiến" in label] == [
+        "📂 Mở, nhận ý kiến đến 09:00 ngày 10/11/2026"
+    ]
+    assert "Sớm hơn thời hạn đã báo cho các đơn vị" in head.card
+
+
+@pytest.mark.parametrize(
+    ("step", "now", "days"),
+    [
+        ("appraisal", "31/12 09:00", ["20261231", "20270107", "20270115"]),
+        ("year_review", "19/01 16:00", ["20270122", "20270128", "20270203"]),
+    ],
+)
+async def test_only_dates_that_fit_are_offered(stage, step, now, days):
+    head = await adopt(stage)
+    move_clock(stage, now)
+    await stage.later(seconds=2)
+    await opens(head, Year(stage, 2026), "move", step)
+
+    offers = [data for data in map(head.data, head.buttons) if data.startswith("calendar.sure")]
+    assert [offer.rpartition(":")[2][:8] for offer in offers] == days
 
 
 def test_the_signing_is_due_when_the_agreement_says(flat):

@@ -216,14 +216,19 @@ async def test_bad_dates_are_refused_in_words_and_change_nothing(stage, typed, s
     assert not stage.rows(CalendarStep)
 
 
-async def test_mid_year_after_year_end_is_refused_with_both_steps_named(stage):
+async def test_a_step_out_of_order_is_warned_of_before_and_after_it_is_moved(stage):
     year, head = Year(stage), await stage.head()
+    warning = "“Hội nghị sơ kết” (20/01/2028) cần diễn ra trước “Hội nghị tổng kết” (14/01/2028)"
     await opens(head, year, "move", "mid_review")
     await head.send("20/01/2028")
 
-    assert "“Hội nghị sơ kết” sẽ diễn ra sau “" in head.card
-    assert "Hội nghị tổng kết" in head.card
+    assert warning in head.card
     assert not stage.rows(CalendarStep)
+
+    await head.tap("✅ Đổi ngày")
+
+    assert warning in head.card
+    assert year.state(YearStep.MID_REVIEW).at == end_of_day(date(2028, 1, 20))
 
 
 async def test_no_step_moves_along_beyond_the_years_last_day(stage):
@@ -334,9 +339,11 @@ async def test_the_actions_refuse_for_themselves(stage):
     refuses(NothingToCopy, lambda s, me: act.copy_year(s, me, *key, now))
     refuses(CalendarNotMade, lambda s, me: _tick(s, me, year, YearStep.PLAN))
     refuses(UnknownButton, lambda s, me: _tick(s, me, year, YearStep.CROSS))
-    late = end_of_day(date(2028, 2, 20))
-    passing = (StepMove(YearStep.YEAR_REVIEW, end_of_day(date(2028, 1, 14)), late),)
-    refuses(StepsOutOfOrder, lambda s, me: moved(s, me, YearStep.YEAR_REVIEW, late, passing))
+    late, step = end_of_day(date(2027, 11, 20)), YearStep.MID_REPORT
+    passing = year.does(
+        lambda s, _: act.list_step_changes(year._calendar(s), step, late, now, along=True)
+    )
+    refuses(StepsOutOfOrder, lambda s, me: moved(s, me, step, late, passing))
     other = Year(stage, cluster=OTHER_CLUSTER)
     refuses(NotYourCluster, lambda s, _: act.put_in_force(s, other.head(s), *key, now))
     year.in_force()
@@ -446,8 +453,8 @@ async def test_a_meetings_date_is_changed_on_the_meetings_own_card(stage):
     with pytest.raises(StepHasMeeting):
         year.moves(YearStep.MID_REVIEW, starts_at + timedelta(days=1))
 
-    with pytest.raises(StepsOutOfOrder):
-        year.moves(YearStep.MID_REPORT, end_of_day(date(2027, 7, 16)))
+    (move,) = year.moves(YearStep.MID_REPORT, end_of_day(date(2027, 7, 16)))
+    assert move.step is YearStep.MID_REPORT, "a called meeting never moves along"
 
 
 async def test_the_head_is_led_to_what_a_step_is_about(stage):
@@ -713,7 +720,7 @@ async def test_a_late_calendar_claims_nothing_that_did_not_happen(stage):
 
     assert "Họp trù bị" not in head.card
     assert "Không cần nữa" in line(head, "Chấm chéo")
-    assert "Xong · hạn " in line(head, "tự chấm điểm cuối năm")
+    assert "Xong · hạn " in line(head, "Tự chấm điểm cuối năm")
     assert "09/11" in line(head, "Hội nghị tổng kết")
 
 

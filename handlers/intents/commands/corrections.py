@@ -3,12 +3,12 @@
 import re
 from dataclasses import replace
 
+from handlers.formatting import capitalise
 from handlers.intents.classifier.models import FreeTextKind, classify
 from handlers.intents.commands.command import Command, CommandSlot, Verb
 from handlers.intents.commands.free_text import (
     EVERYBODY,
     Wording,
-    capitalise,
     find_meeting_kind,
     find_meeting_name,
     read_person,

@@ -3,6 +3,7 @@
 from dataclasses import dataclass, replace
 from typing import Self
 
+from handlers.formatting import capitalise
 from handlers.intents.classifier.models import FreeTextKind, find_parts
 from handlers.intents.definitions import UNIT
 from handlers.intents.follow_ups import FILLERS
@@ -122,11 +123,6 @@ class Wording:
         elif not words.find(_THANKS):
             return capitalise(words.typed_with_rest)
         return capitalise(words.drop(_THANKS).drop(_SIGNS).typed)
-
-
-def capitalise(text: str) -> str:
-    """Begin a text with a capital, and leave its other letters as they are."""
-    return text[:1].upper() + text[1:]
 
 
 def find_meeting_kind(sentence: Sentence) -> str:

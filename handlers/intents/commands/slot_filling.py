@@ -7,10 +7,11 @@ from datetime import date, time
 from functools import partial
 from itertools import chain
 
+from handlers.formatting import capitalise
 from handlers.intents.classifier.models import FreeTextKind
 from handlers.intents.commands import free_text
 from handlers.intents.commands.command import Command, Verb, explain_unknown_name, name_units
-from handlers.intents.commands.free_text import EVERYBODY, PERSON, Wording, capitalise
+from handlers.intents.commands.free_text import EVERYBODY, PERSON, Wording
 from handlers.intents.definitions import ITEM, UNIT
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import FILLERS, OWN_UNIT, LastQuestion

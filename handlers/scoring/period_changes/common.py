@@ -81,4 +81,4 @@ def cap_deadlines_to_schedule(
 ) -> list[datetime]:
     """Sort the usual dates, each brought forward as far as the conference needs."""
     schedule = load_schedule(turn.session, period.cluster_id, period.year, period.code)
-    return sorted({min(at, schedule.fit_deadline(milestone, at, turn.now)) for at in usual})
+    return sorted({min(at, schedule.propose_deadline(milestone, at, turn.now)) for at in usual})

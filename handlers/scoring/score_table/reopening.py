@@ -93,7 +93,7 @@ def ask_second_office(turn: Turn, period_id: int) -> Screen:
         return show_request(turn, period, request)
     if not may_confirm(turn.session, turn.me, period, request, turn.today):
         return view.render_waiting(load_period_state(turn, period), request.why, turn.t)
-    state, offers = load_period_state(turn, period), list_review_deadlines(turn, period)
+    state, offers = load_period_state(turn, period), sorted(list_review_deadlines(turn, period))
     screen = view.ask_second_office(state, request.why, offers, turn.t)
     return _warn_of_reopening(turn, period, screen)
 

@@ -11,7 +11,7 @@ from handlers.i18n import Translator
 from handlers.route import pack
 from handlers.scoring.layouts import add_entries, list_warnings
 from handlers.scoring.period_changes import time_limits_view
-from handlers.scoring.period_changes.common import fit_deadline_to_schedule, warn_of_date
+from handlers.scoring.period_changes.common import warn_of_date
 from handlers.scoring.score_table import reopening_view
 from handlers.scoring.score_table import stage_changes_view as view
 from handlers.scoring.score_table.ranking import show_table
@@ -41,6 +41,7 @@ from models.scoring.visibility import build_reader
 from models.shared.dates import end_of_working_day, parse_moment
 from models.voting.actions.score_table_votes import publish_table
 from models.voting.queries.score_table_votes import find_approval
+from models.year.queries.review_deadlines import load_schedule
 from models.year.rules.review_deadlines import Milestone
 
 REVIEW_DAYS = (3, 1, 5)
@@ -66,11 +67,11 @@ def load_unit_scores(turn: Turn, opened: OpenSheet) -> tuple[ScoreTable, TableRo
 
 
 def list_review_deadlines(turn: Turn, period: Period) -> list[datetime]:
-    """Return the ends of objections to offer: the planned one, else the usual ones that fit."""
+    """Return the ends of objections to offer, fitted to the schedule, the usual one first."""
+    schedule = load_schedule(turn.session, period.cluster_id, period.year, period.code)
     usual = (end_of_working_day(turn.now, days) for days in REVIEW_DAYS)
-    return sorted(
-        {fit_deadline_to_schedule(turn, period, Milestone.OBJECTIONS, at) for at in usual}
-    )
+    fitted = (schedule.propose_deadline(Milestone.OBJECTIONS, at, turn.now) for at in usual)
+    return list(dict.fromkeys(fitted))
 
 
 @on.show("agreeing.close")
@@ -136,15 +137,12 @@ def _confirm_opening(turn: Turn, period: Period, until: datetime | None) -> Scre
             load_period_state(turn, period), awaited, turn.t, crossing=is_crossing
         )
     state = load_scores(turn, period)
-    unappraised = _list_unappraised(state)
-    if until is None:
-        usual = end_of_working_day(turn.now, REVIEW_DAYS[0])
-        proposed = fit_deadline_to_schedule(turn, period, Milestone.OBJECTIONS, usual)
-        offers = list_review_deadlines(turn, period)
-        return view.confirm_opening(state, unappraised, explaining, offers, turn.t, proposed)
-    screen = view.confirm_opening(state, unappraised, explaining, [until], turn.t, until)
-    warnings = list_warnings(warn_of_date(turn, period, Milestone.OBJECTIONS, until))
-    return replace(add_entries(screen, warnings), route=pack("agreeing.until", period.id, until))
+    offers = [until] if until else list_review_deadlines(turn, period)
+    unappraised, first = _list_unappraised(state), offers[0]
+    screen = view.confirm_opening(state, unappraised, explaining, offers, turn.t, first)
+    warnings = list_warnings(warn_of_date(turn, period, Milestone.OBJECTIONS, first))
+    screen = add_entries(screen, warnings)
+    return replace(screen, route=pack("agreeing.until", period.id, until)) if until else screen
 
 
 def _list_unappraised(state: ScoreTable) -> tuple[str, ...]:

@@ -8,7 +8,7 @@ from handlers.documents.paper_content import (
     Official,
     to_paper_text,
 )
-from handlers.formatting import office_name
+from handlers.formatting import capitalise, office_name
 from handlers.i18n import Translator
 from handlers.meetings.rollcall_view import format_hour
 from handlers.people.invitation_view import is_unnamed
@@ -46,8 +46,7 @@ def add_attendance(paper: Official, state: Minutes, part: str, t: Translator) ->
     if roll.absent:
         absent = "; ".join(_describe_absence(unit, t) for unit in roll.absent)
         paper.say(to_paper_text(t("Absent: %(units)s.", units=absent)))
-    quorum = describe_meeting_quorum(roll, t)
-    paper.say(quorum[:1].upper() + quorum[1:])
+    paper.say(capitalise(describe_meeting_quorum(roll, t)))
     if arrivals := _list_arrivals_after_first_vote(state, t):
         sentence = t("Arrived after voting had begun: %(units)s.", units="; ".join(arrivals))
         paper.say(to_paper_text(sentence))

@@ -5,6 +5,7 @@ for it.
 """
 
 from collections.abc import Sequence
+from contextlib import suppress
 from datetime import datetime
 
 from sqlmodel import Session, col, delete
@@ -19,7 +20,7 @@ from models.scoring.actions import cross_round
 from models.scoring.actions import period as period_act
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
-from models.shared.refusals import DateInPast, Refusal, UnknownButton
+from models.shared.refusals import DateInPast, UnknownButton
 from models.shared.tables import insert_new
 from models.shared.text import many_lines
 from models.shared.topic_names import cluster_topic
@@ -340,25 +341,17 @@ def list_move_modes(
 ) -> dict[MoveMode, tuple[StepMove, ...]]:
     """Return the valid ways to move a step, with its followers or alone, and their changes.
 
-    A way that would leave the year out of order is omitted; if both are equal, only `ALONE` is
-    returned. Raises what `list_step_changes` raises, and what `require_order` raises if no way is
-    left.
+    A way that would leave the year out of order is omitted. If both would, or both are equal, only
+    `ALONE` is returned. Raises what `list_step_changes` raises.
     """
-    changes_by_way: dict[MoveMode, tuple[StepMove, ...]] = {}
-    refused: list[Refusal] = []
-    for way in MoveMode:
-        changes = list_step_changes(calendar, step, at, now, along=way is MoveMode.ALONG)
-        try:
+    alone = list_step_changes(calendar, step, at, now, along=False)
+    along = list_step_changes(calendar, step, at, now, along=True)
+    changes_by_way = {}
+    for way, changes in ((MoveMode.ALONG, along), (MoveMode.ALONE, alone)):
+        with suppress(StepsOutOfOrder, DateOutsideYear):
             require_order(calendar, changes)
-        except (StepsOutOfOrder, DateOutsideYear) as no:
-            refused.append(no)
-        else:
             changes_by_way[way] = changes
-    if not changes_by_way:
-        raise refused[-1]
-    if changes_by_way.get(MoveMode.ALONG) == changes_by_way.get(MoveMode.ALONE):
-        del changes_by_way[MoveMode.ALONG]
-    return changes_by_way
+    return changes_by_way if changes_by_way and along != alone else {MoveMode.ALONE: alone}
 
 
 def move_step(
@@ -389,7 +382,8 @@ def move_step(
         return ()
     if tuple(shown) != changes:
         raise StepMovedMeanwhile
-    require_order(calendar, changes)
+    if len(changes) > 1:  # one step may be out of order: the head was warned
+        require_order(calendar, changes)
     for change in changes:
         _write(session, me, calendar, change, now)
     session.flush()  # a step that had its usual date has only just got a row

@@ -29,6 +29,7 @@ from models.year.queries.suggested_dates import list_suggested_steps
 from models.year.rules.review_deadlines import Milestone, Schedule
 from models.year.rules.steps import (
     FOLLOWERS,
+    LATER,
     USUAL,
     Copied,
     StepMove,
@@ -230,7 +231,8 @@ class YearCalendar:
         if not changes and self.is_dossier_early and self.state(YearStep.DOSSIER).at > now:
             return YearStep.YEAR_REVIEW, YearStep.DOSSIER
         plan, moved = moved_plan(self.plan, changes), {change.step for change in changes}
-        coming = {x.step for x in self.steps if x.at > now and not (x.done or self.is_optional(x))}
+        ahead = (x for x in self.steps if x.at > now or x.is_held(now))
+        coming = {x.step for x in ahead if not (x.done or self.is_optional(x))}
         ignored = {*YearStep} - coming - moved | find_unordered(plan)
         return find_disorder(plan, moved or coming, ignored)
 
@@ -344,7 +346,7 @@ def build_calendar(
     cluster, row = records.clusters[0], next(iter(records.years), None)
     units = {member.unit_id: member.short_name for member in records.members}
     heads = {term.unit_id for term in records.offices if term.office is Office.HEAD}
-    steps.sort(key=lambda state: state.at)
+    steps = sorted(steps, key=lambda state: find_listed_date(state, steps))
     features = read_features(cluster.features)
     hidden = {step for step, feature in _FEATURE_OF.items() if feature not in features}
     states = {state.step: state for state in steps}
@@ -365,6 +367,13 @@ def build_calendar(
         hidden=tuple(state for state in steps if state.step in hidden),
         reviews=reviews,
     )
+
+
+def find_listed_date(state: StepState, steps: Iterable[StepState]) -> datetime:
+    """Return where a step is listed: at its date, but a finished one not after its conference."""
+    later = LATER[state.step] if state.done and state.step is not YearStep.DOSSIER else ()
+    conferences = {review.conference for review in REVIEW_OF.values()}.intersection(later)
+    return min([state.at, *(other.at for other in steps if other.step in conferences)])
 
 
 def _steps(records: YearRecords, key: Key, year_end: Schedule, now: datetime) -> list[StepState]:

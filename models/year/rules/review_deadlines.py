@@ -157,6 +157,11 @@ class Schedule:
         is_short = at < at_hour(local_date(full_day), time(_EVENING[0])) and full_day < meeting_at
         return full_day if is_short else at
 
+    def propose_deadline(self, milestone: Milestone, usual: datetime, now: datetime) -> datetime:
+        """Choose a deadline to offer the head: even a published one ends by the next meeting."""
+        at = self.fit_deadline(milestone, usual, now)
+        return min(at, self.find_next_meeting(now) or at)
+
     def fit_grace_days(self, due_at: datetime, usual: int) -> int:
         """Count the late days that fit after a self-scoring deadline."""
         meeting_at = self.find_next_meeting(due_at)

@@ -81,6 +81,18 @@ def test_an_adopted_deadline_holds_even_if_a_meeting_is_put_before_it():
     assert end == at("05/01 17:00")
 
 
+@pytest.mark.parametrize("milestone", [Milestone.APPRAISAL, Milestone.OBJECTIONS])
+@pytest.mark.parametrize(
+    ("published", "expected"), [("06/01 17:00", "06/01 17:00"), ("15/01 11:00", "07/01 08:00")]
+)
+def test_no_deadline_is_proposed_after_the_conference(milestone, published, expected):
+    schedule = Schedule(CONFERENCE, {milestone: at(published)})
+
+    end = schedule.propose_deadline(milestone, at("31/12 23:59"), at("28/12 09:00"))
+
+    assert end == at(expected)
+
+
 def test_a_usual_deadline_ends_before_a_coming_preparatory_meeting():
     schedule = Schedule(CONFERENCE, preparatory_at=at("04/01 08:00"))
     usual = at("05/01 17:00")
