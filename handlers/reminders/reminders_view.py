@@ -22,6 +22,7 @@ from handlers.reminders.duty_view import (
     warn_of_unsubmitted_sheet,
 )
 from handlers.reminders.public_duties_view import PublicDuties, describe_public_duties
+from handlers.route import pack
 from handlers.screen import (
     Button,
     Screen,
@@ -339,15 +340,24 @@ def format_snoozed(until: datetime, t: Translator, now: datetime | None = None) 
 
 
 def render_own_duties(
-    duties: Sequence[Duty], names: Names, page: int, now: datetime, t: Translator
+    duties: Sequence[Duty],
+    names: Names,
+    page: int,
+    now: datetime,
+    t: Translator,
+    request_ids: Sequence[int] = (),
 ) -> Screen:
-    """List the duties of the person's units, the nearest first."""
+    """List the requests to answer, then the duties of the person's units, the nearest first."""
+    requests = (
+        Entry(t("Your confirmation is needed"), to=pack("consent.show", request_id))
+        for request_id in request_ids[:PER_PAGE]
+    )
     current = select_page(duties, page, PER_PAGE, "reminders.mine")
     nothing = t("Nothing is waiting for the unit just now. A message will come when something is.")
     layout = Layout(
         t("What is to be done"),
-        body="" if duties else nothing,
-        entries=tuple(_make_entry(duty, names, now, t) for duty in current.rows),
+        body="" if duties or request_ids else nothing,
+        entries=(*requests, *(_make_entry(duty, names, now, t) for duty in current.rows)),
     )
     pending = (button(t("Scheduled reminders"), "reminders.pending", role="link"),)
     return compose(layout, (*current.turning, pending, make_home_row(t)), route="reminders.mine")

@@ -28,7 +28,7 @@ from tests.notifications.mail_helpers import opens_a_period
 from tests.page.visitor import Visitor, served
 from tests.stage import CLUSTER
 from tests.zalo.platforms import Chat
-from tests.zalo.zalo_chat_helpers import answered, join_without_page, start
+from tests.zalo.zalo_chat_helpers import answered, join_without_page, notified, start
 
 AGREE = "Đúng, tôi đồng ý"
 WRONG_CODE = "K7M29-QXA4D"
@@ -205,8 +205,7 @@ async def test_a_held_seat_is_taken_by_consent_and_never_by_its_pin(stage, is_su
     assert find_member(newcomer) is None
 
     await stage.later(minutes=11)
-    await holder.send("menu")
-    await holder.send("A")
+    await notified(stage)
 
     assert holder.key("Tôi xác nhận") != "A"
 

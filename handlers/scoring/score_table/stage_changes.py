@@ -14,6 +14,7 @@ from handlers.scoring.period_changes import time_limits_view
 from handlers.scoring.period_changes.common import warn_of_date
 from handlers.scoring.score_table import reopening_view
 from handlers.scoring.score_table import stage_changes_view as view
+from handlers.scoring.score_table.approval_words import summarize_approval
 from handlers.scoring.score_table.ranking import show_table
 from handlers.scoring.sheets.on_behalf.proxy_offer import offer_proxy_sheet_entry
 from handlers.screen import Screen
@@ -35,7 +36,7 @@ from models.scoring.queries.score_table.self_scores import (
     was_appraised_last_year,
 )
 from models.scoring.queries.time_limits import Timer, list_limits
-from models.scoring.rules.stages import Stage
+from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.tables import Period
 from models.scoring.visibility import build_reader
 from models.shared.dates import end_of_working_day, parse_moment
@@ -122,7 +123,7 @@ def confirm_next_step(turn: Turn, period_id: int) -> Screen:
         return offer_proxy_sheet_entry(
             turn, period, view.confirm_locking(state, waiting, turn.now, turn.t)
         )
-    if period.stage is Stage.LOCKED:
+    if period.stage is Stage.LOCKED and not state.approval.needs_vote:
         return view.confirm_publishing(state, turn.t)
     return show_table(turn, period_id)
 
@@ -210,10 +211,14 @@ def write_stage_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
         return None
     state = load_period_state(turn, period)
     own = people_access.list_own_unit_ids(turn.me, period.cluster_id)
+    letter = render(state, turn.t)
     if reached_stage is Stage.PUBLISHED and len(own) == 1:
         total = load_agreed_totals(turn.session, period.id).get(min(own))
-        return view.render_published_letter(state, turn.t, total)
-    letter = render(state, turn.t)
+        letter = view.render_published_letter(state, turn.t, total)
+    if reached_stage.is_fixed and find_approval(turn.session, period) is TableApproval.OVERRULED:
+        return add_entries(
+            letter, list_warnings(summarize_approval(TableApproval.OVERRULED, turn.t))
+        )
     if reached_stage is not Stage.APPRAISAL:
         return letter
     for duty in own_duties(turn.session, turn.me, turn.now):

@@ -93,7 +93,11 @@ async def test_a_rejected_table_is_locked_only_with_a_second_office(either_stage
     await presses(head, f"agreeing.agreed:{review.period_id}")
     assert "dù các đơn vị đã biểu quyết không thông qua" in living(head)
     assert stage.period().stage is Stage.REVIEW
-    await confirm_from_home(deputy)
+    await deputy.send("/tasks")
+    await deputy.tap("Cần đồng chí xác nhận")
+    await deputy.tap("Tôi xác nhận")
+    await stage.later(seconds=2)
+    assert "không thông qua bảng điểm" in next(x for x in deputy.texts if "Đã thống nhất và" in x)
     await presses(head, f"agreeing.published:{review.period_id}")
 
     assert stage.period().stage is Stage.PUBLISHED
