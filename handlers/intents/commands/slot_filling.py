@@ -22,6 +22,7 @@ from handlers.intents.parsing.dates_and_times import (
     SPAN,
     TIMES,
     VAGUE,
+    list_other_days,
     mark_bare_day,
     read_moment,
 )
@@ -178,7 +179,7 @@ def _read_with_reason(facts: Facts, verb: Verb, wording: Wording, last: LastQues
 
 def _read_more_time(facts: Facts, wording: Wording, last: LastQuestion) -> Command:
     command, frame = _read_with_reason(facts, Verb.EXTEND, wording, last), wording.frame
-    if not (command.at or command.days):
+    if not (command.at or command.days or list_other_days(frame)):
         command = fill_time(facts, command, mark_bare_day(frame.drop(VAGUE)))
     if not facts.look_up("run"):
         others = set(frame.list_values(UNIT)) - {facts.unit}

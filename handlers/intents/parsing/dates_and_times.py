@@ -39,8 +39,12 @@ _HOURS = (
     r"(?: rưỡi)?"
     r"(?: (?:sáng|trưa|chiều|đêm|tối(?! (?:không|sẽ|muốn|bận))))?"
 )
-_OF_OTHER_CALENDAR = rf"{DAY} (?:âm(?: lịch)?|tết|năm (?:sau|tới))|{SPAN} làm việc"
-"""The words beside these times change them."""
+_LUNAR = "âm lịch|lịch (?:âm|ta)|rằm|(?:tháng|ra) giêng|tháng chạp(?! hành| nhận)"
+_OF_OTHER_CALENDAR = (
+    rf"(?:(?:{DAY}(?: ,| theo)?|ngày|{_NUMBER}) )*(?:{_LUNAR})(?: (?:{_LUNAR}|{DAY}|tháng [0-9]+))*"
+    rf"|{DAY} (?:âm|âl|al|tết|giêng|chạp|năm (?:sau|tới))|[0-9]{{1,2}} tết|{SPAN} làm việc"
+)
+"""These look like a day, but are counted otherwise."""
 _WEEK_DAYS = 7
 
 
@@ -58,8 +62,13 @@ def mark_times(sentence: Sentence) -> Sentence:
         )
         .mark(rf"(?P<count>{_NUMBER}|nửa) (?P<unit>phút|tiếng)", MINUTES, _count_minutes)
         .mark(r"(?:tuần|tháng) (?:sau|tới)|(?:vài|ít|dăm) (?:ba )?(?:ngày|hôm)", VAGUE, str)
-        .mark(_OF_OTHER_CALENDAR, VAGUE, str)
+        .mark(_OF_OTHER_CALENDAR, VAGUE, lambda _: _OF_OTHER_CALENDAR)
     )
+
+
+def list_other_days(sentence: Sentence) -> list[str]:
+    """List the days of another calendar as they were typed: “23 tháng chạp”."""
+    return [sentence.text[i:j] for _, i, j, value in sentence.tokens if value == _OF_OTHER_CALENDAR]
 
 
 def mark_bare_day(sentence: Sentence) -> Sentence:
@@ -113,7 +122,7 @@ def read_moment(
         part = ""
     if not days and not typed_hours and not (part and day):
         return None
-    if not days and sentence.list_values(VAGUE):
+    if list_other_days(sentence) or (not days and sentence.list_values(VAGUE)):
         raise NotADate(", ".join(sentence.list_typed(*TIMES)))
     # In “dời từ 8h sang 14h” the last hour counts, and in “từ 8h đến 11h” the first.
     typed_hours = (

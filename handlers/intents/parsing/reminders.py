@@ -291,6 +291,8 @@ def _list_leftovers(when: Sentence, before: Sentence, words: Sentence) -> tuple[
     has_day = when.find(f"{times.DAY}|{times.SPAN}|{times.AHEAD}")
     if when.find(times.HOUR) and not (has_day or words.find("họp|hội nghị")):
         doubts += words.drop(f"(?:{_OF_OTHER_TIME}) {_TIME_PHRASE}").list_typed(times.DAY)
+    other_days = times.list_other_days(words) if when.tokens else []
+    doubts += [x for x in other_days if not has_day or x.lower() in ("âm lịch", "am lich")]
     return tuple(doubts)
 
 
