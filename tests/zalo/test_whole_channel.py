@@ -57,6 +57,14 @@ async def test_words_that_do_nothing_are_told_the_way(stage):
     assert "Nhắn MỞ để mở biểu quyết" in await head.send("được rồi, mở đi")
 
 
+async def test_a_quick_vote_on_the_score_table_offers_the_real_one_first(stage):
+    head, _ = await join_without_page(stage, "Cục Thuế", "Kho bạc")
+    reply = await head.send("mở biểu quyết thông qua bảng điểm thi đua")
+
+    assert "không có giá trị thông qua bảng điểm" in reply
+    assert "A. Thông qua bảng điểm thi đua" in reply
+
+
 async def test_verbs_set_the_dates_and_open_the_review(stage):
     (head,) = await join_without_page(stage, "Cục Thuế")
     await head.choose("Chọn ngày hội nghị")

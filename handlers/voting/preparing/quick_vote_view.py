@@ -1,5 +1,6 @@
 """The screens of a quick vote."""
 
+import re
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
@@ -13,6 +14,7 @@ from handlers.screen import Screen, button, compose, join_lines, shorten_names, 
 from handlers.voting.majority_words import format_share
 from handlers.voting.preparing.motion_rules_view import QUORUMS
 from handlers.voting.words import as_links, describe_voting_duration, name_absent_rule
+from models.shared.text import fold_text
 from models.voting.rules.motion_edits import MotionContent
 
 AT_MEETING: tuple[int, ...] = (5, 10, 30)
@@ -20,6 +22,7 @@ REMOTE = (60, 24 * 60, 3 * 24 * 60)
 """The minutes on offer; the middle one is preselected."""
 DURATIONS = range(5, 7 * 24 * 60 + 1)
 """The minutes that can be typed with the question."""
+_ON_SCORE_TABLE = re.compile(r"\bbang (tong hop )?diem\b|\bket qua cham diem\b|\bdiem thi dua\b")
 
 
 class QuickQuestion(NamedTuple):
@@ -113,6 +116,10 @@ def render_question_preview(
         *as_links(other, button(quorum, "quick.quorum", cluster_id, minutes)),
         (button(t("🏠 Home"), "home.show", role="back"),),
     )
+    if _ON_SCORE_TABLE.search(fold_text(content.title)):
+        warning = Entry(t("A quick vote does not approve the score table."), warns=True)
+        real = button(t("Approve the score table"), "agenda.list", cluster_id)
+        layout, rows = replace(layout, entries=(warning, *warnings)), ((real,), *rows)
     route, asks = pack("quick.new", cluster_id, minutes), pack("quick.typed", cluster_id, minutes)
     kept = {"quick": list(question), "quick_minutes": minutes}
     return compose(layout, rows, route=route, asks=asks, kept=kept)
