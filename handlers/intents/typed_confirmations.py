@@ -10,7 +10,7 @@ from typing import NamedTuple
 from markupsafe import Markup
 
 from handlers.field_kinds import ForOthers
-from handlers.intents.conversation_keys import PROPOSAL
+from handlers.intents.conversation_keys import PROPOSAL, SET_ASIDE
 from handlers.intents.current_screen import TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.fields.unconfirmed_text import TextProposal, get_kind
@@ -55,8 +55,8 @@ def serve_yes_or_no(turn: Turn, place: TypingPlace) -> TypedPress | Screen | Non
     main, refusal = _find_main_action(place), _find_refusal(turn, place)
     sentence = Sentence.read(turn.text)
     rest = sentence.drop(f"{_MILD}|{POLITE}")
-    is_cancel = match_control_phrase(extract_meaningful_words(turn.text)) is ControlWord.CANCEL
-    if refusal and (is_cancel or rest.find(_DENIAL) or ends_by_keeping(turn.text)):
+    control, is_no = match_control_phrase(extract_meaningful_words(turn.text)), rest.find(_DENIAL)
+    if refusal and (control is ControlWord.CANCEL or is_no or ends_by_keeping(turn.text)):
         return TypedPress(refusal.to)
     trials = [link for link in place.buttons if link.to.startswith("sheet.propose")]
     if len(trials) == 1 and rest.find("^(?:ghi|lưu)(?: như)?$") and not refusal:
@@ -70,7 +70,9 @@ def serve_yes_or_no(turn: Turn, place: TypingPlace) -> TypedPress | Screen | Non
     if rest.find("^(?:gửi|nộp)$") and (main is None or main.to.startswith("sheet.rest")):
         # “gửi đi” asks to submit even an incomplete sheet, not to give the rest full marks.
         main = next((x for x in place.actions if x.to.startswith("sheet.submit")), None)
-    if main and rest.find(_DENIAL):
+    # An offer to use a text elsewhere was the last question, so the field gets no yes or no.
+    is_offered = SET_ASIDE in turn.kept and TextProposal(*turn.kept[SET_ASIDE]).asks != place.asks
+    if (is_no and (main or is_offered)) or (is_offered and control is ControlWord.YES_OR_NO):
         return place.redraw().with_notice(turn.t("All right, nothing has been done."))
     if main is None or has_other_words or not (rest.tokens or sentence.find(_MILD)):
         return None

@@ -394,3 +394,78 @@ async def test_a_day_that_may_be_the_questions_is_not_taken_for_the_deadline(sta
     await head.send("ngày 14/12")
 
     assert "Hạn 17:00 thứ Sáu 13/11" in head.card
+
+
+async def test_a_lunar_date_is_asked_about_wherever_a_time_is_read(stage, period):
+    head = await stage.head()
+    await head.tap_data("help.show")
+    for text in (
+        "gia hạn cho Hải quan đến ngày 23 tháng chạp",
+        "lùi hạn nộp từ 20/11 sang 23 tháng chạp",
+        "mời họp 14h ngày 20 tháng giêng âm lịch tại hội trường",
+    ):
+        assert "Ngày nào?" in reply_to(stage, head, text), text
+    for text, leftover in (
+        ("9h nhắc tôi cúng ngày 23 tháng chạp", "ngày 23 tháng chạp"),
+        ("nhắc tôi 15/12 đi họp họ (âm lịch)", "âm lịch"),
+    ):
+        assert reply_to(stage, head, text).text == leftover
+
+
+async def test_a_relative_change_counts_from_the_saved_points_on_every_screen(stage, period):
+    member, sheet_id = await stage.joins("Hải quan"), period.sheet_of("Hải quan")
+    await member.tap_data(f"sheet.show:{sheet_id}")
+    await member.send("2=18,5\n3=90%")
+    changes = {
+        "cải cách hành chính bớt 1 điểm": "17,5",
+        "cải cách hành chính giảm 1 điểm": "17,5",
+        "à cải cách hành chính bớt đi nửa điểm": "18",
+        "giải ngân bớt 1 điểm": "7",
+    }
+    at_item = {"bớt 1 điểm": "17,5", "thêm 1 điểm": "19,5", "2=trừ 1 điểm": "17,5"}
+    for route, further in (
+        ("home.show", {}),
+        (f"sheet.show:{sheet_id}", {}),
+        (f"sheet.item:{sheet_id}:2", at_item),
+    ):
+        await member.tap_data(route)
+        for text, points in (changes | further).items():
+            assert f"thành <b>{points} điểm" in str(reply_to(stage, member, text)), (route, text)
+    await member.tap_data(f"sheet.item:{sheet_id}:1")
+
+    assert "Ghi <b>29 điểm" in reply_to(stage, member, "trừ 1 điểm")
+
+    await member.send("27")
+
+    assert "thành <b>26,5 điểm" in reply_to(stage, member, "à nhầm, bớt nửa điểm")
+
+
+@pytest.mark.parametrize("word", ["không", "có"])
+async def test_yes_or_no_to_the_offer_of_a_note_is_no_result(stage, period, word):
+    member = await stage.joins("Hải quan")
+    await member.tap_data(f"sheet.item:{period.sheet_of('Hải quan')}:2")
+    await member.send("cái này khó nói lắm em")
+
+    assert "Dùng làm ghi chú" in member.buttons
+
+    await member.send(word)
+
+    assert "chưa làm gì" in member.card
+
+    await member.send("không")
+
+    assert "Ghi 0 điểm" in member.card
+
+
+async def test_a_quick_vote_on_the_score_table_points_to_the_real_one(stage, period):
+    head, warning = await stage.head(), "không có giá trị thông qua bảng điểm"
+
+    assert warning not in reply_to(stage, head, "mở biểu quyết thông qua địa điểm họp")
+
+    await head.send("mở biểu quyết thông qua bảng điểm thi đua")
+
+    assert warning in head.card
+
+    await head.tap("Thông qua bảng điểm thi đua")
+
+    assert "Biểu quyết, kết quả" in head.card

@@ -1,7 +1,6 @@
 """Read a sentence that answers an item which is not on screen: “sửa mục I.1.1 thành 98%”."""
 
 import re
-from decimal import Decimal
 
 from handlers.intents.definitions import ITEM, UNIT
 from handlers.intents.facts import Facts
@@ -10,6 +9,7 @@ from handlers.intents.parsing import grammar
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.scoring.sheets.answer_confirmation_view import OR
+from handlers.scoring.sheets.loading import load_sheet
 from handlers.screen import Button, button
 from models.criteria.rules.readings import list_readings
 from models.criteria.rules.sentence_answers.answers import (
@@ -18,9 +18,10 @@ from models.criteria.rules.sentence_answers.answers import (
     read_worded_answer,
 )
 from models.criteria.rules.sentence_answers.idioms import standardize_name
-from models.criteria.rules.sentence_answers.sentences import names_item
+from models.criteria.rules.sentence_answers.sentences import names_item, write_figure
 from models.criteria.rules.spoken_answers import strip_wording
-from models.criteria.rules.table import Item
+from models.scoring.queries.sheets.sheet import ItemState
+from models.scoring.rules.appraiser_replies import split_off_difference
 from models.scoring.rules.clauses import Clause, list_unused
 from models.scoring.rules.sheet_shortcuts import drop_rest_clause
 from models.shared.leftovers import find_leftovers
@@ -28,7 +29,7 @@ from models.shared.leftovers import find_leftovers
 PROPOSING = "sheet.propose"
 _FIGURES_AT_MOST = 24
 _BARE_FIGURE = re.compile(r"[0-9][0-9.,/]{0,15}")
-_STATES_VALUE = r"[0-9]\S*|thành|là|đạt|được|sang|xếp loại"
+_STATES_VALUE = r"[0-9]\S*|thành|là|đạt|được|sang|xếp loại|nửa điểm"
 
 
 def is_correction(sentence: Sentence) -> bool:
@@ -48,7 +49,7 @@ def link_saved_item(facts: Facts, text: str, last: LastQuestion) -> Button | Non
     saved, shown = facts.get_item(last.answered), facts.get_item(last.item)
     if saved is None or shown is None or names_item(shown, standardize_name(text)):
         return None
-    figures = read_figures(saved, text)
+    figures = read_figures(load_sheet(facts.turn, facts.sheet or 0).items[saved.code], text)
     if not (figures and (saved.tiers or list_figures(saved, text))):
         return None
     is_plain = not (saved.tiers or saved.counted or OR in figures)
@@ -56,10 +57,17 @@ def link_saved_item(facts: Facts, text: str, last: LastQuestion) -> Button | Non
     return button(label, PROPOSING, facts.sheet, last.answered, figures)
 
 
-def read_figures(item: Item, text: str, target: Decimal | None = None) -> str:
+def read_figures(state: ItemState, text: str) -> str:
     """Return a text's answer, or the choices that it leaves, for a button; empty if it has none."""
-    text = drop_rest_clause(text)
-    readings = list_readings(item, text, target)
+    item, text = state.item, drop_rest_clause(text)
+    difference, rest = split_off_difference(text)
+    # “bớt 1 điểm” counts from the saved points, but “chậm 2 lần, trừ 1 điểm” is a new result.
+    if difference and state.answer and state.points is not None and state.points >= 0:
+        points = write_figure(state.points + difference.points)
+        if item.is_given or points.startswith("-"):
+            return points
+        text = text if re.search("[0-9]", rest) else f"{points} điểm"
+    readings = list_readings(item, text, state.target)
     if readings != [text] or _BARE_FIGURE.fullmatch(text):
         return OR.join(x if x != text else strip_wording(x) for x in readings)
     reading = read_worded_answer(item, text)
@@ -77,16 +85,16 @@ def link_proposal(
         facts.look_up("run") and {*sentence.list_values(UNIT)} - {facts.unit}
     ):
         return None  # the figure is about another unit's sheet
-    number = _find_item(facts, sentence, last, intent)
+    sheet, number = facts.sheet or 0, _find_item(facts, sentence, last, intent)
     item = facts.get_item(number) if number else None
     if item is None or not sentence.find(_STATES_VALUE) or not facts.unsent:
         return None
-    text = remove_item_codes(sentence)
-    unused = list_unused(Clause((item,), text, text), lambda x: [read_figures(item, x.words)])
-    if not (figures := read_figures(item, text)) or find_leftovers(unused):
+    text, state = remove_item_codes(sentence), load_sheet(facts.turn, sheet).items[item.code]
+    unused = list_unused(Clause((item,), text, text), lambda x: [read_figures(state, x.words)])
+    if not (figures := read_figures(state, text)) or find_leftovers(unused):
         return None
     label = facts.turn.t("Enter it for %(code)s", code=item.code)
-    return button(label, PROPOSING, facts.sheet, number, figures)
+    return button(label, PROPOSING, sheet, number, figures)
 
 
 def _find_item(facts: Facts, sentence: Sentence, last: LastQuestion, intent: str) -> int:

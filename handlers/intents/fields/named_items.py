@@ -81,7 +81,8 @@ def propose_named_items(turn: Turn, place: TypingPlace) -> Reply | None:
     message = amendment or turn.text
     text, sentence = drop_rest_clause(message), Sentence.read(message[:LONGEST])
     has_rest = text != message
-    if ("=" in text and not has_rest) or not _may_state_results(place, sentence):
+    is_for_field = "=" in text and not (has_rest or split_off_difference(text)[0])
+    if is_for_field or not _may_state_results(place, sentence):
         return None
     if _is_lone_answer(place, turn.text) or (sheet := _find_open_sheet(turn, place)) is None:
         return None
@@ -96,6 +97,8 @@ def propose_named_items(turn: Turn, place: TypingPlace) -> Reply | None:
     is_named = first.code or (first.name and (is_list or not is_shown))
     rejects_shown = amendment and not split_off_address(amendment).corrects_last
     amends = is_correction(sentence) if is_list else rejects_shown
+    if first.item and sheet.items[first.item.code].answer and not is_correction(sentence):
+        amends = bool(amends or split_off_difference(first.value)[0])  # the field knows no base
     if not (has_rest or others or (first.items and (is_named or amends))):
         follow = _ask_which_item if place.is_at_item else _follow_question
         return follow(turn, place, sheet, first)
@@ -246,7 +249,6 @@ def _find_shown_page(place: TypingPlace, sheet: SheetView, number: int) -> PartP
 
 def _read_clause(sheet: SheetView, clause: Clause, item: Item) -> str:
     """Return a clause's figures. Its name may tell which fault is counted, so it is read too."""
-    state = sheet.items[item.code]
     if says_unknown(clause.words) or not (clause.words or _may_answer_in_name(clause, item)):
         return ""
     if (
@@ -255,9 +257,6 @@ def _read_clause(sheet: SheetView, clause: Clause, item: Item) -> str:
         and _MET.fullmatch(strip_wording(clause.value))
     ):
         return write_figure(item.max)
-    difference = split_off_difference(clause.value)[0]
-    if difference and item.is_given and state.answer and state.points is not None:
-        return write_figure(state.points + difference.points)
     texts = [clause.value, clause.words]
     if item.is_given:
         texts.append(parse_points_and_reason(clause.value).value)
@@ -269,7 +268,7 @@ def _read_clause(sheet: SheetView, clause: Clause, item: Item) -> str:
         texts.insert(0, clause.text)  # “3 đề tài” are no points
     elif clause.name and (item.counted[1:] or not is_bare_answer(item, clause.value)):
         texts.insert(0 if item.counted else 2, clause.text)
-    readings = (read_figures(item, text, state.target) for text in texts if text)
+    readings = (read_figures(sheet.items[item.code], text) for text in texts if text)
     return next(filter(None, readings), "")
 
 
@@ -291,6 +290,8 @@ def _is_request(turn: Turn, place: TypingPlace, sheet: SheetView, clauses: list[
     if valued[1:] or any(is_bare_answer(x.items[0], x.value) for x in valued if place.is_at_sheet):
         return False
     first = clauses[0]
+    if valued and first.value and not split_off_difference(first.value)[1]:  # only “bớt 1 điểm”
+        return False
     if not valued and (not place.is_at_sheet or (sheet.loaded.find(first.code) in first.items)):
         return True
     request = read_message(turn, turn.text, place.exchange)[0]
