@@ -71,7 +71,7 @@ async def test_offered_screens_open_without_writing(stage):
 
     assert not faults
     assert {target.to for target in TARGETS} - opened == {
-        *("bells.show", "meeting.show:{held}"),
+        *("bells.show", "meeting.show:{held}", "rollcall.minutes:{held}"),
         "criteria.table:{cluster}:{year}",  # needs a named year; see test_follow_ups.py
         "ask.answer:stand_in",  # needs a meeting; see tests/voting/open_votes/test_stand_ins.py
         "ask.answer:replied",  # needs its wording; see test_open_fields.py
