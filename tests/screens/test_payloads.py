@@ -13,8 +13,12 @@ from tests.architecture_helpers import ROOT, sources
 BUTTON_TABLES = ("ROUTES", "ACTS", "IDEMPOTENT_ACTS")
 TABLE_OF_FIELD = {"asks": "ANSWERS", "fills": "FORMS", "takes": "FILES"}
 ROUTE_POSITION = {"button": 1, "pack": 0}
-MAY_READ_BY_POSITION = {"handlers/arguments.py", "handlers/released/scoring.py"}
-"""The first does it for all handlers; the second keeps a released function for scripts."""
+MAY_READ_BY_POSITION = {
+    "handlers/people/second_office.py",
+    "handlers/arguments.py",
+    "handlers/released/scoring.py",
+}
+"""They store a payload whole, read it for all handlers, and keep a released function."""
 
 
 def count_values(nodes, assigned):

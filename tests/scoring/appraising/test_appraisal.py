@@ -109,7 +109,7 @@ async def test_points_that_the_item_cannot_have_are_refused(stage):
     await to_item(head)
     for typed, words in (
         ("100,01 vì làm tốt lắm", "vượt mức tối đa cho phép (100)"),
-        ("-1 vì làm chưa tốt", "nhỏ hơn 0"),
+        ("-96 vì làm chưa tốt", "nhỏ hơn 0"),
         ("90,555 vì làm tròn số", "nhập 90555 hoặc 90,56"),
         ("1.000 vì nhầm dấu", "nhập 1000 hoặc 1"),
         ("90 vì " + "x" * 1001, "tối đa 1000"),

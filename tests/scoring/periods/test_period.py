@@ -420,7 +420,7 @@ async def test_a_school_scores_by_weeks_and_months_come_of_them(stage):
         stage.do(lambda s, p=period_id, n=points: agreed(s, p, {2: n, 3: "60"}))
     await head.tap("Tháng 9/2026")
 
-    assert "Tuần 1/2026 · ✅ đã chốt\nTuần 3/2026 · ✅ đã chốt\nTuần 2/2026 · không mở" in head.card
+    assert "Tuần 1/2026 · ✅ đã khóa\nTuần 3/2026 · ✅ đã khóa\nTuần 2/2026 · không mở" in head.card
 
     await head.tap("Lập bảng điểm")
     await head.tap("Xem bảng tổng hợp điểm")

@@ -104,8 +104,10 @@ async def test_several_named_items_are_proposed_together(stage, rest):
     await phone.send(f"II.2.1 và II.2.2 loại tốt, II.1.3 không đạt, II.9.9 tốt{rest}")
 
     assert "“II.9.9 tốt”" in phone.card
+    await phone.send("đúng")
     assert read_answers(stage) == {}
 
+    await phone.send("II.2.1 và II.2.2 loại tốt, II.1.3 không đạt")
     await phone.send("đúng")
 
     assert read_answers(stage) == {

@@ -371,7 +371,7 @@ async def test_the_explanation_can_always_be_read_again(stage):
     await phone.tap("🗳 Bỏ phiếu")
     await phone.tap("Phiếu kín nghĩa là gì")
     assert "Những giới hạn cần biết" in phone.card
-    assert "Người có toàn quyền đối với máy chủ" in phone.card
+    assert "nếu chạy trên máy văn phòng, người đó thường là chủ trì" in phone.card
     await phone.tap("Trở lại phiếu")
 
     assert phone.buttons[0] == "Đồng ý"

@@ -71,6 +71,8 @@ async def test_a_rejected_table_is_not_locked_and_can_be_put_again(stage, scored
     assert "Chưa thông qua" in scored.text
     assert stage.period().stage is Stage.REVIEW
     await scored.follow("Mở bỏ phiếu lại")
+    await scored.phone.enter("Đã giải trình thêm")
+    await scored.follow("Mở bỏ phiếu")
     await scored.vote(*["yes"] * 8)
     assert stage.period().stage is Stage.LOCKED
 

@@ -525,7 +525,7 @@ async def test_a_reopened_conference_is_closed_on_a_later_day(stage):
 async def test_the_name_of_the_way_back_is_not_taken_for_a_question(stage):
     hall = await begin_election(stage)
     await hall.tap("Biểu quyết nhanh")
-    await hall.phone.send("điều hành hội nghị")
+    await hall.phone.send("điều hành cuộc họp")
 
     assert hall.card.route.startswith("chair.show")
 
