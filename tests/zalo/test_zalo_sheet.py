@@ -113,11 +113,8 @@ async def test_an_appraisal_says_each_thing_once(stage):
 
     assert saved.startswith("✅ Đã lưu P2.4: 10 → 7")
     assert "thiếu hồ sơ" not in saved
-
-    await head.choose("mục còn lại")
-
-    assert "10 → 7 · thiếu hồ sơ" in await head.send("chốt")
-    assert await head.send("gửi") == "📨 Đang gửi kết quả thẩm định cho đơn vị."
+    assert saved.endswith("Nhắn CHỐT để công nhận bảng này.")
+    assert (await head.send("chốt")).startswith("✅ Đã công nhận và đang gửi kết quả")
 
     await notified(stage)
 

@@ -325,10 +325,11 @@ def _show_next_item(turn: Turn, sheet_id: int, *saved_codes: str) -> Screen:
     )
     item = None if saved_codes[1:] else appraisal.after(saved_codes[0])
     if RETURN_ROUTE in turn.kept or item is None:
-        screen = _render_sheet(turn, appraisal)
+        screen = _render_sheet(turn, appraisal).with_notice(notice)
+        screen = keep_to_notice(screen) if turn.by_zalo else screen
     else:
-        screen = _render_item(turn, appraisal, item)
-    return replace(screen.with_notice(notice), unasked=True)
+        screen = _render_item(turn, appraisal, item).with_notice(notice)
+    return replace(screen, unasked=True)
 
 
 @on.act("appraisal.rest")
