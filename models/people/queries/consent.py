@@ -115,28 +115,35 @@ def list_past_holders(session: Session, cluster_id: int) -> set[tuple[int, Role,
     return {(mandate.unit_id or 0, mandate.role, person_id) for mandate, person_id in held}
 
 
-def _map_seats(session: Session, cluster_id: int, today: date) -> defaultdict[int, set[int]]:
-    """Map each person who has joined to the units that they speak for."""
+def _map_seats(
+    session: Session, cluster_id: int, today: date, me: Actor | None = None
+) -> defaultdict[int, set[int]]:
+    """Map each person who has joined, and `me`, to the units that they speak for."""
     seats = defaultdict[int, set[int]](set)
+    if me is not None:
+        seats[me.person_id] = set(list_own_unit_ids(me, cluster_id))
     for speaker in list_representatives(session, cluster_id, today):
         if speaker.joined and speaker.unit_id:
             seats[speaker.person_id].add(speaker.unit_id)
     return seats
 
 
-def find_approvers(session: Session, request: ConsentRequest, today: date) -> dict[int, set[int]]:
+def find_approvers(
+    session: Session, request: ConsentRequest, today: date, me: Actor | None = None
+) -> dict[int, set[int]]:
     """Map each person who may answer a request to the units whose consent their yes gives.
 
     People answer for their own unit; those of a second office answer for any. The asker and the
     person who gains never answer, and people of the head's unit answer for no other unit. Once
     somebody has endorsed the request, it is also open to those who may second them. Those in the
     room answer for an attendee, and whom they have let in answers nothing for a week. A request
-    that no second office has answered in time is open to every other unit.
+    that no second office has answered in time is open to every other unit. `me` counts as having
+    joined, since a script may act as somebody without an account.
     """
     members = member_units(session, request.cluster_id, today)
     heads = {member.unit_id for member in members if Office.HEAD in member.offices}
     offices = {member.unit_id for member in members if member.offices}
-    seats = _map_seats(session, request.cluster_id, today)
+    seats = _map_seats(session, request.cluster_id, today, me)
     askers = seats.pop(request.asked_by, set())
     seats.pop(request.person_id or 0, None)
     newcomers = _list_admitted_by_hall(session, request)

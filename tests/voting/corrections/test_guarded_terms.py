@@ -1,5 +1,6 @@
 """The head alone cannot undo an election by the days of its term, or by recording none."""
 
+from contextlib import nullcontext
 from datetime import date, timedelta
 
 import pytest
@@ -8,6 +9,7 @@ from bot.jobs.unattended_votes import settle_unattended_votes
 from handlers.people.second_office import give_consent
 from models.elections.rules.terms_of_office import is_curtailed, is_term_due
 from models.meetings.tables import Meeting, MeetingKind
+from models.people.actions.consent import ask_consent
 from models.people.refusals import ConsentNeeded, RequestOutdated
 from models.people.tables import ConsentRequest, OfficeTerm
 from models.released.guarded_changes import guard_term
@@ -74,6 +76,23 @@ async def test_a_request_that_no_longer_makes_the_shown_change_is_refused(stage)
     with pytest.raises(RequestOutdated):
         sitting.by(give_consent, request.id, who="Quản lý thị trường")
     assert [term.to_on for term in stage.rows(OfficeTerm, motion_id=motion)] == [USUAL[1]]
+
+
+@pytest.mark.parametrize("is_overtaken", [False, True])
+def test_a_scripts_request_for_a_short_term_is_carried_out_once(stage, is_overtaken):
+    sitting, day = Elections(stage), (USUAL[0], USUAL[0])
+    motion = sitting.elected(MotionKind.HEAD, "Kho bạc")
+    with pytest.raises(ConsentNeeded) as needed:
+        sitting.by(guard_term, motion, day)
+    request_id = stage.do(lambda s: ask_consent(s, needed.value.change, stage.clock()).id)
+    if is_overtaken:
+        sitting.records(motion)
+
+    with pytest.raises(RequestOutdated) if is_overtaken else nullcontext():
+        sitting.by(give_consent, request_id, who="Quản lý thị trường")
+
+    (term,) = stage.rows(OfficeTerm, motion_id=motion)
+    assert (term.from_on, term.to_on) == (USUAL if is_overtaken else day)
 
 
 def test_a_later_term_does_not_cut_the_elected_one_to_a_day(stage):

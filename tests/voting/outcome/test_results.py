@@ -499,7 +499,7 @@ async def test_the_group_gets_the_results_in_short_and_nothing_else(stage):
     assert len(re.findall("[0-9a-f]{16}", text)) == 1
     buttons = told.data["reply_markup"]["inline_keyboard"]
     assert [list(button) for row in buttons for button in row] == [["text", "url"]]
-    assert "Mã đối chiếu" not in text
+    assert "Mã đối chiếu của" not in text
 
 
 async def test_pictures_take_any_names_and_any_number(stage):

@@ -107,7 +107,7 @@ def may_confirm(
         return True
     if request.sheet_id and request.by == me.person_id:
         return may_correct_alone(session, me, period.cluster_id, period.year)
-    return me.person_id in find_approvers(session, consent, today)
+    return me.person_id in find_approvers(session, consent, today, me)
 
 
 def find_consent_request(session: Session, period: Period, request: Reopening) -> ConsentRequest:
