@@ -122,7 +122,7 @@ def _name_keyed_item(loaded: Loaded, beside: int, match: re.Match[str]) -> str:
     """Reword `3=` as a clause's beginning, and also a code that no sentence would hold: `II=`."""
     key = match[1]
     if item := find_meant_item(loaded, key, beside, may_be_running=True):
-        return f"mục {loaded.number_of[item.code]} "
+        return f"mục {loaded.number_of[item.code]}= "  # the sign marks a running number
     return f"mục {key} " if key[0].isdigit() else match[0]
 
 

@@ -147,7 +147,7 @@ async def test_a_tenth_of_the_maximum_is_an_honest_difference(stage):
 
 @pytest.mark.parametrize(
     ("typed", "said"),
-    [("40,01", "40"), ("99=50", "99"),
+    [("40,01", "40"), ("99=50", "99"), ("I.1.1=50", "I.1.1 không thuộc phạm vi"),
      ("1=50", "I.1.1 không thuộc phạm vi")],
 )  # fmt: skip
 async def test_invalid_points_are_refused_and_change_nothing(stage, typed, said):
