@@ -33,7 +33,7 @@ async def photograph_demo():
             demo, OFFICER, "đang tự chấm điểm", "Cụm trưởng · theo dõi"
         )
         reminder = page.get_by_test_id("next-reminder")
-        for day in ("11/11", "12/11"):
+        for day in ("09/11", "11/11", "12/11"):
             await expect(reminder).to_contain_text(day)
             await reminder.click()
         for column in (late, scoring):
