@@ -12,7 +12,7 @@ from functools import partial
 from sqlalchemy.exc import SQLAlchemyError
 from sqlmodel import Session, col, select
 
-from bot.clock import Clock
+from bot.clock import Clock, steady_clock, system_clock
 from bot.database import TRANSIENT, Database
 from bot.logs import LOG, log_error
 from models.people.tables import Account
@@ -44,6 +44,8 @@ class Presence:
         self._database, self._clock, self._machine = database, clock, machine
         self._on_outage, self.absent_after = on_outage, ABSENT_AFTER
         self._beat_at = machine()
+        self._steady = steady_clock if machine is system_clock else machine
+        self._steady_beat_at: datetime | None = None
         self._failed_at: datetime | None = None
 
     @asynccontextmanager
@@ -58,13 +60,13 @@ class Presence:
             raise
 
     async def _beat(self) -> None:
-        now = self._machine()
+        now, steady_now = self._machine(), self._steady()
         # On a full disk the heartbeat's row can still be rewritten, so that proves nothing.
         if self._failed_at and abs(now - self._failed_at) < RETRIES_END:
             await self._database.run(partial(self._close_gap, now=now, renews=False))
             return
         since = await self._database.run(partial(self._close_gap, now=now, renews=True))
-        self._beat_at, self._failed_at = now, None
+        self._beat_at, self._steady_beat_at, self._failed_at = now, steady_now, None
         if now - since > OUTAGE:
             self._on_outage(since, now)
 
@@ -76,6 +78,8 @@ class Presence:
             return now
         since, lease.until = lease.until, now if renews else lease.until
         has_failed_alone = self._failed_at and since <= self._beat_at + HEARTBEAT_EVERY
+        if self._steady_beat_at:  # what a step of the clock has skipped was no time away
+            since = max(since, now - (self._steady() - self._steady_beat_at) - timedelta(seconds=1))
         if has_failed_alone or now - since > self.absent_after:
             LOG.warning("absent since=%s", since.isoformat(timespec="seconds"))
             until = self._clock()

@@ -243,3 +243,19 @@ def test_the_log_names_a_full_disk(caplog):
 
     assert "error=OperationalError(SQLITE_FULL)" in caplog.text
     assert "error=OSError(ENOSPC)" in caplog.text
+
+
+@pytest.mark.parametrize("has_slept", [True, False])
+async def test_sleep_is_an_absence_and_a_step_of_the_clock_is_none(stage, monkeypatch, has_slept):
+    await stage.head()
+    sitting = SessionDriver(stage)
+    motion = open_vote(sitting, 7)
+    presence = stage.app.upkeep.presence
+    await stage.app.upkeep.record_heartbeat()
+    presence.absent_after = ABSENT_AFTER
+    steady = stage.clock() + (HOUR if has_slept else HEARTBEAT_EVERY)
+    monkeypatch.setattr(presence, "_steady", lambda: steady)
+    stage.clock.advance(HOUR)
+    await stage.app.tick()
+
+    assert (sitting.motion(motion).state is MotionState.OPEN) is has_slept
