@@ -158,7 +158,7 @@ def _add_overview(situation: Situation, layout: Layout, overview: Markup) -> Lay
     if not situation.turn.by_page:
         blank_line = 1
         lines = lines[: max(CHAT_LINES - len(layout.to_text().splitlines()) - blank_line, 0)]
-    return replace(layout, details=Details(situation.t("Further information"), join_lines(*lines)))
+    return replace(layout, details=Details(situation.t("How things stand"), join_lines(*lines)))
 
 
 def _list_tasks(situation: Situation, news: Task | None) -> Iterator[Task]:

@@ -1,30 +1,43 @@
-"""The folded part of the home screen: who reads it, and what comes next.
-
-How far the units and the year are is left to the progress board and the calendar.
-"""
+"""The folded part of the home screen: who reads it, and how the cluster stands."""
 
 from collections.abc import Sequence
+from datetime import datetime
 
 from markupsafe import Markup
 
 from handlers.formatting import (
     address_as_comrade,
+    format_deadline,
     office_name,
+    period_name,
     role_name,
 )
 from handlers.home.reader_facts import Situation
 from handlers.home.tasks.head_tasks import find_upcoming_review
 from handlers.home.tasks.task import Task
+from handlers.home.tasks.unit_tasks import (
+    describe_appraisal,
+    describe_objection_deadline,
+    make_sheet_task,
+)
+from handlers.i18n import Translator
 from handlers.layout import Layout
 from handlers.reminders.duty_view import format_duty_deadline, name_duty
 from handlers.screen import join_lines
 from handlers.year.calendar_words import (
+    describe_begun_meeting,
+    format_units_done,
     name_calendar_step,
 )
 from handlers.year.review_deadlines_view import describe_conference_start, warn_of_overrun
+from models.movements.queries import OnHome, list_ongoing_movements
+from models.people.rules.features import Feature
 from models.people.tables import Office
+from models.scoring.rules.stages import Stage
+from models.year.queries.calendar import YearCalendar
 
 DUTIES_SHOWN = 3
+MOVEMENTS_SHOWN = 2
 
 
 def write_overview(here: Situation, card: Layout, others: Sequence[Task]) -> Markup:
@@ -38,28 +51,116 @@ def write_overview(here: Situation, card: Layout, others: Sequence[Task]) -> Mar
         # The page's header may cut the name, and the card may be about another cluster.
         (here.turn.by_page or card.context) and seat.cluster_name,
         _join(address_as_comrade(here.turn.me.name, t), role_name(seat.role, t), *offices),
+        _describe_period(here, card),
         *(
             _join(name_duty(duty, here.names, t), format_duty_deadline(duty, here.now, t))
             for duty in duties[:DUTIES_SHOWN]
         ),
-        here.is_head and _describe_conference(here),
+        here.is_head and _describe_year(here),
         not here.duties and describe_next_calendar_step(here),
+        *(_describe_movement(movement, t) for movement in _load_movements(here)),
     )
     return join_lines(*(line for line in overview.splitlines() if line not in card.body))
 
 
-def _describe_conference(situation: Situation) -> str:
-    if not (review := find_upcoming_review(situation)):
+def _describe_period(situation: Situation, card: Layout) -> str:
+    if situation.glance is None:
         return ""
-    (code, at, schedule), now, t = review, situation.now, situation.t
-    return join_lines(
-        describe_conference_start(at, t, code),
-        at > now and warn_of_overrun(schedule, schedule.find_next_meeting(now) or at, t),
+    glance, period, t = situation.glance, situation.glance.period, situation.t
+    sheet = make_sheet_task(situation, period, situation.sheet).layout if situation.sheet else card
+    progress = t(
+        "%(period)s: %(done)s/%(all)s units have submitted.",
+        period=period_name(period.code, period.year, t),
+        done=glance.submitted,
+        all=glance.units,
     )
+    standing = [progress] if situation.is_head or situation.sheet is None else []
+    if period.stage is not Stage.SCORING:
+        standing.append(t("Step: %(stage)s%(version)s", stage=period.stage.said(t), version=""))
+    return join_lines(
+        sheet != card and _join(*sheet.to_text().splitlines()),
+        describe_appraisal(situation.appraisal, t),
+        situation.final is not None
+        and t("🏆 <b>Final points: %(points)s</b>", points=t.points(situation.final)),
+        Markup(" ").join(standing),
+        describe_objection_deadline(period, t, situation.now),
+    )
+
+
+def _describe_year(situation: Situation) -> str:
+    if review := find_upcoming_review(situation):
+        code, at, schedule = review
+        return join_lines(
+            describe_conference_start(at, situation.t, code),
+            at > situation.now
+            and warn_of_overrun(
+                schedule, schedule.find_next_meeting(situation.now) or at, situation.t
+            ),
+        )
+    return (
+        _describe_calendar(situation.calendar, situation.now, situation.t)
+        if situation.calendar.planned_at
+        else ""
+    )
+
+
+def _describe_calendar(calendar: YearCalendar, now: datetime, t: Translator) -> Markup:
+    """Say which step the year has come to, and the last one that was passed over."""
+    present, units = calendar.present(now), len(calendar.units)
+    return join_lines(
+        present
+        and _join(
+            t(
+                "Step %(place)s/%(all)s: %(step)s",
+                place=calendar.place(present),
+                all=len(calendar.steps),
+                step=name_calendar_step(present.step, t),
+            ),
+            format_units_done(present, units, t) if present.asked and present.by_units else "",
+            describe_begun_meeting(present, now, t)
+            or format_deadline(present.at, now, t, is_suggested=present.is_suggested),
+        ),
+        *(
+            t(
+                "⚠️ Overdue: %(step)s%(progress)s",
+                step=name_calendar_step(overdue.step, t),
+                progress=f" ({format_units_done(overdue, units, t)})" if overdue.by_units else "",
+            )
+            for overdue in calendar.overdue(now)[-1:]
+        ),
+    )
+
+
+def _load_movements(situation: Situation) -> Sequence[OnHome]:
+    survey, unit_id = situation.survey, situation.seat.unit_id
+    if (
+        unit_id
+        and survey.has.movement
+        and situation.cluster_id in survey.find_users(Feature.MOVEMENTS)
+    ):
+        return list_ongoing_movements(
+            survey.session, situation.cluster_id, unit_id, situation.turn.today
+        )[:MOVEMENTS_SHOWN]
+    return ()
 
 
 def _join(*parts: str) -> Markup:
     return Markup(" · ").join(filter(None, parts))
+
+
+def _describe_movement(movement: OnHome, t: Translator) -> Markup:
+    if not movement.registered:
+        day = t.date(movement.register_by)
+        return t("🚩 %(name)s: registration until %(day)s", name=movement.name, day=day)
+    percent = f"{movement.percent or 0}%"
+    if movement.next_report is None:
+        return t("🚩 %(name)s: %(progress)s", name=movement.name, progress=percent)
+    return t(
+        "🚩 %(name)s: %(progress)s, next report by %(day)s",
+        name=movement.name,
+        progress=percent,
+        day=t.date(movement.next_report),
+    )
 
 
 def describe_next_calendar_step(here: Situation) -> str:

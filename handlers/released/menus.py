@@ -8,7 +8,6 @@ from handlers.i18n import Translator
 from handlers.screen import Screen
 from models.people.access import Seat
 
-MOVEMENTS_SHOWN = 2
 _KINDS = ("sheets", "tables", "sessions", "meetings", "reports", "dossiers", "agreements", "drafts")
 Papers = make_dataclass(
     "Papers", [*((kind, tuple, ()) for kind in _KINDS), ("planned", bool, False)], frozen=True

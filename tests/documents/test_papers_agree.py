@@ -79,9 +79,9 @@ async def test_totals_ranks_and_honours_agree_everywhere(stage, seed):
     await check_papers(year, units, proposed)
     await check_screens(year, units, proposed)
     for name, phone in phones.items():
-        await phone.tap_data("section.results")
+        await phone.send("/start")
         final = next(Decimal(unit["final"]) for unit in units if name in unit["name"])
-        assert f"\n{VI.points(final)} điểm của đơn vị" in phone.card
+        assert f"Điểm cuối cùng: {VI.points(final)}\n" in phone.card
 
 
 async def check_papers(year, units, proposed):

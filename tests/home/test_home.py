@@ -122,6 +122,16 @@ async def test_a_new_head_sees_what_the_year_needs_and_opens_the_next_of_it(stag
     assert "Lịch thi đua năm 2026" in head.card
 
 
+async def test_the_head_reads_which_step_the_year_has_come_to(stage):
+    year, head = Year(stage, 2026), await stage.head()
+    year.in_force()
+    stage.open_period(days=6)
+    await home(stage, head)
+
+    assert "Bước 7/13: Báo cáo, tự chấm điểm cuối năm" in head.card
+    assert "0/8 đơn vị đã nộp" in head.card
+
+
 @pytest.mark.parametrize("kind", ["sqlite", "postgresql"])
 def test_a_step_is_due_before_its_day_until_it_is_begun(kind, request):
     stage = request.getfixturevalue("flat" if kind == "sqlite" else "pg_flat")
@@ -251,7 +261,7 @@ async def test_every_way_of_every_menu_leads_somewhere(stage, unit, role):
         ways |= {(button["text"], button["callback_data"]) for row in rows(phone) for button in row}
         await home(stage, phone)
 
-    assert len(ways) >= 12
+    assert len(ways) > 12
 
     for label, data in sorted(ways):
         toasts = len(phone.person.toasts)

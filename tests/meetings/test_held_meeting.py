@@ -18,7 +18,7 @@ async def test_a_meeting_under_way_shows_no_overdue_steps(stage):
 
     await stage.later(minutes=40)
     await head.send("/start")
-    assert "Bắt đầu lúc 08:00 ngày 15/12/2026" in head.card
+    assert "Cuộc họp bắt đầu lúc 08:00 ngày 15/12/2026." in head.card
     assert "Họp trù bị" not in head.card, "there is nothing left to prepare"
 
     await head.tap_data(f"calendar.show:{meeting.cluster_id}:2026")

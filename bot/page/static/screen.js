@@ -7,7 +7,6 @@ import { person } from "./storage.js";
 const FIELDS = '#text, [name^="line."]:not(button)';
 const OPTION = "#card .option";
 const prefersChat = location.hash === "#chat";
-const isWide = () => matchMedia("(min-width: 62.5em)").matches;
 const byId = (id) => document.getElementById(id);
 const findTwin = (root, element) => (element?.id ? root.querySelector(`#${CSS.escape(element.id)}`) : null);
 
@@ -63,8 +62,6 @@ function prepare() {
   restoreDrafts(talk());
   for (const button of document.querySelectorAll(".copy")) button.hidden = !navigator.clipboard;
   for (const button of document.querySelectorAll(".share")) button.hidden = !navigator.share;
-  // A PC has room for what home folds away on a phone.
-  if (isWide() && talk().dataset.url.endsWith("home.show")) talk().querySelector("#card .rules")?.setAttribute("open", "");
   announce("page:shown");
 }
 
@@ -91,7 +88,7 @@ function presentQuestion(wasWriting) {
 function openWorksheet() {
   const link = talk().querySelector("a[data-grid]");
   const hasNews = talk().querySelector("#card .notice, .toast, .file, .pending:not([data-about^='/bang/']), [data-unsaved]");
-  if (link && !hasNews && isWide()) location.replace(link.href);
+  if (link && !hasNews && matchMedia("(min-width: 62.5em)").matches) location.replace(link.href);
 }
 
 /** Go on to a screen. `typedAhead` is a field whose text is meant for that screen. */
