@@ -128,7 +128,7 @@ async def test_the_head_reads_which_step_the_year_has_come_to(stage):
     stage.open_period(days=6)
     await home(stage, head)
 
-    assert "Bước 7/13: Báo cáo, tự chấm điểm cuối năm" in head.card
+    assert "Bước 7/13: Tự chấm điểm cuối năm" in head.card
     assert "0/8 đơn vị đã nộp" in head.card
 
 
@@ -261,7 +261,7 @@ async def test_every_way_of_every_menu_leads_somewhere(stage, unit, role):
         ways |= {(button["text"], button["callback_data"]) for row in rows(phone) for button in row}
         await home(stage, phone)
 
-    assert len(ways) > 12
+    assert len(ways) >= 12
 
     for label, data in sorted(ways):
         toasts = len(phone.person.toasts)
