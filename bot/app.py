@@ -18,7 +18,7 @@ from sqlalchemy.exc import DBAPIError
 
 from bot.ballot_key_store import KeyStore
 from bot.channel import Channel, ChannelError, Notifier, Pusher, RateLimited
-from bot.clock import Clock, system_clock
+from bot.clock import Clock, steady_clock, system_clock
 from bot.database import TRANSIENT, Database
 from bot.disk_space import is_full
 from bot.files.store import Store
@@ -125,6 +125,7 @@ class App:
         notifiers: Mapping[AddressKind, Notifier] | None = None,
         zalo: Channel | None = None,
         pusher: Pusher | None = None,
+        steady: Clock = steady_clock,
     ) -> None:
         self.database, self.clock = database, clock
         self._data_paths = [store.root]
@@ -183,7 +184,14 @@ class App:
         self.lanes = Lanes(self._serve_lane, self._prepare_turn)
         self._fetched: dict[int, Prepared] = {}
         self.upkeep = Upkeep(
-            database, clock, machine, self.holder, self.dispatcher, self.card_sender, self.lanes
+            database,
+            clock,
+            machine,
+            self.holder,
+            self.dispatcher,
+            self.card_sender,
+            self.lanes,
+            steady,
         )
         self.reminders = ReminderJobs(database, ways, clock, rng)
         self.counting = VoteCounter(database, keys, clock)

@@ -92,6 +92,7 @@ class Stage:
             self.clock,
             self.rng,
             machine=self.clock,
+            steady=self.clock,
             pace=pace,
             page=self.page,
             gather=0.0,

@@ -10,7 +10,7 @@ from sqlalchemy import or_
 from sqlmodel import Session, col, select
 from sqlmodel.sql.expression import SelectOfScalar
 
-from bot.clock import Clock
+from bot.clock import Clock, steady_clock
 from bot.database import TRANSIENT, Database
 from bot.jobs.dead_processes import ProcessLiveness
 from bot.jobs.presence import AFTER_OUTAGE, OUTAGE, Presence
@@ -58,12 +58,13 @@ class Upkeep:
         dispatcher: Dispatcher,
         card_sender: CardSender,
         lanes: Lanes,
+        steady: Clock = steady_clock,
     ) -> None:
         self._database, self._clock, self._machine = database, clock, machine
         self._holder, self._dispatcher = holder, dispatcher
         self._card_sender, self._lanes = card_sender, lanes
         self._liveness = ProcessLiveness(database.engine, holder)
-        self.presence = Presence(database, clock, machine, self._report_outage)
+        self.presence = Presence(database, clock, machine, steady, self._report_outage)
         self._heard_at: datetime | None = None
         self._day: date | None = None
         self._is_forced = False

@@ -12,7 +12,7 @@ from functools import partial
 from sqlalchemy.exc import SQLAlchemyError
 from sqlmodel import Session, col, select
 
-from bot.clock import Clock, steady_clock, system_clock
+from bot.clock import Clock
 from bot.database import TRANSIENT, Database
 from bot.logs import LOG, log_error
 from models.people.tables import Account
@@ -32,19 +32,23 @@ AFTER_OUTAGE = timedelta(days=3)
 
 
 class Presence:
-    """Gaps are measured by `machine`, so that moving the demo's `clock` is no absence."""
+    """Keeps the heartbeat, and makes up for the gaps in it.
+
+    Gaps are measured by `machine`, so that moving the demo's `clock` is no absence, and limited by
+    `steady`, so that setting the machine's time is none either.
+    """
 
     def __init__(
         self,
         database: Database,
         clock: Clock,
         machine: Clock,
+        steady: Clock,
         on_outage: Callable[[datetime, datetime], None],
     ) -> None:
         self._database, self._clock, self._machine = database, clock, machine
         self._on_outage, self.absent_after = on_outage, ABSENT_AFTER
-        self._beat_at = machine()
-        self._steady = steady_clock if machine is system_clock else machine
+        self._steady, self._beat_at = steady, machine()
         self._steady_beat_at: datetime | None = None
         self._failed_at: datetime | None = None
 

@@ -155,7 +155,7 @@ async def test_one_living_process_means_no_absence(stage):
     sitting = SessionDriver(stage)
     motion = open_vote(sitting, 7, minutes=5)
     end = sitting.motion(motion).closes_at
-    other = Presence(stage.database, stage.clock, stage.clock, lambda *_: None)
+    other = Presence(stage.database, stage.clock, stage.clock, stage.clock, lambda *_: None)
     with without_database(stage), suppress(OperationalError):
         await stage.app.tick()
     for _ in range(31):

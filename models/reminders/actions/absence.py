@@ -51,8 +51,6 @@ def _return_late_announcements(session: Session, since: datetime, now: datetime)
     """Keep back words whose “mai” or “chiều nay” may have become wrong; their receipt says so."""
     due = select(Letter).where(IS_WAITING, col(Letter.not_before).between(since, now))
     for letter in session.exec(due.filter_by(kind=UNITS_REMINDER).with_for_update()).all():
-        is_timely = is_promised_now(letter, now) and local_date(letter.not_before) == local_date(
-            now
-        )
-        if letter.params["text"] and not is_timely:
+        is_same_day = local_date(letter.not_before) == local_date(now)
+        if letter.params["text"] and not (is_same_day and is_promised_now(letter, now)):
             letter.params = {"reminded": None, "is_late": True, **letter.params}
