@@ -30,7 +30,11 @@ _TABLES = {
     "form": on.FORMS,
     "file": on.FILES,
 }
-_BALLOTS_AND_CELLS = ("ballot.", "sheet.", "appraisal.")
+_BALLOTS_AND_CELLS = {
+    *("ballot.tap", "ballot.cast", "ballot.said"),
+    *("sheet.typed", "sheet.entered", "sheet.filled", "sheet.noted"),
+    *("appraisal.agree", "appraisal.typed", "appraisal.because", "appraisal.save"),
+}
 """These come by the hundred, and are cast or saved before anything is decided."""
 _PLAIN: dict[tuple[str, str], on.Handler] = {}
 """The handlers without the comparison, by table and route."""
@@ -41,7 +45,7 @@ def guard_writing_handlers(ask: ShowRequest) -> None:
     """Put every registered handler that writes behind the comparison; `ask` files a request."""
     for table, handlers in _TABLES.items():
         for route, handler in handlers.items():
-            if route not in on.LIGHT_ACTS and not route.startswith(_BALLOTS_AND_CELLS):
+            if route not in on.LIGHT_ACTS and route not in _BALLOTS_AND_CELLS:
                 _PLAIN[table, route] = handler
                 handlers[route] = _guard(table, route, ask)
 
