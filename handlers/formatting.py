@@ -200,6 +200,11 @@ def describe_outage(t: Translator, since: datetime, until: datetime) -> Markup:
     return Markup("⚠️ {} {}").format(describe_absence(t, since, until), warn_of_lost_input(t))
 
 
+def say_not_saved_yet(t: Translator) -> str:
+    """Answer a press or a message that arrived while nothing could be stored."""
+    return t("Not saved yet. Please check again in a few minutes.").unescape()
+
+
 def explain_lower_grade(held: HeldBack, t: Translator) -> Markup:
     """Explain why a grade is lower than the total would give."""
     if held.item:

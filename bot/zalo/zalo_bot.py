@@ -48,6 +48,7 @@ from bot.zalo.incoming_messages import (
 )
 from bot.zalo.ordered_worker import Submit, work_in_order
 from bot.zalo.photo_download import fetch_photo
+from bot.zalo.storage_failures import StorageFailure
 from bot.zalo.trial import ZaloTrial
 from models.people.tables import AddressKind
 from models.shared.channel_status import CallError, Direction
@@ -115,6 +116,7 @@ class ZaloBot:
         self._wire = make_client(ANSWERED_WITHIN, transport, f"{api}/bot{token}/")
         self.contact = self.name = ""
         self.calls, self.queue = CallLog(), PacedQueue()
+        self._failure = StorageFailure(self, self.queue)
         self._pause = FIRST_PAUSE
         self.group_invitation = ""
         """The link by which a group's leader adds the bot; empty if it may not join groups."""
@@ -228,6 +230,8 @@ class ZaloBot:
                 messages = self._read_messages(update)
                 must_pause = any(map(trial.claim_pause, messages))
                 for message in messages:
+                    if self._failure.is_current:  # it waits behind a message that is being retried
+                        await reply_later(partial(self._failure.tell_writer, message))
                     await store_later(partial(self._take_polled, message, trial, reply_later))
                 if must_pause:
                     await sleep_unless_stopped(stop, PAUSE_SECONDS)
@@ -277,14 +281,25 @@ class ZaloBot:
         """Store a message, retrying while the database is down: Zalo delivers it only once."""
         while True:
             try:
-                reply = await trial.pass_on(message)
+                reply = await self._store(message, trial)
                 break
             except TRANSIENT as error:
                 log_error("zalo-bot", error)
+                await reply_later(partial(self._failure.tell_writer, message))
                 await asyncio.sleep(STORE_AGAIN_AFTER)
         if reply:
             await reply_later(partial(trial.send_reply, message, reply))
         await asyncio.sleep(CLOCK_TICK)  # the inbox orders by time, which is coarse on Windows
+
+    async def _store(self, message: ZaloMessage, trial: ZaloTrial) -> str:
+        """Pass a message on and return its direct reply, noting whether storing works."""
+        try:
+            reply = await trial.pass_on(message)
+        except TRANSIENT:
+            self._failure.is_current = True
+            raise
+        self._failure.end()
+        return reply
 
     async def receive(self, body: bytes, headers: Mapping[str, str], door: Doorway) -> int:
         """Handle a webhook call, and return its status: 200 once the message is stored."""
@@ -296,13 +311,14 @@ class ZaloBot:
         except (ValueError, RecursionError):
             return 400
         trial = ZaloTrial(AddressKind.ZALO_BOT, self, door)
-        try:
-            for message in self._read_messages(update):
-                if reply := await trial.pass_on(message):
+        for message in self._read_messages(update):
+            try:
+                if reply := await self._store(message, trial):
                     await trial.send_reply(message, reply)
-        except TRANSIENT as error:
-            log_error("zalo-bot", error)
-            return 503
+            except TRANSIENT as error:
+                log_error("zalo-bot", error)
+                await self._failure.tell_writer(message)
+                return 503
         return 200
 
     def _read_messages(self, update: object) -> list[ZaloMessage]:

@@ -33,6 +33,27 @@ def test_a_burst_is_stored_in_order_even_if_the_bot_is_stopped_at_once(errors, s
     assert door.stored == list(stored)
 
 
+@pytest.mark.parametrize("failures", [0, 5])
+def test_each_writer_is_told_once_while_nothing_can_be_stored(failures):
+    door = SlowDoorway(0)
+
+    async def write_during_two_failures():
+        async with poll_without_queue(door) as (platform, _):
+            for _ in range(2):
+                door.errors = [OperationalError("", {}, OSError())] * failures
+                for person in ("lan", "minh", "lan"):
+                    platform.write(person, "P1")
+                    await asyncio.sleep(1)
+                await asyncio.sleep(10)
+            return [
+                [x.text for x in platform.arrivals.of(p) if not x.mine] for p in ("lan", "minh")
+            ]
+
+    told = ["Chưa lưu được. Vài phút nữa đồng chí kiểm tra lại."] * 2 if failures else []
+    assert run_in_simulated_time(write_during_two_failures()) == [told, told]
+    assert door.stored == ["P1"] * 6
+
+
 @pytest.mark.parametrize("empty_poll", [None, {"json": {"ok": False}}, {"text": "timeout"}])
 def test_an_empty_poll_is_followed_by_the_next_at_once(empty_poll, caplog):
     async def count_polls():
