@@ -74,7 +74,7 @@ def ask_consent(session: Session, change: SeatChange, now: datetime) -> ConsentR
         # Two screens may lead to one and the same change.
         if is_same or waiting.details.get("differences", 0) == change.details.get("differences"):
             return waiting
-    request = ConsentRequest(**asked, awaited=change.units, state=ConsentState.WAITING, at=now)
+    request = ConsentRequest.from_change(change, now)
     session.add(request)
     session.flush()  # the letters need its id
     today = local_date(now)
@@ -107,6 +107,8 @@ def settle_request(
     """End a request that was answered on its subject's own screen. The caller checks the right."""
     if request.state is ConsentState.WAITING:
         request.state, request.decided_by = state, me.person_id if me else None
+        session.add(request)
+        session.flush()  # one that was not stored yet needs its id
         _log(session, request, f"consent-{state}", request.decided_by, now)
 
 

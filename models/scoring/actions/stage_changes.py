@@ -8,7 +8,7 @@ from typing import Any
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor, Right
-from models.people.actions.consent import ask_consent, call_for_second_office, settle_request
+from models.people.actions.consent import ask_consent, settle_request
 from models.people.outbox import (
     enqueue_group_news,
     enqueue_letters,
@@ -21,7 +21,7 @@ from models.people.queries.members import (
     map_unit_codes,
     office_people,
 )
-from models.people.rules.consent import ConsentKind, ConsentState
+from models.people.rules.consent import ConsentState
 from models.record.actions import append_entry
 from models.record.rules import hash_value
 from models.record.tables import RecordEntry
@@ -32,6 +32,7 @@ from models.scoring.actions.score_table.versions import begin_version, freeze_ta
 from models.scoring.actions.sheets.submission import compute_leaders
 from models.scoring.queries.score_table.ranking import serialize_score_table
 from models.scoring.queries.score_table.reopening import (
+    describe_request,
     find_consent_request,
     may_confirm,
     require_say_in_request,
@@ -312,10 +313,7 @@ def file_request(session: Session, me: Actor, period: Period, request: Reopening
         raise ReopeningWaits
     session.add(request)
     session.flush()  # the letter's key needs the id
-    unit_id = session.get_one(Sheet, request.sheet_id).unit_id if request.sheet_id else None
-    details = {"reopening": request.id, "period": period.id, "points_of": unit_id}
-    needed = call_for_second_office(me, period.cluster_id, ConsentKind.CORRECTION, details)
-    ask_consent(session, needed.change, request.at)
+    ask_consent(session, describe_request(session, me, period, request), request.at)
     _note(session, me, period, "asked-reopening", request.at, why=request.why)
     people = joined_people(session, period.cluster_id, local_date(request.at))
     enqueue_letters(session, request.at, "reopening", str(request.id), people, period=period.id)

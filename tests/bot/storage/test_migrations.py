@@ -13,11 +13,9 @@ from sqlmodel import col, select
 from bot.database import Database, alembic_config
 from bot.refusals import NewerDatabase
 from handlers.i18n import translator
-from models.criteria.queries import find_current
 from models.dossier.tables import Dossier, DossierDraft
 from models.elections.tables import Handover
 from models.people.actions.outside_bodies import insert_unit
-from models.people.queries.consent import list_waiting
 from models.people.tables import (
     AddressKind,
     Mandate,
@@ -27,10 +25,8 @@ from models.people.tables import (
     Unit,
     UnitName,
 )
-from models.scoring.tables import Period, PeriodCode, Reopening
 from models.shared.audit import write_audit_entry
 from models.shared.issued_papers import Edition, add_edition
-from models.shared.points import ZERO
 from models.year.tables import StepDone
 
 
@@ -217,34 +213,3 @@ def test_a_sent_dossier_keeps_the_numbers_that_its_correction_cites(database):
     query = select(DossierDraft.sent_numbers).order_by(DossierDraft.year)
 
     assert database.do(lambda session: session.exec(query).all()) == [{"submission_no": "01"}, {}]
-
-
-def test_a_waiting_correction_gets_its_request_for_a_second_office(database):
-    now = datetime(2027, 1, 8, tzinfo=UTC)
-
-    def store(session):
-        row = find_current(session, 1, 2026)
-        fines = {"late_per_day": ZERO, "late_cap": ZERO}
-        dates = {"opened_at": now, "opened_by": 1, "due_at": now}
-        period = Period(
-            cluster_id=1,
-            year=2026,
-            code=PeriodCode.YEAR_END,
-            criteria_set_id=row.id,
-            **dates,
-            **fines,
-        )
-        session.add(period)
-        session.flush()
-        for dropped_at in (now, None):
-            session.add(
-                Reopening(period_id=period.id, why="Nhầm", by=1, at=now, dropped_at=dropped_at)
-            )
-
-    database.do(store)
-    command.downgrade(alembic_config(database.url), "0082")
-    database.upgrade()
-    (request,) = database.do(lambda s: [x.model_dump() for x in list_waiting(s, 1, now)])
-
-    assert (request["units"], request["at"]) == ([1], now)
-    assert request["details"] == {"reopening": 2, "period": 1, "points_of": None}

@@ -7,6 +7,7 @@ import pytest
 
 from bot.commands.seat_consent import confirm_or_list
 from bot.jobs.unattended_votes import settle_unattended_votes
+from handlers import on
 from handlers.i18n import translator
 from handlers.people import second_office
 from models.criteria.actions import add_version, adopt_version
@@ -14,17 +15,18 @@ from models.elections.actions.election import record_elected_term
 from models.next_year.actions import carry_over
 from models.next_year.queries import plan_carry_over
 from models.people.actions.consent import record_consent
-from models.people.refusals import NotYoursToConfirm
+from models.people.refusals import NotForYou, NotYoursToConfirm
 from models.people.tables import ConsentRequest, OfficeTerm
 from models.record.tables import RecordEntry
 from models.scoring.actions.score_table.correcting import ask_correction
 from models.scoring.actions.time_limits import end_timer
 from models.scoring.queries.time_limits import Timer
-from models.scoring.refusals import ApprovalOutdated
+from models.scoring.refusals import ApprovalOutdated, OtherOfficeNeeded
 from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.tables import Agreed, Reopening
 from models.voting.actions.corrections import comparison
 from models.voting.actions.corrections.comparison import keep_decisions
+from models.voting.actions.corrections.table_corrections import confirm_correction
 from models.voting.actions.score_table_votes import publish_table
 from models.voting.actions.show_of_hands import enter_remaining_hands
 from models.voting.actions.tellers import put_count
@@ -342,6 +344,34 @@ async def test_any_unit_confirms_after_three_working_days(stage):
 
     assert [row.points for row in stage.rows(Agreed)] == [80]
     assert stage.rows(ConsentRequest)[0].state == "given"
+
+
+@pytest.mark.parametrize("is_overdue", [False, True])
+async def test_a_correction_that_waited_in_0_6_0_is_confirmed_by_the_same_units(
+    either_stage, is_overdue
+):
+    stage = either_stage
+    _, review, request = await ask_for_correction(stage)
+    stage.do(lambda session: session.delete(session.get_one(ConsentRequest, request.id)))
+    confirm = partial(review.by, confirm_correction, review.period_id, request.details["reopening"])
+    with refused(stage, OtherOfficeNeeded):
+        confirm()
+    with refused(stage, NotForYou):
+        confirm(who="Hải quan")
+    await stage.later(days=13 if is_overdue else 0)
+    confirm(who="Hải quan" if is_overdue else DEPUTY)
+
+    assert [row.points for row in stage.rows(Agreed)] == [80]
+    assert [(x.state, x.units, x.details) for x in stage.rows(ConsentRequest)] == [
+        ("given", request.units, request.details)
+    ]
+
+
+def test_only_registered_routes_are_exempt_from_the_comparison():
+    writing = {route for table in second_office._TABLES.values() for route in table}
+    compared = {route for _, route in second_office._PLAIN}
+
+    assert writing - compared - on.LIGHT_ACTS == second_office._BALLOTS_AND_CELLS
 
 
 async def test_the_operator_sees_and_confirms_a_correction(stage, monkeypatch):

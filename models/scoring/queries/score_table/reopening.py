@@ -9,7 +9,7 @@ from decimal import Decimal
 from sqlalchemy import and_, or_
 from sqlmodel import Session, col, select
 
-from models.people.access import Actor, Right, list_own_unit_ids, may
+from models.people.access import Actor, Right, list_own_unit_ids, load_actor, may, unit_for
 from models.people.queries.consent import find_approvers, list_second_offices, needs_second_office
 from models.people.queries.members import (
     MemberUnit,
@@ -18,11 +18,11 @@ from models.people.queries.members import (
     member_units,
 )
 from models.people.refusals import NotForYou
-from models.people.rules.consent import ConsentKind, ConsentState
+from models.people.rules.consent import ConsentKind, ConsentState, SeatChange
 from models.people.tables import ConsentRequest, Person
 from models.scoring.queries.score_table.scores import ScoreTable, TableCorrection
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import Period, Reopening, TableVersion
+from models.scoring.tables import Period, Reopening, Sheet, TableVersion
 from models.shared import audit_verbs
 from models.shared.audit import Audit
 from models.shared.dates import local_date
@@ -111,11 +111,29 @@ def may_confirm(
 
 
 def find_consent_request(session: Session, period: Period, request: Reopening) -> ConsentRequest:
-    """Return the request for a second office that was filed with a waiting change."""
+    """Return the request for a second office that was filed with a waiting change.
+
+    Up to 0.6.0 none was filed; such a change gets one that is stored only when it is answered.
+    """
     query = select(ConsentRequest).filter_by(
         cluster_id=period.cluster_id, kind=ConsentKind.CORRECTION
     )
-    return next(x for x in session.exec(query).all() if x.details["reopening"] == request.id)
+    for consent in session.exec(query).all():
+        if consent.details["reopening"] == request.id:
+            return consent
+    asker = load_actor(session, request.by, local_date(request.at))
+    change = describe_request(session, asker, period, request)
+    return ConsentRequest.from_change(change, request.at)
+
+
+def describe_request(
+    session: Session, asker: Actor, period: Period, request: Reopening
+) -> SeatChange:
+    """Describe a request about a table as the change that a second office is asked to confirm."""
+    unit_id = session.get_one(Sheet, request.sheet_id).unit_id if request.sheet_id else None
+    details = {"reopening": request.id, "period": period.id, "points_of": unit_id}
+    own = [unit_for(asker, period.cluster_id) or 0]
+    return SeatChange(ConsentKind.CORRECTION, period.cluster_id, request.by, own, details=details)
 
 
 def require_say_in_request(session: Session, me: Actor, period: Period, today: date) -> None:
