@@ -5,10 +5,12 @@ the template of the PDF is given the same blocks.
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import asdict, dataclass, field
+from dataclasses import asdict, dataclass, field, replace
 from datetime import datetime
 from io import BytesIO
 from typing import Any
+
+from markupsafe import Markup
 
 from handlers.documents.paper.typesetting import Data, convert_to_json_value, typeset_pdf
 from handlers.i18n import Translator
@@ -33,7 +35,7 @@ class Column:
 
 @dataclass(slots=True)
 class Official:
-    """A paper that is being written: its head, its blocks in order, its foot."""
+    """A paper that is being written, block by block. It strips translated texts of their markup."""
 
     name: str
     author: str
@@ -80,7 +82,8 @@ class Official:
     ) -> None:
         """Add a table with borders; a few rows stay on one page unless it `may_break`."""
         cells = [list(row) for row in rows]
-        self._add("table", columns=list(columns), rows=cells, may_break=may_break)
+        titled = [replace(column, title=to_paper_text(column.title)) for column in columns]
+        self._add("table", columns=titled, rows=cells, may_break=may_break)
 
     def picture(self, sha256: str) -> None:
         """Add a picture of the file store."""
@@ -117,7 +120,11 @@ class Official:
         self._add("foot", text=text)
 
     def _add(self, kind: str, /, **given: Any) -> None:
-        self.blocks.append((kind, given))
+        self.blocks.append((kind, {name: _unescape(value) for name, value in given.items()}))
+
+
+def _unescape(value: object) -> object:
+    return to_paper_text(value) if isinstance(value, Markup) else value
 
 
 def add_audit_annex(
@@ -126,7 +133,7 @@ def add_audit_annex(
     """Append what serves checking, not signing: (heading, notes). Empty parts are left out."""
     filled = [(heading, notes) for heading, notes in parts if notes]
     if filled:
-        paper.annex(to_paper_text(t("Annex")), to_paper_text(t("INFORMATION FOR CHECKING")))
+        paper.annex(t("Annex"), t("INFORMATION FOR CHECKING"))
     for number, (heading, notes) in enumerate(filled, start=1):
         paper.heading(f"{number}. {to_paper_text(heading)}")
         for note in notes:

@@ -70,8 +70,8 @@ def build_cluster_report_paper(
     params = {"cluster": report.cluster_name, "subject": subject[:1].lower() + subject[1:]}
     paper = Official(subject, head.issuer)
     paper.head(format_letterhead(head, t))
-    paper.title(to_paper_text(t("REPORT")), subject)
-    paper.say(to_paper_text(t("%(cluster)s reports on its %(subject)s as follows:", **params)))
+    paper.title(t("REPORT"), subject)
+    paper.say(t("%(cluster)s reports on its %(subject)s as follows:", **params))
 
     def bind(write: Callable[..., None], *more: object) -> Callable[[Official], None]:
         return lambda text: write(text, report, *more, t)
@@ -102,12 +102,10 @@ def build_cluster_report_paper(
     _add_sections(paper, sections, is_main=True)
     if own and own.replaces:
         replaced = cite_paper(own.replaced_number, own.replaces, t)
-        paper.say(to_paper_text(t("This report replaces the one %(cited)s.", cited=replaced)))
+        paper.say(t("This report replaces the one %(cited)s.", cited=replaced))
     closing = t("This is the report of %(cluster)s on its %(subject)s./.", **params)
-    paper.say(to_paper_text(closing), before_signing=True)
-    paper.closing(
-        to_paper_text(t("Recipients:")), list_recipients(head, t), list_signers(head, t)[1]
-    )
+    paper.say(closing, before_signing=True)
+    paper.closing(t("Recipients:"), list_recipients(head, t), list_signers(head, t)[1])
     return paper
 
 
@@ -180,7 +178,13 @@ def _write_situation(
     if report.theme:
         sentences.append(t("The theme of the year is “%(theme)s”.", theme=report.theme.rstrip(".")))
     if signed := report.figures.signed:
-        sentences.append(_describe_signing(signed, report.figures.units, year, t))
+        figures = {"signed": signed, "all": report.figures.units, "year": year}
+        sentences.append(
+            t(
+                "%(signed)s/%(all)s units have signed the emulation agreement of %(year)s.",
+                **figures,
+            )
+        )
     if sentences:
         paper.say(" ".join(map(to_paper_text, sentences)))
     for meeting in report.meetings:
@@ -193,16 +197,7 @@ def _write_situation(
                 all=meeting.invited,
                 **params,
             )
-        paper.say(to_paper_text(held))
-
-
-def _describe_signing(signed: int, units: int, year: int, t: Translator) -> str:
-    return t(
-        "%(signed)s/%(all)s units have signed the emulation agreement of %(year)s.",
-        signed=signed,
-        all=units,
-        year=year,
-    )
+        paper.say(held)
 
 
 def _describe_offices(
@@ -241,14 +236,12 @@ def _write_tasks(paper: Official, report: ClusterReport, t: Translator) -> None:
             plan = target.content.planned if target.content.plan else ""
             rows.append([str(len(rows) + 1), shorten_dots(target.content.text), plan, reached])
     if rows:
-        paper.say(to_paper_text(t("By the units' reports, the agreed targets stand as follows:")))
+        paper.say(t("By the units' reports, the agreed targets stand as follows:"))
         columns = [
-            Column(to_paper_text(t("No.")), 1.4, centred=True),
-            Column(to_paper_text(t("Target")), 7.6),
-            Column(to_paper_text(t("Plan")), 3.2, centred=True),
-            Column(
-                to_paper_text(t("Units that reached it, of those that reported")), 3.8, centred=True
-            ),
+            Column(t("No."), 1.4, centred=True),
+            Column(t("Target"), 7.6),
+            Column(t("Plan"), 3.2, centred=True),
+            Column(t("Units that reached it, of those that reported"), 3.8, centred=True),
         ]
         paper.table(columns, rows)
     annexes = number_annexes(report)
@@ -259,7 +252,7 @@ def _write_tasks(paper: Official, report: ClusterReport, t: Translator) -> None:
             count=len(units),
             all=len(report.units),
         )
-        paper.say(to_paper_text(lead))
+        paper.say(lead)
     for unit in units:
         sentences = [_end_sentence(unit.words.results)] if unit.words.results else []
         if annex := annexes.get(unit.unit_id):
@@ -282,10 +275,10 @@ def _write_movements(
     contents = [goal.content for goal in report.goals.common]
     if contents and report.figures.signed and report.half.code is PeriodCode.YEAR_END:
         lead = t("In %(year)s the units competed under this agreement:", year=report.half.year)
-        paper.say(to_paper_text(lead))
+        paper.say(lead)
         _list_contents(paper, contents)
     for movement, units in report.movements:
-        paper.say(" ".join(_describe_movement(report, movement, units, t)))
+        paper.say(" ".join(map(to_paper_text, _describe_movement(report, movement, units, t))))
     if table:
         write_movement_scores(paper, table, t)
 
@@ -294,29 +287,21 @@ def _describe_movement(
     report: ClusterReport, movement: MovementState, units: Sequence[UnitProgress], t: Translator
 ) -> Iterator[str]:
     days = {"first": t.date(movement.starts_on), "last": t.date(movement.ends_on)}
-    yield to_paper_text(
-        t(
-            "The movement “%(name)s” was launched for %(first)s to %(last)s.",
-            name=movement.name,
-            **days,
-        )
+    yield t(
+        "The movement “%(name)s” was launched for %(first)s to %(last)s.",
+        name=movement.name,
+        **days,
     )
     if movement.goal:
-        yield to_paper_text(t("Its aim: %(goal)s", goal=_end_sentence(movement.goal)))
+        yield t("Its aim: %(goal)s", goal=_end_sentence(movement.goal))
     if movement.ended_at and report.covers(movement.ended_at):
-        yield to_paper_text(t("It was ended on %(day)s.", day=t.date(movement.ended_at)))
+        yield t("It was ended on %(day)s.", day=t.date(movement.ended_at))
     if joined := sum(unit.registered_at is not None for unit in units):
-        yield to_paper_text(
-            t("%(count)s/%(all)s units registered for it.", count=joined, all=len(units))
-        )
+        yield t("%(count)s/%(all)s units registered for it.", count=joined, all=len(units))
     reports = {unit.name: [x for x in unit.reports if report.covers(x.at)] for unit in units}
     if progress := [f"{name} {own[-1].percent}%" for name, own in reports.items() if own]:
-        yield to_paper_text(
-            t(
-                "Progress as the units report it: %(units)s.",
-                units=join_unit_names_for_report(progress),
-            )
-        )
+        listed = join_unit_names_for_report(progress)
+        yield t("Progress as the units report it: %(units)s.", units=listed)
 
 
 def _write_examples(paper: Official, report: ClusterReport, t: Translator) -> None:
@@ -335,7 +320,7 @@ def _write_examples(paper: Official, report: ClusterReport, t: Translator) -> No
             sentences.append(t("It was commended to all units."))
         paper.say(" ".join(map(to_paper_text, sentences)))
     if any(unit.handed_in_at and unit.words.stood_out for unit in report.units):
-        paper.say(to_paper_text(t("The units' reports single out:")))
+        paper.say(t("The units' reports single out:"))
         _quote_unit_reports(paper, report, "stood_out")
 
 
@@ -345,7 +330,7 @@ def _write_honours(paper: Official, report: ClusterReport, t: Translator) -> Non
             "From the results of the review, %(cluster)s proposes to the competent authority:",
             cluster=report.cluster_name,
         )
-        paper.say(to_paper_text(lead))
+        paper.say(lead)
         for line in format_proposal_lines(report.proposals, t):
             paper.say(line)
 
@@ -370,7 +355,7 @@ def _write_shortcomings(
     def write_shortcomings(text: Official) -> None:
         _write_own_part(text, own, PaperDetail.SHORTCOMINGS)
         if any(unit.handed_in_at and unit.words.difficulties for unit in report.units):
-            text.say(to_paper_text(t("The units report these difficulties:")))
+            text.say(t("The units report these difficulties:"))
             _quote_unit_reports(text, report, "difficulties")
 
     parts: list[Section] = [
@@ -403,11 +388,11 @@ def _write_outlook(
                 year=year + 1,
             )
     if contents:
-        paper.say(to_paper_text(lead))
+        paper.say(lead)
     _list_contents(paper, contents)
     if report.sign_by and report.tasks_signed:
         day = t.date(report.sign_by)
-        paper.say(to_paper_text(t("The other units can sign until %(day)s.", day=day)))
+        paper.say(t("The other units can sign until %(day)s.", day=day))
 
 
 def _write_next_criteria(paper: Official, report: ClusterReport, t: Translator) -> None:
@@ -417,6 +402,6 @@ def _write_next_criteria(paper: Official, report: ClusterReport, t: Translator) 
     lead = t("The units have adopted the criteria of %(year)s.", year=year)
     if changes:
         lead = t("The units have adopted the criteria of %(year)s with these changes:", year=year)
-    paper.say(to_paper_text(lead))
+    paper.say(lead)
     for change in changes:
         paper.say(f"- {to_paper_text(change)}")

@@ -60,7 +60,7 @@ def write_scores_by_criteria_part(paper: Official, table: ScoreTable, t: Transla
                 count=sum(any(part.code in row.by_part for part in sections) for row in scored),
                 all=len(scored),
             )
-            paper.say(to_paper_text(basis))
+            paper.say(basis)
         for part in sections:
             name = to_sentence_case(t.pick(part.name_vi, part.name_en).rstrip(".:"))
             paper.point(f"- {name}:", _describe_part(part, results[part.code], t), bold=False)
@@ -73,14 +73,12 @@ def write_scores_by_criteria_part(paper: Official, table: ScoreTable, t: Transla
             points=t.points(best),
             units=names,
         )
-        paper.say(to_paper_text(sentence))
+        paper.say(sentence)
     if criteria.deductions and (
         count := sum(bool(x[1]) for x in results[criteria.deductions.code])
     ):
         known = len(results[criteria.deductions.code])
-        paper.say(
-            to_paper_text(t("%(count)s/%(all)s units had points deducted.", count=count, all=known))
-        )
+        paper.say(t("%(count)s/%(all)s units had points deducted.", count=count, all=known))
 
 
 def _list_item_results(table: ScoreTable) -> list[tuple[Item, Results]]:
@@ -110,7 +108,7 @@ def write_movement_scores(paper: Official, table: ScoreTable, t: Translator) -> 
     lead = t("The criteria on emulation movements were scored as follows:")
     if any(row.collapsed for row in table.rows):
         lead = t("Of the units with points by criterion, those on movements stand as follows:")
-    paper.say(to_paper_text(lead))
+    paper.say(lead)
     for item, results in items:
         paper.point(f"- {_name_item(item, t)}:", _describe_part(item, results, t), bold=False)
 
@@ -165,24 +163,22 @@ def _describe_part(part: Group | Item, results: Results, t: Translator) -> str:
     mean, (names, best) = _average(points for _, points in results), _name_best(results)
     params = {"mean": t.points(mean), "max": t.points(part.max), "all": len(results)}
     if all(points == part.max for _, points in results):
-        sentence = t("%(all)s/%(all)s units reached the full %(max)s points.", **params)
-    elif all(points == best for _, points in results):
-        sentence = t("%(all)s/%(all)s units scored %(mean)s of %(max)s points.", **params)
-    elif full and best == part.max:
-        sentence = t(
+        return t("%(all)s/%(all)s units reached the full %(max)s points.", **params)
+    if all(points == best for _, points in results):
+        return t("%(all)s/%(all)s units scored %(mean)s of %(max)s points.", **params)
+    if full and best == part.max:
+        return t(
             "The average is %(mean)s of %(max)s points; %(full)s/%(all)s units have them all.",
             full=full,
             **params,
         )
-    else:
-        sentence = t(
-            "The average is %(mean)s of %(max)s points; the highest result is %(best)s points "
-            "(%(units)s).",
-            best=t.points(best),
-            units=names,
-            **params,
-        )
-    return to_paper_text(sentence)
+    return t(
+        "The average is %(mean)s of %(max)s points; the highest result is %(best)s points "
+        "(%(units)s).",
+        best=t.points(best),
+        units=names,
+        **params,
+    )
 
 
 # -- the ranking ----------------------------------------------------------------------------------
@@ -202,7 +198,7 @@ def write_ranking(
     year = table.period.year
     paper.say(_describe_points(table, scored, t))
     caveat = t("These are the units' own points, which were not appraised.")
-    source = to_paper_text(caveat) if table.period.is_unreviewed else ""
+    source = caveat if table.period.is_unreviewed else ""
     for remark in filter(
         None, [source, _describe_leaders(table, t), *score_table_words.list_departures(table, t)]
     ):
@@ -210,11 +206,9 @@ def write_ranking(
     paper.table(*_tabulate(table, before, mid_year, t))
     if unscored := [row.name for row in table.rows if row.final is None]:
         paper.say(
-            to_paper_text(
-                t(
-                    "No points are recorded for: %(units)s.",
-                    units=join_unit_names_for_report(unscored),
-                )
+            t(
+                "No points are recorded for: %(units)s.",
+                units=join_unit_names_for_report(unscored),
             )
         )
     for note in filter(
@@ -236,7 +230,7 @@ def _write_comparison(
     sentences = list(filter(None, changes))
     if sentences and earlier.period.is_unreviewed:
         caveat = t("The figures of %(when)s are self-scores, without appraisal.", when=when)
-        sentences.append(to_paper_text(caveat))
+        sentences.append(caveat)
     for sentence in sentences:
         paper.say(sentence)
 
@@ -330,12 +324,10 @@ def _compare_means(table: ScoreTable, before: ScoreTable, when: str, t: Translat
         )
     params = {"average": average, "points": t.points(abs(change)), "when": when}
     if not change:
-        return to_paper_text(t("%(average)s is the same as in %(when)s.", **params))
+        return t("%(average)s is the same as in %(when)s.", **params)
     if change > 0:
-        return to_paper_text(
-            t("%(average)s is %(points)s points higher than in %(when)s.", **params)
-        )
-    return to_paper_text(t("%(average)s is %(points)s points lower than in %(when)s.", **params))
+        return t("%(average)s is %(points)s points higher than in %(when)s.", **params)
+    return t("%(average)s is %(points)s points lower than in %(when)s.", **params)
 
 
 def _sum_maxima(table: ScoreTable) -> Decimal:
@@ -355,11 +347,11 @@ def _tabulate(
     # Where all have the same grade, the sentence below the table says so.
     shows_grades = len({row.grade for row in table.rows if row.grade}) > 1
     others = [
-        Column(to_paper_text(t("Final points")), 2.3, centred=True),
+        Column(t("Final points"), 2.3, centred=True),
         *(Column(title, 1.8, centred=True) for title in earlier),
-        *([Column(to_paper_text(t("Grade")), 3.4, centred=True)] if shows_grades else []),
+        *([Column(t("Grade"), 3.4, centred=True)] if shows_grades else []),
     ]
-    first = Column(to_paper_text(t("Rank") if table.ranked else t("No.")), 1.6, centred=True)
+    first = Column(t("Rank") if table.ranked else t("No."), 1.6, centred=True)
     width = _TEXT_WIDTH - sum(column.width for column in (first, *others))
 
     def list_cells(number: int, row: TableRow) -> list[str]:
@@ -372,4 +364,4 @@ def _tabulate(
         ]
 
     rows = [list_cells(number, row) for number, row in enumerate(table.rows, start=1)]
-    return [first, Column(to_paper_text(t("Unit")), width), *others], rows
+    return [first, Column(t("Unit"), width), *others], rows

@@ -50,24 +50,24 @@ def build_submission_paper(
     paper = Official(subject, head.issuer)
     paper.head(format_letterhead(head, t))
     paper.compact()
-    paper.title(to_paper_text(t("SUBMISSION")), subject)
-    paper.centred(to_paper_text(t("To: %(unit)s", unit=head.parent or BLANK * 4)))
+    paper.title(t("SUBMISSION"), subject)
+    paper.centred(t("To: %(unit)s", unit=head.parent or BLANK * 4))
     paper.basis(basis, t)
-    paper.say(to_paper_text(_state_grounds(proposals, year, head.issuer, t)))
+    paper.say(_state_grounds(proposals, year, head.issuer, t))
     for line in format_proposal_lines(proposals, t):
         paper.say(line)
     if replaces:
         replaced = cite_paper(replaced_number, replaces, t)
-        paper.say(to_paper_text(t("This submission replaces the one %(cited)s.", cited=replaced)))
+        paper.say(t("This submission replaces the one %(cited)s.", cited=replaced))
     if corrections:
-        paper.say(to_paper_text(t("What is corrected:")))
+        paper.say(t("What is corrected:"))
     for correction in corrections:
         paper.say(f"- {correction}")
-    paper.say(to_paper_text(t("(Enclosed: %(papers)s.)", papers="; ".join(papers))))
+    paper.say(t("(Enclosed: %(papers)s.)", papers="; ".join(papers)))
     closing = t("%(cluster)s respectfully submits this for consideration./.", cluster=head.issuer)
-    paper.say(to_paper_text(closing), before_signing=True)
+    paper.say(closing, before_signing=True)
     copies = [to_paper_text(t("- As above;")), *list_recipients(replace(head, parent=""), t)]
-    paper.closing(to_paper_text(t("Recipients:")), copies, list_signers(head, t)[1])
+    paper.closing(t("Recipients:"), copies, list_signers(head, t)[1])
     return paper
 
 
@@ -106,16 +106,16 @@ def build_proposals_paper(
     ranks |= {row.unit_id: row.rank for row in table.rows} if table else {}
     by_rank = sorted(proposals, key=lambda proposal: ranks[proposal.unit_id] or math.inf)
     paper = Official(subject, head.issuer)
-    paper.title(to_paper_text(t("LIST")), subject)
+    paper.title(t("LIST"), subject)
     enclosed = t("(Enclosed with Submission No. %(number)s)", number=format_paper_number(head))
-    paper.centred(to_paper_text(enclosed))
+    paper.centred(enclosed)
     columns = [
-        Column(to_paper_text(t("No.")), 1.3, centred=True),
-        Column(to_paper_text(t("Unit")), 4.5),
-        Column(to_paper_text(t("Proposed for")), 4.4),
-        Column(to_paper_text(t("Rank")), 1.4, centred=True),
-        Column(to_paper_text(t("Final points")), 2, centred=True),
-        Column(to_paper_text(t("Result of the vote")), 2.4, centred=True),
+        Column(t("No."), 1.3, centred=True),
+        Column(t("Unit"), 4.5),
+        Column(t("Proposed for"), 4.4),
+        Column(t("Rank"), 1.4, centred=True),
+        Column(t("Final points"), 2, centred=True),
+        Column(t("Result of the vote"), 2.4, centred=True),
     ]
     rows = [
         [
@@ -136,7 +136,7 @@ def build_proposals_paper(
     if left := describe_unproposed_units(proposals, honours, t):
         paper.say(left)
     total = t.n("The list has %(count)s proposal.", "The list has %(count)s proposals.", len(rows))
-    paper.say(to_paper_text(total), before_signing=True)
+    paper.say(total, before_signing=True)
     paper.signatures(list_signers(head, t))
     return paper
 
@@ -173,14 +173,14 @@ def build_contents_paper(
     """Write the table of contents from (name, file) pairs. A missing paper has no file."""
     subject = to_paper_text(t("Dossier of proposals for honours %(year)s", year=year))
     paper = Official(subject, head.issuer)
-    paper.title(to_paper_text(t("CONTENTS")), subject)
+    paper.title(t("CONTENTS"), subject)
     paper.centred(head.issuer)
     if corrects:
         paper.centred(describe_correction(corrects, t))
     columns = [
-        Column(to_paper_text(t("No.")), 1.4, centred=True),
-        Column(to_paper_text(t("Paper")), 7),
-        Column(to_paper_text(t("File")), 7.6),
+        Column(t("No."), 1.4, centred=True),
+        Column(t("Paper"), 7),
+        Column(t("File"), 7.6),
     ]
     rows = [[str(n), name, file or BLANK] for n, (name, file) in enumerate(papers, start=1)]
     paper.table(columns, rows)

@@ -2,19 +2,17 @@
 
 from handlers.documents.paper.letterhead import (
     build_letterhead,
-    format_job_title,
     format_letterhead,
 )
 from handlers.documents.paper_content import Column, Official, to_paper_text
 from handlers.elections.handover_view import name_item
 from handlers.formatting import office_name
 from handlers.i18n import Translator
-from handlers.voting.papers.signers import add_elected_name, describe_member, get_real_name
+from handlers.voting.papers.signers import add_elected_name, describe_member, make_signer
 from models.elections.queries.handover_minutes import HandoverMinutes
 from models.elections.rules.handover import HandoverLine
 from models.people.tables import Office
 from models.shared.dates import local_date
-from models.voting.queries.minutes import Signatory
 
 
 def draft_handover_minutes(state: HandoverMinutes, t: Translator) -> Official:
@@ -26,15 +24,15 @@ def draft_handover_minutes(state: HandoverMinutes, t: Translator) -> Official:
     )
     paper = Official(subject, head.issuer)
     paper.head(format_letterhead(head, t))
-    paper.title(to_paper_text(t("MINUTES")), subject)
+    paper.title(t("MINUTES"), subject)
     opening = t(
         "On %(day)s the two parties completed the handover of the duties of %(office)s of "
         "%(cluster)s, as follows:",
         day=t.date(state.completed_at),
         **params,
     )
-    paper.say(to_paper_text(opening))
-    paper.heading(to_paper_text(t("I. THE PARTIES")))
+    paper.say(opening)
+    paper.heading(t("I. THE PARTIES"))
     paper.facts(
         [
             (t("Handing over"), describe_member(state.giver, t)),
@@ -44,11 +42,11 @@ def draft_handover_minutes(state: HandoverMinutes, t: Translator) -> Official:
             ),
         ]
     )
-    paper.heading(to_paper_text(t("II. WHAT IS HANDED OVER")))
+    paper.heading(t("II. WHAT IS HANDED OVER"))
     columns = [
-        Column(to_paper_text(t("No.")), 1.3, centred=True),
-        Column(to_paper_text(t("Content")), 9.7),
-        Column(to_paper_text(t("State of the handover")), 5),
+        Column(t("No."), 1.3, centred=True),
+        Column(t("Content"), 9.7),
+        Column(t("State of the handover"), 5),
     ]
     rows = [
         [str(number), to_paper_text(name_item(line.code, line.title, t)), _describe_state(line, t)]
@@ -59,11 +57,11 @@ def draft_handover_minutes(state: HandoverMinutes, t: Translator) -> Official:
         "Both parties have checked and confirmed the above. These minutes are made in two copies, "
         "one for each party./."
     )
-    paper.say(to_paper_text(closing), before_signing=True)
+    paper.say(closing, before_signing=True)
     paper.signatures(
         [
-            _make_signer(t("THE PARTY HANDING OVER"), state.giver),
-            _make_signer(t("THE PARTY TAKING OVER"), state.taker),
+            make_signer(t("THE PARTY HANDING OVER"), state.giver),
+            make_signer(t("THE PARTY TAKING OVER"), state.taker),
         ]
     )
     return paper
@@ -72,8 +70,3 @@ def draft_handover_minutes(state: HandoverMinutes, t: Translator) -> Official:
 def _describe_state(line: HandoverLine, t: Translator) -> str:
     state = to_paper_text(t("Was handed over") if line.given else t("Was not handed over"))
     return f"{state} ({line.note})" if line.note else state
-
-
-def _make_signer(party: str, member: Signatory) -> dict[str, str]:
-    title = format_job_title(member.title, member.unit)
-    return {"for": "", "as": to_paper_text(party), "name": get_real_name(member), "post": title}

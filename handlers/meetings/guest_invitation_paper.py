@@ -17,15 +17,13 @@ def build_guest_invitation(state: MeetingState, head: Letterhead, t: Translator)
     """Build the Word invitation that the head signs. Other guests are written in by hand."""
     paper = Official(to_paper_text(t("Invitation")), head.issuer)
     paper.head(format_letterhead(head, t))
-    paper.title(to_paper_text(t("INVITATION")), state.title)
-    paper.centred(to_paper_text(t("To: %(unit)s", unit=head.parent or BLANK * 4)))
+    paper.title(t("INVITATION"), state.title)
+    paper.centred(t("To: %(unit)s", unit=head.parent or BLANK * 4))
     paper.say(
-        to_paper_text(
-            t(
-                "%(cluster)s respectfully invites a representative to attend: %(title)s.",
-                cluster=state.cluster_name,
-                title=state.title,
-            )
+        t(
+            "%(cluster)s respectfully invites a representative to attend: %(title)s.",
+            cluster=state.cluster_name,
+            title=state.title,
         )
     )
     for name, value in (
@@ -33,14 +31,14 @@ def build_guest_invitation(state: MeetingState, head: Letterhead, t: Translator)
         (t("Place:"), state.place or BLANK * 4),
         (t("Programme:"), "" if state.programme else BLANK * 4),
     ):
-        paper.point(to_paper_text(name), to_paper_text(value))
+        paper.point(name, to_paper_text(value))
     for line in state.programme.splitlines():
         paper.say(line)
     courtesy = t("The presence of the guests is the cluster's honour./.")
-    paper.say(to_paper_text(courtesy), before_signing=True)
+    paper.say(courtesy, before_signing=True)
     recipients = [t("- As above;"), t("- Kept: registry.")]
     paper.closing(
-        to_paper_text(t("Recipients:")),
+        t("Recipients:"),
         [to_paper_text(recipient) for recipient in recipients],
         list_signers(head, t)[1],
     )

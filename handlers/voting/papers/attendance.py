@@ -3,6 +3,8 @@
 from datetime import datetime
 from itertools import zip_longest
 
+from markupsafe import Markup
+
 from handlers.documents.paper_content import (
     Column,
     Official,
@@ -44,12 +46,12 @@ def add_attendance(paper: Official, state: Minutes, part: str, t: Translator) ->
     )
     _add_attendees(paper, state, t)
     if roll.absent:
-        absent = "; ".join(_describe_absence(unit, t) for unit in roll.absent)
-        paper.say(to_paper_text(t("Absent: %(units)s.", units=absent)))
+        absent = "; ".join(to_paper_text(_describe_absence(unit, t)) for unit in roll.absent)
+        paper.say(t("Absent: %(units)s.", units=absent))
     paper.say(capitalise(describe_meeting_quorum(roll, t)))
     if arrivals := _list_arrivals_after_first_vote(state, t):
         sentence = t("Arrived after voting had begun: %(units)s.", units="; ".join(arrivals))
-        paper.say(to_paper_text(sentence))
+        paper.say(sentence)
 
 
 def _list_arrivals_after_first_vote(state: Minutes, t: Translator) -> list[str]:
@@ -76,10 +78,10 @@ def _add_attendees(paper: Official, state: Minutes, t: Translator) -> None:
     has_titles = all(", " in name for names in people for name in names)
     heading = t("Represented by") if has_titles else t("Who attended")
     columns = [
-        Column(to_paper_text(t("No.")), 1.3, centred=True),
-        Column(to_paper_text(t("Unit")), 5.6 if any(remarks) else 7.7),
-        Column(to_paper_text(heading), 5.3 if any(remarks) else 7),
-        *([Column(to_paper_text(t("Remarks")), 3.8)] if any(remarks) else []),
+        Column(t("No."), 1.3, centred=True),
+        Column(t("Unit"), 5.6 if any(remarks) else 7.7),
+        Column(heading, 5.3 if any(remarks) else 7),
+        *([Column(t("Remarks"), 3.8)] if any(remarks) else []),
     ]
     rows = [
         [str(number), unit.name, "\n".join(names), remark][: len(columns)]
@@ -143,12 +145,10 @@ def _describe_attendance(unit: RollUnit, state: Minutes, t: Translator) -> str:
     return "\n".join(map(to_paper_text, remarks))
 
 
-def _describe_absence(unit: RollUnit, t: Translator) -> str:
+def _describe_absence(unit: RollUnit, t: Translator) -> Markup:
     if unit.reply is Reply.EXCUSED:
-        return to_paper_text(
-            t("%(unit)s (excused: %(why)s)", unit=unit.name, why=unit.why.rstrip("."))
-        )
-    return to_paper_text(t("%(unit)s (no reason given)", unit=unit.name))
+        return t("%(unit)s (excused: %(why)s)", unit=unit.name, why=unit.why.rstrip("."))
+    return t("%(unit)s (no reason given)", unit=unit.name)
 
 
 def describe_meeting_quorum(roll: Roll, t: Translator) -> str:
@@ -170,7 +170,7 @@ def describe_meeting_quorum(roll: Roll, t: Translator) -> str:
                 **params,
             )
         )
-    when = t.joined([_format_span(span, roll, t) for span in spans])
+    when = t.joined([to_paper_text(_format_span(span, roll, t)) for span in spans])
     return to_paper_text(
         t(
             "%(present)s/%(all)s units present; the quorum (at least %(share)s, "
@@ -181,10 +181,8 @@ def describe_meeting_quorum(roll: Roll, t: Translator) -> str:
     )
 
 
-def _format_span(span: Span, roll: Roll, t: Translator) -> str:
+def _format_span(span: Span, roll: Roll, t: Translator) -> Markup:
     since = format_hour(span.since, roll, t)
     if span.until is None:
-        return to_paper_text(t("from %(since)s to the end", since=since))
-    return to_paper_text(
-        t("from %(since)s to %(until)s", since=since, until=format_hour(span.until, roll, t))
-    )
+        return t("from %(since)s to the end", since=since)
+    return t("from %(since)s to %(until)s", since=since, until=format_hour(span.until, roll, t))

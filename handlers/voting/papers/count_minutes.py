@@ -4,9 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from handlers.documents.paper.letterhead import (
-    Letterhead,
     build_letterhead,
-    format_job_title,
     format_letterhead,
     make_secretary_signer,
 )
@@ -38,7 +36,12 @@ from handlers.voting.papers.resolution import (
     name_voting_form_in_sentence,
     number_questions,
 )
-from handlers.voting.papers.signers import describe_member, get_real_name, list_recipients
+from handlers.voting.papers.signers import (
+    describe_member,
+    get_real_name,
+    list_recipients,
+    make_signer,
+)
 from models.people.tables import Office
 from models.record.rules import SHORT
 from models.shared.dates import local_date
@@ -71,19 +74,19 @@ def _add_count(paper: Official, result: Result, named: Sequence[NamedVote], t: T
     count, unanimous = result.count, is_unanimous(result)
     if count is not None:
         form = name_voting_form_in_sentence(result, t)
-        paper.say(to_paper_text(t("Form of voting: %(form)s.", form=form)), italic=True)
-        paper.point(to_paper_text(t("Numbers:")), _format_turnout(result, t), sticky=True)
+        paper.say(t("Form of voting: %(form)s.", form=form), italic=True)
+        paper.point(t("Numbers:"), _format_turnout(result, t), sticky=True)
         for note in filter(None, (_explain_presence(result, t), _explain_issued(result, t))):
             paper.say(note)
         if unanimous:
-            paper.point(to_paper_text(t("Result:")), _format_unanimous_votes(result, t))
+            paper.point(t("Result:"), _format_unanimous_votes(result, t))
         else:
             _add_votes_table(paper, result, named, t)
         by_all = unanimous and count.sizes.cast == count.sizes.entitled
-        for title, value in () if by_all else _list_terms(result, t):
-            paper.point(title, value)
+        if not by_all:
+            _add_terms(paper, result, t)
     outcome = to_paper_text(results_words.describe_outcome(result, t))
-    paper.point(to_paper_text(t("Conclusion:")), add_hand_count_caveats(outcome, result, t))
+    paper.point(t("Conclusion:"), add_hand_count_caveats(outcome, result, t))
 
 
 def _join_figures(figures: Sequence[str]) -> str:
@@ -115,11 +118,9 @@ def _explain_issued(result: Result, t: Translator) -> str:
         return ""
     surplus = result.issued - result.count.sizes.present
     if surplus > 0:
-        return to_paper_text(
-            t("Ballots were also issued to units that are not counted as present.")
-        )
+        return t("Ballots were also issued to units that are not counted as present.")
     if surplus < 0 and result.form is VotingForm.SECRET:
-        return to_paper_text(t("Ballots were issued only to units that could vote electronically."))
+        return t("Ballots were issued only to units that could vote electronically.")
     return ""
 
 
@@ -128,13 +129,12 @@ def _explain_presence(result: Result, t: Translator) -> str:
     listed = result.by_roll_call
     if result.count is None or listed is None or result.count.sizes.present <= listed:
         return ""
-    sentence = t(
+    return t(
         "Of the units present, %(listed)s are in the roll call; %(others)s more took part in the "
         "vote and therefore count as present.",
         listed=listed,
         others=result.count.sizes.present - listed,
     )
-    return to_paper_text(sentence)
 
 
 def _add_votes_table(
@@ -142,11 +142,9 @@ def _add_votes_table(
 ) -> None:
     if result.few:
         paper.say(
-            to_paper_text(
-                t(
-                    "Fewer than five ballots were valid: only the outcome is told, so that the "
-                    "ballot stays secret."
-                )
+            t(
+                "Fewer than five ballots were valid: only the outcome is told, so that the "
+                "ballot stays secret."
             )
         )
         return
@@ -154,22 +152,20 @@ def _add_votes_table(
         return
     ranked = result.method is Method.RANK
     counted = t("Number of units") if result.form is VotingForm.OPEN else t("Votes")
-    titles = [
-        (to_paper_text(t("No.")), 1.3, True),
-        (to_paper_text(t("Voted for")), 8.7, False),
-        (to_paper_text(t("Points") if ranked else counted), 3.0, True),
-        (to_paper_text(t("Place")) if ranked else to_paper_text(t("Share")), 3.0, True),
+    columns = [
+        Column(t("No."), 1.3, centred=True),
+        Column(t("Voted for"), 8.7),
+        Column(t("Points") if ranked else counted, 3.0, centred=True),
+        Column(t("Place") if ranked else t("Share"), 3.0, centred=True),
     ]
     keys = results_words.sort_option_keys(result)
     rows = [_format_option_row(place, result, key, t) for place, key in enumerate(keys, start=1)]
-    paper.table([Column(*title) for title in titles], rows)
+    paper.table(columns, rows)
     for key in () if ranked else keys:
         units = "; ".join(vote.unit.name for vote in named if key in vote.marks)
         if units and (key != YES or result.method is not Method.APPROVE):
             answer = results_words.name_choice(result, key, t)
-            paper.say(
-                to_paper_text(t("Voted “%(answer)s”: %(units)s.", answer=answer, units=units))
-            )
+            paper.say(t("Voted “%(answer)s”: %(units)s.", answer=answer, units=units))
 
 
 def _format_option_row(place: int, result: Result, key: str, t: Translator) -> list[str]:
@@ -181,21 +177,16 @@ def _format_option_row(place: int, result: Result, key: str, t: Translator) -> l
     return [str(place), results_words.name_choice(result, key, t), str(votes), last]
 
 
-def _list_terms(result: Result, t: Translator) -> list[tuple[str, str]]:
-    """List the declared terms: the quorum, the majority with its source, and the tie-break."""
-    terms = [(to_paper_text(t("Quorum:")), _describe_quorum(result, t))]
+def _add_terms(paper: Official, result: Result, t: Translator) -> None:
+    """Add the declared terms: the quorum, the majority with its source, and the tie-break."""
+    paper.point(t("Quorum:"), _describe_quorum(result, t))
     needed = _list_majorities(result, t)
     if needed and result.method not in (Method.RANK, Method.COMMENT):
         source = result.terms.source
-        by = to_paper_text(t("by %(source)s", source=source)) if source else ""
-        majority = "; ".join(needed) + (f" ({by})" if by else "")
-        terms.append((to_paper_text(t("Needed to pass:")), f"{majority}."))
-    tie = to_paper_text(results_words.describe_tie_break(result, t))
-    if tie:
-        terms.append(
-            (to_paper_text(t("Equal votes:")), f"{tie} {_describe_lot(result, t)}".strip())
-        )
-    return terms
+        by = f" ({to_paper_text(t('by %(source)s', source=source))})" if source else ""
+        paper.point(t("Needed to pass:"), f"{'; '.join(needed)}{by}.")
+    if tie := to_paper_text(results_words.describe_tie_break(result, t)):
+        paper.point(t("Equal votes:"), f"{tie} {_describe_lot(result, t)}".strip())
 
 
 def _list_majorities(result: Result, t: Translator) -> list[str]:
@@ -287,23 +278,19 @@ def render_count_minutes_pdf(state: CountMinutes, t: Translator) -> bytes:
 
 def build_count_minutes_paper(state: CountMinutes, t: Translator) -> Official:
     """Write the count minutes: who counted, each vote's result, and the record's checkpoint."""
-    head = _make_letterhead(state)
+    head = build_letterhead(state.issuing, local_date(state.paper.at))
     title = to_paper_text(t("on the count of votes: %(session)s", session=state.session_title))
     paper = Official(title, head.issuer)
-    paper.head(format_letterhead(head, t))
-    paper.title(to_paper_text(t("MINUTES")), title)
-    paper.heading(to_paper_text(t("I. TIME, PLACE AND PARTICIPANTS")))
+    paper.head(format_letterhead(replace(head, number=state.paper.full), t))
+    paper.title(t("MINUTES"), title)
+    paper.heading(t("I. TIME, PLACE AND PARTICIPANTS"))
     paper.facts(_list_details(state, t))
-    paper.heading(to_paper_text(t("II. RESULTS")))
+    paper.heading(t("II. RESULTS"))
     for earlier in state.earlier:
         params = {"number": earlier.full, "day": t.date(earlier.at)}
-        paper.say(
-            to_paper_text(
-                t("These minutes supplement minutes No. %(number)s of %(day)s.", **params)
-            )
-        )
+        paper.say(t("These minutes supplement minutes No. %(number)s of %(day)s.", **params))
     if state.supplement and not state.earlier:
-        paper.say(to_paper_text(t("Results that earlier minutes hold are not repeated here.")))
+        paper.say(t("Results that earlier minutes hold are not repeated here."))
     for number, votes in number_questions(drop_table_versions(state.results, 0, t)):
         add_question_counts(paper, number, votes, t, state.named)
     paper.say(_format_closing(state, t), before_signing=True)
@@ -317,11 +304,6 @@ def build_count_minutes_paper(state: CountMinutes, t: Translator) -> Official:
     ]
     add_audit_annex(paper, parts, t)
     return paper
-
-
-def _make_letterhead(state: CountMinutes) -> Letterhead:
-    head = build_letterhead(state.issuing, local_date(state.paper.at))
-    return replace(head, number=state.paper.full)
 
 
 def _list_details(state: CountMinutes, t: Translator) -> list[tuple[str, str]]:
@@ -365,33 +347,23 @@ def _format_duration(state: CountMinutes, t: Translator) -> str:
 def _format_closing(state: CountMinutes, t: Translator) -> str:
     when = t.moment(state.paper.at)
     if state.corrected_on:
-        sentence = t(
+        return t(
             "These minutes were first completed at %(when)s. This copy of %(day)s corrects and "
             "replaces the earlier one of minutes No. %(number)s./.",
             when=when,
             day=t.date(state.corrected_on),
             number=state.paper.full,
         )
-        return to_paper_text(sentence)
-    return to_paper_text(t("These minutes were completed at %(when)s./.", when=when))
+    return t("These minutes were completed at %(when)s./.", when=when)
 
 
 def _add_signatures(paper: Official, state: CountMinutes, t: Translator) -> None:
     office = t("CHAIR") if state.meeting_title else _name_head(state, t).upper()
-    head = _make_signer(office, get_real_name(state.head))
-    paper.signatures(
-        [
-            make_secretary_signer(get_real_name(state.secretary), t),
-            head | {"post": format_job_title(state.head.title, state.head.unit)},
-            *(
-                _make_signer(t("TELLER"), get_real_name(teller))
-                for teller in state.tellers
-                if teller not in (state.head, state.secretary)
-            ),
-        ]
-    )
-    paper.recipients(to_paper_text(t("Recipients:")), list_recipients(state.issuing, t))
-
-
-def _make_signer(as_what: str, name: str) -> dict[str, str]:
-    return {"for": "", "as": to_paper_text(as_what), "name": name}
+    tellers = [
+        {"for": "", "as": to_paper_text(t("TELLER")), "name": get_real_name(teller)}
+        for teller in state.tellers
+        if teller not in (state.head, state.secretary)
+    ]
+    secretary = make_secretary_signer(get_real_name(state.secretary), t)
+    paper.signatures([secretary, make_signer(office, state.head), *tellers])
+    paper.recipients(t("Recipients:"), list_recipients(state.issuing, t))

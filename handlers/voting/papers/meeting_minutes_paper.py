@@ -8,9 +8,7 @@ from itertools import count
 
 from handlers.documents.paper.letterhead import (
     BLANK,
-    Letterhead,
     build_letterhead,
-    format_job_title,
     format_letterhead,
     format_roman,
     make_secretary_signer,
@@ -47,9 +45,8 @@ from handlers.voting.papers.resolution import (
     number_criteria_votes,
 )
 from handlers.voting.papers.score_changes import add_score_changes
-from handlers.voting.papers.signers import get_real_name, list_recipients
+from handlers.voting.papers.signers import get_real_name, list_recipients, make_signer
 from models.criteria.rules.settings import Layer
-from models.meetings.queries.rollcall import Roll
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.rules.stages import TableApproval
 from models.voting.queries.conferences.proceedings import HeldStep, Proceedings
@@ -90,10 +87,10 @@ def build_minutes_paper(
     A `closing_table` stands in the place of a `table` that was corrected since, which a note gives.
     """
     roll = state.roll
-    head = _make_letterhead(state)
+    head = build_letterhead(state.issuing, get_meeting_day(roll), CODE, state.number)
     paper = Official(roll.title, head.issuer)
     paper.head(format_letterhead(head, t))
-    paper.title(to_paper_text(t("MINUTES")), roll.title)
+    paper.title(t("MINUTES"), roll.title)
     parts = map(format_roman, count(1))
     add_attendance(paper, state, next(parts), t)
     if contents := _list_contents(state, t):
@@ -269,13 +266,11 @@ def _add_agreed_points(
     grade_width = (3.2 if proposed else 5.8) if graded else 0
     proposal_width = (4.2 if graded else 5.8) if proposed else 0
     columns = [
-        Column(
-            to_paper_text(t("Rank")) if table.ranked else to_paper_text(t("No.")), 1.4, centred=True
-        ),
-        Column(to_paper_text(t("Unit")), 12.2 - grade_width - proposal_width),
-        Column(to_paper_text(points), 2.4, centred=True),
-        *([Column(to_paper_text(t("Grade")), grade_width, centred=True)] if graded else []),
-        *([Column(to_paper_text(t("Proposal")), proposal_width)] if proposed else []),
+        Column(t("Rank") if table.ranked else t("No."), 1.4, centred=True),
+        Column(t("Unit"), 12.2 - grade_width - proposal_width),
+        Column(points, 2.4, centred=True),
+        *([Column(t("Grade"), grade_width, centred=True)] if graded else []),
+        *([Column(t("Proposal"), proposal_width)] if proposed else []),
     ]
     grades = {grade.code: t.pick(grade.vi, grade.en) for grade in table.table.grades}
     rows = [
@@ -307,9 +302,9 @@ def _add_reviewed_totals(paper: Official, table: ScoreTable, t: Translator) -> N
     ]
     if all(row.layers.get(x, row.final) == row.final for row in table.rows for x in layers):
         return
-    paper.point(to_paper_text(t("The totals before the points were agreed:")), bold=False)
+    paper.point(t("The totals before the points were agreed:"), bold=False)
     columns = [
-        Column(to_paper_text(t("Unit")), 16 - 2.6 * len(layers)),
+        Column(t("Unit"), 16 - 2.6 * len(layers)),
         *(Column(score_table_words.label_score_layer(x, t), 2.6, centred=True) for x in layers),
     ]
     rows = [
@@ -331,11 +326,7 @@ def _note_later_honours(
     ]
     if names:
         note = t("Proposed after the meeting, without a vote: %(units)s.", units="; ".join(names))
-        paper.say(to_paper_text(note))
-
-
-def _make_letterhead(state: Minutes) -> Letterhead:
-    return build_letterhead(state.issuing, get_meeting_day(state.roll), CODE, state.number)
+        paper.say(note)
 
 
 def split_programme(programme: str) -> list[str]:
@@ -346,42 +337,27 @@ def split_programme(programme: str) -> list[str]:
 
 def _add_ending(paper: Official, state: Minutes, later: Sequence[str], t: Translator) -> None:
     """Add when the meeting ended, and apart from it what has happened since."""
-    closing = _format_closing(state.roll, t)
+    ended = format_long_moment(state.roll.closed_at, t) if state.roll.closed_at else BLANK * 4
+    closing = to_paper_text(t("The meeting ended at %(when)s./.", when=ended))
     notes = [*(f"- {event}" for event in later), *filter(None, [describe_replacement(state, t)])]
     if not notes:
         paper.say(closing, before_signing=True)
         return
     # The mark “./.” ends a paper's whole text, so it moves to the last note.
     paper.say(closing.removesuffix("/."))
-    paper.heading(to_paper_text(t("NOTE AFTER THE MEETING")))
+    paper.heading(t("NOTE AFTER THE MEETING"))
     for note in notes[:-1]:
         paper.say(note)
     paper.say(f"{notes[-1].removesuffix('.')}./.", before_signing=True)
 
 
-def _format_closing(roll: Roll, t: Translator) -> str:
-    ended = format_long_moment(roll.closed_at, t) if roll.closed_at else BLANK * 4
-    return to_paper_text(t("The meeting ended at %(when)s./.", when=ended))
-
-
 def _add_signatures(paper: Official, state: Minutes, t: Translator) -> None:
     """Add the signers and the recipients, who stand beside the chair if she signs alone."""
-    secretary, chair = _list_signers(state, t)
-    title, recipients = to_paper_text(t("Recipients:")), list_recipients(state.issuing, t)
+    secretary = make_secretary_signer(get_real_name(state.secretary), t)
+    chair = make_signer(t("CHAIR"), state.chair)
+    title, recipients = t("Recipients:"), list_recipients(state.issuing, t)
     if secretary["name"]:
         paper.signatures([secretary, chair])
         paper.recipients(title, recipients)
     else:
         paper.closing(title, recipients, chair)
-
-
-def _list_signers(state: Minutes, t: Translator) -> list[dict[str, str]]:
-    return [
-        make_secretary_signer(get_real_name(state.secretary), t),
-        {
-            "for": "",
-            "as": to_paper_text(t("CHAIR")),
-            "name": get_real_name(state.chair),
-            "post": format_job_title(state.chair.title, state.chair.unit),
-        },
-    ]

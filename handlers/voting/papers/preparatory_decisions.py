@@ -35,9 +35,9 @@ def add_decisions(paper: Official, preparation: Preparation, part: str, t: Trans
             day=day,
             number=preparation.number,
         )
-    paper.say(to_paper_text(lead))
+    paper.say(lead)
     if preparation.results:
-        paper.point(to_paper_text(t("Decided before this conference:")), bold=False)
+        paper.point(t("Decided before this conference:"), bold=False)
     for result, line in zip(preparation.results, list_decisions(preparation, t), strict=False):
         paper.say(line)
         add_criteria_changes(paper, result, t, "+")

@@ -122,7 +122,7 @@ def add_resolutions(
 ) -> None:
     """Add a paragraph for each question: what was decided, and by how many votes."""
     if form := name_common_form(results, t):
-        paper.say(to_paper_text(t("Form of voting: %(form)s.", form=form)))
+        paper.say(t("Form of voting: %(form)s.", form=form))
     for number, votes in number_questions(results):
         texts = [
             describe_votes(vote, named.get(vote.motion_id, ()), t, with_form=not form)
@@ -259,7 +259,7 @@ def list_vote_notes(results: Sequence[Result], t: Translator) -> list[str]:
             which = f" ({name_round(votes, index, t).lower()})" if len(votes) > 1 else ""
             voters = describe_voter_exceptions(result.voter_notes, t, names_people=True)
             absences = (explain_extension(t, *times) for times in result.absences)
-            for note in (*_describe_hands(result, t), *map(to_paper_text, (*voters, *absences))):
+            for note in map(to_paper_text, (*_describe_hands(result, t), *voters, *absences)):
                 numbers[note].append(f"{number}{which}")
     notes = defaultdict[str, list[str]](list)
     for note, items in numbers.items():
@@ -281,19 +281,16 @@ def _describe_hands(result: Result, t: Translator) -> Iterator[str]:
     for (marks, entered_by), names in units.items():
         answers = [results_words.name_choice(result, key, t) for key in marks]
         counted = t.n("the %(count)s unit", "all %(count)s units", len(names))
-        sentence = t(
+        yield t(
             "Mr/Ms %(name)s noted a raised hand for “%(answer)s” from %(units)s.",
             answer="; ".join(answers) or t("No opinion"),
             name=entered_by,
             units=counted if are_all_alike else "; ".join(names),
         )
-        yield to_paper_text(sentence)
     if result.written:
-        yield to_paper_text(
-            t("Counted by a written opinion: %(units)s.", units="; ".join(result.written))
-        )
+        yield t("Counted by a written opinion: %(units)s.", units="; ".join(result.written))
     if result.witness:
-        yield to_paper_text(describe_who_witnessed(result, t))
+        yield describe_who_witnessed(result, t)
 
 
 def cite_checkpoint(checkpoint: Checkpoint, t: Translator) -> str:

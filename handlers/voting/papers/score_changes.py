@@ -27,11 +27,11 @@ def add_score_changes(
     Grounds, paper sheets and departures follow as sentences.
     """
     columns = [
-        Column(to_paper_text(t("Unit and item")), 4.2),
-        Column(to_paper_text(t("Points before")), 1.6, centred=True),
-        Column(to_paper_text(t("Points after")), 1.6, centred=True),
-        Column(to_paper_text(t("Reason")), 4.2),
-        Column(to_paper_text(t("How it was decided")), 4.4),
+        Column(t("Unit and item"), 4.2),
+        Column(t("Points before"), 1.6, centred=True),
+        Column(t("Points after"), 1.6, centred=True),
+        Column(t("Reason"), 4.2),
+        Column(t("How it was decided"), 4.4),
     ]
     rows = [
         [

@@ -25,6 +25,12 @@ def describe_member(member: Signatory, t: Translator) -> str:
     )
 
 
+def make_signer(role: str, member: Signatory) -> dict[str, str]:
+    """Return a person's place among the signers of minutes, with name and job title."""
+    title = format_job_title(member.title, member.unit)
+    return {"for": "", "as": to_paper_text(role), "name": get_real_name(member), "post": title}
+
+
 def list_recipients(issuer: Issuing, t: Translator) -> list[str]:
     """List the lines under *Nơi nhận*."""
     council = issuer.parent

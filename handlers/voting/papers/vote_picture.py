@@ -123,19 +123,13 @@ def _describe_basis(result: Result, t: Translator) -> str:
     count = result.count
     if count is None:
         return ""
-    parts = [
-        unescape_text(
-            t(
-                "Entitled: %(entitled)s · present: %(present)s · collected: %(cast)s",
-                entitled=count.sizes.entitled,
-                present=count.sizes.present,
-                cast=count.sizes.cast,
-            )
-        )
-    ]
-    if result.method not in (Method.RANK, Method.COMMENT):
-        parts += [
-            unescape_text(t("Needed: %(what)s", what=need))
-            for need in results_words.describe_thresholds(result, t)
-        ]
-    return " · ".join(parts)
+    turnout = t(
+        "Entitled: %(entitled)s · present: %(present)s · collected: %(cast)s",
+        entitled=count.sizes.entitled,
+        present=count.sizes.present,
+        cast=count.sizes.cast,
+    )
+    has_threshold = result.method not in (Method.RANK, Method.COMMENT)
+    needs = results_words.describe_thresholds(result, t) if has_threshold else []
+    parts = [turnout, *(t("Needed: %(what)s", what=need) for need in needs)]
+    return " · ".join(map(unescape_text, parts))
