@@ -85,14 +85,10 @@ def suggest_conclusion(
     return to_plain_text(conclusion, len(conclusion))
 
 
-def _list_arguments(half: Half) -> tuple[int, int, str]:
-    return half.cluster_id, half.year, half.code.value
-
-
 def _offer_back(details: PaperDetails, t: Translator) -> Button:
     half = details.half
     if half.code is PeriodCode.MID_YEAR or details.is_report_due:
-        return back_button(t, "report.review", *_list_arguments(half))
+        return back_button(t, "report.review", *half)
     label = t("◀️ Back to the dossier")
     return button(label, "dossier.show", half.cluster_id, half.year, role="back")
 
@@ -106,7 +102,7 @@ def render_form(
     everything: bool,
 ) -> Screen:
     """Draw the page's form. What is asked for the first time comes with a suggested answer."""
-    args = (*_list_arguments(details.half), int(everything))
+    args = (*details.half, int(everything))
     suggested = {detail: suggestions.get(detail, "") for detail in details.unasked}
     fields = tuple(
         InputField(
@@ -136,25 +132,25 @@ def render_form(
 
 def render_overview(details: PaperDetails, t: Translator) -> Screen:
     """List all details for a chat, each leading to its question."""
-    args = _list_arguments(details.half)
-    buttons = {
-        detail: button(name_detail(detail, t), "dossier.detail", *args, detail.value)
-        for detail in details.values
-    }
     entries = tuple(
-        Entry(link.label, note=to_plain_text(details.values[detail], _HINT_LIMIT), to=link.to)
-        for detail, link in buttons.items()
+        Entry(
+            to_plain_text(name_detail(detail, t)),
+            note=to_plain_text(value, _HINT_LIMIT),
+            to=pack("dossier.detail", *details.half, detail.value),
+        )
+        for detail, value in details.values.items()
     )
-    rows = (*((link,) for link in buttons.values()), (_offer_back(details, t),))
     layout = Layout(t("Details for the papers"), entries=entries)
-    return compose(layout, rows, route=pack("dossier.details", *args, 1))
+    return compose(
+        layout, ((_offer_back(details, t),),), route=pack("dossier.details", *details.half, 1)
+    )
 
 
 def ask_detail(
     details: PaperDetails, detail: PaperDetail, suggestion: str, t: Translator
 ) -> Screen:
     """Ask for one detail in a chat."""
-    args, value = (*_list_arguments(details.half), detail.value), details.values[detail]
+    args, value = (*details.half, detail.value), details.values[detail]
     rows, body = [], t("Saved: %(answer)s", answer=value) if value else Markup()
     if suggestion and not value:
         body = t("Suggestion: %(answer)s", answer=suggestion)

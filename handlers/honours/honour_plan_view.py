@@ -23,7 +23,7 @@ from handlers.screen import (
     join_lines,
     to_plain_text,
 )
-from handlers.year.layout_parts import list_warnings
+from handlers.year.layout_parts import list_warnings, make_rows
 from models.criteria.rules.settings import Honour
 from models.honours.queries.honour_plan import HonourPlan, PlanRow, Stand, UnitHonour
 from models.honours.queries.honours import ProposedHonour
@@ -37,11 +37,10 @@ _PER_PAGE = 12
 
 @dataclass(frozen=True, slots=True)
 class RankingRows:
-    """Rows of the ranking: as a list for a phone, as a table for a PC, and as a chat's buttons."""
+    """Rows of the ranking: as a list for a phone, and as a table for a PC."""
 
     entries: tuple[Entry, ...]
     table: WideTable
-    buttons: Rows
 
 
 def abbreviate_code(code: str) -> str:
@@ -62,7 +61,7 @@ def lay_out_ranking(
     proposals: Mapping[int, ProposedHonour] | None = None,
 ) -> RankingRows:
     """Lay out the rows; each is a button if `route_of` gives it a route."""
-    entries, cells, buttons = [], [], []
+    entries, cells = [], []
     for row in rows:
         honours = [_describe_honour(unit_honour, proposals or {}, t) for unit_honour in row.honours]
         honour = Markup("; ").join(honours) or t("Not proposed")
@@ -76,11 +75,8 @@ def lay_out_ranking(
         cells.append(
             WideRow((row.short_name, str(row.rank or "–"), points, honour.unescape(), state), route)
         )
-        buttons += [(Button(to_plain_text(label), route),)] if route else []
     columns = (t("Unit"), t("Rank"), t("Points"), t("Proposed for"), t("State"))
-    return RankingRows(
-        tuple(entries), WideTable(tuple(map(str, columns)), tuple(cells)), tuple(buttons)
-    )
+    return RankingRows(tuple(entries), WideTable(tuple(map(str, columns)), tuple(cells)))
 
 
 def _describe_honour(
@@ -200,7 +196,7 @@ def render_units(plan: HonourPlan, meeting_id: int, page: int, t: Translator) ->
         current_page.rows, lambda row: pack("honours.row", *key, row.unit_id, meeting_id), t
     )
     layout = Layout(t("Which unit is proposed?"), entries=ranking.entries)
-    rows = (*ranking.buttons, *current_page.turning, (_offer_back(plan, meeting_id, t),))
+    rows = (*current_page.turning, (_offer_back(plan, meeting_id, t),))
     return compose(layout, rows, route=current_page.route, table=ranking.table)
 
 
@@ -212,31 +208,34 @@ def ask_honour(plan: HonourPlan, row: PlanRow, meeting_id: int, t: Translator) -
         unit_honour.honour.code for unit_honour in row.honours if unit_honour.stand is Stand.PLANNED
     }
     hidden = {UNNAMED.code, *(unit_honour.honour.code for unit_honour in proposed)}
-    options = [
-        (format_honour_name(honour, t), abbreviate_code(honour.code), honour.code in planned)
+
+    def offer(name: str, code: str, *, chosen: bool = False) -> Button:
+        label = f"✅ {name}" if chosen else name
+        return button(label, "honours.set", *args, code, meeting_id, role="option", selected=chosen)
+
+    choices = [
+        offer(
+            format_honour_name(honour, t),
+            abbreviate_code(honour.code),
+            chosen=honour.code in planned,
+        )
         for honour in plan.ground.table.honours
         if honour.code not in hidden
     ]
     if planned or not proposed:
-        options.append((t("Not proposed"), NO_HONOUR, False))
-    choices = [
-        button(f"✅ {label}" if chosen else label, "honours.set", *args, code, meeting_id)
-        for label, code, chosen in options
-    ]
-    opened = [
-        button(
-            format_honour_name(unit_honour.honour, t), "honours.proposal", unit_honour.proposal_id
-        )
-        for unit_honour in proposed
-    ]
+        choices.append(offer(t("Not proposed"), NO_HONOUR))
     is_unnamed = any(unit_honour.honour.code == UNNAMED.code for unit_honour in proposed)
     layout = Layout(
         row.name,
         context=t("rank %(rank)s", rank=row.rank) if row.rank else t("not ranked"),
         status=Status(describe_departure(row.left_on, t), "bad") if row.left_on else None,
         entries=tuple(
-            Entry(link.label, status=Status(t("is proposed"), "good"), to=link.to)
-            for link in opened
+            Entry(
+                to_plain_text(format_honour_name(unit_honour.honour, t)),
+                status=Status(t("is proposed"), "good"),
+                to=pack("honours.proposal", unit_honour.proposal_id),
+            )
+            for unit_honour in proposed
         ),
         question=t("Which further honour is the unit proposed for?")
         if proposed and not is_unnamed
@@ -244,16 +243,9 @@ def ask_honour(plan: HonourPlan, row: PlanRow, meeting_id: int, t: Translator) -
         footnote=t("For another honour, type its name."),
         placeholder=t("Name of another honour"),
     )
-    rows = [
-        *((link,) for link in opened),
-        *(
-            (replace(choice, role="option", selected=chosen),)
-            for choice, (_, _, chosen) in zip(choices, options, strict=True)
-        ),
-        (_offer_back(plan, meeting_id, t),),
-    ]
+    rows = make_rows(*choices, _offer_back(plan, meeting_id, t))
     route, asks = pack("honours.row", *args, meeting_id), pack("honours.named", *args, meeting_id)
-    return compose(layout, tuple(rows), route=route, asks=asks)
+    return compose(layout, rows, route=route, asks=asks)
 
 
 def confirm_proposing_without_vote(plan: HonourPlan, t: Translator) -> Screen:
@@ -285,27 +277,22 @@ def confirm_proposing_without_vote(plan: HonourPlan, t: Translator) -> Screen:
 def render_quotas(plan: HonourPlan, t: Translator) -> Screen:
     """List the year's honours with their quotas."""
     key, ground = (plan.cluster_id, plan.year), plan.ground
-    honours = [honour for honour in ground.table.honours if honour.code != UNNAMED.code]
-    buttons = [
-        button(format_honour_name(honour, t), "honours.quota", *key, honour.code)
-        for honour in honours
-    ]
     entries = tuple(
         Entry(
             format_honour_name(honour, t),
             str(ground.quota(honour)),
             note=ground.quotas.get(honour.code, (0, ""))[1],
-            to=link.to,
+            to=pack("honours.quota", *key, honour.code),
         )
-        for honour, link in zip(honours, buttons, strict=True)
+        for honour in ground.table.honours
+        if honour.code != UNNAMED.code
     )
     layout = Layout(
         t("Quotas of %(year)s", year=plan.year),
         entries=entries,
         footnote=t("The suggestion follows these numbers. Proposing more only gives a warning."),
     )
-    rows = (*((link,) for link in buttons), (_offer_back(plan, 0, t),))
-    return compose(layout, rows, route=pack("honours.quotas", *key))
+    return compose(layout, ((_offer_back(plan, 0, t),),), route=pack("honours.quotas", *key))
 
 
 def ask_quota(plan: HonourPlan, honour: Honour, t: Translator) -> Screen:

@@ -31,8 +31,8 @@ from handlers.screen import (
     compose,
     join_lines,
     join_paragraphs,
-    split_into_rows,
 )
+from handlers.voting.words import as_links
 from handlers.year.layout_parts import list_warnings
 from models.honours.queries.honour_plan import HonourPlan, PlanRow, Stand
 from models.honours.queries.honours import ProposedHonour, UnproposedUnit, Vote, YearHonours
@@ -49,13 +49,13 @@ def render_proposals(honours: YearHonours, page: int, t: Translator) -> Screen:
     key = (honours.cluster_id, honours.year)
     proposals = [proposal for card in honours.honours for proposal in card.proposals]
     current_page = select_page(proposals, page, _PER_PAGE, "honours.show", *key)
-    buttons = [
-        button(proposal.unit_name, "honours.proposal", proposal.proposal_id)
-        for proposal in current_page.rows
-    ]
     listed = (
-        Entry(proposal.unit_name, note=_describe_proposal(proposal, t), to=link.to)
-        for proposal, link in zip(current_page.rows, buttons, strict=True)
+        Entry(
+            proposal.unit_name,
+            note=_describe_proposal(proposal, t),
+            to=pack("honours.proposal", proposal.proposal_id),
+        )
+        for proposal in current_page.rows
     )
     layout = _lay_out_honours(honours, t)
     layout = replace(
@@ -68,11 +68,7 @@ def render_proposals(honours: YearHonours, page: int, t: Translator) -> Screen:
         ),
     )
     dossier = button(t("🗂 Dossier"), "dossier.show", *key, role="link")
-    rows = (
-        *split_into_rows(buttons, 1),
-        *current_page.turning,
-        *_list_exits(honours, [dossier], t),
-    )
+    rows = (*current_page.turning, *_list_exits(honours, [dossier], t))
     return compose(layout, rows, route=current_page.route)
 
 
@@ -95,7 +91,7 @@ def render_planned_honours(
     )
     main, *others = _list_steps(plan, t, may_open=may_open)
     links = [*others, *list_plan_links(plan, 0, t), button(t("Quotas"), "honours.quotas", *key)]
-    rows = ((replace(main, style="primary"),), *ranking.buttons, *_list_exits(honours, links, t))
+    rows = ((replace(main, style="primary"),), *_list_exits(honours, links, t))
     route = pack("honours.show", *key)
     return compose(layout, rows, route=route, table=ranking.table)
 
@@ -165,9 +161,7 @@ def _list_exits(honours: YearHonours, links: list[Button], t: Translator) -> Row
         button(t("🏅 Year %(year)s", year=year), "honours.show", honours.cluster_id, year)
         for year in honours.other_years
     ]
-    return split_into_rows(
-        [replace(link, role="link") for link in (*links, *years, home_button(t))], 2
-    )
+    return as_links(*links, *years, home_button(t))
 
 
 def _describe_proposal(proposal: ProposedHonour, t: Translator) -> Markup:

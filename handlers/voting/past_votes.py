@@ -7,7 +7,7 @@ from handlers import on
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
 from handlers.route import pack
-from handlers.screen import Screen, button, compose, join_lines, to_plain_text
+from handlers.screen import Screen, compose, join_lines, to_plain_text
 from handlers.turn import Turn
 from handlers.voting.words import format_title
 from models.people.access import speaks_for
@@ -37,9 +37,7 @@ def write_past_votes(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
             t("If that was nobody of your unit, tell the other units and the standing body."),
         ),
     )
-    pairs = zip(entries, votes, strict=False)
-    rows = tuple((button(entry.label, "results.show", vote.motion_id),) for entry, vote in pairs)
-    return compose(layout, rows)
+    return compose(layout)
 
 
 def _describe_vote(vote: PastVote, t: Translator) -> Entry:

@@ -78,13 +78,7 @@ def render_honours_panel(context: StepContext) -> Panel:
         layout = replace(layout, body=t("The request waits for the second confirmation."))
         look = button(t("See the request"), "agreeing.second", period.id)
         panel = replace(panel, action=look, links=(panel.action, *panel.links))
-    return replace(
-        panel,
-        layout=layout,
-        links=(*links, *panel.links),
-        rows=ranking.buttons,
-        table=ranking.table,
-    )
+    return replace(panel, layout=layout, links=(*links, *panel.links), table=ranking.table)
 
 
 def _offer_next(context: StepContext, plan: HonourPlan) -> Button | None:

@@ -36,7 +36,7 @@ class Panel:
     choices: tuple[Button, ...] = ()
     """The manners of voting, in a row above the action."""
     rows: Rows = ()
-    """The buttons that the layout's entries stand for, or that answer its question."""
+    """The buttons that answer the layout's question."""
     table: WideTable | None = None
     """The entries for a wide screen."""
     nominees: Rows = ()
