@@ -10,6 +10,7 @@ from handlers.field_kinds import OwnDraft
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.preparing import agenda_view as view
+from handlers.voting.preparing.motion import load_standing_session
 from handlers.voting.words import make_motion_wording, make_session_title
 from models.meetings.queries.meeting import meeting_for
 from models.meetings.tables import Meeting
@@ -31,7 +32,7 @@ from models.voting.queries.agenda import (
     session_of_meeting,
 )
 from models.voting.queries.motion import session_for
-from models.voting.refusals import NoAgreedTable, SessionDropped
+from models.voting.refusals import NoAgreedTable
 from models.voting.rules.usual_motions import Nomination
 from models.voting.tables import ReviewSession
 from models.year.rules.steps import review_year
@@ -128,9 +129,7 @@ def add_usual_motions(turn: Turn, session_id: int) -> Screen:
 @on.show("agenda.show")
 def show_agenda(turn: Turn, session_id: int, page: PageNumber = 0) -> Screen:
     """Show the agenda: all of it to those who prepare it, the opened motions to everybody else."""
-    review = session_for(turn.session, turn.me, session_id)
-    if review.dropped_at is not None:
-        raise SessionDropped
+    review = load_standing_session(turn, session_id, right=None)
     state = _build_agenda(turn, review)
     has_unit = any(seat.unit_id for seat in turn.me.seats if seat.cluster_id == review.cluster_id)
     if not may(turn.me, review.cluster_id, Right.PREPARE, review.year):
@@ -161,10 +160,7 @@ def _list_led_units(turn: Turn, state: Agenda) -> list[int]:
 
 
 def _load_agenda(turn: Turn, session_id: int, right: Right = Right.PREPARE) -> Agenda:
-    review = session_for(turn.session, turn.me, session_id, right)
-    if review.dropped_at is not None:
-        raise SessionDropped
-    return _build_agenda(turn, review)
+    return _build_agenda(turn, load_standing_session(turn, session_id, right))
 
 
 @on.show("agenda.ways")
@@ -228,9 +224,7 @@ def list_voters(turn: Turn, session_id: int, page: PageNumber = 0) -> Screen:
 @on.show("agenda.voter")
 def ask_voter(turn: Turn, session_id: int, unit_id: int) -> Screen:
     """Ask the head, or the unit's leader, who casts the unit's vote."""
-    review = session_for(turn.session, turn.me, session_id)
-    if review.dropped_at is not None:
-        raise SessionDropped
+    review = load_standing_session(turn, session_id, right=None)
     if not act.is_unit_leader(turn.me, review.cluster_id, unit_id):
         access.require(turn.me, review.cluster_id, Right.RUN, review.year)
     state = _build_agenda(turn, review)

@@ -32,12 +32,12 @@ from handlers.voting.words import (
     name_motion_state,
     name_voting_form,
 )
-from handlers.year.layout_parts import list_warnings
+from handlers.year.layout_parts import list_warnings, make_rows
+from models.elections.queries.election import OFFICE_OF
 from models.people.tables import Role
 from models.shared.topic_names import cluster_topic
 from models.voting.queries.agenda import Agenda, ListedSession, MotionItem, PossibleVoter, Warnings
 from models.voting.queries.motion import VotingUnit
-from models.voting.rules.motion import MotionKind
 from models.voting.rules.usual_motions import Nomination
 from models.voting.tables import MotionState
 
@@ -235,28 +235,20 @@ def _find_route(motion: MotionItem) -> str:
     return pack(routes.get(motion.state, "results.show"), motion.motion_id)
 
 
-def _list_main_rows(
-    agenda: Agenda, t: Translator, *, runs: bool, votes: bool
-) -> tuple[tuple[Button, ...], ...]:
-    session_id, rows = agenda.session_id, []
+def _list_main_rows(agenda: Agenda, t: Translator, *, runs: bool, votes: bool) -> Rows:
+    session_id, steps = agenda.session_id, []
     if not agenda.motions:
-        fill = button(t("📋 Take the usual items"), "agenda.fill", session_id, style="primary")
-        rows.append((fill,))
+        steps.append(button(t("📋 Take the usual items"), "agenda.fill", session_id))
     elif agenda.is_open and votes:
-        rows.append((button(t("🗳 Vote"), "ballot.list", session_id, style="primary"),))
+        steps.append(button(t("🗳 Vote"), "ballot.list", session_id))
     if agenda.drafts and runs:
-        style = "" if rows else "primary"
-        open_votes = button(t("▶️ Check and open the vote"), "voting.open", session_id, style=style)
-        rows.append((open_votes,))
-    return tuple(rows)
+        steps.append(button(t("▶️ Check and open the vote"), "voting.open", session_id))
+    return make_rows(*(replace(step, style="primary") for step in steps[:1]), *steps[1:])
 
 
 def _list_secondary_buttons(agenda: Agenda, t: Translator, *, runs: bool) -> list[Button]:
     session_id = agenda.session_id
-    has_elections = any(
-        draft.kind in (MotionKind.HEAD, MotionKind.DEPUTY) and draft.round == 1
-        for draft in agenda.drafts
-    )
+    has_elections = any(draft.kind in OFFICE_OF and draft.round == 1 for draft in agenda.drafts)
     row = [] if agenda.is_open else [button(t("✏️ Name of the session"), "agenda.name", session_id)]
     if has_elections:
         row.insert(0, button(t("🧭 Who stands"), "agenda.ways", session_id))
@@ -330,7 +322,7 @@ def ask_nomination_method(agenda: Agenda, t: Translator) -> Screen:
             for way, (name, note) in ways.items()
         ),
         footnote=join_lines(
-            *(_list_candidates(election, t) for election in _list_elections(agenda)),
+            *(_list_candidates(draft, t) for draft in agenda.drafts if draft.kind in OFFICE_OF),
             t("With one unit only, the question is yes or no."),
         ),
     )
@@ -342,10 +334,6 @@ def _list_candidates(election: MotionItem, t: Translator) -> Markup:
     overflow = [t("… and %(count)s more units", count=hidden)] if hidden > 0 else []
     names = t.joined([*(option.label for option in election.options[:CANDIDATES_SHOWN]), *overflow])
     return t("Now: %(title)s: %(names)s", title=election.title, names=names or t("(none yet)"))
-
-
-def _list_elections(agenda: Agenda) -> list[MotionItem]:
-    return [draft for draft in agenda.drafts if draft.kind in (MotionKind.HEAD, MotionKind.DEPUTY)]
 
 
 def ask_session_title(agenda: Agenda, t: Translator) -> Screen:

@@ -1,6 +1,7 @@
 """Prepare a session's motions: add them, change them part by part, move and delete them."""
 
 import re
+from collections.abc import Sequence
 
 from handlers import on
 from handlers.criteria.criteria import list_editable_years
@@ -14,7 +15,7 @@ from models.criteria.queries import newest_version
 from models.criteria.rules.settings import Honour
 from models.criteria.tables import SetState
 from models.people.access import Right, may
-from models.people.queries.members import member_units
+from models.people.queries.members import MemberUnit, member_units
 from models.people.tables import Cluster
 from models.shared.refusals import UnknownButton
 from models.shared.text import fold_text
@@ -43,8 +44,11 @@ _SHOWN_AFTER = {
 """The screen that stays after a part was changed; any other part returns to the motion."""
 
 
-def _load_session(turn: Turn, session_id: int) -> ReviewSession:
-    review = session_for(turn.session, turn.me, session_id, Right.PREPARE)
+def load_standing_session(
+    turn: Turn, session_id: int, right: Right | None = Right.PREPARE
+) -> ReviewSession:
+    """Load a session, checking `right`. Raises SessionDropped if it was given up."""
+    review = session_for(turn.session, turn.me, session_id, right)
     if review.dropped_at is not None:
         raise SessionDropped
     return review
@@ -53,7 +57,7 @@ def _load_session(turn: Turn, session_id: int) -> ReviewSession:
 def _load_motion(turn: Turn, motion_id: int) -> Motion:
     """Load a motion that the reader may prepare, in a session that was not given up."""
     motion = motion_for(turn.session, turn.me, motion_id, Right.PREPARE)
-    _load_session(turn, motion.session_id)
+    load_standing_session(turn, motion.session_id)
     return motion
 
 
@@ -70,7 +74,9 @@ def _load_draft(turn: Turn, motion_id: int) -> MotionItem:
 @on.show("agenda.kinds")
 def ask_motion_kind(turn: Turn, session_id: int) -> Screen:
     """Ask which kind of motion is to be added."""
-    agenda = _load_agenda(turn, session_id)
+    agenda = load_agenda(
+        turn.session, load_standing_session(turn, session_id), turn.now, whole=True
+    )
     may_elect = may(turn.me, agenda.cluster_id, Right.PREPARE)
     years = _list_criteria_years(turn, agenda)
     return view.ask_motion_kind(agenda, turn.t, may_elect=may_elect, criteria_years=years)
@@ -85,14 +91,10 @@ def _list_criteria_years(turn: Turn, agenda: Agenda) -> list[int]:
     return [year for year in list_editable_years(turn) if first <= year <= agenda.year + 1]
 
 
-def _load_agenda(turn: Turn, session_id: int) -> Agenda:
-    return load_agenda(turn.session, _load_session(turn, session_id), turn.now, whole=True)
-
-
 @on.act("agenda.add")
 def add_motion(turn: Turn, session_id: int, kind: MotionKind, after: int) -> Screen:
     """Add a motion at the end of the agenda; a second press adds no other."""
-    wording, source = _load_wording(turn, _load_session(turn, session_id))
+    wording, source = _load_wording(turn, load_standing_session(turn, session_id))
     motion_id = act.add_motion(
         turn.session, turn.me, session_id, kind, after, source, wording, turn.now
     )
@@ -124,13 +126,12 @@ def edit_motion_field(turn: Turn, motion_id: int, screen_name: str) -> Screen:
     if screen_name not in PARTS:
         raise UnknownButton
     item = _load_draft(turn, motion_id)
-    return PARTS[screen_name](item, _count_units(turn, motion_id), turn.today, turn.t)
+    return PARTS[screen_name](item, len(_list_members(turn, motion_id)), turn.today, turn.t)
 
 
-def _count_units(turn: Turn, motion_id: int) -> int:
-    """Count the units of the motion's cluster."""
-    cluster_id = _load_motion(turn, motion_id).cluster_id
-    return len(member_units(turn.session, cluster_id, turn.today))
+def _list_members(turn: Turn, motion_id: int) -> Sequence[MemberUnit]:
+    """List the units of the motion's cluster."""
+    return member_units(turn.session, _load_motion(turn, motion_id).cluster_id, turn.today)
 
 
 @on.act("agenda.set")
@@ -154,7 +155,7 @@ def save_typed_part(turn: Turn, motion_id: int, version: int, part: MotionPart) 
     """Save a typed title or rule. A majority typed as a number of votes becomes the minimum."""
     votes = _VOTES.fullmatch(fold_text(turn.text))
     if part is MotionPart.SHARE and votes is not None:
-        if int(votes[1]) > _count_units(turn, motion_id):
+        if int(votes[1]) > len(_list_members(turn, motion_id)):
             raise ShareNeeded  # more votes than there can be
         return set_motion_field(turn, motion_id, version, MotionPart.LEAST, votes[1])
     return set_motion_field(turn, motion_id, version, part, turn.text)
@@ -167,8 +168,7 @@ def save_typed_part(turn: Turn, motion_id: int, version: int, part: MotionPart) 
 def edit_options(turn: Turn, motion_id: int, page: int) -> Screen:
     """List the units that can be marked as a draft's options."""
     item = _load_draft(turn, motion_id)
-    members = member_units(turn.session, _load_motion(turn, motion_id).cluster_id, turn.today)
-    return view.render_options(item, members, page, turn.t)
+    return view.render_options(item, _list_members(turn, motion_id), page, turn.t)
 
 
 @on.act("agenda.mark")
@@ -204,8 +204,7 @@ def remove_option(turn: Turn, motion_id: int, version: int, key: str, page: int)
 def ask_proposed_unit(turn: Turn, motion_id: int, page: int) -> Screen:
     """Ask which unit the motion proposes for an honour."""
     item = _load_draft(turn, motion_id)
-    members = member_units(turn.session, _load_motion(turn, motion_id).cluster_id, turn.today)
-    return view.ask_proposed_unit(item, members, page, turn.t)
+    return view.ask_proposed_unit(item, _list_members(turn, motion_id), page, turn.t)
 
 
 @on.show("agenda.honours")
@@ -221,7 +220,7 @@ def ask_proposed_honour(turn: Turn, motion_id: int, unit_id: int) -> Screen:
 
 def _list_honours(turn: Turn, motion: Motion) -> tuple[Honour, ...]:
     return list_votable_honours(
-        turn.session, motion.cluster_id, _load_session(turn, motion.session_id).year
+        turn.session, motion.cluster_id, load_standing_session(turn, motion.session_id).year
     )
 
 
@@ -235,7 +234,7 @@ def set_motion_unit_and_honour(
     if not 0 <= number <= len(honours):
         raise UnknownButton
     code = honours[number - 1].code if number else ""
-    wording, _ = _load_wording(turn, _load_session(turn, motion.session_id))
+    wording, _ = _load_wording(turn, load_standing_session(turn, motion.session_id))
     act.set_unit_and_honour(
         turn.session, turn.me, motion_id, version, unit_id, code, wording, turn.now
     )

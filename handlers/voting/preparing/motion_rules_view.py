@@ -3,6 +3,7 @@
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 from datetime import date
+from typing import Any
 
 from markupsafe import Markup
 
@@ -30,6 +31,7 @@ from handlers.voting.words import (
     name_tie_step,
     name_voting_form,
 )
+from models.elections.queries.election import OFFICE_OF
 from models.voting.queries.agenda import MotionItem
 from models.voting.rules.motion import (
     PRESETS,
@@ -58,11 +60,18 @@ def _compose_part(
     return compose_motion_screen(item, layout, rows, t, route=route, asks=typed)
 
 
-def _offer_setting(
-    item: MotionItem, label: str, part: MotionPart, value: str, *, chosen: bool | None = None
-) -> Entry:
-    to = pack("agenda.set", item.motion_id, item.version, part.value, value)
-    return Entry(label, to=to, selected=chosen)
+def _pack_setting(item: MotionItem, part: MotionPart, value: object) -> str:
+    return pack("agenda.set", item.motion_id, item.version, part.value, value)
+
+
+def _offer_settings(
+    item: MotionItem, part: MotionPart, labels: Mapping[Any, str], current: object
+) -> tuple[Entry, ...]:
+    """Return a row for each value that a part can be set to, with the current one ticked."""
+    return tuple(
+        Entry(label, to=_pack_setting(item, part, value), selected=value == current)
+        for value, label in labels.items()
+    )
 
 
 def ask_title(item: MotionItem, _units: int, _today: date, t: Translator) -> Screen:
@@ -89,13 +98,12 @@ def ask_rule_requiring_majority(
 
 def ask_voting_method(item: MotionItem, _units: int, _today: date, t: Translator) -> Screen:
     """Ask whether the vote is named, secret or on paper."""
-    entries = tuple(
-        _offer_setting(
-            item, name_voting_form(form, t), MotionPart.FORM, form.value, chosen=form is item.form
-        )
+    forms = {
+        form: name_voting_form(form, t)
         for form in VotingForm
         if not (form is VotingForm.PAPER and item.kind is MotionKind.RANKING)
-    )
+    }
+    entries = _offer_settings(item, MotionPart.FORM, forms, item.form)
     footnote = t("In a secret ballot nobody sees who chose what; an open vote is listed by name.")
     return _compose_part(item, "form", Layout(t("Form"), entries=entries, footnote=footnote), t)
 
@@ -103,16 +111,11 @@ def ask_voting_method(item: MotionItem, _units: int, _today: date, t: Translator
 def ask_seats(item: MotionItem, _units: int, _today: date, t: Translator) -> Screen:
     """Ask how many options are to be chosen."""
     options = len(item.options)
-    entries = tuple(
-        _offer_setting(
-            item,
-            t("Choose %(seats)s of %(count)s", seats=seats, count=options),
-            MotionPart.SEATS,
-            str(seats),
-            chosen=seats == item.terms.seats,
-        )
+    labels = {
+        seats: t("Choose %(seats)s of %(count)s", seats=seats, count=options)
         for seats in range(1, min(SEATS_OFFERED, max(options - 1, 1)) + 1)
-    )
+    }
+    entries = _offer_settings(item, MotionPart.SEATS, labels, item.terms.seats)
     footnote = t("Press a number, or type it. There are %(count)s options.", count=options)
     layout = Layout(t("How many are chosen?"), entries=entries, footnote=footnote)
     return _compose_part(item, "seats", layout, t, MotionPart.SEATS)
@@ -124,15 +127,11 @@ def ask_seats(item: MotionItem, _units: int, _today: date, t: Translator) -> Scr
 def ask_majority(item: MotionItem, units: int, today: date, t: Translator) -> Screen:
     """Ask for the majority, as a preset or typed, and show how many votes it comes to."""
     entries = tuple(
-        replace(
-            _offer_setting(
-                item,
-                _label_preset(preset),
-                MotionPart.PRESET,
-                preset.code,
-                chosen=preset.code == item.terms.preset,
-            ),
+        Entry(
+            _label_preset(preset),
             note=_explain_preset(preset, t) if preset.source else "",
+            to=_pack_setting(item, MotionPart.PRESET, preset.code),
+            selected=preset.code == item.terms.preset,
         )
         for preset in PRESETS.values()
         if preset.holds(today)
@@ -180,15 +179,11 @@ def _explain_preset(preset: Preset, t: Translator) -> Markup:
 def ask_majority_denominator(item: MotionItem, units: int, _today: date, t: Translator) -> Screen:
     """Ask of which number the majority is a share."""
     current = item.terms.thresholds[0].base if item.terms.thresholds else None
+    bases = {base: format_of_base(base, t) for base in Base}
     layout = Layout(
         t("Share of what?"),
         body=describe_majority_rules(item, units, t),
-        entries=tuple(
-            _offer_setting(
-                item, format_of_base(base, t), MotionPart.BASE, base.value, chosen=base is current
-            )
-            for base in Base
-        ),
+        entries=_offer_settings(item, MotionPart.BASE, bases, current),
         footnote=t("Of the units entitled to vote, a unit that does not vote counts as against."),
     )
     return _compose_part(item, "base", layout, t)
@@ -196,26 +191,19 @@ def ask_majority_denominator(item: MotionItem, units: int, _today: date, t: Tran
 
 def ask_second_majority(item: MotionItem, units: int, _today: date, t: Translator) -> Screen:
     """Ask for a second majority that must be reached as well."""
-    others, entries = item.terms.thresholds[1:], []
+    others = item.terms.thresholds[1:]
+    labels, current = {}, None if others else NONE
     for value in SECONDS:
         code, _, base = value.partition("-")
         threshold = replace(PRESETS[code].threshold, base=Base(base))
-        entries.append(
-            _offer_setting(
-                item,
-                format_majority(threshold, t),
-                MotionPart.SECOND,
-                value,
-                chosen=others[:1] == (threshold,),
-            )
-        )
-    entries.append(
-        _offer_setting(item, t("No second condition"), MotionPart.SECOND, NONE, chosen=not others)
-    )
+        labels[value] = format_majority(threshold, t)
+        if others[:1] == (threshold,):
+            current = value
+    labels[NONE] = t("No second condition")
     layout = Layout(
         t("A second condition"),
         body=describe_majority_rules(item, units, t),
-        entries=tuple(entries),
+        entries=_offer_settings(item, MotionPart.SECOND, labels, current),
     )
     return _compose_part(item, "second", layout, t)
 
@@ -227,26 +215,15 @@ def ask_quorum(item: MotionItem, units: int, _today: date, t: Translator) -> Scr
     """Ask how many units must take part, and how that is measured."""
     terms = item.terms
     current = f"{terms.quorum[0]}-{terms.quorum[1]}"
-    shares = (
-        _offer_setting(
-            item,
-            t("%(share)s of the units", share=share.replace("-", "/")),
-            MotionPart.QUORUM,
-            share,
-            chosen=share == current,
-        )
-        for share in QUORUMS
-    )
+    labels = {
+        share: t("%(share)s of the units", share=share.replace("-", "/")) for share in QUORUMS
+    }
+    shares = _offer_settings(item, MotionPart.QUORUM, labels, current)
     names = {
         QuorumOn.CAST: t("Counted by the votes cast"),
         QuorumOn.PRESENCE: t("Counted by the roll call"),
     }
-    measures = (
-        _offer_setting(
-            item, name, MotionPart.MEASURE, measure.value, chosen=terms.quorum_on is measure
-        )
-        for measure, name in names.items()
-    )
+    measures = _offer_settings(item, MotionPart.MEASURE, names, terms.quorum_on)
     layout = Layout(
         t("Quorum"),
         body=describe_quorum(terms, units, t),
@@ -259,28 +236,15 @@ def ask_quorum(item: MotionItem, units: int, _today: date, t: Translator) -> Scr
 def ask_participation(item: MotionItem, _units: int, _today: date, t: Translator) -> Screen:
     """Ask whether the unit concerned votes, and what absent units may do."""
     terms = item.terms
-    own_unit = (
-        _offer_setting(
-            item,
-            name_own_unit_rule(rule, t),
-            MotionPart.OWN,
-            rule.value,
-            chosen=rule is terms.own_unit,
-        )
+    own_rules = {
+        rule: name_own_unit_rule(rule, t)
         for rule in OwnUnitRule
         if item.kind is MotionKind.HONOUR
         and (rule is not OwnUnitRule.SHOWN or item.form is VotingForm.OPEN)
-    )
-    absent = (
-        _offer_setting(
-            item,
-            name_absent_rule(rule, t),
-            MotionPart.ABSENT,
-            rule.value,
-            chosen=rule is terms.absent,
-        )
-        for rule in Absent
-    )
+    }
+    own_unit = _offer_settings(item, MotionPart.OWN, own_rules, terms.own_unit)
+    absent_rules = {rule: name_absent_rule(rule, t) for rule in Absent}
+    absent = _offer_settings(item, MotionPart.ABSENT, absent_rules, terms.absent)
     layout = Layout(
         t("Absent, own unit"),
         entries=(*own_unit, *absent),
@@ -291,13 +255,14 @@ def ask_participation(item: MotionItem, _units: int, _today: date, t: Translator
 
 def ask_tie_breaks(item: MotionItem, _units: int, _today: date, t: Translator) -> Screen:
     """Ask for the steps that break a tie; they are tried in the order in which they are pressed."""
-    taken, is_election = item.terms.ties, item.kind in (MotionKind.HEAD, MotionKind.DEPUTY)
+    taken, is_election = item.terms.ties, item.kind in OFFICE_OF
     layout = Layout(
         t("Equal votes at the last place"),
         body=describe_tie_steps(item.terms, t),
         entries=tuple(
-            _offer_setting(
-                item, name_tie_step(step, t), MotionPart.TIES, _encode_steps(*taken, step)
+            Entry(
+                name_tie_step(step, t),
+                to=_pack_setting(item, MotionPart.TIES, "-".join((*taken, step))),
             )
             for step in TieStep
             if step not in taken and not (is_election and step is TieStep.SHARE)
@@ -308,10 +273,6 @@ def ask_tie_breaks(item: MotionItem, _units: int, _today: date, t: Translator) -
         t("🗑 Begin anew"), "agenda.set", item.motion_id, item.version, MotionPart.TIES.value, NONE
     )
     return _compose_part(item, "ties", layout, t, rows=as_links(clear if taken else None))
-
-
-def _encode_steps(*steps: TieStep) -> str:
-    return "-".join(step.value for step in steps)
 
 
 PARTS: Mapping[str, Callable[[MotionItem, int, date, Translator], Screen]] = {

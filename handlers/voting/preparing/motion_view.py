@@ -97,13 +97,11 @@ def render_motion(
     item: MotionItem, cluster: ClusterKind, units: int, last: int, t: Translator
 ) -> Screen:
     """Show all that is fixed about a motion at opening; a draft's rows lead to changing it."""
-    kind, entries = (
-        describe_motion_kind(item.kind, cluster, t),
-        (
-            *list_warnings([describe_draft_gaps(item, t)]),
-            *_list_contents(item, t),
-            *_list_rules(item, units, t),
-        ),
+    kind = describe_motion_kind(item.kind, cluster, t)
+    entries = (
+        *list_warnings([describe_draft_gaps(item, t)]),
+        *_list_contents(item, t),
+        *_list_rules(item, units, t),
     )
     rows: Rows = (_offer_vote_or_result(item, t),)
     if item.is_draft:

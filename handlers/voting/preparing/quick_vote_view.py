@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout
-from handlers.navigation import back_button
+from handlers.navigation import back_button, make_home_row
 from handlers.route import decode_moment, pack
 from handlers.screen import Screen, button, compose, join_lines, shorten_names, split_into_rows
 from handlers.voting.majority_words import format_share
@@ -54,9 +54,8 @@ def render_question_prompt(cluster_id: int, t: Translator) -> Screen:
         section=t("Quick vote"),
         placeholder=t("Type the question"),
     )
-    rows = ((button(t("🏠 Home"), "home.show", role="back"),),)
     route, asks = pack("quick.new", cluster_id), pack("quick.typed", cluster_id)
-    return compose(layout, rows, route=route, asks=asks, expects="text")
+    return compose(layout, (make_home_row(t),), route=route, asks=asks, expects="text")
 
 
 def render_question_preview(
@@ -114,7 +113,7 @@ def render_question_preview(
             button(t("Change the closing time"), "quick.edit", cluster_id, minutes, 0),
         ),
         *as_links(other, button(quorum, "quick.quorum", cluster_id, minutes)),
-        (button(t("🏠 Home"), "home.show", role="back"),),
+        make_home_row(t),
     )
     if _ON_SCORE_TABLE.search(fold_text(content.title)):
         warning = Entry(t("A quick vote does not approve the score table."), warns=True)
