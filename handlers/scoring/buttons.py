@@ -1,4 +1,4 @@
-"""Shorthands for the roles of buttons on the scoring screens."""
+"""The buttons that the scoring screens share, and shorthands for their roles."""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -7,6 +7,7 @@ from handlers.i18n import Translator
 from handlers.layout import ProgressBar, Status
 from handlers.screen import Button, Role, Rows, button, to_plain_text
 from models.criteria.rules.table import Group
+from models.scoring.queries.sheets.sheet import ItemState
 
 
 def make_secondary_button(label: str, name: str, *args: object) -> Button:
@@ -37,3 +38,10 @@ def make_sheet_part_button(
         badge = Status(f"{progress.done}/{progress.total}", "good" if is_done else "neutral")
     full_label = f"{label}. {t.pick(part.name_vi, part.name_en)}"
     return Button(label, to, role="menu", badge=badge, full_label=full_label)
+
+
+def offer_evidence(sheet_id: int, state: ItemState, t: Translator) -> Rows:
+    """Return the row that leads a reviewer to an item's evidence; none if it has none."""
+    count = state.proof.pieces
+    label = t("📎 Evidence (%(count)s)", count=count)
+    return ((button(label, "evidence.of", sheet_id, state.number),),) if count else ()

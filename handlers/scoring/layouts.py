@@ -1,11 +1,12 @@
 """The headings and rows that the screens and letters about scores share."""
 
 from dataclasses import replace
+from datetime import datetime
 from typing import Any
 
 from markupsafe import Markup, escape
 
-from handlers.formatting import period_of
+from handlers.formatting import address_as_comrade, period_of
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, warn
 from handlers.screen import Screen, to_plain_text
@@ -29,6 +30,11 @@ def name_row(table: Loaded, item: Item, t: Translator) -> str:
     """Return an item's number and name as they stand in the list of its part."""
     name = t.pick(item.name_vi, item.name_en)
     return to_plain_text(f"{table.write_row_number(item.code)}. {name}", 80)
+
+
+def name_author(name: str, at: datetime, t: Translator) -> Markup:
+    """Say who did something, and when."""
+    return t("%(who)s, %(when)s", who=address_as_comrade(name, t), when=t.moment(at))
 
 
 def lay_out_period(title: str, period: PeriodState, t: Translator, **parts: Any) -> Layout:

@@ -12,6 +12,7 @@ from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
 from handlers.navigation import make_back_row
 from handlers.route import pack
+from handlers.scoring.layouts import name_item
 from handlers.scoring.typed_points import Subject, check_reason, load_ruling
 from handlers.scoring.typed_points_view import lay_out_proposal, store_ruling
 from handlers.screen import Screen, button, compose, to_plain_text
@@ -132,8 +133,7 @@ def propose_rulings(sheet: ScoredSheet, rulings: RulingList, t: Translator) -> S
     for number, (ruling, _) in sorted(rows.items()):
         judged = sheet.judge(number)
         item, before = judged.item, None if judged.is_computed else judged.points
-        length = min(_NAME_LENGTH, _NAMES_LENGTH // len(rows))
-        name = to_plain_text(f"{item.code} {t.pick(item.name_vi, item.name_en)}", length)
+        name = name_item(item, t, min(_NAME_LENGTH, _NAMES_LENGTH // len(rows)))
         change = ruling.value if before is None else f"{t.points(before)} → {ruling.value}"
         reason = to_plain_text(ruling.reason, _REASONS_LENGTH // len(rows))
         entries.append(Entry(name, change, note=reason))

@@ -45,22 +45,12 @@ def render_overview(state: AppraisalOverview, page: int, t: Translator) -> Scree
 
 def tabulate_appraisal(state: AppraisalOverview, t: Translator) -> WideTable:
     """Return all units as one table, for the page."""
-    entries = (_list_unit(state, row, t) for row in state.rows)
-    return WideTable(
-        tuple(map(to_plain_text, (t("Unit"), t("State"), t("Note")))),
-        tuple(
-            WideRow(
-                (
-                    entry.label,
-                    to_plain_text(entry.status.to_text()),
-                    to_plain_text(entry.note, 300),
-                ),
-                entry.to,
-            )
-            for entry in entries
-            if entry.status
-        ),
-    )
+    rows = []
+    for entry in (_list_unit(state, row, t) for row in state.rows):
+        if entry.status:
+            status, note = to_plain_text(entry.status.to_text()), to_plain_text(entry.note, 300)
+            rows.append(WideRow((entry.label, status, note), entry.to))
+    return WideTable(tuple(map(to_plain_text, (t("Unit"), t("State"), t("Note")))), tuple(rows))
 
 
 def format_progress(state: AppraisalOverview, t: Translator) -> Markup:

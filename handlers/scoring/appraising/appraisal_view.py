@@ -215,10 +215,6 @@ def warn_unreachable(t: Translator) -> Markup:
     return t("Nobody of this unit receives messages here. Please tell it the result yourself.")
 
 
-def _list_part_codes(view: AppraisalView) -> list[str]:
-    return [part.code for part in view.sheet.loaded.table.parts]
-
-
 def _describe_delivery(view: AppraisalView, t: Translator) -> Markup:
     if not view.submitted:
         return t("The sheet is with its unit for correction; it can be appraised afterwards.")
@@ -374,13 +370,9 @@ def make_item_route_args(view: AppraisalView, item: AppraisedItem) -> tuple[int,
 
 def make_mark_status(item: AppraisedItem, t: Translator) -> Status | None:
     """Return whether the appraiser has agreed with the item or changed it; None while it waits."""
-    if item.mark is AppraisalMark.WAITING:
-        return None
-    return (
-        Status(t("agreed with"), "good")
-        if item.mark is AppraisalMark.AGREED
-        else Status(t("corrected"))
-    )
+    if item.mark is AppraisalMark.AGREED:
+        return Status(t("agreed with"), "good")
+    return Status(t("corrected")) if item.mark is AppraisalMark.CHANGED else None
 
 
 def _list_item(view: AppraisalView, item: AppraisedItem, t: Translator) -> Entry:
@@ -411,7 +403,7 @@ def describe_item(name: str, item: AppraisedItem, t: Translator) -> Entry:
 def _offer_neighbours(view: AppraisalView, number: int, t: Translator) -> tuple[Button, ...]:
     sheet_id = view.sheet.status.sheet_id
     routes = [
-        (to_plain_text(t("Part %(code)s", code=code)), pack("appraisal.sheet", sheet_id, position))
-        for position, code in enumerate(_list_part_codes(view))
+        (to_plain_text(t("Part %(code)s", code=part.code)), pack("appraisal.sheet", sheet_id, at))
+        for at, part in enumerate(view.sheet.loaded.table.parts)
     ]
     return list_neighbour_buttons(routes, number)

@@ -27,8 +27,8 @@ from handlers.scoring.appraising.explanations_view import (
     lay_out_appraised_item,
     list_points,
 )
-from handlers.scoring.buttons import make_secondary_button, set_button_role
-from handlers.scoring.layouts import join_with_dots, name_item
+from handlers.scoring.buttons import make_secondary_button, offer_evidence, set_button_role
+from handlers.scoring.layouts import join_with_dots, name_author, name_item
 from handlers.scoring.sheets.attachments.evidence_words import list_reuse_warnings
 from handlers.scoring.sheets.item_view import (
     describe_declaration,
@@ -134,11 +134,7 @@ def _describe_judgement(item: AppraisedItem, computed: Decimal | None, t: Transl
         and t("→ <b>%(points)s points</b> in the whole cluster", points=t.points(computed)),
         judgement.reason
         and t("Reason: %(reason)s", reason=to_plain_text(judgement.reason, SAID_AT_MOST)),
-        t(
-            "%(who)s, %(when)s",
-            who=address_as_comrade(judgement.by, t),
-            when=t.moment(judgement.at),
-        ),
+        name_author(judgement.by, judgement.at, t),
         item.stale and t("The unit has changed its answer since; please appraise it again."),
     )
 
@@ -155,20 +151,13 @@ def _explain_changing(item: AppraisedItem, t: Translator) -> Markup:
 
 
 def _list_buttons(view: AppraisalView, item: AppraisedItem, t: Translator) -> Rows:
-    rows: list[tuple[Button, ...]] = []
-    if can_appraise(view):
-        rows += _list_decisions(view, item, t)
-    evidence_count = item.state.proof.pieces
     args = make_item_route_args(view, item)
-    if evidence_count:
-        rows.append(
-            (button(t("📎 Evidence (%(count)s)", count=evidence_count), "evidence.of", *args),)
-        )
     links = [button(t("🕘 History"), "appraisal.history", *args)]
     if can_appraise(view):
         links.insert(0, button(t("❓ Ask the unit"), "appraisal.question", *args))
     return (
-        *rows,
+        *(_list_decisions(view, item, t) if can_appraise(view) else ()),
+        *offer_evidence(args[0], item.state, t),
         *set_button_role("link", (links, _offer_neighbours(view, item, t))),
         make_back_row(t, "appraisal.sheet", args[0], label=t("📋 Sheet")),
     )
@@ -327,37 +316,20 @@ def render_explanation(
             ),
             placeholder=t("Correction and reason"),
         )
+    args, period_id = make_item_route_args(view, appraised), view.sheet.status.period.period_id
+    label = t("✋ Keep %(value)s", value=format_recognised_points(appraised, t))
+    rows = (
+        *([(button(label, "appraisal.keep", exchange.exchange_id),)] if answerable else []),
+        *offer_evidence(args[0], appraised.state, t),
+        (make_secondary_button(t("💬 Explanations"), "appraisal.answers", period_id),),
+        make_back_row(t, "appraisal.item", *args, label=t("◀️ Back to the item")),
+    )
     return compose(
         layout,
-        _list_explanation_buttons(view, appraised, exchange, answerable=answerable, t=t),
+        rows,
         route=pack("appraisal.exchange", exchange.exchange_id),
         topic=sheet_topic(view.sheet.status.sheet_id),
         asks=pack("appraisal.conceded", exchange.exchange_id) if answerable else "",
-    )
-
-
-def _list_explanation_buttons(
-    view: AppraisalView,
-    item: AppraisedItem,
-    explanation: ItemExchange,
-    *,
-    answerable: bool,
-    t: Translator,
-) -> Rows:
-    args = make_item_route_args(view, item)
-    rows: list[tuple[Button, ...]] = []
-    if answerable:
-        label = t("✋ Keep %(value)s", value=format_recognised_points(item, t))
-        rows.append((button(label, "appraisal.keep", explanation.exchange_id),))
-    if item.state.proof.pieces:
-        count = item.state.proof.pieces
-        rows.append((button(t("📎 Evidence (%(count)s)", count=count), "evidence.of", *args),))
-    period_id = view.sheet.status.period.period_id
-    others = make_secondary_button(t("💬 Explanations"), "appraisal.answers", period_id)
-    return (
-        *rows,
-        (others,),
-        make_back_row(t, "appraisal.item", *args, label=t("◀️ Back to the item")),
     )
 
 

@@ -6,7 +6,6 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.formatting import (
-    address_as_comrade,
     bold,
     describe_highest_points,
     format_with_code,
@@ -25,12 +24,13 @@ from handlers.scoring.appraising.appraisal_view import (
     list_appraised_item,
     make_item_route_args,
 )
-from handlers.scoring.buttons import make_secondary_button
+from handlers.scoring.buttons import make_secondary_button, offer_evidence
 from handlers.scoring.layouts import (
     join_with_dots,
     lay_out_news,
     lay_out_period,
     lay_out_sheet_news,
+    name_author,
 )
 from handlers.scoring.sheets.on_behalf.proxy_words import format_who_entered_sheet
 from handlers.screen import (
@@ -88,7 +88,7 @@ def format_exchange(
     is_question = exchange.kind is ExchangeKind.QUESTION
     title = t("Question of the appraiser") if is_question else t("Explanation of the unit")
     return join_lines(
-        join_with_dots(bold(title), _format_author(exchange.by, t.moment(exchange.at), t)),
+        join_with_dots(bold(title), name_author(exchange.by, exchange.at, t)),
         quote(to_plain_text(exchange.said, limit)),
         *_format_answer(
             exchange, t, limit, is_partial=item is not None and item.mark is AppraisalMark.CHANGED
@@ -106,12 +106,8 @@ def _format_answer(
         True: t("Accept the explanation in part") if is_partial else t("Explanation accepted"),
         False: t("Kept as appraised"),
     }[exchange.accepted]
-    author = _format_author(exchange.answered_by, t.moment(exchange.answered_at), t)
+    author = name_author(exchange.answered_by, exchange.answered_at, t)
     return [join_with_dots(bold(title), author), quote(to_plain_text(exchange.answer, limit))]
-
-
-def _format_author(name: str, when: str, t: Translator) -> Markup:
-    return t("%(who)s, %(when)s", who=address_as_comrade(name, t), when=when)
 
 
 # -- the unit's screens ---------------------------------------------------------------------------
@@ -168,7 +164,7 @@ def render_result(view: AppraisalView, now: datetime, t: Translator, page: int =
         for item in listed.rows
     )
     rows = (
-        *_offer_questions(view, t)[:1],
+        *_offer_first_question(view, t),
         *listed.turning,
         *_offer_agreement(view, t),
         *_lead_to_score_table(view, t, "ranking.unit", sheet_id, 0),
@@ -216,11 +212,9 @@ def _make_item_status(item: AppraisedItem, t: Translator) -> Status | None:
     explained = item.of_kind(ExchangeKind.EXPLANATION)
     if not explained:
         return None
-    return (
-        Status(t("waiting"), "waiting")
-        if explained[-1].waits
-        else Status(t("explanation answered"))
-    )
+    if explained[-1].waits:
+        return Status(t("waiting"), "waiting")
+    return Status(t("explanation answered"))
 
 
 def _list_notable_items(view: AppraisalView) -> list[AppraisedItem]:
@@ -230,18 +224,11 @@ def _list_notable_items(view: AppraisalView) -> list[AppraisedItem]:
     ]
 
 
-def _offer_questions(view: AppraisalView, t: Translator) -> Rows:
-    return tuple(
-        (
-            button(
-                t("❓ Answer the question on %(code)s", code=question.code),
-                "explaining.question",
-                question.exchange_id,
-                style="primary",
-            ),
-        )
-        for question in view.waiting(ExchangeKind.QUESTION)
-    )
+def _offer_first_question(view: AppraisalView, t: Translator) -> Rows:
+    if not (questions := view.waiting(ExchangeKind.QUESTION)):
+        return ()
+    label = t("❓ Answer the question on %(code)s", code=questions[0].code)
+    return ((button(label, "explaining.question", questions[0].exchange_id, style="primary"),),)
 
 
 def _offer_agreement(view: AppraisalView, t: Translator) -> Rows:
@@ -286,11 +273,17 @@ def render_item(
     ):
         ended = t("Explanations were received until %(when)s.", when=t.moment(view.explain_until))
         layout = replace(layout, footnote=ended)
+    answers = [
+        (button(t("❓ Answer the question"), "explaining.question", question.exchange_id),)
+        for question in appraised.of_kind(ExchangeKind.QUESTION)
+        if question.waits
+    ]
     return compose(
         layout,
         (
             *_lead_to_score_table(view, t, "ranking.item", *args),
-            *_list_item_buttons(view, appraised, t),
+            *answers,
+            *offer_evidence(args[0], appraised.state, t),
             make_back_row(t, "explaining.show", view.sheet.status.sheet_id),
         ),
         route=pack("explaining.item", *args),
@@ -319,19 +312,6 @@ def list_points(item: AppraisedItem, t: Translator) -> tuple[Entry, ...]:
 
 def _count_evidence(item: AppraisedItem, t: Translator) -> Entry:
     return Entry(t("Evidence"), str(item.state.proof.pieces))
-
-
-def _list_item_buttons(view: AppraisalView, item: AppraisedItem, t: Translator) -> Rows:
-    rows = [
-        (button(t("❓ Answer the question"), "explaining.question", question.exchange_id),)
-        for question in item.of_kind(ExchangeKind.QUESTION)
-        if question.waits
-    ]
-    count = item.state.proof.pieces
-    if count:
-        label = t("📎 Evidence (%(count)s)", count=count)
-        rows.append((button(label, "evidence.of", *make_item_route_args(view, item)),))
-    return tuple(rows)
 
 
 def confirm_explanation(
@@ -421,10 +401,8 @@ def render_question_letter(
     answer = button(
         t("❓ Answer the question"), "explaining.question", exchange.exchange_id, style="primary"
     )
-    layout = _put_under_title(
-        t("The appraiser has a question for your unit"),
-        _lay_out_exchange(view, appraised, exchange, t),
-    )
+    title = t("The appraiser has a question for your unit")
+    layout = _lay_out_exchange(title, view, appraised, exchange, t)
     return compose(layout, ((answer,),), duty=f"question:{view.sheet.status.sheet_id}")
 
 
@@ -438,10 +416,8 @@ def render_reply_letter(
         *make_item_route_args(view, appraised),
         style="primary",
     )
-    layout = _put_under_title(
-        t("A unit has answered your question about its sheet"),
-        _lay_out_exchange(view, appraised, exchange, t),
-    )
+    title = t("A unit has answered your question about its sheet")
+    layout = _lay_out_exchange(title, view, appraised, exchange, t)
     return compose(layout, ((look,),))
 
 
@@ -467,21 +443,14 @@ def render_answer_letter(
     current = format_recognised_points(appraised, t) or format_points(appraised, t)
     points = Entry(t("Points now"), current.striptags())
     look = button(t("⚖️ See the item"), "explaining.item", *make_item_route_args(view, appraised))
-    layout = _put_under_title(
-        t("Your unit's explanation has been answered"),
-        _lay_out_exchange(view, appraised, exchange, t),
-    )
+    title = t("Your unit's explanation has been answered")
+    layout = _lay_out_exchange(title, view, appraised, exchange, t)
     return compose(replace(layout, entries=(points,)), ((look,),))
 
 
-def _put_under_title(title: str, layout: Layout) -> Layout:
-    return replace(layout, title=title, context=join_lines(layout.title, layout.context))
-
-
 def _lay_out_exchange(
-    view: AppraisalView, item: AppraisedItem, exchange: ItemExchange, t: Translator
+    title: str, view: AppraisalView, item: AppraisedItem, exchange: ItemExchange, t: Translator
 ) -> Layout:
-    title = format_with_code(item.state.item, t)
-    return lay_out_sheet_news(
-        title, view.sheet.status, t, body=format_exchange(exchange, t, item=item)
-    )
+    body = format_exchange(exchange, t, item=item)
+    layout = lay_out_sheet_news(title, view.sheet.status, t, body=body)
+    return replace(layout, context=join_lines(format_with_code(item.state.item, t), layout.context))

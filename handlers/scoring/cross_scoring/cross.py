@@ -117,12 +117,12 @@ def read_typed_points(
     return _propose_points(turn, task, subject, version)
 
 
-def _describe_sheet(task: TaskView) -> ScoredSheet:
-    def judge(number: int) -> JudgedItem:
-        item = task.by_key(str(number))
-        points = item.given.points if item.given and item.done else item.declared
-        return JudgedItem(task.loaded.table, item.state.item, points, item.declared)
+def _describe_judged_item(task: TaskView, item: CrossItem) -> JudgedItem:
+    points = item.given.points if item.given and item.done else item.declared
+    return JudgedItem(task.loaded.table, item.state.item, points, item.declared)
 
+
+def _describe_sheet(task: TaskView) -> ScoredSheet:
     def needs_comment(number: int, typed: str) -> bool:
         item = task.by_number(number)
         return item.needs_comment(act.parse_cross_points(item, typed))
@@ -131,7 +131,7 @@ def _describe_sheet(task: TaskView) -> ScoredSheet:
         "cross",
         task.task_id,
         task.unit_name,
-        judge,
+        lambda n: _describe_judged_item(task, task.by_key(str(n))),
         lambda n: task.by_number(n).version,
         needs_comment,
     )
@@ -160,12 +160,10 @@ def _propose_points(turn: Turn, task: TaskView, subject: Subject, version: int) 
     if not subject.text or (not ruling.value and only_agrees(subject.text)):
         screen = view.render_item(task, item, turn.t)
         return point_to_main_button(screen, turn.t) if subject.text else screen
-    points = item.declared
+    judged = _describe_judged_item(task, item)
     if item.given and subject.corrects_saved:
+        judged = replace(judged, points=item.declared)
         ruling = replace(ruling, reason=ruling.reason or item.given.comment)
-    elif item.given and item.done:
-        points = item.given.points
-    judged = JudgedItem(task.loaded.table, item.state.item, points, item.declared)
     amended = amend_points(ruling, subject.text, judged)
     if amended is None:
         return view.render_item(task, item, turn.t).with_notice(say_unchanged(turn.t))

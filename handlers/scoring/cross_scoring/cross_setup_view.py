@@ -82,8 +82,7 @@ def _list_progress_buttons(state: RoundProgress, now: datetime, t: Translator) -
     style = "primary" if late or not state.owing else ""
     rows.append((button(t("🔒 Close cross-scoring"), "cross.closing", period_id, style=style),))
     rows.append((button(t("Change the deadline"), "cross.move", period_id),))
-    label = t("⚖️ Conflicts of interest (%(count)s)", count=len(state.conflicts))
-    rows.append((button(label, "cross.conflicts", period_id),))
+    rows.append((button(_name_conflicts(state, t), "cross.conflicts", period_id),))
     return (*lead_with_primary(rows), home)
 
 
@@ -200,6 +199,10 @@ def render_cross_scoring_setup(
     absent = state.absent and t(
         "Without a submitted sheet, so not taking part: %(units)s.", units=t.joined(state.absent)
     )
+    short = [state.names[unit][1] for unit in draft.short()]
+    fewer = short and t(
+        "With fewer raters, because of conflicts: %(units)s.", units=t.joined(short)
+    )
     layout = lay_out_period(
         t("Cross-scoring"),
         state.period,
@@ -216,10 +219,8 @@ def render_cross_scoring_setup(
         ),
         entries=(
             *list_warnings(
-                _warn_of_fewer_raters(state, draft, t),
-                action=t(
-                    "⚖️ Conflicts of interest (%(count)s)", count=len(state.conflicts)
-                ).removeprefix("⚖️ "),
+                fewer,
+                action=_name_conflicts(state, t).removeprefix("⚖️ "),
                 to=pack("cross.conflicts", draft.period_id),
             ),
             *_list_assignments(state, draft, t),
@@ -253,13 +254,6 @@ def _list_assignments(state: SetUp, draft: RoundDraft, t: Translator) -> list[En
     return [*entries[:LISTED], Entry(t("… and %(more)s more", more=more))] if more > 0 else entries
 
 
-def _warn_of_fewer_raters(state: SetUp, draft: RoundDraft, t: Translator) -> Markup:
-    names = [state.names[unit][1] for unit in draft.short()]
-    if not names:
-        return Markup("")
-    return t("With fewer raters, because of conflicts: %(units)s.", units=t.joined(names))
-
-
 def _list_setup_buttons(
     state: SetUp, draft: RoundDraft, offers: Sequence[datetime], now: datetime, t: Translator
 ) -> Rows:
@@ -279,13 +273,12 @@ def _list_setup_buttons(
         for count in range(1, state.most + 1)
     ]
     dates = [offer(t.day(at, now), "cross.due", at, is_chosen=at == draft.due_at) for at in offers]
-    label = t("⚖️ Conflicts of interest (%(count)s)", count=len(state.conflicts))
     return (
         (button(t("✅ Open cross-scoring"), "cross.open", period_id, style="primary"),),
         *split_into_rows(numbers, 2),
         *split_into_rows(dates, 2),
         (button(t("🎲 Assign again"), "cross.again", period_id, role="menu"),),
-        (button(label, "cross.conflicts", period_id, role="menu"),),
+        (button(_name_conflicts(state, t), "cross.conflicts", period_id, role="menu"),),
         make_home_row(t),
     )
 
@@ -297,12 +290,16 @@ SAID = 100
 """Characters of a reason in the list."""
 
 
+def _name_conflicts(state: SetUp | RoundProgress, t: Translator) -> Markup:
+    return t("⚖️ Conflicts of interest (%(count)s)", count=len(state.conflicts))
+
+
 def render_conflicts(state: SetUp, *, opened: bool, t: Translator) -> Screen:
     """List the units that may not score each other; until `opened`, a conflict can be lifted."""
     period_id = state.period.period_id
     layout = Layout(
         t("Conflicts of interest in cross-scoring"),
-        body=_explain_conflicts(state, opened=opened, t=t) or t("None has been declared."),
+        body=_explain_conflicts(state, opened=opened, t=t),
         entries=tuple(
             Entry(
                 f"{conflict.name_a} – {conflict.name_b}",
@@ -326,7 +323,7 @@ def render_conflicts(state: SetUp, *, opened: bool, t: Translator) -> Screen:
 
 def _explain_conflicts(state: SetUp, *, opened: bool, t: Translator) -> Markup:
     if not state.conflicts:
-        return Markup("")
+        return t("None has been declared.")
     if opened:
         return t("These units do not score each other; their assignments have been ended.")
     return t("These units do not score each other.")

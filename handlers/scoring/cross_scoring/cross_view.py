@@ -6,7 +6,6 @@ from markupsafe import Markup
 
 from handlers.formatting import (
     PART_SHOWN,
-    address_as_comrade,
     format_deadline,
     format_highest_points,
     format_standard_points,
@@ -19,8 +18,8 @@ from handlers.layout import Details, Entry, Figure, Layout, ProgressBar, Status
 from handlers.navigation import make_back_row, make_home_row
 from handlers.paging import find_page_number, list_neighbour_buttons, select_page
 from handlers.route import pack
-from handlers.scoring.buttons import make_secondary_button, set_button_role
-from handlers.scoring.layouts import join_with_dots, list_warnings, name_row
+from handlers.scoring.buttons import make_secondary_button, offer_evidence, set_button_role
+from handlers.scoring.layouts import join_with_dots, list_warnings, name_author, name_row
 from handlers.scoring.sheets.item_view import (
     describe_declaration,
 )
@@ -131,11 +130,7 @@ def format_receipt(task: TaskView, t: Translator) -> Markup:
             rater=task.rater_name,
             unit=task.unit_name,
         ),
-        t(
-            "%(who)s, %(when)s",
-            who=address_as_comrade(task.submitted_by, t),
-            when=t.moment(task.submitted_at),
-        ),
+        name_author(task.submitted_by, task.submitted_at, t),
     )
 
 
@@ -159,15 +154,10 @@ def _offer_next_step(task: TaskView, t: Translator) -> Rows:
         label = t("📤 Submit the cross-scores")
         return ((button(label, "cross.submit", task.task_id, task.seal, style="primary"),),)
     first = task.missing[0]
-    resume = button(
-        t("▶️ Continue with %(code)s", code=first.code)
-        if task.done
-        else t("▶️ Begin with %(code)s", code=first.code),
-        "cross.item",
-        task.task_id,
-        first.state.number,
-        style="primary",
-    )
+    label = t("▶️ Begin with %(code)s", code=first.code)
+    if task.done:
+        label = t("▶️ Continue with %(code)s", code=first.code)
+    resume = button(label, "cross.item", task.task_id, first.state.number, style="primary")
     return ((resume,), (offer_rest_as_declared(task, t),))
 
 
@@ -318,7 +308,7 @@ def _list_score(item: CrossItem, t: Translator) -> tuple[Entry, ...]:
         return ()
     note = join_lines(
         given.comment and t("Comment: %(comment)s", comment=given.comment),
-        t("%(who)s, %(when)s", who=address_as_comrade(given.by, t), when=t.moment(given.at)),
+        name_author(given.by, given.at, t),
     )
     stale = item.stale and t("The unit has changed its answer since; please score it again.")
     points = t("%(points)s points", points=t.points(given.points))
@@ -333,13 +323,10 @@ def _list_item_buttons(task: TaskView, item: CrossItem, t: Translator) -> Rows:
         label = t("✅ As the unit declared: %(points)s", points=t.points(item.declared))
         style = "" if item.done else "primary"
         rows.append((button(label, "cross.agree", *args, item.version, style=style),))
-    if item.state.proof.pieces:
-        label = t("📎 Evidence (%(count)s)", count=item.state.proof.pieces)
-        rows.append((button(label, "evidence.of", task.sheet_id, item.state.number),))
-    neighbours = set_button_role("link", (_offer_neighbour_items(task, item, t),))
     return (
         *rows,
-        *neighbours,
+        *offer_evidence(task.sheet_id, item.state, t),
+        *set_button_role("link", (_offer_neighbour_items(task, item, t),)),
         make_back_row(t, "cross.task", task.task_id, label=t("🔎 The whole")),
     )
 

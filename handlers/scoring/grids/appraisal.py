@@ -114,13 +114,10 @@ class AppraisalGrid(SheetGrid):
         return Row(make_key(item), item.code, columns, hint=hint, changed_by=changed_by)
 
     def _write_declared(self, appraised: AppraisedItem) -> str:
-        if appraised.computed:
-            return (
-                format_answer_for_cell(appraised.state.answer, self.t)
-                if appraised.state.answer
-                else ""
-            )
-        return write_number(appraised.declared, self.t)
+        if not appraised.computed:
+            return write_number(appraised.declared, self.t)
+        answer = appraised.state.answer
+        return format_answer_for_cell(answer, self.t) if answer else ""
 
     def read_detail(self, key: str) -> RowDetail:
         t, turn, item, sheet = self.t, self.turn, self.find_item(key), self.view.sheet

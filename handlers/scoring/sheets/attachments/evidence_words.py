@@ -5,8 +5,9 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
-from handlers.formatting import address_as_comrade, period_name
+from handlers.formatting import period_name
 from handlers.i18n import Translator
+from handlers.scoring.layouts import name_author
 from handlers.screen import (
     join_lines,
     to_plain_text,
@@ -49,7 +50,7 @@ def name_evidence(piece: Piece) -> str:
 
 def name_sender(piece: Piece, t: Translator) -> Markup:
     """Say who added a piece of evidence, and when."""
-    text = t("%(who)s, %(when)s", who=address_as_comrade(piece.by, t), when=t.moment(piece.at))
+    text = name_author(piece.by, piece.at, t)
     return text + Markup(" · ") + t("added later") if piece.later else text
 
 
