@@ -18,6 +18,7 @@ from bot.app import App
 from bot.backups.schedule import measure_backup_age
 from bot.config import Config
 from bot.disk_space import Room, measure_database_and_disk
+from bot.web_server import list_health_routes
 from models.installation_status import Overview, load_overview
 from models.shared.channel_status import list_silent_channels
 
@@ -26,13 +27,6 @@ FORMAT = "text/plain; version=0.0.4; charset=utf-8"
 
 def monitor_app(app: App, config: Config) -> ASGIApp:
     """Create the application that answers `/live`, `/ready` and `/metrics`."""
-
-    async def live(_request: Request) -> Response:
-        return PlainTextResponse("live")
-
-    async def ready(_request: Request) -> Response:
-        good = await app.is_ready()
-        return PlainTextResponse("ready" if good else "not ready", 200 if good else 503)
 
     async def metrics(_request: Request) -> Response:
         now = app.clock()
@@ -52,9 +46,7 @@ def monitor_app(app: App, config: Config) -> ASGIApp:
             lines.append(f"thidua_backup_age_seconds {age.total_seconds():.0f}")
         return Response("\n".join(lines) + "\n", media_type=FORMAT)
 
-    return Starlette(
-        routes=[Route("/live", live), Route("/ready", ready), Route("/metrics", metrics)]
-    )
+    return Starlette(routes=[*list_health_routes(app.is_ready), Route("/metrics", metrics)])
 
 
 def _lines(state: Overview, disk: Room, now: float) -> Iterator[str]:

@@ -3,9 +3,12 @@
 import asyncio
 import contextlib
 import socket
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
 
 import uvicorn
+from starlette.requests import Request
+from starlette.responses import PlainTextResponse, Response
+from starlette.routing import Route
 from starlette.types import ASGIApp
 
 STOP_WITHIN = 5
@@ -26,11 +29,12 @@ def bind_socket(place: str) -> socket.socket:
     return listener
 
 
-class _Server(uvicorn.Server):
+class EmbeddedServer(uvicorn.Server):
     """A uvicorn server that leaves signal handling to the program."""
 
     @contextlib.contextmanager
     def capture_signals(self) -> Iterator[None]:
+        """Install no signal handlers."""
         yield
 
 
@@ -53,7 +57,7 @@ async def serve_on_socket(
         timeout_keep_alive=KEEP_ALIVE,
         timeout_graceful_shutdown=STOP_WITHIN,
     )
-    server = _Server(config)
+    server = EmbeddedServer(config)
     task = asyncio.create_task(server.serve(sockets=[listener]))
     try:
         yield
@@ -61,3 +65,16 @@ async def serve_on_socket(
         server.should_exit = True
         await asyncio.gather(task, return_exceptions=True)
         listener.close()
+
+
+def list_health_routes(is_ready: Callable[[], Awaitable[bool]]) -> list[Route]:
+    """Return `/live`, which always answers, and `/ready`, which answers 503 unless `is_ready`."""
+
+    async def live(_request: Request) -> Response:
+        return PlainTextResponse("live")
+
+    async def ready(_request: Request) -> Response:
+        good = await is_ready()
+        return PlainTextResponse("ready" if good else "not ready", 200 if good else 503)
+
+    return [Route("/live", live), Route("/ready", ready)]

@@ -3,8 +3,7 @@
 import asyncio
 import contextlib
 import mimetypes
-import socket
-from collections.abc import AsyncIterator, Iterator, Sequence
+from collections.abc import AsyncIterator, Sequence
 from functools import partial
 from html import escape
 from pathlib import Path
@@ -30,6 +29,7 @@ from bot.playground.page_api.json_responses import json_reply
 from bot.playground.page_api.other_channels import set_sign_in_cookies
 from bot.playground.page_api.user_endpoints import PeopleSide
 from bot.playground.telegram.state import World
+from bot.web_server import EmbeddedServer, bind_socket
 
 PAGE = Path(__file__).with_name("page")
 LOCAL = {"127.0.0.1", "localhost"}
@@ -147,14 +147,6 @@ class _Protocol(H11Protocol):
         super().connection_made(transport)
 
 
-class _Server(uvicorn.Server):
-    """Leaves the signals to the program around it."""
-
-    @contextlib.contextmanager
-    def capture_signals(self) -> Iterator[None]:
-        yield
-
-
 @contextlib.asynccontextmanager
 async def serve(
     world: World, port: int = 0, first_routes: Sequence[BaseRoute] = ()
@@ -163,9 +155,9 @@ async def serve(
 
     Leaving ends the long polls at once.
     """
-    with _listener(port) as listener:
+    with bind_socket(f"127.0.0.1:{port}") as listener:
         address = f"http://127.0.0.1:{listener.getsockname()[1]}"
-        server = _Server(_config(create_app(world, first_routes)))
+        server = EmbeddedServer(_config(create_app(world, first_routes)))
         task = asyncio.ensure_future(server.serve(sockets=[listener]))
         try:
             await _until_started(server, task)
@@ -174,19 +166,6 @@ async def serve(
             server.should_exit = True
             world.close()
             await task
-
-
-def _listener(port: int) -> socket.socket:
-    # The protocol is named, or asyncio would not turn Nagle's delay off: 40 ms for each answer.
-    listener = socket.socket(socket.AF_INET, socket.SOCK_STREAM, socket.IPPROTO_TCP)
-    listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-    try:
-        listener.bind(("127.0.0.1", port))
-    except OSError:
-        listener.close()
-        raise
-    listener.listen(1024)
-    return listener
 
 
 def _config(app: ASGIApp) -> uvicorn.Config:

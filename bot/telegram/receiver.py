@@ -14,9 +14,11 @@ from telegram import Bot
 from telegram.error import Conflict, InvalidToken, NetworkError, RetryAfter
 
 from bot.logs import LOG, log_error
+from bot.telegram.channel import read_retry_after
 from bot.telegram.interface import Accept
 from bot.telegram.payloads import get_raw_update
 from bot.turns.events import ALLOWED_UPDATES
+from bot.web_server import list_health_routes
 
 POLL_SECONDS = 50
 READ_SECONDS = 10.0
@@ -52,8 +54,7 @@ class Poller:
                 self._on_token(not isinstance(error, InvalidToken))
                 await asyncio.sleep(LONGEST_PAUSE)
             except RetryAfter as error:
-                wait = error.retry_after
-                await asyncio.sleep(wait if isinstance(wait, int) else wait.total_seconds())
+                await asyncio.sleep(read_retry_after(error))
             except Exception as error:  # noqa: BLE001 - polling must go on after any error
                 if not isinstance(error, NetworkError):
                     log_error("polling", error)
@@ -102,20 +103,8 @@ def webhook_app(accept: Accept, secret: str, is_ready: Callable[[], Awaitable[bo
             return PlainTextResponse("later", 503, headers={"Retry-After": "5"})
         return PlainTextResponse("taken")
 
-    async def live(_request: Request) -> Response:
-        return PlainTextResponse("live")
-
-    async def ready(_request: Request) -> Response:
-        good = await is_ready()
-        return PlainTextResponse("ready" if good else "not ready", 200 if good else 503)
-
-    return Starlette(
-        routes=[
-            Route("/telegram", receive, methods=["POST"]),
-            Route("/live", live),
-            Route("/ready", ready),
-        ]
-    )
+    updates = Route("/telegram", receive, methods=["POST"])
+    return Starlette(routes=[updates, *list_health_routes(is_ready)])
 
 
 def _update_in(body: bytes) -> dict[str, Any] | None:
