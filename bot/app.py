@@ -40,7 +40,7 @@ from bot.scheduler import Job, PeriodicJob, Scheduler, repeat_every
 from bot.sending import cards, outbox
 from bot.sending.card_sender import CardSender
 from bot.sending.channel_router import ChannelRouter
-from bot.sending.file_sender import FileSender, RenderedFile
+from bot.sending.file_sender import FileSender, Notice, RenderedFile
 from bot.sending.group_letters import follow_group
 from bot.sending.outbox_sender import LetterSender, RateLimiter
 from bot.sending.paper_rendering import store_paper
@@ -453,21 +453,23 @@ class App:
         The card is already committed. If the process dies here, recovery shows it in its old place,
         and the person presses again.
         """
-        chat_id = effects.chat_id
-        notice = await self.file_sender.send_files(chat_id, effects.files)
-        if notice is None:
-            work = partial(
-                cards.move_card_to_bottom, chat_id=chat_id, now=self.clock(), holder=self.holder
-            )
-        else:
-            again = partial(self.dispatcher.redrawer.redraw_card, chat_id=chat_id, now=self.clock())
-            work = partial(again, notice=notice, below=True)
+        notice = await self.file_sender.send_files(effects.chat_id, effects.files)
         try:
-            delivery = await self.database.run(work)
+            if notice is None:
+                await self._move_card_to_bottom(effects.chat_id)
+            else:
+                await self._show_notice(effects.chat_id, notice, below=True)
         except Exception as error:  # noqa: BLE001 - recovery shows the card in its old place
             log_error("files", error)
-            return
-        if delivery is not None:
+
+    async def _move_card_to_bottom(self, chat_id: int) -> None:
+        move = partial(cards.move_card_to_bottom, now=self.clock(), holder=self.holder)
+        if delivery := await self.database.run(partial(move, chat_id=chat_id)):
+            self.card_sender.deliver(delivery)
+
+    async def _show_notice(self, chat_id: int, notice: Notice, *, below: bool) -> None:
+        redraw = partial(self.dispatcher.redrawer.redraw_card, chat_id=chat_id, now=self.clock())
+        if delivery := await self.database.run(partial(redraw, notice=notice, below=below)):
             self.card_sender.deliver(delivery)
 
     async def _store_downloads(self, page: DirectChannel, effects: Effects) -> None:
@@ -482,11 +484,7 @@ class App:
 
         try:
             if notice := await self.file_sender.send_files(chat_id, effects.files, keep):
-                redraw = partial(
-                    self.dispatcher.redrawer.redraw_card, chat_id=chat_id, now=self.clock()
-                )
-                if delivery := await self.database.run(partial(redraw, notice=notice)):
-                    self.card_sender.deliver(delivery)
+                await self._show_notice(chat_id, notice, below=False)
             await self.database.run(
                 partial(attach_files, update_id=effects.update_id, chat_id=chat_id, files=files)
             )
@@ -501,14 +499,7 @@ class App:
         for secret in effects.secrets:
             await self._send_secret(effects.chat_id, secret)
         if len(effects.secrets) > 1:
-            lift = partial(
-                cards.move_card_to_bottom,
-                chat_id=effects.chat_id,
-                now=self.clock(),
-                holder=self.holder,
-            )
-            if (delivery := await self.database.run(lift)) is not None:
-                self.card_sender.deliver(delivery)
+            await self._move_card_to_bottom(effects.chat_id)
 
     async def _send_secret(self, chat_id: int, secret: Markup) -> None:
         """Send one secret, waiting out rate limits."""

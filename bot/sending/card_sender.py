@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import timedelta
 
@@ -139,7 +140,7 @@ class CardSender:
                 await self._on_migrated(delivery.chat_id, error.chat)
             else:
                 await self._on_gone(delivery.chat_id)
-            return self._give_up(delivery)
+            return CardResult(delivery.chat_id, 0, delivery.message_id, delivery.made, dead=True)
         except PermissionDenied:
             await self._on_bar(delivery.chat_id, "write")
             return self._retry_after(delivery, NO_PERMISSION_PAUSE)
@@ -156,11 +157,8 @@ class CardSender:
     async def _edit_or_send(self, delivery: CardDelivery) -> _Message:
         known = self._get_current_message(delivery)
         if known.message_id is not None and known.made >= delivery.fresh_from:
-            try:
+            with suppress(MessageNotFound):  # a new one takes its place
                 await self._channel.edit(delivery.chat_id, known.message_id, delivery.stored)
-            except MessageNotFound:
-                pass  # a new one takes its place
-            else:
                 return known
         return await self._send_new_message(delivery, known)
 
@@ -180,13 +178,13 @@ class CardSender:
     async def _retire_old_message(self, chat_id: int, message_id: int) -> None:
         """Delete a group's old card. A person's stays readable, without its buttons."""
         if chat_id < 0:
-            try:
+            with suppress(ChannelError):  # too old to be deleted
                 await self._channel.delete_message(chat_id, message_id)
-            except ChannelError:
-                pass  # too old to be deleted
-            else:
                 return
-        await self._ignore_failure(self._channel.remove_buttons(chat_id, message_id))
+        try:
+            await self._channel.remove_buttons(chat_id, message_id)
+        except ChannelError as error:  # cosmetic, so it is only logged
+            log_error("courtesy", error)
 
     async def _pin_message(self, chat_id: int, message_id: int) -> None:
         """Pin a group's card, and record whether the bot has the right to."""
@@ -231,9 +229,6 @@ class CardSender:
             delivery.chat_id, 0, known.message_id, known.made, later=self._clock() + pause
         )
 
-    def _give_up(self, delivery: CardDelivery) -> CardResult:
-        return CardResult(delivery.chat_id, 0, delivery.message_id, delivery.made, dead=True)
-
     def _increase_backoff(self, chat_id: int) -> timedelta:
         failures = self._failures.get(chat_id, 0) + 1
         self._failures[chat_id] = failures
@@ -243,11 +238,3 @@ class CardSender:
         """Drop what is cached about a chat that is unreachable or has a new id."""
         self._known.pop(chat_id, None)
         self._recent.pop(chat_id, None)
-
-    @staticmethod
-    async def _ignore_failure(call: Awaitable[object]) -> None:
-        """Make a cosmetic call, and only log its failure."""
-        try:
-            await call
-        except ChannelError as error:
-            log_error("courtesy", error)

@@ -2,8 +2,10 @@
 
 import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Iterator
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import partial
+from itertools import groupby
 from weakref import WeakValueDictionary
 
 from markupsafe import Markup
@@ -86,7 +88,8 @@ class FileSender:
         return formatting.describe_unsent_file
 
     async def _send_batch(self, chat_id: int, batch: list[File], keep: Keep | None) -> None:
-        await self._show_upload_status(chat_id, batch[0])
+        with suppress(ChannelError):  # cosmetic; a real fault shows when the file is sent
+            await self._channel.show_upload_status(chat_id, batch[0].kind)
         batch = [await self._store_issued_papers(file) for file in batch]
         ready = [
             rendered_file
@@ -97,24 +100,15 @@ class FileSender:
             for rendered_file in ready:
                 await keep(rendered_file)
             return
-        photos = [
-            (rendered_file.name, rendered_file.content, rendered_file.caption)
-            for rendered_file in ready
-            if rendered_file.as_photo
-        ]
+        photos: list[tuple[str, bytes, Markup]] = []
+        documents: list[tuple[str, bytes, Markup]] = []
+        for rendered_file in ready:
+            alike = photos if rendered_file.as_photo else documents
+            alike.append((rendered_file.name, rendered_file.content, rendered_file.caption))
         if photos:
             await self._send_with_retry(partial(self._channel.send_photos, chat_id, photos))
-        for rendered_file in ready:
-            if not rendered_file.as_photo:
-                await self._send_with_retry(
-                    partial(
-                        self._channel.send_document,
-                        chat_id,
-                        rendered_file.name,
-                        rendered_file.content,
-                        rendered_file.caption,
-                    )
-                )
+        for document in documents:
+            await self._send_with_retry(partial(self._channel.send_document, chat_id, *document))
 
     async def _store_issued_papers(self, file: File) -> File:
         """Store an issued paper first, so that everybody receives the same bytes."""
@@ -151,13 +145,6 @@ class FileSender:
             for name, members in zip(names, packed, strict=True)
         ]
 
-    async def _show_upload_status(self, chat_id: int, file: File) -> None:
-        """Show “Sending a file …” while the file is being made."""
-        try:
-            await self._channel.show_upload_status(chat_id, file.kind)
-        except ChannelError:
-            return  # cosmetic; a real fault shows when the file is sent
-
     async def _send_with_retry(self, send: Callable[[], Awaitable[None]]) -> None:
         """Send, and retry once after a short rate limit."""
         try:
@@ -182,15 +169,7 @@ def _is_photo(file: File, content: bytes) -> bool:
 
 def _group_into_albums(files: Iterable[File]) -> Iterator[list[File]]:
     """Yield consecutive photos in albums of up to ten, and documents one by one."""
-    album: list[File] = []
-    for file in files:
-        if file.kind != "photo" or len(album) == ALBUM:
-            if album:
-                yield album
-            album = []
-        if file.kind == "photo":
-            album.append(file)
-        else:
-            yield [file]
-    if album:
-        yield album
+    for kind, group in groupby(files, lambda file: file.kind):
+        alike, size = list(group), ALBUM if kind == "photo" else 1
+        for start in range(0, len(alike), size):
+            yield alike[start : start + size]

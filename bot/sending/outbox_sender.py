@@ -252,7 +252,9 @@ class LetterSender:
         try:
             message_id = await self._edit_or_send(letter, letter.chat_id, letter.message_id)
         except RateLimited as error:
-            return self._handle_rate_limit(letter, error.seconds)
+            until = asyncio.get_running_loop().time() + error.seconds
+            self._limiter.pause_chat(letter.chat_id, until)  # the other chats go on
+            return self._reschedule(letter, error.seconds)
         except ChatMoved as error:
             await self._on_migrated(letter.chat_id, error.chat)
             return result(LetterState.WAITING, later=self._clock())
@@ -280,11 +282,6 @@ class LetterSender:
         return await self._channel.send(
             chat_id, letter.stored, silent=letter.silent, letter=letter.letter_id
         )
-
-    def _handle_rate_limit(self, letter: OutgoingLetter, seconds: float) -> LetterResult:
-        """Pause this chat only, and reschedule the letter."""
-        self._limiter.pause_chat(letter.chat_id, asyncio.get_running_loop().time() + seconds)
-        return self._reschedule(letter, seconds)
 
     def _handle_rejection(self, letter: OutgoingLetter, error: ChannelError) -> LetterResult:
         """Retry later if a group forbids writing; give up a malformed letter."""
