@@ -77,16 +77,12 @@ def claim_due_pushes(blank: Turn) -> list[OutgoingPush]:
         .limit(AT_ONCE)
         .with_for_update(of=PushSubscription, skip_locked=True)
     ).all()
-    return [
-        push
-        for row, person_id in rows
-        for push in _prepare_push(make_reader_turn(blank, person_id), row)
-    ]
+    return [push for row, person_id in rows for push in _prepare_push(blank, row, person_id)]
 
 
-def _prepare_push(turn: Turn, row: PushSubscription) -> Iterator[OutgoingPush]:
+def _prepare_push(blank: Turn, row: PushSubscription, person_id: int) -> Iterator[OutgoingPush]:
+    turn = make_reader_turn(blank, person_id)
     session, now = turn.session, turn.now
-    person_id = _find_owner(session, row)
     if row.confirm_by is not None and row.confirm_by <= now:
         row.confirmed, row.confirm_by = False, None
         _report_unreached(session, person_id, now)
@@ -121,14 +117,6 @@ def write_push_body(alert: Alert) -> str:
     """Return a push's text; its further lines are cut, because a push holds only 4 KB."""
     also = to_plain_text(alert.also, MAX_ALERT_LENGTH)
     return "\n".join(filter(None, (alert.what, also, alert.checkpoint)))
-
-
-def _find_owner(session: Session, row: PushSubscription) -> int:
-    return session.exec(
-        select(Account.person_id)
-        .join(Device, col(Device.user_id) == Account.user_id)
-        .where(Device.token_hash == row.device)
-    ).one()
 
 
 def _report_unreached(session: Session, person_id: int, now: datetime) -> None:

@@ -255,17 +255,18 @@ def _lock_source_row(
     """Lock the row that asked for this notification."""
     if outgoing.letters:
         return session.get_one(PendingNotification, outgoing.person_id, with_for_update=True)
-    return session.get_one(
-        NotificationAddress, (outgoing.person_id, outgoing.kind), with_for_update=True
-    )
+    return _lock_address(session, outgoing)
+
+
+def _lock_address(session: Session, outgoing: OutgoingNotification) -> NotificationAddress:
+    key = outgoing.person_id, outgoing.kind
+    return session.get_one(NotificationAddress, key, with_for_update=True)
 
 
 def record_delivery(session: Session, outgoing: OutgoingNotification, now: datetime) -> None:
     """Record that a notification was sent."""
     row = _lock_source_row(session, outgoing)
-    address_row = session.get_one(
-        NotificationAddress, (outgoing.person_id, outgoing.kind), with_for_update=True
-    )
+    address_row = _lock_address(session, outgoing)
     if isinstance(row, PendingNotification):
         finish_notification(row, outgoing.letters, now)
     elif outgoing.content.address == (address_row.asked or address_row.address):
@@ -292,9 +293,7 @@ def record_fault(
     session: Session, outgoing: OutgoingNotification, fault: str, now: datetime
 ) -> None:
     """Store why an attempt failed. A code for a new address says nothing about the old one."""
-    address_row = session.get_one(
-        NotificationAddress, (outgoing.person_id, outgoing.kind), with_for_update=True
-    )
+    address_row = _lock_address(session, outgoing)
     if (address_row.address or address_row.asked) == outgoing.content.address:
         note_fault(session, address_row, fault, now)
 
@@ -328,9 +327,7 @@ def record_unreachable(
     """Suspend an address that cannot be reached; the next one is tried at once."""
     row = _lock_source_row(session, outgoing)
     row.due_at = now if isinstance(row, PendingNotification) else None
-    address_row = session.get_one(
-        NotificationAddress, (outgoing.person_id, outgoing.kind), with_for_update=True
-    )
+    address_row = _lock_address(session, outgoing)
     if outgoing.content.address == address_row.address:
         suspend_address(session, address_row, problem, now, again_at)
     elif outgoing.content.address == address_row.asked:
