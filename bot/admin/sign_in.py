@@ -6,7 +6,7 @@ from starlette.responses import Response
 
 from bot.admin.admin_request import SIGN_IN, Visit, redirect_to, respond_with_file
 from bot.admin.links import create_link, create_spare_link
-from bot.page.signing_in.visitor_cookies import describe_user_agent
+from bot.page.signing_in.visitor_cookies import describe_browser
 from models.admin.actions.sign_in import end_key, list_keys, use_link, withdraw_key
 from models.admin.tables import AdminRole
 from models.people.actions.signing_in.devices import hash_of_token
@@ -28,10 +28,7 @@ async def sign_in_by_link(visit: Visit) -> Response:
         )
         return await show_entry(visit)
     secret, form_id = visit.get("link").rpartition("#")[2], visit.get("form")
-    browser, former = (
-        describe_user_agent(request.headers.get("user-agent", "")),
-        visits.token(request),
-    )
+    browser, former = describe_browser(request), visits.token(request)
     token = await visit.run(lambda session: use_link(session, secret, form_id, browser, visit.now))
     if former and former != token:
         await visit.run(partial(end_key, token_hash=hash_of_token(former)))

@@ -64,9 +64,8 @@ def _warns_of_device(screen: StoredScreen, device: str) -> bool:
 def add_replies(turn: Turn, view: View, replies: Replies, key: BrowserKey) -> View:
     """Add what came of the request that led to this screen; `replies` are newest first."""
     answered = _add_outcome(turn, view, replies[:RECENT], key)
-    if (
-        view.has_encrypted_choice
-    ):  # a secret ballot gets the document that is voted on, and nothing typed
+    # A secret ballot gets the document that is voted on, and nothing typed.
+    if view.has_encrypted_choice:
         return replace(view, files=answered.files)
     view = answered
     if view.private:

@@ -26,7 +26,7 @@ from bot.page.signing_in.destination import Arrival, restrict_to_local_path
 from bot.page.signing_in.rate_limit import WrongTries
 from bot.page.signing_in.visitor_cookies import (
     Visits,
-    describe_user_agent,
+    describe_browser,
     get_client_address,
     in_zalo,
     respond_with_html,
@@ -99,11 +99,8 @@ class Door:
 
     # -- a code -------------------------------------------------------------------------------
 
-    async def entry(self, request: Request) -> Response:
+    async def entry(self, request: Request, typed: str = "", status: int = 200) -> Response:
         """Show the form that asks for a code. It changes nothing, whoever opens it."""
-        return await self._show_entry(request)
-
-    async def _show_entry(self, request: Request, typed: str = "", status: int = 200) -> Response:
         signed_in = await self._visits.who(request) is not None
         page = drawing.render_code_form(
             self._visits.words(request),
@@ -149,15 +146,12 @@ class Door:
             asked = await self._asked(request, code, known, sent.get("pin", ""), t)
             if asked is not None:
                 return asked
-        token, kind = (
-            secrets.token_urlsafe(32),
-            describe_user_agent(request.headers.get("user-agent", "")),
-        )
+        token, kind = secrets.token_urlsafe(32), describe_browser(request)
         work = partial(self._open, typed=typed, token=token, known=known, kind=kind)
         admission = await self._database.run(work)
         if admission is None:
             waited = await self._tries.wrong(get_client_address(request))
-            return await self._show_entry(request, typed, 422 if waited else 429)
+            return await self.entry(request, typed, 422 if waited else 429)
         number, opens, fresh = admission
         if opens:
             await self._say(number, opens)
@@ -230,7 +224,7 @@ class Door:
             digits = read_pin(pin)
             tried = await self._database.run(partial(pins.try_by_invitation, code=code, now=now))
             if not tried:  # the code has had all its tries, so no PIN was compared
-                return await self._show_entry(request, code, 422)
+                return await self.entry(request, code, 422)
             person_id = await asyncio.to_thread(_whose, digits, tried)
             if person_id is None:
                 await self._refuse_pin(request, [person_id for person_id, _ in tried])
@@ -241,10 +235,7 @@ class Door:
                 ),
                 422,
             )
-        token, kind = (
-            secrets.token_urlsafe(32),
-            describe_user_agent(request.headers.get("user-agent", "")),
-        )
+        token, kind = secrets.token_urlsafe(32), describe_browser(request)
 
         def work(session: Session) -> int:
             number = pins.restore_seat_by_pin(session, code, person_id, now, self._rng)
@@ -256,7 +247,7 @@ class Door:
         try:
             number = await self._database.run(work)
         except Refusal:  # used meanwhile
-            return await self._show_entry(request, code, 422)
+            return await self.entry(request, code, 422)
         await self._say(number, f"/start {JOINED}")
         return self._admit(request, token, Arrival.read(request))
 
@@ -379,11 +370,8 @@ class Door:
 
     # -- devices ------------------------------------------------------------------------------
 
-    async def devices(self, request: Request) -> Response:
-        """Show the browsers and chats in which the person is signed in."""
-        return await self._devices(request, "")
-
-    async def _devices(self, request: Request, code: str, error: Markup | str = "") -> Response:
+    async def devices(self, request: Request, code: str = "", error: Markup | str = "") -> Response:
+        """Show the browsers and chats in which the person is signed in, and any new `code`."""
         who = await self._visits.who(request)
         if who is None:
             return RedirectResponse("/", 303)
@@ -416,7 +404,7 @@ class Door:
         if what == "code":
             now = self._clock()
             work = partial(devices.create_sign_in_code, user_id=who, now=now, rng=self._rng)
-            return await self._devices(request, await self._database.run(work))
+            return await self.devices(request, await self._database.run(work))
         if what in ("others", "this"):
             end = partial(devices.sign_out, user_id=who, token=token, others=what == "others")
             await self._database.run(end)
@@ -440,7 +428,7 @@ class Door:
         try:
             await self._database.run(choose)
         except Refusal as refusal:
-            return await self._devices(request, "", refusal.said(await self._t(request)))
+            return await self.devices(request, "", refusal.said(await self._t(request)))
         return RedirectResponse("/may", 303)
 
 

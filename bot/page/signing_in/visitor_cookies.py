@@ -54,9 +54,14 @@ def describe_user_agent(agent: str) -> str:
     return " · ".join(filter(None, parts))
 
 
+def describe_browser(request: Request) -> str:
+    """Describe the browser that has sent a request; empty if it is not recognised."""
+    return describe_user_agent(request.headers.get("user-agent", ""))
+
+
 def in_zalo(request: Request) -> bool:
     """Say whether the page is shown inside Zalo's app."""
-    return describe_user_agent(request.headers.get("user-agent", "")).startswith("Zalo")
+    return describe_browser(request).startswith("Zalo")
 
 
 def name_plain_http_cookie(port: int | None) -> str:

@@ -140,7 +140,10 @@ class Grids:
         if refused or t is None:
             snapshot, turn = await self._read(request, route, refused)
             saved, t = [*saved, snapshot], turn.t
-        faults = {key: _word_fault(refusal, t) for key, refusal in refused.items()}
+        faults = {
+            key: NotSavedError(fault.said(t)) if isinstance(fault, Refusal) else fault
+            for key, fault in refused.items()
+        }
         if faults and not _is_script(request):
             return await self._render_page(request, route, edits, faults)
         if _is_script(request):
@@ -265,10 +268,6 @@ def _describe_frame(turn: Turn, route: str) -> dict[str, object]:
         "section": SCORING,
         "url_of": url_of,
     }
-
-
-def _word_fault(fault: NotSavedError | Refusal, t: Translator) -> NotSavedError:
-    return NotSavedError(fault.said(t)) if isinstance(fault, Refusal) else fault
 
 
 def _describe_fault(fault: NotSavedError) -> dict[str, object]:
