@@ -35,7 +35,7 @@ async def try_group(services: Services, config: Config, group: str, t: Translato
         if group == "contact":
             return _try_contact(config, t)
         if group == "telegram":
-            answer = await _try_telegram(config)
+            answer = f"@{await fetch_bot_name(config)}"
         else:
             answer = await _try_notifier(services, config, AddressKind(group))
     except TokenUnknownError:
@@ -94,7 +94,8 @@ def _try_contact(config: Config, t: Translator) -> SettingsTrial:
     return SettingsTrial(good=True, said=message)
 
 
-async def _try_telegram(config: Config) -> str:
+async def fetch_bot_name(config: Config) -> str:
+    """Ask Telegram for the bot's username. Raises TokenUnknownError, ChannelError, TimeoutError."""
     from bot.telegram.channel import make_bot, translate_errors
     from bot.telegram.service import initialise_bot
 
@@ -103,7 +104,7 @@ async def _try_telegram(config: Config) -> str:
     try:
         with translate_errors():
             await initialise_bot(bot)
-        return f"@{bot.username}"
+        return bot.username
     finally:
         await bot.shutdown()
 

@@ -63,11 +63,9 @@ async def print_codes(visit: Visit) -> Response:
     made = await visit.run(
         lambda session: describe_codes(session, find_cluster(visit, session), codes, visit.now)
     )
-    if visit.get("as") == "xlsx":
-        suffix, content = "xlsx", await asyncio.to_thread(build_invitations_workbook, made, ways)
+    suffix = "xlsx" if visit.get("as") == "xlsx" else "pdf"
+    if suffix == "xlsx":
+        content = await asyncio.to_thread(build_invitations_workbook, made, ways)
     else:
-        suffix, content = (
-            "pdf",
-            await asyncio.to_thread(build_invitation_slips, made, ways, visit.now),
-        )
+        content = await asyncio.to_thread(build_invitation_slips, made, ways, visit.now)
     return respond_with_file(build_file_name("giay-moi", made[0].cluster_name, "", suffix), content)

@@ -1,5 +1,7 @@
 """Every address of the administrator's pages, and who may open it."""
 
+from functools import partial
+
 from starlette.routing import Route
 
 from bot.admin import (
@@ -17,6 +19,9 @@ from bot.admin import (
 from bot.admin.admin_request import SIGN_IN, AdminPage, Services
 from models.admin.tables import AdminRole
 
+_admins_only = partial(AdminPage, needs=AdminRole.ADMIN)
+_for_chosen_clusters = partial(AdminPage, fallback=cluster_overview.show_desk)
+
 PAGES = (
     AdminPage(SIGN_IN, sign_in.show_entry, sign_in.sign_in_by_link, needs=None),
     AdminPage("/ra", cluster_overview.show_desk, sign_in.sign_out),
@@ -32,35 +37,14 @@ PAGES = (
     ),
     AdminPage("/cum/{code}/ho-so/{year}/zip", dossiers.download_dossier),
     AdminPage("/tong-hop", cluster_overview.export_results),
-    AdminPage(
-        "/tieu-chi", criteria.show_form, criteria.take_table, fallback=cluster_overview.show_desk
-    ),
-    AdminPage(
-        "/hoi-nghi",
-        broadcasts.ask_for_date,
-        broadcasts.take_date,
-        fallback=cluster_overview.show_desk,
-    ),
-    AdminPage(
-        "/thong-bao",
-        broadcasts.ask_for_notice,
-        broadcasts.take_notice,
-        fallback=cluster_overview.show_desk,
-    ),
-    AdminPage("/cai-dat", settings.show_groups, needs=AdminRole.ADMIN),
-    AdminPage(
-        connection_trial.PATH,
-        connection_trial.show_trials,
-        connection_trial.begin_trial,
-        needs=AdminRole.ADMIN,
-    ),
-    AdminPage(
-        f"{connection_trial.PATH}/bao-cao", connection_trial.download_report, needs=AdminRole.ADMIN
-    ),
-    AdminPage(
-        "/cai-dat/{group}", settings.show_group, settings.change_settings, needs=AdminRole.ADMIN
-    ),
-    AdminPage("/truy-cap", sign_in.show_keys, sign_in.change_keys, needs=AdminRole.ADMIN),
+    _for_chosen_clusters("/tieu-chi", criteria.show_form, criteria.take_table),
+    _for_chosen_clusters("/hoi-nghi", broadcasts.ask_for_date, broadcasts.take_date),
+    _for_chosen_clusters("/thong-bao", broadcasts.ask_for_notice, broadcasts.take_notice),
+    _admins_only("/cai-dat", settings.show_groups),
+    _admins_only(connection_trial.PATH, connection_trial.show_trials, connection_trial.begin_trial),
+    _admins_only(f"{connection_trial.PATH}/bao-cao", connection_trial.download_report),
+    _admins_only("/cai-dat/{group}", settings.show_group, settings.change_settings),
+    _admins_only("/truy-cap", sign_in.show_keys, sign_in.change_keys),
 )
 
 

@@ -1,6 +1,7 @@
 """Makes and verifies backups. They hold everything but the keys of secret ballots."""
 
 import shutil
+from contextlib import suppress
 from pathlib import Path
 
 from bot.backups.archive import DATABASE, Contents, open_sqlite, read_archive, write_archive
@@ -57,9 +58,7 @@ def _list_intact(store: Store, hashes: list[str], told: Told) -> list[str]:
     intact = []
     for done, file_hash in enumerate(hashes, 1):
         told(done, len(hashes))
-        try:
+        with suppress(FileLost):
             store.get(file_hash)
-        except FileLost:
-            continue
-        intact.append(file_hash)
+            intact.append(file_hash)
     return intact

@@ -9,7 +9,6 @@ from typing import Any
 
 import typer
 from markupsafe import Markup
-from sqlmodel import Session
 
 from bot.commands.cluster_import_preview import format_seat, left_out_line, people_lines, unit_line
 from bot.commands.terminal import get_translator, print_line
@@ -46,13 +45,13 @@ class Take:
         refused = ask_about_shared_units(database, read, sure=self.same_units, look=self.check)
         t = get_translator()
         for data in read:
-            code, look = data["cluster"]["code"], partial(_changes, data=data, now=now)
+            code, roster = data["cluster"]["code"], read_roster(data)
+            look = partial(people_changes, roster=roster, now=now)
             changes = database.do(look)
             same = self.same_people or (not self.check and ask_if_names_corrected(code, changes, t))
             if same:
                 changes = database.do(partial(look, same_people=True))
-            roster, today = read_roster(data), local_date(now)
-            for unit in database.do(partial(units_left_out, roster=roster, today=today)):
+            for unit in database.do(partial(units_left_out, roster=roster, today=local_date(now))):
                 print_line(f"{code}: {left_out_line(*unit, t)}")
             for line in people_lines(changes, t) if changes else ():
                 print_line(f"{code}: {line}")
@@ -61,13 +60,6 @@ class Take:
                 continue
             taken = database.do(partial(import_cluster, data=data, now=now, same_people=same))
             print_line(f"{taken.code}: {taken.units} units")  # scripts parse this wording of 0.1.0
-
-
-def _changes(
-    session: Session, data: Data, now: datetime, *, same_people: bool = False
-) -> PeopleChanges | None:
-    """Compare the file's people with the stored ones; return None for a new cluster."""
-    return people_changes(session, read_roster(data), now, same_people=same_people)
 
 
 def _asked(question: Markup) -> bool:

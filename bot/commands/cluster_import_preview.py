@@ -16,15 +16,12 @@ def people_lines(changes: PeopleChanges, t: Translator) -> Iterator[str]:
             "corrected: %(old)s → %(who)s", old=held.called, who=format_seat(entry, t)
         ).unescape()
     for newcomer in changes.comes:
-        yield (
-            t(
-                "comes: %(who)s; takes over from %(old)s",
-                who=format_seat(newcomer, t),
-                old=former[id(newcomer)].name,
-            )
-            if id(newcomer) in former
-            else t("comes: %(who)s", who=format_seat(newcomer, t))
-        ).unescape()
+        who = format_seat(newcomer, t)
+        if id(newcomer) in former:
+            old = former[id(newcomer)].name
+            yield t("comes: %(who)s; takes over from %(old)s", who=who, old=old).unescape()
+        else:
+            yield t("comes: %(who)s", who=who).unescape()
     for entry, _ in changes.returns:
         yield t("comes back: %(who)s", who=format_seat(entry, t)).unescape()
     for entry, held in changes.moves:

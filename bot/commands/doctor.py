@@ -64,8 +64,9 @@ class Finding:
 
 async def run_checks() -> list[Finding]:
     """Run all checks, skipping those that depend on something broken."""
-    if is_relocating(find_installation_folder()):
-        message = RelocationUnfinished(find_installation_folder()).said(get_translator()).unescape()
+    home = find_installation_folder()
+    if is_relocating(home):
+        message = RelocationUnfinished(home).said(get_translator()).unescape()
         return [Finding(t("folder"), good=False, said=message)]
     try:
         config = load_config()
@@ -79,11 +80,7 @@ async def run_checks() -> list[Finding]:
             )
         ]
     return [
-        Finding(
-            t("configuration"),
-            good=True,
-            said=t("complete, in %(folder)s", folder=find_installation_folder()),
-        ),
+        Finding(t("configuration"), good=True, said=t("complete, in %(folder)s", folder=home)),
         *(
             Finding(t("folder"), good=False, said=describe_endangered(folder))
             for folder in list_endangered_folders()
@@ -355,13 +352,8 @@ async def examine_zalo_webhook(notifiers: Mapping[AddressKind, Notifier]) -> lis
 
 def _proofs(config: Config) -> list[Finding]:
     """Say of each channel whether real messages have gone out and come back."""
-    names = {
-        "telegram": "Telegram",
-        "mail": t("mail"),
-        "zalo-bot": t("Zalo bot"),
-        "zalo-oa": t("Zalo account"),
-        "push": t("Notifications in browsers"),
-    }
+    names = {kind.value: t(name) for kind, (name, _) in NOTIFIER_NAMES.items()}
+    names |= {"telegram": "Telegram", "push": t("Notifications in browsers")}
     findings = []
     with closing(Database(config.database_url)) as database:
         for channel in config.list_channels():

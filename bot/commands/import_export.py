@@ -13,6 +13,7 @@ from bot.commands import terminal
 from bot.commands.terminal import (
     exit_on_error,
     load_config_or_exit,
+    open_database_for_reading,
     open_migrated_database,
     print_line,
     show_progress,
@@ -131,10 +132,7 @@ def cluster_export(
     output: Output = None,
 ) -> None:
     """Print a cluster as YAML, or write it into a file, the way it would be imported."""
-    with (
-        exit_on_error(),
-        open_migrated_database(load_config_or_exit(storage_only=True), read_only=True) as database,
-    ):
+    with exit_on_error(), open_database_for_reading() as database:
         from bot.files.import_export import export_roster_data
         from handlers.people.roster_workbook import build_roster_workbook
 
@@ -233,10 +231,7 @@ def criteria_export(
 ) -> None:
     """Print the year's adopted table as YAML, or write it into a file."""
     chosen = year or local_date(system_clock()).year
-    with (
-        exit_on_error(),
-        open_migrated_database(load_config_or_exit(storage_only=True), read_only=True) as database,
-    ):
+    with exit_on_error(), open_database_for_reading() as database:
         from bot.files.import_export import export_criteria_data
         from handlers.criteria.criteria_workbook import write_criteria_workbook
 

@@ -91,8 +91,11 @@ def load_page_url_and_bot_name(config: Config, database: Database | None = None)
     """
     t, name, zalo = get_translator(), "", ""
     if config.telegram_token:
-        with err.status(str(t("Asking Telegram for the bot's name…"))):
-            name = asyncio.run(_bot_name(config))
+        from bot.admin.connection_checks import fetch_bot_name  # loads slowly; seldom needed here
+
+        asking = err.status(str(t("Asking Telegram for the bot's name…")))
+        with asking, suppress(TokenUnknownError, ChannelError, TimeoutError):
+            name = asyncio.run(fetch_bot_name(config))
         if not name:
             print_line(t("Telegram does not answer: the codes are without its links."), to=err)
     if database and config.has_zalo:
@@ -118,25 +121,3 @@ async def _fetch_zalo_link(config: Config, database: Database) -> str:
                 await notifier.check_connection()
         await notifier.stop()
     return get_zalo_link({kind: notifier.contact for kind, notifier in notifiers.items()})
-
-
-async def _bot_name(config: Config) -> str:
-    """Ask Telegram for the bot's username; return an empty string if that fails."""
-    if config.telegram_token is None:
-        return ""
-    from bot.telegram.channel import (  # loads slowly, and is seldom needed here
-        make_bot,
-        translate_errors,
-    )
-    from bot.telegram.service import initialise_bot
-
-    bot = make_bot(config.telegram_token.get_secret_value(), config.telegram_api_url)
-    try:
-        with translate_errors():
-            await initialise_bot(bot)
-    except (TokenUnknownError, ChannelError, TimeoutError):
-        return ""
-    else:
-        return bot.username
-    finally:
-        await bot.shutdown()

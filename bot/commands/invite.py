@@ -63,12 +63,9 @@ def invite(
         made = create_invitations(database, config, asked, output or [])
     t = get_translator()
     if not output:
+        has_several_clusters = len({invitation.cluster_code for invitation in made}) > 1
         for invitation in made:
-            where = (
-                f"  {invitation.cluster_code}"
-                if len({one.cluster_code for one in made}) > 1
-                else ""
-            )
+            where = f"  {invitation.cluster_code}" if has_several_clusters else ""
             print_line(f"{invitation.code}  {invitation.speaker.name}  {invitation.place}{where}")
     if made:
         count = t.n(

@@ -9,8 +9,7 @@ from bot.clock import system_clock
 from bot.commands.terminal import (
     exit_on_error,
     get_translator,
-    load_config_or_exit,
-    open_migrated_database,
+    open_database_for_reading,
     print_line,
 )
 
@@ -33,9 +32,7 @@ def record_export(
         from models.record.rules import SHORT
         from models.voting.queries.record import export_record
 
-        with open_migrated_database(
-            load_config_or_exit(storage_only=True), read_only=True
-        ) as database:
+        with open_database_for_reading() as database:
             content = database.do(
                 lambda session: export_record(
                     session, cluster_by_code(session, cluster), year, system_clock()

@@ -5,7 +5,7 @@ The help must appear at once, so the product is imported only when a command nee
 
 import sys
 from collections.abc import Callable, Iterator
-from contextlib import closing, contextmanager, suppress
+from contextlib import AbstractContextManager, closing, contextmanager, suppress
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -53,11 +53,9 @@ def load_config_or_exit(*, storage_only: bool = False) -> "Config":
     from bot.logs import set_up
     from bot.refusals import RelocationUnfinished
 
-    if is_relocating(find_installation_folder()):
-        print_line(
-            RelocationUnfinished(find_installation_folder()).said(get_translator()).unescape(),
-            to=err,
-        )
+    home = find_installation_folder()
+    if is_relocating(home):
+        print_line(RelocationUnfinished(home).said(get_translator()).unescape(), to=err)
         raise typer.Exit(2)
     warn_of_endangered_data()
     config = None
@@ -138,6 +136,11 @@ def open_migrated_database(
             migrate_unless_served(database, config.sqlite_path)
         database.upgrade()
         yield database
+
+
+def open_database_for_reading() -> "AbstractContextManager[Database]":
+    """Open the database for a command that changes nothing and needs no other setting."""
+    return open_migrated_database(load_config_or_exit(storage_only=True), read_only=True)
 
 
 @contextmanager

@@ -87,7 +87,10 @@ def is_workbook(path: Path) -> bool:
 
 def read_cluster(path: Path, t: Translator) -> dict[str, Any]:
     """Read and validate a cluster's roster. Raises FaultyFileError."""
-    if _refuse_other_kinds(path, t).startswith(_ZIP) and not is_workbook(path):
+    with _naming_file(path, t):
+        content = _read_limited(path)
+        refuse_other_kinds(content)
+    if content.startswith(_ZIP) and not is_workbook(path):
         words = t(
             "A list in Word cannot be read. Please make a workbook with “thidua cluster template "
             "list.xlsx”, copy the rows into it, and import that."
@@ -130,14 +133,6 @@ def read_sample_criteria() -> dict[str, Any]:
     return read_criteria(CRITERIA_SAMPLE, translator("vi"))
 
 
-def _refuse_other_kinds(path: Path, t: Translator) -> bytes:
-    """Return the file's bytes; refuse a locked, old Office or OpenDocument file by content."""
-    content = _read_limited(path)
-    with _naming_file(path, t):
-        refuse_other_kinds(content)
-    return content
-
-
 def _read_limited(path: Path) -> bytes:
     with path.open("rb") as file:
         return file.read(MOST_BYTES + 1)
@@ -169,12 +164,8 @@ def find_own_kind(content: bytes, suffix: str) -> str:
     return Workers().run(inspect_upload, "", content, "").kind
 
 
-def _as_it_is(data: Any) -> Any:
-    return data
-
-
 def _from_yaml(
-    path: Path, check: Check, t: Translator, ready: Callable[[Any], Any] = _as_it_is
+    path: Path, check: Check, t: Translator, ready: Callable[[Any], Any] = lambda data: data
 ) -> dict[str, Any]:
     """Load a YAML file, transform its data with `ready`, and validate it with `check`."""
     document = load_yaml(path)
