@@ -42,7 +42,7 @@ class DemoBot:
     app: App
 
     def __init__(self, database: Database, store: Store, keys: KeyStore, clock: Clock) -> None:
-        self._parts, self._database = (store, keys, clock), database
+        self.database, self.store, self.keys, self.clock = database, store, keys, clock
 
     async def accept(self, updates: list[Mapping[str, Any]]) -> None:
         """Store updates in the running app's inbox."""
@@ -53,9 +53,11 @@ class DemoBot:
         """Run the app during a block; `url` is the playground's."""
         telegram, stop = make_bot(DEFAULT_TOKEN, url), asyncio.Event()
         app = self.app = App(
-            self._database,
+            self.database,
             Telegram(telegram),
-            *self._parts,
+            self.store,
+            self.keys,
+            self.clock,
             page=ways.page,
             notifiers=ways.notifiers,
             address=ways.address,

@@ -1,7 +1,7 @@
 """The demo's channels besides Telegram: the page, a mailbox and Zalo, all on this machine."""
 
 import asyncio
-from collections.abc import AsyncIterator, Mapping
+from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import replace
 from functools import partial
@@ -106,7 +106,7 @@ async def run_pages_mail_and_zalo(
                 partial(sign_in_with_address, persona, kind, bound, window.cookie[1], clock)
             )
         door = Doorway(database, clock, address, accept)
-        office.deliver = partial(_delivered, account, door)
+        office.deliver = lambda body, headers: account.receive(body, httpx.Headers(headers), door)
         await stack.enter_async_context(receive_zalo_messages(notifiers, door))
         chats = ZaloChats(database, clock, address, notifiers, Quota())
         yield DemoChannels(pages.channel, chats.notifiers, address, chats)
@@ -129,13 +129,6 @@ def _link_group(cluster_id: int, clock: Clock, session: Session) -> None:
     if head := access.load_person_as_actor(session, head_id, local_date(now)):
         code = make_link_code(session, head, cluster_id, now, SystemRandom())
         link_group(session, GROUP, code, now)
-
-
-async def _delivered(
-    account: OfficialAccount, door: Doorway, body: bytes, headers: Mapping[str, str]
-) -> int:
-    """Pass a Zalo event to the account as our webhook would; return the HTTP status."""
-    return await account.receive(body, httpx.Headers(headers), door)
 
 
 def _write_later(

@@ -79,7 +79,7 @@ async def play_demo(
             cast = await run_unless_stopped(stop, begin)
         gc.freeze()
         if cast:
-            await _play(url, world, clock, database, store, keys, cast, stop, out)
+            await _play(url, world, DemoBot(database, store, keys, clock), cast, stop, out)
 
 
 @contextmanager
@@ -124,19 +124,11 @@ def _gather(session: Session, world: World, now: datetime, rng: Random) -> Cast:
 
 
 async def _play(
-    url: str,
-    world: World,
-    clock: MovableClock,
-    database: Database,
-    store: Store,
-    keys: KeyStore,
-    cast: Cast,
-    stop: asyncio.Event,
-    out: Console,
+    url: str, world: World, bot: DemoBot, cast: Cast, stop: asyncio.Event, out: Console
 ) -> None:
-    bot = DemoBot(database, store, keys, clock)
+    database, clock = bot.database, bot.clock
     async with (
-        run_pages_mail_and_zalo(world, cast, database, store, keys, bot.accept) as ways,
+        run_pages_mail_and_zalo(world, cast, database, bot.store, bot.keys, bot.accept) as ways,
         bot.running(url, ways) as app,
     ):
         begin_zalo_chats(world)

@@ -158,19 +158,25 @@ def invite_and_join_everybody(
             user_id = PAGE_NUMBERS + 8 * (1 + list(BY_PAGE).index(seat.key))
         else:
             user_id = world.add_person(seat.speaker.name, note=seat.note)
-        waits = seat.cluster.code == OTHER or seat.key[1] == NEVER_JOINED
-        moment = now if waits else begun
-        code = mandates.create_invitation(session, None, seat.speaker.mandate_id, moment, rng)
-        if waits:
+        if seat.cluster.code == OTHER or seat.key[1] == NEVER_JOINED:
+            code = mandates.create_invitation(session, None, seat.speaker.mandate_id, now, rng)
             world.person(user_id).note += f" · mã tham gia {code}"
-            continue
-        state = joining.load_invitation_for_code(session, user_id, code, moment, local_date(moment))
-        joining.accept_invitation(session, user_id, state.invitation_id, moment)
-        personas.append(Persona(user_id, seat))
+        else:
+            personas.append(take_seat(session, user_id, seat, begun, rng))
     # They joined long before the story begins, so nobody is told of it now.
     session.execute(delete(Letter).where(col(Letter.kind) == "seat-changed"))
     world.add_person("Người lạ", note="chưa có mã tham gia")
     return Cast(tuple(personas))
+
+
+def take_seat(
+    session: Session, user_id: int, seat: DemoSeat, now: datetime, rng: Random
+) -> Persona:
+    """Invite a seat's person, and have them accept with this account."""
+    code = mandates.create_invitation(session, None, seat.speaker.mandate_id, now, rng)
+    invitation = joining.load_invitation_for_code(session, user_id, code, now, local_date(now))
+    joining.accept_invitation(session, user_id, invitation.invitation_id, now)
+    return Persona(user_id, seat)
 
 
 def _seats(session: Session, today: date) -> list[DemoSeat]:
@@ -204,15 +210,10 @@ def list_seats(session: Session, code: str, today: date) -> Iterator[DemoSeat]:
     cluster = session.exec(select(Cluster).where(Cluster.code == code)).one()
     units = member_units(session, cluster.id, today)
     representatives = list_representatives(session, cluster.id, today)
-    for unit in units:
-        yield from (
-            DemoSeat(cluster, unit, speaker)
-            for speaker in representatives
-            if speaker.unit_id == unit.unit_id
-        )
-    yield from (
-        DemoSeat(cluster, None, speaker) for speaker in representatives if speaker.unit_id is None
-    )
+    for unit in (*units, None):
+        for speaker in representatives:
+            if speaker.unit_id == (unit.unit_id if unit else None):
+                yield DemoSeat(cluster, unit, speaker)
 
 
 def load_persona_actor(session: Session, persona: Persona, now: datetime) -> Actor:

@@ -66,8 +66,7 @@ class Month:
 
     def unit(self, name: str) -> int:
         """Return the id of the unit with this short name."""
-        seat = self.cast.who(self.cluster, name).seat
-        return seat.unit.unit_id if seat.unit else 0
+        return self.cast.who(self.cluster, name).unit_id
 
     def head(self, session: Session, now: datetime) -> Actor:
         """Return the head's Actor on that day."""

@@ -9,7 +9,7 @@ from typing import Any
 from sqlalchemy import delete
 from sqlmodel import Session
 
-from bot.demo.personas import Cast, DemoSeat, Persona, list_seats
+from bot.demo.personas import Cast, Persona, list_seats, take_seat
 from bot.demo.scoring_period import Month, hand_in, open_month
 from bot.files.import_export import import_cluster, import_criteria, read_criteria
 from bot.files.store import Store
@@ -17,7 +17,6 @@ from bot.playground.telegram.state import World
 from handlers.i18n import translator
 from models.meetings.actions.start_now import mark_all_units_present, start_unplanned
 from models.meetings.tables import MeetingKind
-from models.people.actions import joining, mandates
 from models.people.tables import PAGE_NUMBERS
 from models.reminders.actions.due_reminders import queue_due_reminders
 from models.shared.dates import local_date
@@ -106,7 +105,7 @@ def seed_cluster(
     user_ids = [PAGE_NUMBERS + 8, PAGE_NUMBERS + 16]
     user_ids += [world.add_person(seat.speaker.name, language_code=language) for seat in seats[2:]]
     head, in_zalo, in_telegram, *others = (
-        _join(session, user_id, seat, joined, rng)
+        take_seat(session, user_id, seat, joined, rng)
         for user_id, seat in zip(user_ids, seats, strict=True)
     )
 
@@ -128,13 +127,6 @@ def seed_cluster(
     return TourCluster(
         head, in_zalo, in_telegram, tuple(others), month.period_id, meeting_id, hall_code
     )
-
-
-def _join(session: Session, user_id: int, seat: DemoSeat, now: datetime, rng: Random) -> Persona:
-    code = mandates.create_invitation(session, None, seat.speaker.mandate_id, now, rng)
-    invitation = joining.load_invitation_for_code(session, user_id, code, now, local_date(now))
-    joining.accept_invitation(session, user_id, invitation.invitation_id, now)
-    return Persona(user_id, seat)
 
 
 def _write_roster(language: str, year: int) -> dict[str, Any]:
