@@ -197,22 +197,20 @@ def _by_announcement(rows: Iterable[Sequence[int]]) -> Mapping[int, set[int]]:
     return unit_ids
 
 
-_OPEN = (
+_UNCONFIRMED = (
     select_columns(
         Announcement.cluster_id, AnnouncementUnit.announcement_id, AnnouncementUnit.unit_id
     )
+    .select_from(AnnouncementUnit)
     .join(Announcement, col(Announcement.id) == AnnouncementUnit.announcement_id)
     .outerjoin(
         AnnouncementRead,
         (col(AnnouncementRead.announcement_id) == AnnouncementUnit.announcement_id)
         & (col(AnnouncementRead.unit_id) == AnnouncementUnit.unit_id),
     )
-    .where(
-        col(Announcement.cluster_id).in_(CLUSTERS),
-        col(Announcement.withdrawn_at).is_(None),
-        col(AnnouncementRead.person_id).is_(None),
-    )
+    .where(col(Announcement.withdrawn_at).is_(None), col(AnnouncementRead.person_id).is_(None))
 )
+_OPEN = _UNCONFIRMED.where(col(Announcement.cluster_id).in_(CLUSTERS))
 
 
 def unread_key(cluster_id: int, announcement_id: int, unit_id: int) -> str:
@@ -225,21 +223,11 @@ def find_missing_confirmations(session: Session, cluster_ids: Sequence[int]) -> 
     return {unread_key(*tuple(row)) for row in fetch_prepared(session, _OPEN, clusters=cluster_ids)}
 
 
-_WAITING_FOR = (
-    select_columns(func.count(), func.max(AnnouncementUnit.announcement_id))
-    .select_from(AnnouncementUnit)
-    .join(Announcement, col(Announcement.id) == AnnouncementUnit.announcement_id)
-    .outerjoin(
-        AnnouncementRead,
-        (col(AnnouncementRead.announcement_id) == AnnouncementUnit.announcement_id)
-        & (col(AnnouncementRead.unit_id) == AnnouncementUnit.unit_id),
-    )
-    .where(
-        col(Announcement.cluster_id) == bindparam("cluster"),
-        col(AnnouncementUnit.unit_id) == bindparam("unit"),
-        col(Announcement.withdrawn_at).is_(None),
-        col(AnnouncementRead.person_id).is_(None),
-    )
+_WAITING_FOR = _UNCONFIRMED.with_only_columns(
+    func.count(), func.max(AnnouncementUnit.announcement_id)
+).where(
+    col(Announcement.cluster_id) == bindparam("cluster"),
+    col(AnnouncementUnit.unit_id) == bindparam("unit"),
 )
 
 

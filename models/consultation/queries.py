@@ -4,7 +4,9 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
+from typing import Any
 
+from sqlalchemy import Select
 from sqlmodel import Session, col, select
 
 from models.consultation.refusals import CommentWithdrawn
@@ -34,7 +36,6 @@ from models.criteria.tables import CriteriaSet, SetState
 from models.people import access
 from models.people.access import Actor
 from models.people.queries.members import MemberUnit, member_units, unit_names
-from models.people.refusals import NotYourCluster
 from models.people.tables import Cluster, Person
 from models.pledges.tables import Agreement
 from models.shared.refusals import UnknownButton
@@ -279,17 +280,14 @@ def consultation_for(
     session: Session, me: Actor, consultation_id: int, today: date
 ) -> ConsultationState:
     """Load a consultation; raise NotYourCluster unless the actor has a seat in its cluster."""
-    row = session.get(Consultation, consultation_id)
-    if row is None:
-        raise NotYourCluster
-    access.seat_in(me, row.cluster_id)
+    row = access.row_for(session, me, Consultation, consultation_id)
     return consultation_state(session, row, today)
 
 
 def consultation_state(session: Session, row: Consultation, today: date) -> ConsultationState:
     """Build a consultation's state with the member units of `today`."""
     consultation_id = row.id
-    drafts = [_draft(draft_row) for draft_row in _drafts(session, consultation_id)]
+    drafts = [_draft(draft_row) for draft_row in list_draft_rows(session, consultation_id)]
     writing = next((draft for draft in drafts if draft.at is None), None)
     shown = tuple(draft for draft in drafts if draft.at is not None)
     newest = shown[0] if shown else None
@@ -332,7 +330,8 @@ def find_consultation(
     return consultation_state(session, row, today) if row else None
 
 
-def _drafts(session: Session, consultation_id: int) -> Sequence[ConsultedDraft]:
+def list_draft_rows(session: Session, consultation_id: int) -> Sequence[ConsultedDraft]:
+    """List a consultation's drafts, published or not, the newest first."""
     query = select(ConsultedDraft).where(ConsultedDraft.consultation_id == consultation_id)
     return session.exec(query.order_by(col(ConsultedDraft.number).desc())).all()
 
@@ -372,21 +371,12 @@ def _comments(
     board = f" ({cluster.standing_body})" if cluster.standing_body else ""
     return tuple(
         CommentState(
+            **same_fields(CommentState, row),
             comment_id=row.id,
-            article=row.article,
             draft=numbers[row.draft_id],
-            proposes=row.proposes,
-            said=row.said,
-            unit_id=row.unit_id,
             name=names[row.unit_id][0] if row.unit_id else f"{person}{board}",
             short_name=names[row.unit_id][1] if row.unit_id else person,
-            person_id=row.person_id,
-            at=row.at,
-            verdict=row.verdict,
-            why=row.why,
-            motion_id=row.motion_id,
             seconds=tuple(by_comment[row.id]),
-            answered_at=row.answered_at,
         )
         for row, person in rows
     )
@@ -449,19 +439,23 @@ def find_year_consultation(
     ).first()
 
 
+def _select_published(cluster_id: int, kind: ConsultedKind, *wanted: Any) -> Select[Any]:
+    """Select from the cluster's published drafts of one kind of document."""
+    return (
+        select_columns(*wanted)
+        .join_from(Consultation, ConsultedDraft)
+        .where(col(Consultation.cluster_id) == cluster_id, col(Consultation.kind) == kind)
+        .where(col(ConsultedDraft.at).is_not(None))
+    )
+
+
 def load_previous_year_articles(
     session: Session, cluster_id: int, year: int, kind: ConsultedKind
 ) -> tuple[Article, ...]:
     """Return the text that a year's first draft starts from: the latest of an earlier year."""
     query = (
-        select_columns(ConsultedDraft.articles)
-        .join(Consultation, col(Consultation.id) == ConsultedDraft.consultation_id)
-        .where(
-            col(Consultation.cluster_id) == cluster_id,
-            col(Consultation.kind) == kind,
-            col(Consultation.year) < year,
-            col(ConsultedDraft.at).is_not(None),
-        )
+        _select_published(cluster_id, kind, ConsultedDraft.articles)
+        .where(col(Consultation.year) < year)
         .order_by(col(Consultation.year).desc(), col(ConsultedDraft.number).desc())
     )
     articles = session.scalars(query.limit(1)).first()
@@ -487,16 +481,8 @@ def load_published_articles(
     session: Session, cluster_id: int, year: int, kind: ConsultedKind
 ) -> tuple[Article, ...]:
     """Return the articles of the year's newest published draft; empty without one."""
-    query = (
-        select_columns(ConsultedDraft.articles)
-        .join(Consultation, col(Consultation.id) == ConsultedDraft.consultation_id)
-        .where(
-            col(Consultation.cluster_id) == cluster_id,
-            col(Consultation.kind) == kind,
-            col(Consultation.year) == year,
-            col(ConsultedDraft.at).is_not(None),
-            col(ConsultedDraft.replaced_at).is_(None),
-        )
+    query = _select_published(cluster_id, kind, ConsultedDraft.articles).where(
+        col(Consultation.year) == year, col(ConsultedDraft.replaced_at).is_(None)
     )
     return as_articles(session.scalars(query).first() or ())
 
@@ -505,18 +491,11 @@ def find_open_consultation(
     session: Session, cluster_id: int, year: int, kind: ConsultedKind, now: datetime
 ) -> tuple[int, datetime] | None:
     """Return the id and deadline of the year's consultation if it accepts comments now."""
-    query = (
-        select_columns(Consultation.id, ConsultedDraft.comment_by)
-        .join(ConsultedDraft, col(ConsultedDraft.consultation_id) == Consultation.id)
-        .where(
-            col(Consultation.cluster_id) == cluster_id,
-            col(Consultation.year) == year,
-            col(Consultation.kind) == kind,
-            col(Consultation.ended_at).is_(None),
-            col(ConsultedDraft.at).is_not(None),
-            col(ConsultedDraft.replaced_at).is_(None),
-            col(ConsultedDraft.comment_by) >= now,
-        )
+    query = _select_published(cluster_id, kind, Consultation.id, ConsultedDraft.comment_by).where(
+        col(Consultation.year) == year,
+        col(Consultation.ended_at).is_(None),
+        col(ConsultedDraft.replaced_at).is_(None),
+        col(ConsultedDraft.comment_by) >= now,
     )
     row = session.execute(query).first()
     return (row.id, row.comment_by) if row else None

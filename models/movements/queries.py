@@ -291,10 +291,8 @@ class MovementCard:
 def movement_card(session: Session, me: Actor, movement_id: int, today: date) -> MovementCard:
     """Load a movement as the actor sees it; raise NotYourCluster without a seat in its cluster."""
     movement = movement_for(session, me, movement_id)
-    units, own = (
-        list_unit_progress(session, movement, today),
-        list_own_unit_ids(me, movement.cluster_id),
-    )
+    units = list_unit_progress(session, movement, today)
+    own = list_own_unit_ids(me, movement.cluster_id)
     return MovementCard(
         movement,
         tuple(unit for unit in units if unit.unit_id in own),

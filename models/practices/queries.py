@@ -10,7 +10,6 @@ from sqlmodel import Session, col, select
 from models.people import access
 from models.people.access import Actor
 from models.people.queries.members import unit_names
-from models.people.refusals import NotYourCluster
 from models.people.tables import Cluster
 from models.practices.refusals import PracticeWithdrawn
 from models.practices.tables import Practice, PracticeFollower
@@ -55,10 +54,7 @@ class PracticeState:
 
 def practice_for(session: Session, me: Actor, practice_id: int, today: date) -> PracticeState:
     """Load a practice of one of the actor's clusters. Raises NotYourCluster, PracticeWithdrawn."""
-    row = session.get(Practice, practice_id)
-    if row is None:
-        raise NotYourCluster
-    access.seat_in(me, row.cluster_id)
+    row = access.row_for(session, me, Practice, practice_id)
     if row.withdrawn_at is not None:
         raise PracticeWithdrawn
     return _states(session, [row], today)[0]

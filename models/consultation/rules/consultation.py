@@ -376,11 +376,8 @@ def diff_words(old: str, new: str) -> tuple[DiffPiece, ...]:
     first = _same(before, after)
     last = _same(before[first:][::-1], after[first:][::-1])
     all_pieces = [DiffPiece("", "".join(after[:first]))]
-    before, after, end = (
-        before[first : len(before) - last],
-        after[first : len(after) - last],
-        after[len(after) - last :],
-    )
+    end = after[len(after) - last :]
+    before, after = before[first : len(before) - last], after[first : len(after) - last]
     # In long texts autojunk skips very frequent words, as comparing them would take seconds.
     for what, start, stop, begin, until in SequenceMatcher(None, before, after).get_opcodes():
         if what == "equal":

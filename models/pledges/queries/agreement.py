@@ -82,11 +82,7 @@ class AgreementState:
 
 def agreement_for(session: Session, me: Actor, agreement_id: int, today: date) -> AgreementState:
     """Load an agreement; raise NotYourCluster unless the actor has a seat in its cluster."""
-    row = session.get(Agreement, agreement_id)
-    if row is None:
-        raise NotYourCluster
-    access.seat_in(me, row.cluster_id)
-    return agreement_state(session, row, today)
+    return agreement_state(session, access.row_for(session, me, Agreement, agreement_id), today)
 
 
 def agreement_state(session: Session, row: Agreement, today: date) -> AgreementState:

@@ -22,6 +22,7 @@ from models.pledges.rules.goal import compute_percent_done, make_target_key, par
 from models.pledges.tables import GoalReport
 from models.shared.dates import local_date
 from models.shared.refusals import UnknownButton
+from models.shared.tables import same_fields
 from models.year.queries.calendar import year_calendar
 from models.year.rules.steps import YearStep
 
@@ -198,16 +199,9 @@ def _told(session: Session, cluster_id: int, year: int) -> dict[tuple[int, str],
     ).all()
     return {
         (row.unit_id, row.goal): GoalProgress(
-            row.amount,
-            Decimal(row.actual) if row.actual else None,
-            row.done,
-            row.said,
-            row.sha256,
-            row.file_name,
-            row.file_kind,
-            row.file_size,
-            name,
-            row.at,
+            **same_fields(GoalProgress, row),
+            actual=Decimal(row.actual) if row.actual else None,
+            by=name,
         )
         for row, name in rows
     }

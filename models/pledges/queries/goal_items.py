@@ -92,12 +92,9 @@ _BOUND = select_columns(GoalItem.code, GoalItem.goal).where(
 
 def collect_planned_goals(goals: GoalsState) -> dict[str, Goal]:
     """Return all units' targets that have a planned figure, by key, the agreement's first."""
-    every = sorted((goal for unit in goals.units for goal in unit.goals), key=_own_last)
+    every = [goal for unit in goals.units for goal in unit.goals]
+    every.sort(key=lambda goal: not goal.common)
     return {goal.key: goal for goal in every if goal.planned is not None}
-
-
-def _own_last(goal: Goal) -> bool:
-    return not goal.common
 
 
 def list_linkable_items(session: Session, state: GoalsState) -> tuple[Bound, ...]:
@@ -106,10 +103,8 @@ def list_linkable_items(session: Session, state: GoalsState) -> tuple[Bound, ...
     if row is None:
         return ()
     items = get_cached_table(session, row.id, row.content_hash).table.items
-    bound, goals = (
-        map_item_links(session, state.cluster_id, state.year),
-        collect_planned_goals(state),
-    )
+    bound = map_item_links(session, state.cluster_id, state.year)
+    goals = collect_planned_goals(state)
     return tuple(
         _bound(item, bound.get(item.code, ""), goals.values(), state)
         for item in items

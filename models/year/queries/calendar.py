@@ -545,8 +545,7 @@ def years_under_way(session: Session, cluster_id: int, today: date) -> tuple[int
 
 def year_range(session: Session, cluster_id: int, today: date) -> tuple[int, int]:
     """Return the first and last year to browse; last year only if it was planned or may go on."""
-    row = session.get(EmulationYear, (cluster_id, today.year - 1))
-    planned = row is not None and row.planned_at is not None
+    planned = is_calendar_in_force(session, cluster_id, today.year - 1)
     going_on = today <= first_and_last_day(today.year - 1)[1]
     return today.year - (planned or going_on), today.year + 1
 
