@@ -70,21 +70,11 @@ def send_announcement(
     """
     access.require(me, cluster_id, Right.RUN)
     key = draft_key(me, draft.stamp)
-    new = _keep(session, me, cluster_id, key, draft, now)
-    sent = session.exec(select(Announcement).where(Announcement.draft == key)).one()
-    if new:
-        _spread(session, me, sent, draft, now)
-    return sent.id
-
-
-def _keep(
-    session: Session, me: Actor, cluster_id: int, key: str, draft: ToSend, now: datetime
-) -> bool:
-    """Insert the announcement and return whether it is new; a simultaneous press waits here."""
     text, file = clean_announcement_text(draft.said) if draft.said else "", draft.file
     if not text and file is None:
         raise EmptyAnnouncement
-    return insert_new(
+    # A simultaneous press waits at this insert.
+    new = insert_new(
         session,
         Announcement,
         cluster_id=cluster_id,
@@ -96,6 +86,10 @@ def _keep(
         by=me.person_id,
         at=now,
     )
+    sent = session.exec(select(Announcement).where(Announcement.draft == key)).one()
+    if new:
+        _spread(session, me, sent, draft, now)
+    return sent.id
 
 
 def _spread(session: Session, me: Actor, sent: Announcement, draft: ToSend, now: datetime) -> None:
@@ -111,8 +105,7 @@ def _spread(session: Session, me: Actor, sent: Announcement, draft: ToSend, now:
     facts = {"announcement": sent_id, "topic": announcement_topic(sent_id)}
     enqueue_daytime_letters(session, now, "announcement", str(sent_id), people, **facts)
     _note(session, me, cluster_id, sent_id, "announced", now, new={"units": sorted(units)})
-    _mark(session, me, cluster_id, sent_id)
-    recheck_reminders(session, cluster_id, now)
+    _mark(session, me, cluster_id, sent_id, now)
 
 
 def confirm_announcement(session: Session, me: Actor, announcement_id: int, now: datetime) -> bool:
@@ -135,8 +128,7 @@ def confirm_announcement(session: Session, me: Actor, announcement_id: int, now:
     _note(
         session, me, announcement.cluster_id, announcement_id, "confirmed", now, unit_id=min(units)
     )
-    _mark(session, me, announcement.cluster_id, announcement_id)
-    recheck_reminders(session, announcement.cluster_id, now)
+    _mark(session, me, announcement.cluster_id, announcement_id, now)
     return True
 
 
@@ -161,8 +153,7 @@ def correct_announcement(
     if anew:
         _ask_anew(session, me, row, now)
     _edit_messages(session, announcement_id)
-    _mark(session, me, row.cluster_id, announcement_id)
-    recheck_reminders(session, row.cluster_id, now)
+    _mark(session, me, row.cluster_id, announcement_id, now)
     return True
 
 
@@ -197,8 +188,7 @@ def withdraw_announcement(
     row.withdrawn_at, row.withdrawn_why = now, checked_reason(why)
     _note(session, me, row.cluster_id, announcement_id, "withdrawn", now, why=row.withdrawn_why)
     _edit_messages(session, announcement_id)
-    _mark(session, me, row.cluster_id, announcement_id)
-    recheck_reminders(session, row.cluster_id, now)
+    _mark(session, me, row.cluster_id, announcement_id, now)
     return True
 
 
@@ -291,9 +281,10 @@ def _note(
     write_audit_entry(session, now, verb, thing, **facts)
 
 
-def _mark(session: Session, me: Actor, cluster_id: int, announcement_id: int) -> None:
-    topics = (
-        announcement_topic(announcement_id),
-        cluster_topic(cluster_id),
-    )
+def _mark(
+    session: Session, me: Actor, cluster_id: int, announcement_id: int, now: datetime
+) -> None:
+    """Invalidate the screens that show the announcement, and recheck the cluster's reminders."""
+    topics = announcement_topic(announcement_id), cluster_topic(cluster_id)
     invalidate_screens(session, *topics, but=me.chat)
+    recheck_reminders(session, cluster_id, now)

@@ -25,15 +25,15 @@ from models.movements.tables import Movement, MovementReport, MovementUnit
 from models.people import access
 from models.people.access import Actor, Right, draft_key, list_own_unit_ids, unit_for
 from models.people.actions.features import set_features
-from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
-from models.people.queries.members import list_other_people, office_people
+from models.people.outbox import enqueue_daytime_letters
+from models.people.queries.members import office_people
 from models.people.rules.features import Feature
 from models.shared.audit import write_audit_entry
 from models.shared.dates import end_of_day, local_date
 from models.shared.refusals import DateInPast
 from models.shared.tables import insert_new
 from models.shared.text import checked_reason, many_lines, one_line
-from models.shared.topic_names import cluster_topic
+from models.year.actions.change_log import log_duty_change, tell_others
 from models.year.refusals import NotAMember
 
 NAME_AT_MOST = 200
@@ -69,17 +69,31 @@ def launch_movement(
     access.require(me, cluster_id, Right.RUN)
     check_days(plan, local_date(now))
     key = draft_key(me, plan.stamp)
-    new = _keep(session, me, cluster_id, key, plan, now)
+    new = insert_new(
+        session,
+        Movement,
+        cluster_id=cluster_id,
+        draft=key,
+        year=plan.starts_on.year,
+        name=one_line(plan.name, NAME_AT_MOST),
+        goal=many_lines(plan.goal),
+        theme=plan.theme[:THEME_AT_MOST],
+        starts_on=plan.starts_on,
+        ends_on=plan.ends_on,
+        register_by=plan.register_by,
+        report_on=[day.isoformat() for day in sorted(set(plan.report_on))],
+        by=me.person_id,
+        at=now,
+        ended_at=None,
+        ended_why="",
+    )
     movement_id = session.exec(select(Movement.id).where(Movement.draft == key)).one() or 0
     if new:
         set_features(session, cluster_id, Feature.MOVEMENTS)
-        people = list_other_people(session, me, cluster_id, local_date(now))
-        enqueue_daytime_letters(
-            session, now, "movement", str(movement_id), people, movement=movement_id
-        )
+        tell_others(session, me, cluster_id, "movement", movement_id, now, movement=movement_id)
         facts = {"name": plan.name, "ends_on": plan.ends_on.isoformat()}
-        _note(session, me, cluster_id, movement_id, "launched", now, new=facts)
-        _changed(session, me, cluster_id, now)
+        thing = f"movement:{movement_id}"
+        log_duty_change(session, me, cluster_id, thing, "launched", now, new=facts)
     return movement_id
 
 
@@ -113,29 +127,6 @@ def propose_movement(
         )
 
 
-def _keep(
-    session: Session, me: Actor, cluster_id: int, key: str, plan: MovementPlan, now: datetime
-) -> bool:
-    return insert_new(
-        session,
-        Movement,
-        cluster_id=cluster_id,
-        draft=key,
-        year=plan.starts_on.year,
-        name=one_line(plan.name, NAME_AT_MOST),
-        goal=many_lines(plan.goal),
-        theme=plan.theme[:THEME_AT_MOST],
-        starts_on=plan.starts_on,
-        ends_on=plan.ends_on,
-        register_by=plan.register_by,
-        report_on=[day.isoformat() for day in sorted(set(plan.report_on))],
-        by=me.person_id,
-        at=now,
-        ended_at=None,
-        ended_why="",
-    )
-
-
 def register_unit(
     session: Session, me: Actor, movement_id: int, unit_id: int, pledge: str, now: datetime
 ) -> None:
@@ -157,8 +148,8 @@ def register_unit(
             return
         old, row.pledge, row.by = row.pledge, clean_pledge, me.person_id
     facts = {"unit_id": unit_id, "old": old, "new": clean_pledge}
-    _note(session, me, movement.cluster_id, movement_id, "joined", now, **facts)
-    _changed(session, me, movement.cluster_id, now)
+    thing = f"movement:{movement_id}"
+    log_duty_change(session, me, movement.cluster_id, thing, "joined", now, **facts)
 
 
 def report_progress(
@@ -203,8 +194,8 @@ def report_progress(
         )
     )
     facts = {"unit_id": unit_id, "part": due_on.isoformat(), "new": percent}
-    _note(session, me, movement.cluster_id, movement_id, "reported", now, **facts)
-    _changed(session, me, movement.cluster_id, now)
+    thing = f"movement:{movement_id}"
+    log_duty_change(session, me, movement.cluster_id, thing, "reported", now, **facts)
 
 
 def _registered(session: Session, movement_id: int, unit_id: int) -> MovementUnit | None:
@@ -236,12 +227,9 @@ def end_movement(session: Session, me: Actor, movement_id: int, why: str, now: d
         raise MovementOver
     reason = checked_reason(why)
     row.ended_at, row.ended_why = now, reason
-    people = list_other_people(session, me, movement.cluster_id, local_date(now))
-    enqueue_daytime_letters(
-        session, now, "movement-ended", str(movement_id), people, movement=movement_id
-    )
-    _note(session, me, movement.cluster_id, movement_id, "ended", now, why=reason)
-    _changed(session, me, movement.cluster_id, now)
+    cluster_id, thing = movement.cluster_id, f"movement:{movement_id}"
+    tell_others(session, me, cluster_id, "movement-ended", movement_id, now, movement=movement_id)
+    log_duty_change(session, me, cluster_id, thing, "ended", now, why=reason)
 
 
 def _mine(session: Session, me: Actor, movement_id: int, unit_id: int) -> MovementState:
@@ -251,22 +239,3 @@ def _mine(session: Session, me: Actor, movement_id: int, unit_id: int) -> Moveme
     if unit_id not in list_own_unit_ids(me, movement.cluster_id):
         raise NotAMember
     return movement
-
-
-def _note(
-    session: Session,
-    me: Actor,
-    cluster_id: int,
-    movement_id: int,
-    verb: str,
-    now: datetime,
-    **facts: Any,
-) -> None:
-    facts |= {"person_id": me.person_id, "cluster_id": cluster_id}
-    write_audit_entry(session, now, verb, f"movement:{movement_id}", **facts)
-
-
-def _changed(session: Session, me: Actor, cluster_id: int, now: datetime) -> None:
-    """Invalidate the cluster's screens, and recheck its reminders."""
-    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
-    recheck_reminders(session, cluster_id, now)

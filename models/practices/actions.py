@@ -7,8 +7,7 @@ from sqlmodel import Session
 
 from models.people import access
 from models.people.access import Actor, Right, draft_key, list_own_unit_ids, unit_for
-from models.people.outbox import enqueue_daytime_letters, invalidate_screens, outdate_letters
-from models.people.queries.members import list_other_people
+from models.people.outbox import outdate_letters
 from models.practices.queries import find_practice_by_key
 from models.practices.refusals import OwnPractice, PracticeWithdrawn, UnitsShare
 from models.practices.tables import Practice, PracticeFollower
@@ -16,11 +15,10 @@ from models.scoring.queries.period import find_period
 from models.scoring.rules.evidence import shown_name
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.tables import insert_new
 from models.shared.text import many_lines, one_line
-from models.shared.topic_names import cluster_topic
+from models.year.actions.change_log import log_change, tell_others
 from models.year.rules.steps import review_year
 
 NAME_AT_MOST = 150
@@ -85,24 +83,15 @@ def share_practice(
     )
     practice_id = find_practice_by_key(session, key) or 0
     if new:
-        _noted(session, me, cluster_id, practice_id, "practice told", now, new=draft.name)
+        thing = f"practice:{practice_id}"
+        log_change(session, me, cluster_id, thing, "practice told", now, new=draft.name)
     return practice_id
 
 
 def _noted(
-    session: Session,
-    me: Actor,
-    cluster_id: int,
-    practice_id: int,
-    verb: str,
-    now: datetime,
-    **facts: object,
+    session: Session, me: Actor, row: Practice, verb: str, now: datetime, **facts: object
 ) -> None:
-    thing = f"practice:{practice_id}"
-    write_audit_entry(
-        session, now, verb, thing, cluster_id=cluster_id, person_id=me.person_id, **facts
-    )
-    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
+    log_change(session, me, row.cluster_id, f"practice:{row.id}", verb, now, **facts)
 
 
 def _standing(
@@ -126,7 +115,7 @@ def withdraw_practice(session: Session, me: Actor, practice_id: int, now: dateti
     if row.withdrawn_at is None:
         row.withdrawn_at = now
         outdate_letters(session, "practice", practice_id)
-        _noted(session, me, row.cluster_id, practice_id, "practice withdrawn", now, old=row.name)
+        _noted(session, me, row, "practice withdrawn", now, old=row.name)
     return row.cluster_id
 
 
@@ -149,7 +138,7 @@ def follow_practice(
     else:
         session.delete(before)
     verb = "practice followed" if wanted else "practice no longer followed"
-    _noted(session, me, row.cluster_id, practice_id, verb, now, unit_id=unit_id)
+    _noted(session, me, row, verb, now, unit_id=unit_id)
 
 
 def _other(me: Actor, row: Practice) -> int:
@@ -175,7 +164,7 @@ def report_results(session: Session, me: Actor, practice_id: int, text: str, now
     if follower.said != words:
         old, follower.said = follower.said, words
         facts = {"unit_id": unit_id, "old": old, "new": words}
-        _noted(session, me, row.cluster_id, practice_id, "practice reported on", now, **facts)
+        _noted(session, me, row, "practice reported on", now, **facts)
 
 
 def commend_practice(
@@ -192,10 +181,7 @@ def commend_practice(
         return
     row.commended_at = now if wanted else None
     if wanted:
-        people = list_other_people(session, me, row.cluster_id, local_date(now))
-        enqueue_daytime_letters(
-            session, now, "practice", str(practice_id), people, practice=practice_id
-        )
+        tell_others(session, me, row.cluster_id, "practice", practice_id, now, practice=practice_id)
     outdate_letters(session, "practice", practice_id)
     verb = "practice commended" if wanted else "practice no longer commended"
-    _noted(session, me, row.cluster_id, practice_id, verb, now)
+    _noted(session, me, row, verb, now)

@@ -65,10 +65,8 @@ def add_comment(
     NotYourCluster, ConsultationEnded, CommentsOver, AnotherDraft, ArticleGone, NothingTyped,
     TextTooLong.
     """
-    row, key = (
-        access.row_for(session, me, Consultation, consultation_id),
-        draft_key(me, idempotency_key),
-    )
+    row = access.row_for(session, me, Consultation, consultation_id)
+    key = draft_key(me, idempotency_key)
     if (before := find_comment_by_key(session, key)) is not None:
         return before
     row, consultation = _open(session, me, consultation_id, now)

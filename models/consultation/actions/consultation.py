@@ -1,14 +1,15 @@
 """The head's side of a consultation: write and publish drafts, answer comments, end it."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from datetime import datetime
 
-from sqlmodel import Session, col, select
+from sqlmodel import Session
 
 from models.consultation.queries import (
     ConsultationState,
     consultation_state,
     find_year_consultation,
+    list_draft_rows,
     load_previous_year_articles,
 )
 from models.consultation.refusals import (
@@ -35,21 +36,15 @@ from models.consultation.tables import Comment, Consultation, ConsultedDraft
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.actions.features import set_features
-from models.people.outbox import (
-    enqueue_daytime_letters,
-    invalidate_screens,
-    outdate_letters,
-    recheck_reminders,
-)
-from models.people.queries.members import list_other_people
+from models.people.outbox import invalidate_screens, outdate_letters
 from models.people.rules.features import Feature
 from models.scoring.rules.evidence import shown_name
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.refusals import DateInPast, UnknownButton
 from models.shared.tables import insert_new
 from models.shared.text import checked_reason, many_lines
 from models.shared.topic_names import cluster_topic
+from models.year.actions.change_log import log_duty_change, tell_others
 
 Articles = tuple[Article, ...]
 Edit = Callable[[Articles, Articles], Articles]
@@ -81,29 +76,18 @@ def start_consultation(
     row = find_year_consultation(session, cluster_id, year, kind)
     if row is None:  # cannot happen: it was just inserted, or existed
         raise LookupError(kind)
-    drafts = _drafts(session, row)
+    drafts = list_draft_rows(session, row.id)
     if not drafts or drafts[0].at is not None:
-        last = drafts[0] if drafts else None
-        text = (
-            last.articles
-            if last
-            else serialize_articles(load_previous_year_articles(session, cluster_id, year, kind))
-        )
+        if drafts:
+            number, text = drafts[0].number + 1, drafts[0].articles
+        else:
+            earlier = load_previous_year_articles(session, cluster_id, year, kind)
+            number, text = 1, serialize_articles(earlier)
         session.add(
-            ConsultedDraft(
-                consultation_id=row.id,
-                number=last.number + 1 if last else 1,
-                articles=text,
-                by=me.person_id,
-            )
+            ConsultedDraft(consultation_id=row.id, number=number, articles=text, by=me.person_id)
         )
         session.flush()  # it is read at once
     return row.id
-
-
-def _drafts(session: Session, row: Consultation) -> Sequence[ConsultedDraft]:
-    query = select(ConsultedDraft).where(ConsultedDraft.consultation_id == row.id)
-    return session.exec(query.order_by(col(ConsultedDraft.number).desc())).all()
 
 
 def _written(
@@ -111,7 +95,7 @@ def _written(
 ) -> tuple[Consultation, ConsultedDraft, Articles]:
     """Lock the consultation; return it, its unpublished draft and all earlier drafts' articles."""
     row = access.row_for(session, me, Consultation, consultation_id, Right.RUN, lock=True)
-    drafts = _drafts(session, row)
+    drafts = list_draft_rows(session, row.id)
     if not drafts or drafts[0].at is not None or version not in (None, drafts[0].version):
         raise DraftChanged
     known = tuple(article for old in drafts[1:] for article in as_articles(old.articles))
@@ -212,7 +196,8 @@ def publish_draft(
     Repeating it changes nothing. Refuses: NotForYou, NotYourCluster, DraftChanged, NothingDrafted,
     DateInPast.
     """
-    seat = access.require(me, _cluster_of(session, me, consultation_id), Right.RUN)
+    cluster_id = access.row_for(session, me, Consultation, consultation_id).cluster_id
+    seat = access.require(me, cluster_id, Right.RUN)
     before = session.get(ConsultedDraft, draft_id)
     if before is not None and before.consultation_id == consultation_id and before.at is not None:
         return
@@ -225,18 +210,13 @@ def publish_draft(
         raise DateInPast(comment_by)
     _publish(session, row, draft, now)
     draft.comment_by, draft.unit_id, row.ended_at = comment_by, seat.unit_id, None
-    people = list_other_people(session, me, row.cluster_id, local_date(now))
     facts = {"consultation": consultation_id, "draft": draft.number}
-    enqueue_daytime_letters(session, now, "consultation", str(draft_id), people, **facts)
+    tell_others(session, me, row.cluster_id, "consultation", draft_id, now, **facts)
     log_consultation_change(session, me, row, "draft put up", now, new=facts)
 
 
-def _cluster_of(session: Session, me: Actor, consultation_id: int) -> int:
-    return access.row_for(session, me, Consultation, consultation_id).cluster_id
-
-
 def _publish(session: Session, row: Consultation, draft: ConsultedDraft, now: datetime) -> None:
-    for other_draft in _drafts(session, row):
+    for other_draft in list_draft_rows(session, row.id):
         if other_draft.at is not None and other_draft.replaced_at is None:
             other_draft.replaced_at = now
     draft.at = now
@@ -247,12 +227,7 @@ def log_consultation_change(
     session: Session, me: Actor, row: Consultation, verb: str, now: datetime, **facts: object
 ) -> None:
     """Log a change to a consultation, invalidate its screens and recheck the reminders."""
-    thing = f"consultation:{row.id}"
-    write_audit_entry(
-        session, now, verb, thing, cluster_id=row.cluster_id, person_id=me.person_id, **facts
-    )
-    invalidate_screens(session, cluster_topic(row.cluster_id), but=me.chat)
-    recheck_reminders(session, row.cluster_id, now)
+    log_duty_change(session, me, row.cluster_id, f"consultation:{row.id}", verb, now, **facts)
 
 
 def extend_consultation(
@@ -268,7 +243,8 @@ def extend_consultation(
     row = access.row_for(session, me, Consultation, consultation_id, Right.RUN, lock=True)
     if row.ended_at is not None:
         raise ConsultationEnded
-    newest = next((draft for draft in _drafts(session, row) if draft.at is not None), None)
+    drafts = list_draft_rows(session, row.id)
+    newest = next((draft for draft in drafts if draft.at is not None), None)
     if newest is None or newest.comment_by is None:
         raise UnknownButton
     if newest.comment_by == comment_by:
@@ -361,7 +337,7 @@ def end_consultation(
     consultation = consultation_state(session, row, local_date(now))
     _check_end(consultation, now, early=early)
     newest = consultation.draft
-    for draft in _drafts(session, row)[:1]:
+    for draft in list_draft_rows(session, row.id)[:1]:
         is_unchanged = (
             draft.articles in ([], serialize_articles(newest.articles)) and not draft.sha256
         )
@@ -370,10 +346,9 @@ def end_consultation(
         elif draft.at is None:
             _publish(session, row, draft, now)
     row.ended_at = now
-    people = list_other_people(session, me, row.cluster_id, local_date(now))
     key = f"{consultation_id}:{newest.number}"
-    enqueue_daytime_letters(
-        session, now, "consultation-ended", key, people, consultation=consultation_id
+    tell_others(
+        session, me, row.cluster_id, "consultation-ended", key, now, consultation=consultation_id
     )
     log_consultation_change(
         session, me, row, "consultation ended", now, new=len(consultation.comments)

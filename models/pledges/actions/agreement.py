@@ -9,9 +9,7 @@ from sqlmodel import Session, col
 from models.consultation.queries import find_open_consultation
 from models.consultation.rules.consultation import ConsultedKind
 from models.people import access
-from models.people.access import Actor, Right
-from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
-from models.people.queries.members import list_other_people
+from models.people.access import Actor, Right, draft_key
 from models.people.tables import Cluster, Role
 from models.pledges.queries.agreement import (
     AgreementState,
@@ -29,14 +27,12 @@ from models.pledges.refusals import (
 from models.pledges.rules.agreement import AgreementItem, serialize_contents
 from models.pledges.tables import Agreement, AgreementWord
 from models.record.rules import hash_value
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.refusals import DateInPast, UnknownButton
-from models.shared.tables import insert_new
 from models.shared.text import checked_reason, many_lines
-from models.shared.topic_names import cluster_topic
+from models.year.actions.calendar import store_step_mark
+from models.year.actions.change_log import log_duty_change, tell_others
 from models.year.rules.steps import YearStep
-from models.year.tables import StepDone
 
 SIGNERS = (Role.LEADER, Role.SUBSTITUTE)
 FORMAT = "thidua-agreement-1"
@@ -61,7 +57,7 @@ def publish_agreement(
     """
     # It is signed at the conference of the year before, which an outgoing head may chair.
     access.require(me, cluster_id, Right.RUN, year - 1)
-    key = f"{me.person_id}:{idempotency_key}"
+    key = draft_key(me, idempotency_key)
     if (before := find_agreement_by_key(session, key)) is not None:
         return before
     if not contents:
@@ -97,12 +93,9 @@ def publish_agreement(
     session.add(row)
     session.flush()  # letters and cards need its id
     agreement_id = row.id
-    people = list_other_people(session, me, cluster_id, local_date(now))
-    enqueue_daytime_letters(
-        session, now, "agreement", str(agreement_id), people, agreement=agreement_id
-    )
+    tell_others(session, me, cluster_id, "agreement", agreement_id, now, agreement=agreement_id)
     facts = {"year": year, "contents": len(rows), "text": row.text_hash}
-    _noted(session, me, cluster_id, agreement_id, "put up", now, new=facts)
+    log_duty_change(session, me, cluster_id, f"agreement:{agreement_id}", "put up", now, new=facts)
     return agreement_id
 
 
@@ -171,14 +164,20 @@ def delete_paper_signature(
     """
     agreement = agreement_for(session, me, agreement_id, local_date(now))
     access.require(me, agreement.cluster_id, Right.RUN, agreement.year - 1)
-    row = session.get_one(Agreement, agreement_id, with_for_update=True, populate_existing=True)
-    if row.replaced_at is not None:
-        raise AgreementReplaced
+    _lock_current(session, agreement_id)
     word = session.get(AgreementWord, (agreement_id, unit_id), populate_existing=True)
     if word is not None and word.sha256:
         session.delete(word)
-        facts = {"unit_id": unit_id, "old": word.sha256}
-        _noted(session, me, agreement.cluster_id, agreement_id, "paper taken back", now, **facts)
+        thing, facts = f"agreement:{agreement_id}", {"unit_id": unit_id, "old": word.sha256}
+        log_duty_change(session, me, agreement.cluster_id, thing, "paper taken back", now, **facts)
+
+
+def _lock_current(session: Session, agreement_id: int) -> Agreement:
+    # The lock keeps out a simultaneous new text, and a second signer of the same unit.
+    row = session.get_one(Agreement, agreement_id, with_for_update=True, populate_existing=True)
+    if row.replaced_at is not None:
+        raise AgreementReplaced
+    return row
 
 
 def _keep(
@@ -193,12 +192,7 @@ def _keep(
     sha256: str = "",
     file_name: str = "",
 ) -> None:
-    # The lock keeps out a simultaneous new text, and a second signer of the same unit.
-    row = session.get_one(
-        Agreement, agreement.agreement_id, with_for_update=True, populate_existing=True
-    )
-    if row.replaced_at is not None:
-        raise AgreementReplaced
+    row = _lock_current(session, agreement.agreement_id)
     agreement.unit(unit_id)
     before = session.get(AgreementWord, (agreement.agreement_id, unit_id), populate_existing=True)
     if before is not None and before.signed:
@@ -219,7 +213,7 @@ def _keep(
     if agreement_state(session, row, local_date(now)).complete:
         _completed(session, me, agreement, unit_id, now)
     verb = "signed" if signed else "declined"
-    _noted(session, me, agreement.cluster_id, agreement.agreement_id, verb, now, unit_id=unit_id)
+    log_duty_change(session, me, row.cluster_id, f"agreement:{row.id}", verb, now, unit_id=unit_id)
 
 
 def settle_agreement(session: Session, me: Actor, cluster_id: int, now: datetime) -> None:
@@ -238,35 +232,7 @@ def _completed(
     session: Session, me: Actor, agreement: AgreementState, unit_id: int, now: datetime
 ) -> None:
     """Mark the calendar's signing step as done, and tell everybody that all units have signed."""
-    insert_new(
-        session,
-        StepDone,
-        cluster_id=agreement.cluster_id,
-        year=agreement.year,
-        code=YearStep.SIGNING.value,
-        unit_id=unit_id,
-        by=me.person_id,
-        at=now,
-    )
-    people = list_other_people(session, me, agreement.cluster_id, local_date(now))
-    key = str(agreement.agreement_id)
-    enqueue_daytime_letters(
-        session, now, "agreement-signed", key, people, agreement=agreement.agreement_id
-    )
-
-
-def _noted(
-    session: Session,
-    me: Actor,
-    cluster_id: int,
-    agreement_id: int,
-    verb: str,
-    now: datetime,
-    **facts: object,
-) -> None:
-    thing = f"agreement:{agreement_id}"
-    write_audit_entry(
-        session, now, verb, thing, cluster_id=cluster_id, person_id=me.person_id, **facts
-    )
-    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
-    recheck_reminders(session, cluster_id, now)
+    cluster_id, key = agreement.cluster_id, agreement.agreement_id
+    step = (cluster_id, agreement.year, YearStep.SIGNING, unit_id)
+    store_step_mark(session, me, step, done=True, now=now)
+    tell_others(session, me, cluster_id, "agreement-signed", key, now, agreement=key)

@@ -7,7 +7,7 @@ from sqlmodel import Session
 
 from models.people import access
 from models.people.access import Actor, Right, list_own_unit_ids
-from models.people.outbox import enqueue_daytime_letters, invalidate_screens
+from models.people.outbox import enqueue_daytime_letters
 from models.people.queries.members import list_reachable_people
 from models.pledges.queries.goal import Goal, load_goals
 from models.pledges.refusals import TellFirst
@@ -18,7 +18,7 @@ from models.scoring.rules.evidence import shown_name
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.refusals import RemindedToday
-from models.shared.topic_names import cluster_topic
+from models.year.actions.change_log import log_change
 from models.year.refusals import NotAMember, NothingPending
 
 Place = tuple[int, int, int]
@@ -49,10 +49,7 @@ def set_target_reached(
     Otherwise like `report_progress`. Refuses: NotYourCluster, NotAMember, UnknownButton.
     """
     goal = _mine(session, me, place, key, now)
-    told = goal.told
-    standing = (
-        GoalStanding(told.amount, told.actual, done, told.said) if told else GoalStanding(done=done)
-    )
+    standing = replace(_get_standing(goal), done=done)
     _keep(session, me, place, goal, standing, now)
 
 
@@ -68,9 +65,7 @@ def attach_progress_file(
     goal = _mine(session, me, place, key, now)
     if goal.told is None:
         raise TellFirst
-    told = goal.told
-    standing = GoalStanding(told.amount, told.actual, told.done, told.said)
-    _keep(session, me, place, goal, standing, now, file)
+    _keep(session, me, place, goal, _get_standing(goal), now, file)
 
 
 def remind_units(session: Session, me: Actor, cluster_id: int, year: int, now: datetime) -> int:
@@ -104,6 +99,11 @@ def _mine(session: Session, me: Actor, place: Place, key: str, now: datetime) ->
     return goals.unit(unit_id).goal(key)
 
 
+def _get_standing(goal: Goal) -> GoalStanding:
+    told = goal.told
+    return GoalStanding(told.amount, told.actual, told.done, told.said) if told else GoalStanding()
+
+
 def _keep(
     session: Session,
     me: Actor,
@@ -114,11 +114,9 @@ def _keep(
     file: NewEvidence | None = None,
 ) -> None:
     told = goal.told
-    if told is not None and goal.fresh:
-        before = (told.amount, told.actual, told.done, told.said)
-        same = before == (standing.amount, standing.actual, standing.done, standing.said)
-        if same and (file is None or file.sha256 == told.sha256):
-            return
+    is_same = goal.fresh and standing == _get_standing(goal)
+    if told and is_same and (file is None or file.sha256 == told.sha256):
+        return
     cluster_id, year, unit_id = place
     session.add(
         GoalReport(
@@ -139,7 +137,5 @@ def _keep(
         )
     )
     thing = f"goals:{cluster_id}:{year}"
-    facts = {"person_id": me.person_id, "unit_id": unit_id, "cluster_id": cluster_id}
     new = {"amount": standing.amount, "done": standing.done, "file": file.sha256 if file else ""}
-    write_audit_entry(session, now, "told", thing, part=goal.key, new=new, **facts)
-    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
+    log_change(session, me, cluster_id, thing, "told", now, unit_id=unit_id, part=goal.key, new=new)

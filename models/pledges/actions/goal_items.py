@@ -7,7 +7,6 @@ from sqlmodel import Session
 
 from models.people import access
 from models.people.access import Actor, Right
-from models.people.outbox import invalidate_screens
 from models.pledges.queries.goal import load_goals
 from models.pledges.queries.goal_items import GoalOffer, get_linkable_item, list_linkable_items
 from models.pledges.tables import GoalItem
@@ -16,10 +15,9 @@ from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.actions.sheets.sheet import Saved
 from models.scoring.refusals import EvidenceFull
 from models.scoring.tables import Entry, EvidenceKind
-from models.shared.audit import write_audit_entry
 from models.shared.refusals import UnknownButton
 from models.shared.tables import insert_new
-from models.shared.topic_names import cluster_topic
+from models.year.actions.change_log import log_change
 
 
 def link_item(
@@ -47,9 +45,7 @@ def link_item(
         kept = session.get_one(GoalItem, place, with_for_update=True, populate_existing=True)
         kept.goal, kept.by, kept.at = key, me.person_id, now
     thing = f"goals:{cluster_id}:{year}"
-    facts = {"person_id": me.person_id, "cluster_id": cluster_id}
-    write_audit_entry(session, now, "bound", thing, part=code, old=before, new=key, **facts)
-    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
+    log_change(session, me, cluster_id, thing, "bound", now, part=code, old=before, new=key)
 
 
 def copy_result_to_item(

@@ -6,8 +6,8 @@ from datetime import datetime
 from sqlmodel import Session, col, select
 
 from models.people import access
-from models.people.access import Actor, Right, list_own_unit_ids, may
-from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
+from models.people.access import Actor, Right, draft_key, list_own_unit_ids, may
+from models.people.outbox import enqueue_daytime_letters
 from models.people.queries.members import list_representatives
 from models.pledges.queries.registration import (
     CONFIRM,
@@ -20,15 +20,14 @@ from models.pledges.rules.agreement import AgreementItem, serialize_contents
 from models.pledges.rules.registration import WHY_AT_MOST
 from models.pledges.tables import Registration
 from models.scoring.rules.evidence import shown_name
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.refusals import NothingTyped
 from models.shared.tables import insert_new
 from models.shared.text import checked_reason
-from models.shared.topic_names import cluster_topic
+from models.year.actions.calendar import store_step_mark
+from models.year.actions.change_log import log_duty_change
 from models.year.refusals import NotAMember
 from models.year.rules.steps import YearStep
-from models.year.tables import StepDone
 
 
 def may_confirm(me: Actor, cluster_id: int, unit_id: int) -> bool:
@@ -140,7 +139,7 @@ def register_unit(
     unit = load_registrations(session, me, cluster_id, year, now).unit(unit_id)
     if not may_type(me, cluster_id, unit):
         raise NotAMember
-    key = f"{me.person_id}:{idempotency_key}"
+    key = draft_key(me, idempotency_key)
     if (before := find_registration_by_draft_key(session, key)) is not None:
         return before
     if not (titles or targets):
@@ -150,9 +149,7 @@ def register_unit(
         if unit.waiting and may_confirm(me, cluster_id, unit_id):
             confirm_registration(session, me, unit.waiting.registration_id, now)
         return unit.last.registration_id
-    if expected_version is not None and expected_version != (
-        unit.last.registration_id if unit.last else 0
-    ):
+    if expected_version not in (None, unit.last.registration_id if unit.last else 0):
         raise RegistrationChanged
     why = checked_reason(why, WHY_AT_MOST) if needs_reason(me, cluster_id, unit, now) else ""
     page = {"sha256": "", "file_name": ""}
@@ -220,34 +217,12 @@ def _count(session: Session, me: Actor, row: Registration, now: datetime) -> Non
     if row.confirmed_at is not None:
         return
     row.confirmed_by, row.confirmed_at = me.person_id, now
-    insert_new(
-        session,
-        StepDone,
-        cluster_id=row.cluster_id,
-        year=row.year,
-        code=YearStep.REGISTRATION.value,
-        unit_id=row.unit_id,
-        by=me.person_id,
-        at=now,
-    )
+    step = (row.cluster_id, row.year, YearStep.REGISTRATION, row.unit_id)
+    store_step_mark(session, me, step, done=True, now=now)
     _noted(session, me, row, "registered", now)
 
 
 def _noted(session: Session, me: Actor, row: Registration, verb: str, now: datetime) -> None:
-    write_audit_entry(
-        session,
-        now,
-        verb,
-        f"registration:{row.id}",
-        cluster_id=row.cluster_id,
-        person_id=me.person_id,
-        unit_id=row.unit_id,
-        new={"titles": len(row.titles), "targets": len(row.targets)},
-        why=row.why,
-    )
-    invalidate_screens(
-        session,
-        cluster_topic(row.cluster_id),
-        but=me.chat,
-    )
-    recheck_reminders(session, row.cluster_id, now)
+    counts = {"titles": len(row.titles), "targets": len(row.targets)}
+    facts = {"unit_id": row.unit_id, "new": counts, "why": row.why}
+    log_duty_change(session, me, row.cluster_id, f"registration:{row.id}", verb, now, **facts)

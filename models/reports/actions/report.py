@@ -13,11 +13,11 @@ from models.reports.rules import PART_AT_MOST, PARTS
 from models.reports.tables import UnitReport
 from models.scoring.queries.period import find_period
 from models.scoring.queries.progress_board import find_sheet_id
-from models.shared.audit import write_audit_entry
 from models.shared.refusals import UnknownButton
 from models.shared.tables import insert_new
 from models.shared.text import many_lines
-from models.shared.topic_names import cluster_topic, sheet_topic
+from models.shared.topic_names import sheet_topic
+from models.year.actions.change_log import log_change
 from models.year.queries.half_years import Half, find_dossier_sent_day
 from models.year.refusals import NotAMember
 
@@ -119,20 +119,14 @@ def _change(session: Session, me: Actor, row: UnitReport, now: datetime, **value
     row.by, row.at = me.person_id, now
     session.add(row)
     thing = f"reports:{row.cluster_id}:{row.year}:{row.code.value}"
-    facts = {"person_id": me.person_id, "unit_id": row.unit_id, "cluster_id": row.cluster_id}
+    facts: dict[str, object] = {"unit_id": row.unit_id}
     if "handed_in_at" in values:
         verb = "file removed" if values.get("sha256") == "" else "handed in"
-        write_audit_entry(session, now, verb, thing, **facts)
     else:
         [part] = values
-        write_audit_entry(
-            session, now, "written", thing, part=part, old=old[part], new=values[part], **facts
-        )
-    invalidate_screens(
-        session,
-        cluster_topic(row.cluster_id),
-        but=me.chat,
-    )
+        verb = "written"
+        facts |= {"part": part, "old": old[part], "new": values[part]}
+    log_change(session, me, row.cluster_id, thing, verb, now, **facts)
     period = find_period(session, row.cluster_id, row.year, row.code)
     if period and (sheet_id := find_sheet_id(session, period.id, row.unit_id)):
         invalidate_screens(session, sheet_topic(sheet_id), but=me.chat)  # they list the report

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from datetime import datetime
 
-from sqlmodel import Session, col, delete
+from sqlmodel import Session, delete
 
 from models.people import access
 from models.people.access import Actor, Right, Seat
@@ -24,7 +24,14 @@ from models.shared.refusals import DateInPast, UnknownButton
 from models.shared.tables import insert_new
 from models.shared.text import many_lines
 from models.shared.topic_names import cluster_topic
-from models.year.queries.calendar import LinkKind, YearCalendar, copy_dates, year_calendar
+from models.year.queries.calendar import (
+    MEETING_OF,
+    LinkKind,
+    YearCalendar,
+    copy_dates,
+    is_calendar_in_force,
+    year_calendar,
+)
 from models.year.refusals import (
     CalendarInForce,
     CalendarNotMade,
@@ -169,14 +176,8 @@ def copy_year(
     copied_dates = list_copyable_dates(session, cluster_id, year, now)
     for copied_date in copied_dates:
         set_date(session, me, (cluster_id, year), copied_date.step, copied_date.at, now)
-    log_year_change(
-        session,
-        me,
-        (cluster_id, year),
-        "copied-year",
-        now,
-        new={copied_date.step.value: copied_date.at.isoformat() for copied_date in copied_dates},
-    )
+    dates = {copied_date.step.value: copied_date.at.isoformat() for copied_date in copied_dates}
+    log_year_change(session, me, (cluster_id, year), "copied-year", now, new=dates)
     invalidate_year_screens(session, me, cluster_id)
     recheck_reminders(session, cluster_id, now)  # an appraisal is due by its step, in force or not
     return copied_dates
@@ -242,46 +243,37 @@ def set_done(
     changes nothing. Refuses: NotForYou, NotYourCluster, CalendarNotMade, UnknownButton.
     """
     unit_id = require_seat_for_step(me, cluster_id, step, unit_id, year).unit_id or 0
-    row = session.get(EmulationYear, (cluster_id, year))
-    if row is None or row.planned_at is None:
+    if not is_calendar_in_force(session, cluster_id, year):
         raise CalendarNotMade(year)
-    if not _ticked(session, me, (cluster_id, year, step, unit_id), done=done, now=now):
+    if not store_step_mark(session, me, (cluster_id, year, step, unit_id), done=done, now=now):
         return
-    log_year_change(
-        session,
-        me,
-        (cluster_id, year),
-        "step-done" if done else "step-undone",
-        now,
-        unit_id=unit_id,
-        part=step.value,
-    )
+    verb = "step-done" if done else "step-undone"
+    log_year_change(session, me, (cluster_id, year), verb, now, unit_id=unit_id, part=step.value)
     invalidate_year_screens(session, me, cluster_id)
     recheck_reminders(session, cluster_id, now)
 
 
-def _ticked(
+def store_step_mark(
     session: Session, me: Actor, key: tuple[int, int, YearStep, int], *, done: bool, now: datetime
 ) -> bool:
-    """Insert or delete the mark that a step is done, and return whether anything changed."""
+    """Insert or delete the mark that a step is done, and return whether anything changed.
+
+    `key` is (cluster id, year, step, unit id). The caller has checked the actor's right.
+    """
     cluster_id, year, step, unit_id = key
-    where: dict[str, object] = {"cluster_id": cluster_id, "year": year}
-    where |= {"code": step.value, "unit_id": unit_id}
+    where = {"cluster_id": cluster_id, "year": year, "code": step.value, "unit_id": unit_id}
     if done:
         return insert_new(session, StepDone, **where, by=me.person_id, at=now)
     if USUAL[step].who is Who.HEAD:
         del where["unit_id"]  # an earlier head's unit may have marked it
-    query = delete(StepDone).where(
-        *(col(getattr(StepDone, name)) == value for name, value in where.items())
-    )
-    return session.connection().execute(query).rowcount > 0
+    return session.connection().execute(delete(StepDone).filter_by(**where)).rowcount > 0
 
 
 # -- moving steps ----------------------------------------------------------------------------------
 
 
-_CONCERN_ALL = (YearStep.MID_REVIEW, YearStep.PREPARATORY, YearStep.YEAR_REVIEW)
-"""The head's steps that all units attend."""
+_CONCERN_ALL = {*MEETING_OF, *(step for step in YearStep if USUAL[step].who is Who.UNITS)}
+"""The meetings, which all units attend, and the units' own steps."""
 
 
 def list_step_changes(
@@ -421,23 +413,15 @@ def drop_preparatory_date(
 def _write(
     session: Session, me: Actor, calendar: YearCalendar, change: StepMove, now: datetime
 ) -> None:
-    link = calendar.state(change.step).link
+    key, link = (calendar.cluster_id, calendar.year), calendar.state(change.step).link
     if link is not None and link.kind is LinkKind.PERIOD:
         period_act.move_deadline(session, me, link.ref, change.new, now)
     elif link is not None:
         cross_round.move_round(session, me, link.ref, change.new, now)
     else:
-        set_date(session, me, (calendar.cluster_id, calendar.year), change.step, change.new, now)
-    log_year_change(
-        session,
-        me,
-        (calendar.cluster_id, calendar.year),
-        "moved-step",
-        now,
-        part=change.step.value,
-        old=change.old.isoformat(),
-        new=change.new.isoformat(),
-    )
+        set_date(session, me, key, change.step, change.new, now)
+    dates = {"old": change.old.isoformat(), "new": change.new.isoformat()}
+    log_year_change(session, me, key, "moved-step", now, part=change.step.value, **dates)
 
 
 def _tell(
@@ -453,7 +437,7 @@ def _tell(
     The key includes the step, because presses that were fetched together have the same `now`.
     """
     told = [change for change in changes if calendar.state(change.step).link is None]
-    common = [change for change in told if _concerns_all(change.step)]
+    common = [change for change in told if change.step in _CONCERN_ALL]
     today = local_date(now)
     heads = office_people(session, calendar.cluster_id, today)
     everybody = joined_people(session, calendar.cluster_id, today)
@@ -472,7 +456,3 @@ def _tell(
                 year=calendar.year,
                 steps=[[change.step.value, change.new.isoformat()] for change in theirs],
             )
-
-
-def _concerns_all(step: YearStep) -> bool:
-    return USUAL[step].who is Who.UNITS or step in _CONCERN_ALL
