@@ -3,7 +3,7 @@
 from handlers import on
 from handlers.consultation import answering_view as view
 from handlers.consultation.commenting import (
-    load_consultation,
+    load_for_head,
     show_comment,
     show_consultation,
     show_loaded_consultation,
@@ -13,23 +13,17 @@ from handlers.field_kinds import ForOthers
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.consultation.actions import consultation as act
-from models.consultation.queries import ConsultationState, load_consultation_of_comment
+from models.consultation.queries import load_consultation_of_comment
 from models.consultation.rules.consultation import CommentVerdict
 from models.people import access
 from models.people.access import Right
 from models.people.queries.members import list_representatives
 
 
-def _load_for_head(turn: Turn, consultation_id: int) -> ConsultationState:
-    state = load_consultation(turn, consultation_id)
-    access.require(turn.me, state.cluster_id, Right.RUN)
-    return state
-
-
 @on.show("consult.waiting")
 def show_next_unanswered(turn: Turn, consultation_id: int) -> Screen:
     """Show the first comment without an answer; if there is none, the draft."""
-    state = _load_for_head(turn, consultation_id)
+    state = load_for_head(turn, consultation_id)
     for comment in state.in_order:
         if comment.verdict is None:
             return show_comment(turn, comment.comment_id)
@@ -68,7 +62,7 @@ def retract_answer(turn: Turn, comment_id: int) -> Screen:
 @on.show("consult.ending")
 def confirm_ending_consultation(turn: Turn, consultation_id: int) -> Screen:
     """Ask before the consultation is ended."""
-    state = _load_for_head(turn, consultation_id)
+    state = load_for_head(turn, consultation_id)
     people = list_representatives(turn.session, state.cluster_id, turn.today)
     joined_units = {person.unit_id for person in people if person.joined and person.unit_id}
     table_changed = bool(find_table_changes(turn, state))
@@ -81,7 +75,7 @@ def confirm_ending_consultation(turn: Turn, consultation_id: int) -> Screen:
 def end_consultation(turn: Turn, consultation_id: int, early: bool = False) -> Screen:
     """End the consultation and notify everybody; the criteria's final text is the present table."""
     session, me = turn.session, turn.me
-    state = _load_for_head(turn, consultation_id)
+    state = load_for_head(turn, consultation_id)
     if state.ended_at is None and state.followed_table:
         articles = convert_criteria_to_articles(turn, state, state.followed_table)
         act.start_consultation(session, me, state.cluster_id, state.year, state.kind, turn.now)

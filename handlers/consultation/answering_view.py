@@ -43,11 +43,8 @@ def list_head_actions(
     """
     consultation_id, comment_id = consultation.consultation_id, comment.comment_id
     if consultation.ended_at is not None:
-        return (
-            ((_offer_wording(consultation, comment, t),),)
-            if comment in _list_repairs(consultation)
-            else ()
-        )
+        is_repairable = comment in _list_repairs(consultation)
+        return make_rows(is_repairable and _offer_wording(consultation, comment, t))
     if comment.verdict is None:
         accept = button(t("✅ Take it over"), "consult.accept", comment_id, style="primary")
         if (
@@ -57,32 +54,14 @@ def list_head_actions(
         ):
             to = pack("consult.wording", consultation_id, comment.article, comment_id)
             accept = replace(accept, to=to)
-        return (
-            (accept,),
-            (
-                button(
-                    t("Take over a part"),
-                    "consult.why",
-                    comment_id,
-                    CommentVerdict.PARTLY.value,
-                    role="choice",
-                ),
-                button(
-                    t("Do not take it over"),
-                    "consult.why",
-                    comment_id,
-                    CommentVerdict.DECLINED.value,
-                    role="choice",
-                ),
-                button(
-                    t("Let the units vote"),
-                    "consult.vote",
-                    consultation_id,
-                    comment_id,
-                    role="choice",
-                ),
-            ),
+        why = ("consult.why", comment_id)
+        vote = ("consult.vote", consultation_id, comment_id)
+        others = (
+            button(t("Take over a part"), *why, CommentVerdict.PARTLY.value, role="choice"),
+            button(t("Do not take it over"), *why, CommentVerdict.DECLINED.value, role="choice"),
+            button(t("Let the units vote"), *vote, role="choice"),
         )
+        return make_rows(accept, others)
     change = _offer_change(consultation, comment, outcome, t)
     style = "" if change and change.style else "primary"
     if waiting := len(consultation.unanswered):

@@ -52,6 +52,13 @@ def load_consultation(turn: Turn, consultation_id: int) -> ConsultationState:
     return with_votes(turn.session, state)
 
 
+def load_for_head(turn: Turn, consultation_id: int) -> ConsultationState:
+    """Load a consultation of the cluster that the person heads. Raises NotForYou."""
+    state = load_consultation(turn, consultation_id)
+    access.require(turn.me, state.cluster_id, Right.RUN)
+    return state
+
+
 def _make_reader(turn: Turn, state: ConsultationState) -> ConsultationReader:
     my_units = list_own_unit_ids(turn.me, state.cluster_id)
     units = [(unit.unit_id, unit.short_name) for unit in state.units if unit.unit_id in my_units]

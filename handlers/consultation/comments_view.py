@@ -36,7 +36,7 @@ from handlers.screen import (
     join_paragraphs,
     to_plain_text,
 )
-from handlers.year.layout_parts import collect, list_warnings, make_rows
+from handlers.year.layout_parts import collect, join_parts, list_warnings, make_rows
 from models.consultation.queries import CommentState, ConsultationState
 from models.consultation.rules.consultation import WHOLE, Article, CommentVerdict, DiffPiece
 
@@ -74,7 +74,7 @@ def _make_comment_entry(
             position, name_commented_article(comment, state, t), comment.short_name
         ),
         status=find_verdict_status(comment.verdict, t),
-        note=Markup(" · ").join(collect(f"“{excerpt}”", bool(comment.seconds) and seconds)),
+        note=join_parts(f"“{excerpt}”", bool(comment.seconds) and seconds),
         to=pack("consult.comment", comment.comment_id),
     )
 
@@ -89,10 +89,8 @@ def render_comment(
     voted: Markup | str = "",
 ) -> Screen:
     """Show a comment, who seconds it, and its answer. `acts` are the reader's buttons."""
-    consultation_id, article = (
-        consultation.consultation_id,
-        name_commented_article(comment, consultation, t),
-    )
+    consultation_id = consultation.consultation_id
+    article = name_commented_article(comment, consultation, t)
     pager = select_page(
         split_into_pages([DiffPiece("", comment.said)]),
         page,
@@ -137,12 +135,7 @@ def render_comment(
         ),
         button(t("All comments"), "consult.comments", consultation_id, role="link"),
     )
-    rows = (
-        *pager.turning,
-        *acts,
-        links,
-        make_back_row(t, "consult.show", consultation.consultation_id),
-    )
+    rows = (*pager.turning, *acts, links, make_back_row(t, "consult.show", consultation_id))
     return compose(layout, rows, route=pager.route)
 
 
@@ -152,11 +145,12 @@ def _describe_later_change(
     """Say if the article has been changed or removed since it was commented on."""
     if comment.article == WHOLE:
         return Markup("")
-    if state.draft.article(comment.article) is None:
+    now = state.draft.article(comment.article)
+    if now is None:
         return t("This article is not in draft %(number)s.", number=state.draft.number)
     commented_draft = next(draft for draft in state.drafts if draft.number == comment.draft)
-    then, now = commented_draft.article(comment.article), state.draft.article(comment.article)
-    if then is None or now is None or then.text == now.text:
+    then = commented_draft.article(comment.article)
+    if then is None or then.text == now.text:
         return Markup("")
     return t("It has been changed since, in draft %(number)s.", number=state.draft.number)
 
@@ -182,12 +176,10 @@ def list_unit_actions(
     own_units = {unit_id for unit_id, _ in reader.units}
     if not own_units or consultation.ended_at is not None:
         return ()
+    second = ("consult.second", comment.comment_id)
     if own_units & {unit_id for unit_id, _ in comment.seconds}:
-        return (
-            (button(t("Second it no more"), "consult.second", comment.comment_id, 0, role="link"),),
-        )
-    label = t("👍 Second it")
-    return ((button(label, "consult.second", comment.comment_id, 1, style="primary"),),)
+        return make_rows(button(t("Second it no more"), *second, 0, role="link"))
+    return make_rows(button(t("👍 Second it"), *second, 1, style="primary"))
 
 
 class Typed(NamedTuple):
@@ -203,11 +195,8 @@ def confirm_comment(
 ) -> Screen:
     """Show the typed comment for confirmation, beside the article's present text."""
     consultation_id, (article, draft) = consultation.consultation_id, consultation.article(key)
-    is_removed, is_open, name = (
-        draft != consultation.draft,
-        consultation.takes(now),
-        name_article(article, t),
-    )
+    is_removed, is_open = draft != consultation.draft, consultation.takes(now)
+    name = name_article(article, t)
     is_same = typed.number == consultation.draft.number
     args = (consultation_id, consultation.draft.number, WHOLE if is_removed else key)
     warnings = collect(

@@ -8,6 +8,7 @@ from handlers.arguments import PageNumber
 from handlers.consultation import drafting_view as view
 from handlers.consultation.commenting import (
     load_consultation,
+    load_for_head,
     show_consultation,
     show_loaded_consultation,
 )
@@ -106,8 +107,7 @@ def _show_unsent(turn: Turn, consultation_id: int, page: int = 0) -> Screen:
 
 def _load_unsent(turn: Turn, consultation_id: int) -> tuple[ConsultationState, DraftState]:
     """Return the draft that is being written; one that follows the table has its present rows."""
-    state = load_consultation(turn, consultation_id)
-    access.require(turn.me, state.cluster_id, Right.RUN)
+    state = load_for_head(turn, consultation_id)
     if state.writing is None:
         raise DraftChanged
     if table := state.followed_table:
@@ -288,8 +288,7 @@ def _preview_sending(
 @on.show("consult.time")
 def ask_later_deadline(turn: Turn, consultation_id: int) -> Screen:
     """Ask for a later deadline for the draft that the units have."""
-    state = load_consultation(turn, consultation_id)
-    access.require(turn.me, state.cluster_id, Right.RUN)
+    state = load_for_head(turn, consultation_id)
     current = state.draft.comment_by or turn.now
     deadlines = dict.fromkeys(_make_deadline(turn, days) for days in OFFERED_DAYS)
     return view.ask_more_time(state, [at for at in deadlines if at > current], turn.t)

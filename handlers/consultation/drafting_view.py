@@ -21,7 +21,7 @@ from handlers.layout import Details, Entry, Layout, Status
 from handlers.navigation import back_button, make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, button, compose, join_lines, split_into_rows
+from handlers.screen import Button, Screen, button, compose, join_lines, split_into_rows
 from handlers.year.layout_parts import collect, list_warnings, make_rows
 from models.consultation.queries import CommentState, ConsultationState, ConsultedTable, DraftState
 from models.consultation.rules.consultation import Article, CommentVerdict, ConsultedKind, DiffPiece
@@ -206,7 +206,7 @@ def ask_article_text(
     ]
     rows = make_rows(
         *pager.turning,
-        *_offer_proposals(proposed[-OFFERED_PROPOSALS:], draft.version, t),
+        *(_offer_proposal(comment, draft.version, t) for comment in proposed[-OFFERED_PROPOSALS:]),
         collect(
             bool(comments)
             and button(
@@ -236,19 +236,9 @@ def ask_article_text(
     )
 
 
-def _offer_proposals(proposals: Sequence[CommentState], version: int, t: Translator) -> Rows:
-    return tuple(
-        (
-            button(
-                t("📥 Put in the words of %(unit)s", unit=proposal.short_name),
-                "consult.take",
-                proposal.comment_id,
-                version,
-                style="primary",
-            ),
-        )
-        for proposal in proposals
-    )
+def _offer_proposal(proposal: CommentState, version: int, t: Translator) -> Button:
+    label = t("📥 Put in the words of %(unit)s", unit=proposal.short_name)
+    return button(label, "consult.take", proposal.comment_id, version, style="primary")
 
 
 def ask_comment_deadline(

@@ -2,7 +2,7 @@
 
 from handlers import on
 from handlers.consultation import rewording_view as view
-from handlers.consultation.commenting import load_consultation, show_comment
+from handlers.consultation.commenting import load_for_head, show_comment
 from handlers.consultation.drafting import show_newest_draft
 from handlers.consultation.rewording_view import Rewording
 from handlers.documents.stored_editions import in_cluster_language
@@ -15,16 +15,13 @@ from models.consultation.refusals import RowGone
 from models.consultation.rules.consultation import CommentVerdict
 from models.criteria.refusals import TableChanged
 from models.criteria.rules.editing.values import LONG_NAME, read_name
-from models.people import access
-from models.people.access import Right
 from models.shared.refusals import UnknownButton
 
 
 def _load_rewording(
     turn: Turn, consultation_id: int, key: int, comment_id: int, typed: str = ""
 ) -> Rewording:
-    state = load_consultation(turn, consultation_id)
-    access.require(turn.me, state.cluster_id, Right.RUN)
+    state = load_for_head(turn, consultation_id)
     row = state.find_row(key)
     if state.table is None or row is None:
         raise RowGone

@@ -9,6 +9,7 @@ from handlers.consultation.words import name_document
 from handlers.formatting import bold, quote
 from handlers.i18n import Translator
 from handlers.layout import Layout
+from handlers.navigation import back_button
 from handlers.route import pack
 from handlers.screen import (
     Button,
@@ -19,6 +20,7 @@ from handlers.screen import (
     join_paragraphs,
     to_plain_text,
 )
+from handlers.year.layout_parts import make_rows
 from models.consultation.queries import CommentState, ConsultationState, ConsultedTable
 from models.consultation.rules.consulted_table import ConsultedRow
 from models.criteria.rules.editing.values import LONG_NAME
@@ -78,7 +80,7 @@ def render_rewording(rewording: Rewording, t: Translator) -> Screen:
     )
     return compose(
         layout,
-        tuple((action,) for action in (*actions, points, _make_back_button(rewording, t))),
+        make_rows(*actions, points, _make_back_button(rewording, t)),
         route=pack("consult.wording", *rewording.place),
         topic=cluster_topic(state.cluster_id),
         asks=pack("consult.worded", *rewording.place),
@@ -116,7 +118,6 @@ def _offer_comments(rewording: Rewording, t: Translator) -> list[Button]:
 
 def _make_back_button(rewording: Rewording, t: Translator) -> Button:
     if rewording.comment:
-        label, comment_id = t("◀️ Back to the comment"), rewording.comment.comment_id
-        return button(label, "consult.comment", comment_id, role="back")
+        return back_button(t, "consult.comment", rewording.comment.comment_id)
     consultation_id = rewording.state.consultation_id
     return button(t("◀️ Back to the draft"), "consult.write", consultation_id, role="back")

@@ -23,6 +23,11 @@ def make_rows(*rows: Button | tuple[Button, ...] | Absent) -> Rows:
     return tuple((row,) if isinstance(row, Button) else row for row in rows if row)
 
 
+def join_parts(*parts: str | Absent) -> Markup:
+    """Join the parts of a line that are present, with a dot between them."""
+    return Markup(" · ").join(collect(*parts))
+
+
 def count_units(done: int, total: int, what: str) -> Figure:
     """Return a figure such as “6/8 units have signed”."""
     return Figure(str(done), Markup("/{} {}").format(total, what))
