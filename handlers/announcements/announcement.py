@@ -237,15 +237,11 @@ def show_full_text(turn: Turn, announcement_id: int) -> Screen:
 @on.show("announce.file", needs="file")
 def send_attachment(turn: Turn, announcement_id: int) -> Screen:
     """Send the announcement's file, if it has one."""
-    announcement, screen = (
-        _load_readable(turn, announcement_id),
-        show_announcement(turn, announcement_id),
-    )
-    return (
-        screen.with_files(view.make_attachment(announcement, turn.t))
-        if announcement.sha256
-        else screen
-    )
+    announcement = _load_readable(turn, announcement_id)
+    screen = show_announcement(turn, announcement_id)
+    if not announcement.sha256:
+        return screen
+    return screen.with_files(view.make_attachment(announcement, turn.t))
 
 
 @on.act("announce.seen", idempotent=True, light=True)

@@ -7,6 +7,7 @@ from handlers.navigation import make_back_row, make_home_row
 from handlers.route import pack
 from handlers.screen import Screen, button, compose, join_lines
 from handlers.turn import Turn
+from handlers.year.layout_parts import make_rows
 from models.people.access import Right, require
 from models.people.queries.features import load_features
 from models.people.rules.features import Feature
@@ -90,19 +91,9 @@ def explain_feature(turn: Turn, cluster_id: int, feature: Feature) -> Screen:
         ),
     )
     words = t("Switch this feature off") if on else t("Switch this feature on")
-    rows = (
-        (
-            button(
-                words,
-                "features.switch",
-                cluster_id,
-                feature.value,
-                int(not on),
-                style="" if on else "primary",
-            ),
-        ),
-        make_back_row(t, "features.list", cluster_id),
-    )
+    style = "" if on else "primary"
+    switch = button(words, "features.switch", cluster_id, feature.value, int(not on), style=style)
+    rows = make_rows(switch, make_back_row(t, "features.list", cluster_id))
     layout = Layout(t(name), status=_describe_state(t, on=on), body=body)
     return compose(layout, rows, route=pack("features.show", cluster_id, feature.value))
 

@@ -9,7 +9,7 @@ from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout
 from handlers.navigation import make_home_row
 from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, button, compose, join_lines
+from handlers.screen import Rows, Screen, button, compose, join_lines
 from handlers.year.calendar_view import list_disorder
 from handlers.year.calendar_words import format_step_date, name_calendar_step
 from models.next_year.queries import CarryOver, TableSource
@@ -24,7 +24,9 @@ def render_carry_over(
 ) -> Screen:
     """Show the table, the honours and the dates that one press takes on. Repairs come first."""
     cluster_id, year = plan.calendar.cluster_id, plan.calendar.year
-    table = _offer_table(plan, t)
+    table = pack("criteria.show", cluster_id, year)
+    if plan.source is TableSource.DRAFT:
+        table = pack("criteria.preview", plan.table.version.set_id)
     steps = sorted((state.step for state in plan.calendar.steps), key=lambda step: plan.dates[step])
     days = {step: _say_date(step, plan.dates[step], t) for step in steps if plan.dates[step] > now}
     other_days = [day for step, day in days.items() if step not in _MAIN_STEPS]
@@ -35,7 +37,7 @@ def render_carry_over(
         body=warning,
         entries=(
             *(list_disorder(plan.calendar, now, t) if is_draft else ()),
-            Entry(t("Criteria table"), note=_describe_table(plan, t), to=table.to),
+            Entry(t("Criteria table"), note=_describe_table(plan, t), to=table),
             Entry(t("Honours"), note=t("Suggested as last year; the conference decides.")),
             Entry(
                 t("Calendar"),
@@ -56,13 +58,6 @@ def render_carry_over(
     rows = (*repairs, (main,), make_home_row(t))
     route = pack("year.start", cluster_id, year)
     return compose(layout, rows, route=route, topic=cluster_topic(cluster_id))
-
-
-def _offer_table(plan: CarryOver, t: Translator) -> Button:
-    label = t("📑 Criteria table")
-    if plan.source is TableSource.DRAFT:
-        return button(label, "criteria.preview", plan.table.version.set_id)
-    return button(label, "criteria.show", plan.calendar.cluster_id, plan.calendar.year)
 
 
 def _describe_table(plan: CarryOver, t: Translator) -> Markup:

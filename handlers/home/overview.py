@@ -29,6 +29,7 @@ from handlers.year.calendar_words import (
     format_units_done,
     name_calendar_step,
 )
+from handlers.year.layout_parts import join_parts
 from handlers.year.review_deadlines_view import describe_conference_start, warn_of_overrun
 from models.movements.queries import OnHome, list_ongoing_movements
 from models.people.rules.features import Feature
@@ -50,10 +51,10 @@ def write_overview(here: Situation, card: Layout, others: Sequence[Task]) -> Mar
     overview = join_lines(
         # The page's header may cut the name, and the card may be about another cluster.
         (here.turn.by_page or card.context) and seat.cluster_name,
-        _join(address_as_comrade(here.turn.me.name, t), role_name(seat.role, t), *offices),
+        join_parts(address_as_comrade(here.turn.me.name, t), role_name(seat.role, t), *offices),
         _describe_period(here, card),
         *(
-            _join(name_duty(duty, here.names, t), format_duty_deadline(duty, here.now, t))
+            join_parts(name_duty(duty, here.names, t), format_duty_deadline(duty, here.now, t))
             for duty in duties[:DUTIES_SHOWN]
         ),
         here.is_head and _describe_year(here),
@@ -78,7 +79,7 @@ def _describe_period(situation: Situation, card: Layout) -> str:
     if period.stage is not Stage.SCORING:
         standing.append(t("Step: %(stage)s%(version)s", stage=period.stage.said(t), version=""))
     return join_lines(
-        sheet != card and _join(*sheet.to_text().splitlines()),
+        sheet != card and join_parts(*sheet.to_text().splitlines()),
         describe_appraisal(situation.appraisal, t),
         situation.final is not None
         and t("🏆 <b>Final points: %(points)s</b>", points=t.points(situation.final)),
@@ -109,7 +110,7 @@ def _describe_calendar(calendar: YearCalendar, now: datetime, t: Translator) -> 
     present, units = calendar.present(now), len(calendar.units)
     return join_lines(
         present
-        and _join(
+        and join_parts(
             t(
                 "Step %(place)s/%(all)s: %(step)s",
                 place=calendar.place(present),
@@ -142,10 +143,6 @@ def _load_movements(situation: Situation) -> Sequence[OnHome]:
             survey.session, situation.cluster_id, unit_id, situation.turn.today
         )[:MOVEMENTS_SHOWN]
     return ()
-
-
-def _join(*parts: str) -> Markup:
-    return Markup(" · ").join(filter(None, parts))
 
 
 def _describe_movement(movement: OnHome, t: Translator) -> Markup:

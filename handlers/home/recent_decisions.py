@@ -20,7 +20,7 @@ from handlers.turn import Turn
 from handlers.voting.corrections.revote_buttons import name_revote
 from handlers.voting.outcome.results_words import abbreviate_outcome
 from handlers.voting.words import format_title
-from models.dossier.tables import Dossier
+from handlers.year.layout_parts import make_rows
 from models.people import access
 from models.people.access import Right, Seat
 from models.people.queries.members import member_units
@@ -63,10 +63,8 @@ def list_repairs(
     turn: Turn, cluster_id: int, unit_id: int = 0, page: PageNumber = 0, points_first: bool = False
 ) -> Screen:
     """List what the head can mend, the newest first; before all, what concerns `unit_id`."""
-    own, is_in_office = (
-        access.seat_in(turn.me, cluster_id),
-        access.may(turn.me, cluster_id, Right.RUN),
-    )
+    own = access.seat_in(turn.me, cluster_id)
+    is_in_office = access.may(turn.me, cluster_id, Right.RUN)
     if own.was_head and not (is_in_office or own.finishes):
         return _refer_to_present_head(turn, own)
     year = own.finishes if own.finishes and not is_in_office else review_year(turn.today)
@@ -98,11 +96,11 @@ def list_repairs(
         label = t("Name, people of %(unit)s", unit=names[unit_id])
         to_names = button(label, "people.unit", cluster_id, unit_id, role="link")
     restart = button(t("Start again after a trial"), "trial.ask", cluster_id, role="link")
-    rows = (
+    rows = make_rows(
         *listed.turning,
-        (to_names,),
-        (button(t("Change the day of the conference"), "schedule.day", cluster_id, role="link"),),
-        *([(restart,)] if is_in_office else []),
+        to_names,
+        button(t("Change the day of the conference"), "schedule.day", cluster_id, role="link"),
+        is_in_office and restart,
         make_home_row(t),
     )
     route = pack("repairs.list", cluster_id, unit_id, page, 1) if points_first else listed.route
@@ -140,19 +138,6 @@ def _narrow_to_year(turn: Turn, decisions: Decisions, year: int) -> Decisions:
         announcement=None,
         next_criteria=None,
     )
-
-
-def _make_points_entry(period: Period, t: Translator) -> Entry:
-    route = "appraisal.show" if period.stage is Stage.APPRAISAL else "ranking.show"
-    label = t("Points, %(period)s", period=period_name(period.code, period.year, t))
-    return _make_entry(label, period.stage.said(t), t("Edit"), pack(route, period.id))
-
-
-def _make_dossier_entry(dossier: Dossier, t: Translator) -> Entry:
-    label = t("Dossier %(year)s", year=dossier.year)
-    note = t("Sent on %(day)s", day=t.date(dossier.sent_on))
-    to = pack("dossier.correct", dossier.cluster_id, dossier.year)
-    return _make_entry(label, note, t("Edit"), to)
 
 
 def _make_entry(label: str, note: str, action: str, to: str, subject: str = "") -> Entry:
@@ -194,12 +179,13 @@ def _list_meetings(decisions: Decisions, t: Translator) -> Iterator[Repair]:
 
 def _list_other_decisions(decisions: Decisions, now: datetime, t: Translator) -> Iterator[Repair]:
     if dossier := decisions.dossier:
-        yield Repair(dossier.at, _make_dossier_entry(dossier, t))
+        label = t("Dossier %(year)s", year=dossier.year)
+        note = t("Sent on %(day)s", day=t.date(dossier.sent_on))
+        to = pack("dossier.correct", dossier.cluster_id, dossier.year)
+        yield Repair(dossier.at, _make_entry(label, note, t("Edit"), to))
     if version := decisions.next_criteria:
-        label, to = (
-            t("Criteria table %(year)s", year=version.year),
-            pack("outline.show", version.id),
-        )
+        label = t("Criteria table %(year)s", year=version.year)
+        to = pack("outline.show", version.id)
         entry = _make_entry(label, t("A wording or a maximum"), t("Edit"), to)
         yield Repair(version.adopted_at or now, entry)
     if change := decisions.unit_change:
@@ -207,17 +193,17 @@ def _list_other_decisions(decisions: Decisions, now: datetime, t: Translator) ->
         label, to = describe_unit_change(request, change.names, t), pack("units.undo", change.id)
         yield Repair(change.at, _make_entry(label, "", t("Take back"), to), [change.unit_id])
     if sent := decisions.announcement:
-        label, to = (
-            t("Announcement of %(day)s", day=t.date(sent.at)),
-            pack("announce.show", sent.id),
-        )
+        label = t("Announcement of %(day)s", day=t.date(sent.at))
+        to = pack("announce.show", sent.id)
         yield Repair(sent.at, _make_entry(label, sent.said, t("Edit"), to))
 
 
 def _list_period(period: Period, t: Translator) -> Iterator[Repair]:
     name = period_name(period.code, period.year, t)
     if period.stage is not Stage.SCORING:
-        entry = _make_points_entry(period, t)
+        route = "appraisal.show" if period.stage is Stage.APPRAISAL else "ranking.show"
+        label = t("Points, %(period)s", period=name)
+        entry = _make_entry(label, period.stage.said(t), t("Edit"), pack(route, period.id))
         yield Repair(period.locked_at or period.closed_at or period.opened_at, entry)
     if period.stage.is_running:
         label, to = t("Period: %(period)s", period=name), pack("period.manage", period.id)

@@ -43,10 +43,8 @@ def list_movements(turn: Turn, cluster_id: int, page: int = 0) -> Screen:
     """List the cluster's movements."""
     name = access.seat_in(turn.me, cluster_id).cluster_name
     rows = list_cluster_movements(turn.session, cluster_id)
-    may_run, speaks = (
-        may(turn.me, cluster_id, Right.RUN),
-        bool(list_own_unit_ids(turn.me, cluster_id)),
-    )
+    may_run = may(turn.me, cluster_id, Right.RUN)
+    speaks = bool(list_own_unit_ids(turn.me, cluster_id))
     return view.render_list(
         cluster_id, name, rows, page, turn.today, turn.t, may_run=may_run, speaks=speaks
     )

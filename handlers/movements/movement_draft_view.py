@@ -125,33 +125,24 @@ def render_preview(
         "%(count)s people will receive this message.",
         people,
     )
-    return _compose_preview(
-        draft,
-        replace(lay_out_launch(draft.plan(), cluster_name, t), question=question),
-        button(
-            t("🚩 Launch the movement"),
-            "movement.launch",
-            cluster_id,
-            draft.draft_id,
-            style="primary",
-        ),
-        button(t("◀️ Do not launch"), "movement.list", cluster_id, role="back"),
-        today,
-        t,
-    )
+    layout = replace(lay_out_launch(draft.plan(), cluster_name, t), question=question)
+    send = button(t("🚩 Launch the movement"), "movement.launch", cluster_id, draft.draft_id)
+    return _compose_preview(draft, layout, send, t("◀️ Do not launch"), today, t)
 
 
 def _compose_preview(
-    draft: MovementDraft, layout: Layout, send: Button, back: Button, today: date, t: Translator
+    draft: MovementDraft, layout: Layout, send: Button, leave: str, today: date, t: Translator
 ) -> Screen:
     warnings = _list_day_off_warnings(draft, today, t)
+    links = list_change_links(MOVEMENT, t, "movement.ask", draft.cluster_id)
+    back = back_button(t, "movement.list", draft.cluster_id, label=leave)
     return compose(
         replace(
             layout,
             status=Status(t("Not sent yet"), "waiting"),
             entries=(*layout.entries, *warnings),
         ),
-        make_rows(send, *list_change_links(MOVEMENT, t, "movement.ask", draft.cluster_id), back),
+        make_rows(replace(send, style="primary"), *links, back),
         route=pack("movement.preview", draft.cluster_id),
         kept=serialize_draft(draft),
     )
@@ -163,20 +154,9 @@ def render_proposal_preview(
     """Show a member's draft as the head will read it, with the button that proposes it."""
     cluster_id = draft.cluster_id
     question = t("The head of the cluster reads this, may change it, and launches it.")
-    return _compose_preview(
-        draft,
-        replace(lay_out_movement(draft.plan(), cluster_name, t), question=question),
-        button(
-            t("📤 Propose it to the head"),
-            "movement.propose",
-            cluster_id,
-            draft.draft_id,
-            style="primary",
-        ),
-        button(t("◀️ Do not propose it"), "movement.list", cluster_id, role="back"),
-        today,
-        t,
-    )
+    layout = replace(lay_out_movement(draft.plan(), cluster_name, t), question=question)
+    send = button(t("📤 Propose it to the head"), "movement.propose", cluster_id, draft.draft_id)
+    return _compose_preview(draft, layout, send, t("◀️ Do not propose it"), today, t)
 
 
 def render_proposal_letter(

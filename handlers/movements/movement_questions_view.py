@@ -117,12 +117,10 @@ def ask_end_reason(movement: MovementState, today: date, t: Translator) -> Scree
         question=t("Please type the reason. Everybody of the cluster receives it."),
         placeholder=t("Reason"),
     )
-    route, asks = (
-        pack("movement.end", movement.movement_id),
-        pack("movement.why", movement.movement_id),
-    )
+    movement_id = movement.movement_id
+    route, asks = pack("movement.end", movement_id), pack("movement.why", movement_id)
     return compose(
-        layout, (make_back_row(t, "movement.show", movement.movement_id),), route=route, asks=asks
+        layout, (make_back_row(t, "movement.show", movement_id),), route=route, asks=asks
     )
 
 

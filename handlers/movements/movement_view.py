@@ -193,7 +193,7 @@ def _make_report_entry(report: Report, t: Translator, limit: int | None = None) 
     return Entry(
         t("%(who)s, %(when)s", who=address_as_comrade(report.by, t), when=t.moment(report.at)),
         f"{report.percent}%",
-        note=_format_excerpt(report.said, limit) if limit else report.said,
+        note=to_plain_text(" ".join(report.said.split()), limit) if limit else report.said,
         progress=ProgressBar(report.percent, FULL_PERCENT),
     )
 
@@ -228,11 +228,6 @@ def describe_movement_ending(movement: MovementState, today: date, t: Translator
     return join_lines(heading, quote(movement.ended_why))
 
 
-def _format_excerpt(text: str, limit: int) -> str:
-    """Return the beginning of a text in one line."""
-    return to_plain_text(" ".join(text.split()), limit)
-
-
 # -- for office holders ----------------------------------------------------------------------------
 
 
@@ -246,7 +241,7 @@ def render_movement_progress_board(
         context=format_movement_dates(movement.starts_on, movement.ends_on, t),
         body=describe_movement_ending(movement, today, t),
         entries=tuple(_make_unit_entry(movement, unit, t) for unit in pager.rows),
-        footnote=join_lines(*_name_late_units(movement, units, today, t)),
+        footnote=_name_late_units(movement, units, today, t),
         section=t("Progress of each unit"),
     )
     entries = (_make_unit_entry(movement, unit, t) for unit in units)
@@ -275,7 +270,7 @@ def _make_unit_entry(movement: MovementState, unit: UnitProgress, t: Translator)
 
 def _name_late_units(
     movement: MovementState, units: Sequence[UnitProgress], today: date, t: Translator
-) -> list[Markup]:
+) -> Markup:
     """Name the units that have not registered, and those whose report is overdue."""
     absent = [unit.short_name for unit in units if unit.registered_at is None]
     late = [
@@ -283,12 +278,10 @@ def _name_late_units(
         for unit in units
         if (day := unit.next_report(movement.report_on, today)) is not None and day < today
     ]
-    warnings = []
-    if absent:
-        warnings.append(t("Not registered: %(units)s", units=t.joined(absent)))
-    if late and movement.ended_at is None:
-        warnings.append(t("Report overdue: %(units)s", units=t.joined(late)))
-    return warnings
+    return join_lines(
+        absent and t("Not registered: %(units)s", units=t.joined(absent)),
+        late and movement.ended_at is None and t("Report overdue: %(units)s", units=t.joined(late)),
+    )
 
 
 def render_unit_progress(movement: MovementState, unit: UnitProgress, t: Translator) -> Screen:

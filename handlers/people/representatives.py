@@ -76,10 +76,8 @@ def _render_units(turn: Turn, cluster_id: int, page: int = 0) -> Screen:
     return replace(screen, table=view.make_units_table(cluster_id, units, people, turn.t))
 
 
-def _load_managed_unit(
-    turn: Turn, cluster_id: int, unit_id: int, right: Right = Right.INVITE
-) -> MemberUnit:
-    access.require(turn.me, cluster_id, right)
+def _load_managed_unit(turn: Turn, cluster_id: int, unit_id: int) -> MemberUnit:
+    access.require(turn.me, cluster_id, Right.INVITE)
     return find_member_unit(turn, cluster_id, unit_id)
 
 
@@ -97,7 +95,7 @@ def show_unit(turn: Turn, cluster_id: int, unit_id: int) -> Screen:
     access.require(turn.me, cluster_id, Right.RESPELL)
     if former := find_former_unit(turn.session, cluster_id, unit_id, turn.today):
         return view.render_former_unit(cluster_id, *former, turn.t)
-    member = _load_managed_unit(turn, cluster_id, unit_id, Right.RESPELL)
+    member = find_member_unit(turn, cluster_id, unit_id)
     kind = turn.session.get_one(Cluster, cluster_id).kind
     people = list_representatives(turn.session, cluster_id, turn.today, unit_id=unit_id)
     if not access.may(turn.me, cluster_id, Right.INVITE):

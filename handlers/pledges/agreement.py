@@ -231,10 +231,8 @@ def save_signed_page(turn: Turn, agreement_id: int, unit_id: int) -> Screen:
 def send_signed_page(turn: Turn, agreement_id: int, unit_id: int) -> Screen:
     """Send the page that a unit has signed by hand; without one, list the signatures."""
     agreement = _load_agreement(turn, agreement_id)
-    unit, is_head = (
-        agreement.unit(unit_id),
-        may(turn.me, agreement.cluster_id, Right.RUN, agreement.year - 1),
-    )
+    unit = agreement.unit(unit_id)
+    is_head = may(turn.me, agreement.cluster_id, Right.RUN, agreement.year - 1)
     if not unit.sha256:
         return list_signatures(turn, agreement_id)
     screen = view.render_signed_page(agreement, unit, turn.t, runs=is_head)
@@ -398,7 +396,7 @@ def confirm_sending(turn: Turn, cluster_id: int, year: int) -> Screen:
 def send_for_signing(turn: Turn, cluster_id: int, year: int, draft_id: str) -> Screen:
     """Ask the units to sign the draft. A second press shows the agreement that it became."""
     access.require(turn.me, cluster_id, Right.RUN, year - 1)
-    agreement_id = find_agreement_by_key(turn.session, f"{turn.me.person_id}:{draft_id}")
+    agreement_id = find_agreement_by_key(turn.session, access.draft_key(turn.me, draft_id))
     if agreement_id is None:
         draft = draft_view.read_draft(turn.kept, cluster_id, year)
         if draft is None or draft.draft_id != draft_id or draft.sign_by is None:

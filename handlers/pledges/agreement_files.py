@@ -33,10 +33,8 @@ def store_signed_agreement_edition(turn: Turn, agreement_id: int) -> tuple[Editi
     change of the signatures makes a new edition, and so does the place, if the last one has
     dots for it. Raises NotYourCluster.
     """
-    subject, answers = (
-        f"agreement:{agreement_id}",
-        list_signatures_and_refusals(turn.session, agreement_id),
-    )
+    subject = f"agreement:{agreement_id}"
+    answers = list_signatures_and_refusals(turn.session, agreement_id)
     editions = list_editions(turn.session, subject)
     at = turn.now if editions else max((answer.at for answer in answers), default=turn.now)
     agreement = agreement_for(turn.session, turn.me, agreement_id, local_date(at))

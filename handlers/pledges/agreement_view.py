@@ -21,7 +21,7 @@ from handlers.screen import (
     shorten_names,
     split_into_rows,
 )
-from handlers.year.layout_parts import collect, count_units, list_warnings, make_rows
+from handlers.year.layout_parts import count_units, join_parts, list_warnings, make_rows
 from models.pledges.queries.agreement import AgreementState, UnitWord
 from models.pledges.rules.agreement import AgreementItem
 from models.shared.duties import make_duty_key
@@ -90,10 +90,8 @@ def render_agreement(
 
     `signs` means that the reader may sign.
     """
-    agreement_id, per_page = (
-        agreement.agreement_id,
-        count_clauses_per_page(agreement.contents, room),
-    )
+    agreement_id = agreement.agreement_id
+    per_page = count_clauses_per_page(agreement.contents, room)
     pager = select_page(agreement.contents, page, per_page, "agreement.show", agreement_id)
     waiting = [unit for unit in mine if not unit.signed and not agreement.replaced]
     sign_by = min((unit.sign_by for unit in waiting), default=agreement.sign_by)
@@ -158,13 +156,11 @@ def _make_answer_entry(unit: UnitWord, t: Translator) -> Entry:
     if not unit.signed:
         return Entry(unit.short_name, status=Status(t("Does not sign"), "bad"), note=unit.said)
     signer = t("on paper") if unit.sha256 else address_as_comrade(unit.by, t)
-    notes = collect(
+    note = join_parts(
         t("%(who)s, %(when)s", who=signer, when=t.moment(unit.at) if unit.at else ""),
         bool(unit.said) and t("With a reservation: %(said)s", said=unit.said),
     )
-    return Entry(
-        unit.short_name, status=Status(t("Has signed"), "good"), note=Markup(" · ").join(notes)
-    )
+    return Entry(unit.short_name, status=Status(t("Has signed"), "good"), note=note)
 
 
 def format_clause_count(contents: Sequence[AgreementItem], t: Translator) -> Markup:

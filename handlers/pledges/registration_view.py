@@ -23,7 +23,7 @@ from handlers.screen import (
     join_lines,
     to_plain_text,
 )
-from handlers.year.layout_parts import collect, count_units, group, make_rows
+from handlers.year.layout_parts import collect, count_units, group, join_parts, make_rows
 from models.pledges.queries.registration import Registered, RegistrationState, UnitRegistration
 from models.pledges.rules.agreement import AgreementItem
 from models.shared.topic_names import cluster_topic
@@ -279,7 +279,7 @@ def _make_unit_entry(state: RegistrationState, unit: UnitRegistration, t: Transl
     if unit.confirmed:
         status = Status(t("Has registered"), "good")
         pending = bool(unit.waiting) and t("A change waits for the unit's leader.")
-        note = Markup(" · ").join(collect(_count_contents(unit.confirmed, t), pending))
+        note = join_parts(_count_contents(unit.confirmed, t), pending)
     elif unit.told and not unit.waiting:
         note = t("reported as done")
     to = pack("registration.show", state.cluster_id, state.year, unit.unit_id) if unit.last else ""
@@ -317,12 +317,11 @@ def _count_contents(registered: Registered, t: Translator) -> str:
     titles, targets = len(registered.titles), len(registered.targets)
     if registered.sha256 and not (titles or targets):
         return str(t("on paper"))
-    return t.joined(
-        [
-            *([t.n("%(count)s title", "%(count)s titles", titles)] if titles else []),
-            *([t.n("%(count)s target", "%(count)s targets", targets)] if targets else []),
-        ]
+    counts = collect(
+        bool(titles) and t.n("%(count)s title", "%(count)s titles", titles),
+        bool(targets) and t.n("%(count)s target", "%(count)s targets", targets),
     )
+    return t.joined(counts)
 
 
 # -- letters --------------------------------------------------------------------------------------

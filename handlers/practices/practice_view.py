@@ -26,7 +26,7 @@ from handlers.screen import (
     join_paragraphs,
     to_plain_text,
 )
-from handlers.year.layout_parts import collect, group, make_rows
+from handlers.year.layout_parts import group, join_parts, make_rows
 from models.practices.queries import PracticeState
 
 PRACTICES_PER_PAGE = 6
@@ -81,11 +81,11 @@ def render_list(
 
 
 def _make_entry(practice: PracticeState, t: Translator) -> Entry:
-    notes = collect(practice.short_name, bool(practice.followers) and _count_followers(practice, t))
+    followers = bool(practice.followers) and _count_followers(practice, t)
     return Entry(
         to_plain_text(practice.name, NAME_LENGTH),
         status=_find_status(practice, t),
-        note=Markup(" · ").join(notes),
+        note=join_parts(practice.short_name, followers),
         to=pack("practice.show", practice.practice_id),
     )
 
@@ -148,11 +148,8 @@ def _list_unit_actions(
             button(t("Say how it went"), "practice.say", practice_id, style="primary"),
             button(t("Follow no more"), "practice.unfollow", practice_id, role="link"),
         ]
-    return (
-        [button(t("Follow it"), "practice.follow", practice_id, style="primary")]
-        if my_units
-        else []
-    )
+    follow = button(t("Follow it"), "practice.follow", practice_id, style="primary")
+    return [follow] if my_units else []
 
 
 def make_attachment(practice: PracticeState) -> File:

@@ -34,10 +34,8 @@ def write_absence_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
         period = turn.session.get(Period, params["period"])
         if period is None or period.stage is not Stage.SCORING:
             return None
-        missed, due_at = (
-            datetime.fromisoformat(params["due"]),
-            end_of_day(turn.today + timedelta(1)),
-        )
+        missed = datetime.fromisoformat(params["due"])
+        due_at = end_of_day(turn.today + timedelta(1))
         title = t(
             "Sheets could not be submitted at their deadline, %(when)s", when=t.moment(missed)
         )

@@ -29,6 +29,7 @@ from handlers.screen import (
     to_plain_text,
 )
 from handlers.year.calendar_words import describe_step_task, name_calendar_step
+from handlers.year.layout_parts import group, join_parts, make_rows
 from models.people.tables import Office
 from models.reminders.plan import DutyGroup, PlanState, ReminderScope, SlotState, WeekState
 from models.reminders.rules.plan import Planned, hash_duty_subject
@@ -64,22 +65,18 @@ def render_reminder_plan(state: PlanState, page: int, now: datetime, t: Translat
     )
     steps = button(t("Steps of reminding"), "ladders.list", desk.cluster_id, role="menu")
     group_route = "zalo.show" if desk.may_run else "zalo.text"
-    group = button(t("Zalo group"), group_route, desk.cluster_id, role="menu")
-    rows = (*current.turning, (steps, group), make_home_row(t))
+    zalo = button(t("Zalo group"), group_route, desk.cluster_id, role="menu")
+    rows = (*current.turning, (steps, zalo), make_home_row(t))
     return compose(layout, rows, route=current.route)
 
 
 def _make_entry(planned: Planned, desk: ReminderScope, now: datetime, t: Translator) -> Entry:
     what = name_shared_duty(planned.duties[0], t)
-    notes = (
-        what,
-        _format_step_and_tone(planned, t),
-        "" if planned.held else _format_reach(planned, t),
-    )
+    reach = "" if planned.held else _format_reach(planned, t)
     return Entry(
         format_moment(planned.at, now, t),
         status=_describe_hold(planned, t),
-        note=Markup(" · ").join(filter(None, notes)),
+        note=join_parts(what, _format_step_and_tone(planned, t), reach),
         to=pack("reminders.slot", *_list_payload_args(desk, planned)),
         short=to_plain_text(
             Markup("{} · {}").format(t.short_date(planned.at), what), MAX_LABEL_LENGTH
@@ -245,13 +242,18 @@ def render_week_letter(
         if late
         else "",
     )
-    return compose(layout, tuple(_make_week_rows(state, t)))
+    cluster_id = state.desk.cluster_id
+    rows = make_rows(
+        button(t("📨 The cluster's reminders"), "reminders.plan", cluster_id, style="primary"),
+        state.period_id is not None
+        and button(t("📊 Progress board"), "board.show", state.period_id, role="link"),
+    )
+    return compose(layout, rows)
 
 
 def _group(heading: str, entries: Sequence[Entry], t: Translator) -> Iterable[Entry]:
     """Put the first entries under a heading, and count the others."""
-    yield from (replace(first, heading=heading) for first in entries[:1])
-    yield from entries[1:MAX_SECTION_LINES]
+    yield from group(heading, entries[:MAX_SECTION_LINES])
     if hidden := len(entries[MAX_SECTION_LINES:]):
         yield Entry(t.n("And %(count)s more thing.", "And %(count)s more things.", hidden))
 
@@ -287,19 +289,12 @@ def _name_next_action(duty: Duty, t: Translator) -> Markup:
 def _list_planned(planned: Iterable[Planned], now: datetime, t: Translator) -> Iterable[Entry]:
     """Yield an entry for each moment, since a person gets one message for several duties."""
     for at, together in groupby(planned, key=lambda reminder: reminder.at):
-        group = list(together)
-        unheld = [reminder for reminder in group if not reminder.held]
+        reminders = list(together)
+        unheld = [reminder for reminder in reminders if not reminder.held]
         names = dict.fromkeys(
-            name_shared_duty(reminder.duties[0], t) for reminder in unheld or group
+            name_shared_duty(reminder.duties[0], t) for reminder in unheld or reminders
         )
         people = frozenset[int]().union(*(reminder.own | reminder.desk for reminder in unheld))
         reach = Status(t.n("%(count)s recipient", "%(count)s recipients", len(people)))
-        status = reach if unheld else _describe_hold(group[0], t)
+        status = reach if unheld else _describe_hold(reminders[0], t)
         yield Entry(format_moment(at, now, t), status=status, note=t.joined(names))
-
-
-def _make_week_rows(state: WeekState, t: Translator) -> Iterable[tuple[Button, ...]]:
-    cluster_id = state.desk.cluster_id
-    yield (button(t("📨 The cluster's reminders"), "reminders.plan", cluster_id, style="primary"),)
-    if state.period_id is not None:
-        yield (button(t("📊 Progress board"), "board.show", state.period_id, role="link"),)

@@ -31,6 +31,7 @@ from handlers.screen import (
     join_lines,
 )
 from handlers.year.calendar_words import describe_step_task
+from handlers.year.layout_parts import join_parts
 from models.reminders.rules.group_reminders import is_public
 from models.reminders.rules.plan import ReminderItem, find_most_urgent_tone, sort_by_urgency
 from models.reminders.rules.schedule import SNOOZE_HOURS, Tone, find_next_morning
@@ -84,11 +85,14 @@ def render_reminder(state: Reminder, now: datetime, t: Translator) -> Screen:
         card, entries = _lay_out_own(own[0], state.names, now, t), entries[1:]
     else:
         card = behind.pop(0)
-    entries += [Entry(row.title, note=_join(row.context, *row.body.splitlines())) for row in behind]
+    entries += [
+        Entry(row.title, note=join_parts(row.context, *row.body.splitlines())) for row in behind
+    ]
     if state.unreached:
         by_hand = _lay_out_unreached(state.unreached, now, t)
         entries += [Entry(by_hand.body, heading=by_hand.title, warns=True), *by_hand.entries]
         card = replace(card, to_share=by_hand.to_share)
+    more = len(own) - MAX_BUTTONS
     layout = replace(
         card,
         body=join_lines(
@@ -97,7 +101,7 @@ def render_reminder(state: Reminder, now: datetime, t: Translator) -> Screen:
         ),
         entries=tuple(entries),
         footnote=join_lines(
-            len(own) > MAX_BUTTONS and _format_more(len(own) - MAX_BUTTONS, t),
+            more > 0 and t.n("And %(count)s more thing.", "And %(count)s more things.", more),
             late and t("Late reminder: it was to come at %(when)s.", when=t.moment(late)),
         ),
     )
@@ -126,7 +130,7 @@ def _lay_out_own(duty: Duty, names: Names, now: datetime, t: Translator) -> Layo
         card = replace(
             card,
             status=None,
-            due=_join(format_duty_deadline(duty, now, t), card.due if is_meeting else ""),
+            due=join_parts(format_duty_deadline(duty, now, t), card.due if is_meeting else ""),
             figure=card.figure if duty.about.get("done") else None,
             progress=card.progress if duty.about.get("done") else None,
             body=join_lines(warn_of_unsubmitted_sheet(duty, t), describe_cutoff(duty, now, t)),
@@ -153,10 +157,6 @@ def _explain_duty(duty: Duty, t: Translator) -> str:
     return describe_step_task(duty.about["code"], t)
 
 
-def _make_board_link(duty: Duty, t: Translator) -> Button:
-    return button(t("See and remind the units"), "reminders.plan", duty.cluster_id, style="primary")
-
-
 def _make_entry(duty: Duty, names: Names, now: datetime, t: Translator) -> Entry:
     """Make the row that says how a duty stands, and opens it."""
     card = lay_out_duty(duty, names, now, t)
@@ -164,16 +164,12 @@ def _make_entry(duty: Duty, names: Names, now: datetime, t: Translator) -> Entry
     return Entry(
         card.title,
         status=card.status and replace(card.status, label=card.due or card.status.label),
-        note=_join(
-            card.context, card.figure.to_text() if card.figure else "", *card.body.splitlines()
+        note=join_parts(
+            card.context, card.figure and card.figure.to_text(), *card.body.splitlines()
         ),
         to=action.to,
         short=action.label,
     )
-
-
-def _join(*parts: str | None) -> Markup:
-    return Markup(" · ").join(filter(None, parts))
 
 
 PEOPLE_SHOWN = 12
@@ -199,7 +195,9 @@ class Silent:
 def render_pass_on_letter(state: Silent, now: datetime, t: Translator) -> Screen:
     """List the unreached units, with the text that a linked Zalo group would have got."""
     layout = _lay_out_unreached(state, now, t)
-    due = _join(name_shared_duty(state.nearest, t), format_duty_deadline(state.nearest, now, t))
+    due = join_parts(
+        name_shared_duty(state.nearest, t), format_duty_deadline(state.nearest, now, t)
+    )
     return compose(replace(layout, due=due), ((home_button(t),),), matter=layout.title)
 
 
@@ -261,10 +259,6 @@ def render_superseded_reminder(slot: datetime, told: Sequence[str], t: Translato
     return compose(Layout("", body=text), ((home_button(t),),))
 
 
-def _format_more(count: int, t: Translator) -> Markup:
-    return t.n("And %(count)s more thing.", "And %(count)s more things.", count)
-
-
 def _lay_out_behind(
     duties: Sequence[Duty], state: Reminder, now: datetime, t: Translator
 ) -> Layout:
@@ -290,7 +284,7 @@ def _lay_out_behind(
         t("Units have not finished: %(what)s", what=name_shared_duty(duty, t)),
         context=names.clusters.get(duty.cluster_id, ""),
         body=join_lines(
-            _join(format_duty_deadline(duty, now, t), unit_list), describe_cutoff(duty, now, t)
+            join_parts(format_duty_deadline(duty, now, t), unit_list), describe_cutoff(duty, now, t)
         ),
     )
 
@@ -308,8 +302,10 @@ def _make_rows(state: Reminder, now: datetime, t: Translator) -> Iterable[tuple[
     if state.items[0].own:
         yield (make_duty_button(state.own[0], state.names, t, first=True),)
     if state.behind:
-        link = _make_board_link(next(iter(state.behind.values()))[0], t)
-        yield (replace(link, style="") if state.items[0].own else link,)
+        duty = next(iter(state.behind.values()))[0]
+        style = "" if state.items[0].own else "primary"
+        label = t("See and remind the units")
+        yield (button(label, "reminders.plan", duty.cluster_id, style=style),)
     duties = [duty for duty in state.own if not duty.is_expected]
     ends = (
         (t("⏰ In 3 hours"), "hours", now + timedelta(hours=SNOOZE_HOURS)),

@@ -20,6 +20,7 @@ from handlers.reminders.duty_view import (
 from handlers.reminders.reminders_view import format_snoozed
 from handlers.screen import Button, Screen, button, compose, join_lines, to_plain_text
 from handlers.turn import Turn
+from handlers.year.layout_parts import join_parts
 from models.people.queries.delivery_settings import find_quiet_hours_ends, is_reached
 from models.people.queries.members import member_units, unit_names
 from models.reminders.actions import requested as act
@@ -128,7 +129,7 @@ def _describe_matter(turn: Turn, reminder: PendingReminder) -> str:
     if reminder.is_snooze:
         return turn.t("What is to be done")
     whom = describe_addressees(turn, reminder.addressees) if reminder.addressees else ""
-    return Markup(" · ").join(filter(None, (to_plain_text(reminder.text, 100), whom)))
+    return join_parts(to_plain_text(reminder.text, 100), whom)
 
 
 @on.show("reminders.pending")

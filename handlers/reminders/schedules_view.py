@@ -8,16 +8,16 @@ from markupsafe import Markup
 from handlers.formatting import make_choice, office_name
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
-from handlers.navigation import back_button, make_back_row
+from handlers.navigation import make_back_row
 from handlers.paging import page_menu
 from handlers.route import pack
 from handlers.screen import (
-    Rows,
     Screen,
     button,
     compose,
     split_into_rows,
 )
+from handlers.year.layout_parts import collect, make_rows
 from models.people.tables import ClusterKind, Office
 from models.reminders.plan import ReminderScope
 from models.reminders.rules.schedule import (
@@ -105,15 +105,11 @@ class ScheduleState:
         return self.desk.cluster_id, self.kind.value
 
 
-def _format_recipients(step: ReminderStep, desk: ReminderScope, t: Translator) -> str:
-    audiences = (audience for audience in Audience if audience in step.audience)
-    return ", ".join(format_audience(audience, desk.kind, t) for audience in audiences)
-
-
 def _make_step_entry(
     step: ReminderStep, state: ScheduleState, t: Translator, *, opens: bool
 ) -> Entry:
-    recipients = _format_recipients(step, state.desk, t)
+    audiences = (audience for audience in Audience if audience in step.audience)
+    recipients = ", ".join(format_audience(audience, state.desk.kind, t) for audience in audiences)
     return Entry(
         format_step_day(step.days, state.kind, t),
         f"{step.hour}:00",
@@ -159,8 +155,7 @@ def render_reminder_schedules(
             for kind in current.rows
         ),
     )
-    back = back_button(t, "reminders.plan", desk.cluster_id)
-    rows = (*current.turning, (back,))
+    rows = (*current.turning, make_back_row(t, "reminders.plan", desk.cluster_id))
     return compose(layout, rows, route=current.route)
 
 
@@ -195,26 +190,18 @@ def render_reminder_schedule(state: ScheduleState, t: Translator) -> Screen:
         if may_run
         else t("Only the head of the cluster changes these steps."),
     )
-    back = button(t("◀️ All kinds"), "ladders.list", state.desk.cluster_id, role="back")
-    return compose(
-        layout,
-        (*(_make_change_rows(state, t) if may_run else ()), (back,)),
-        route=pack("ladders.show", *state.at),
+    hour = button(t("Change the hour"), "ladders.hours", *state.at, role="link")
+    usual = button(t("The usual steps"), "ladders.sure", *state.at, role="link")
+    rows = make_rows(
+        may_run and button(t("Change the days"), "ladders.days", *state.at, style="primary"),
+        may_run and collect(hour, state.own and usual),
+        button(t("◀️ All kinds"), "ladders.list", state.desk.cluster_id, role="back"),
     )
+    return compose(layout, rows, route=pack("ladders.show", *state.at))
 
 
 def _format_title(state: ScheduleState, t: Translator) -> Markup:
     return t("Reminders: %(kind)s", kind=format_duty_kind(state.kind, t))
-
-
-def _make_change_rows(state: ScheduleState, t: Translator) -> Rows:
-    links = [button(t("Change the hour"), "ladders.hours", *state.at, role="link")]
-    if state.own:
-        links.append(button(t("The usual steps"), "ladders.sure", *state.at, role="link"))
-    return (
-        (button(t("Change the days"), "ladders.days", *state.at, style="primary"),),
-        tuple(links),
-    )
 
 
 def ask_days(state: ScheduleState, most: int, furthest: int, t: Translator) -> Screen:

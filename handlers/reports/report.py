@@ -94,13 +94,8 @@ def _count_remindable(turn: Turn, half: Half) -> int:
 def remind_of_reports(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> Screen:
     """Remind everybody whose report is missing, at most once a day."""
     _check_half(turn, cluster_id, year, code)
-    sent = remind_now(
-        turn.session,
-        turn.me,
-        cluster_id,
-        hash_duty_subject(make_duty_subject(year, code)),
-        turn.now,
-    )
+    mark = hash_duty_subject(make_duty_subject(year, code))
+    sent = remind_now(turn.session, turn.me, cluster_id, mark, turn.now)
     return list_reports(turn, cluster_id, year, code).with_notice(describe_reminded(sent, turn.t))
 
 

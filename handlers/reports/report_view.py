@@ -35,10 +35,6 @@ def make_topic(half: Half) -> str:
     return cluster_topic(half.cluster_id)
 
 
-def _get_half_key(half: Half) -> tuple[int, int, str]:
-    return half.cluster_id, half.year, half.code.value
-
-
 def list_known_facts(known: UnitFacts, t: Translator) -> list[Markup]:
     """Return a line each on the unit's self-scoring, agreement and movements."""
     fact_lines = []
@@ -87,7 +83,7 @@ def render_report(
     of targets on which the unit has yet to report. `told` offers to begin the results with the
     reported targets.
     """
-    args = (*_get_half_key(reports.half), report.unit_id)
+    args = (*reports.half, report.unit_id)
     is_editable = report.unit_id in reports.mine and reports.sent_on is None
     missing = REPORT.missing(report.words) if is_editable and not report.sha256 else None
     is_due = report.handed_in_at is None and reports.sent_on is None
@@ -170,7 +166,7 @@ def _find_status(overview: Reports, report: ReportState, t: Translator) -> Statu
 
 
 def _list_parts(report: ReportState, t: Translator, *, is_editable: bool) -> tuple[Entry, ...]:
-    args = (*_get_half_key(report.half), report.unit_id)
+    args = (*report.half, report.unit_id)
     texts = {name: getattr(report.words, name) for name in REPORT.fields}
     shown = {name: text for name, text in texts.items() if text or is_editable}
     parts = list_field_entries(REPORT, shown, t, "report.part", *args)
@@ -204,8 +200,7 @@ def _offer_targets(report: ReportState, untold: int, t: Translator) -> tuple[Ent
 
 
 def _make_navigation_row(overview: Reports, t: Translator) -> tuple[Button, ...]:
-    key = _get_half_key(overview.half)
-    all_units = button(t("◀️ All units"), "report.list", *key, role="back")
+    all_units = button(t("◀️ All units"), "report.list", *overview.half, role="back")
     return collect(overview.may_see and all_units, home_button(t))
 
 
@@ -225,7 +220,7 @@ def render_report_section(
     reports: Reports, report: ReportState, name: str, page: int, t: Translator
 ) -> Screen:
     """Show one part in full, page by page; its unit can type a replacement."""
-    args, field = (*_get_half_key(reports.half), report.unit_id), REPORT.field(name)
+    args, field = (*reports.half, report.unit_id), REPORT.field(name)
     is_editable = report.unit_id in reports.mine and reports.sent_on is None
     part_text = getattr(report.words, name)
     pager = select_page(split_into_pages(part_text), page, 1, "report.part", *args, name)
@@ -256,7 +251,7 @@ def render_report_section(
 
 def render_form(report: ReportState, asked: str, today: date, t: Translator) -> Screen:
     """Render all parts as a form for the page."""
-    args = (*_get_half_key(report.half), report.unit_id)
+    args = (*report.half, report.unit_id)
     return compose(
         _lay_out_heading(report, t),
         (make_back_row(t, "report.show", *args),),
@@ -284,7 +279,7 @@ def render_report_list(
 
     `late` is the number of units that can be reminded now.
     """
-    key = _get_half_key(reports.half)
+    key = reports.half
     entries = [
         Entry(
             report.short_name,

@@ -1,6 +1,6 @@
 """Screens for one step of the year, and for moving it to another date."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 
@@ -185,10 +185,7 @@ def ask_date(
         button(format_short_date(at, t, now), "calendar.sure", *key, at, role="choice")
         for at in offers
     ]
-    rows = (
-        *split_into_rows(dates, 2),
-        make_back_row(t, "calendar.step", *_get_step_key(calendar, state)),
-    )
+    rows = (*split_into_rows(dates, 2), make_back_row(t, "calendar.step", *key))
     route = pack("calendar.move", *key)
     return compose(layout, rows, route=route, asks=route, expects="date")
 
@@ -230,9 +227,9 @@ def confirm_step_rescheduling(
         footnote=_describe_effects(calendar, changes, t),
     )
     rows = make_rows(
-        *_list_confirm_rows(calendar, state, ways, new, t),
+        *_list_confirm_buttons(key, ways, new, t),
         button(t("Another date"), "calendar.move", *key, role="link"),
-        make_back_row(t, "calendar.step", *_get_step_key(calendar, state)),
+        make_back_row(t, "calendar.step", *key),
     )
     return compose(
         layout,
@@ -288,28 +285,13 @@ def _describe_effects(calendar: YearCalendar, changes: Sequence[StepMove], t: Tr
     )
 
 
-def _list_confirm_rows(
-    calendar: YearCalendar,
-    state: StepState,
-    ways: Mapping[MoveMode, Sequence[StepMove]],
-    new: datetime,
-    t: Translator,
-) -> list[tuple[Button, ...]]:
+def _list_confirm_buttons(
+    key: tuple[int, int, str], ways: Collection[MoveMode], new: datetime, t: Translator
+) -> Iterator[Button]:
     labels = {
         MoveMode.ALONG: t("✅ Move these along"),
         MoveMode.ALONE: t("Only this one") if MoveMode.ALONG in ways else t("✅ Move the date"),
     }
-    first = next(iter(ways))
-    return [
-        (
-            button(
-                labels[way],
-                "calendar.moved",
-                *_get_step_key(calendar, state),
-                new,
-                way.value,
-                style="primary" if way == first else "",
-            ),
-        )
-        for way in ways
-    ]
+    for place, way in enumerate(ways):
+        style = "" if place else "primary"
+        yield button(labels[way], "calendar.moved", *key, new, way.value, style=style)

@@ -33,7 +33,7 @@ from handlers.year.calendar_words import (
     warn_of_days_off,
     warn_of_disorder,
 )
-from handlers.year.layout_parts import list_warnings, make_rows
+from handlers.year.layout_parts import join_parts, list_warnings, make_rows
 from handlers.year.review_deadlines_view import make_replan_button, warn_of_overrun
 from models.people.tables import Office
 from models.shared.dates import local_date, name_holiday
@@ -134,7 +134,7 @@ class _Line:
 
     @property
     def entry(self) -> Entry:
-        return replace(self.name, note=Markup(" · ").join(filter(None, (self.day, self.owner))))
+        return replace(self.name, note=join_parts(self.day, self.owner))
 
     @property
     def row(self) -> WideRow:
@@ -340,7 +340,7 @@ def confirm_issuing_calendar(
         ),
     )
     confirm = button(t("✅ Put the calendar in force"), "calendar.made", *key, style="primary")
-    rows = ((confirm,), make_back_row(t, "calendar.show", calendar.cluster_id, calendar.year))
+    rows = ((confirm,), make_back_row(t, "calendar.show", *key))
     return compose(layout, rows, route=pack("calendar.making", *key), is_dialog=True)
 
 
@@ -404,7 +404,7 @@ def confirm_copying_last_year_dates(
         footnote=t("The other steps keep their dates. Every date can still be moved afterwards."),
     )
     confirm = button(t("✅ Take these dates"), "calendar.copied", *key, style="primary")
-    rows = ((confirm,), make_back_row(t, "calendar.show", calendar.cluster_id, calendar.year))
+    rows = ((confirm,), make_back_row(t, "calendar.show", *key))
     return compose(layout, rows, route=pack("calendar.copying", *key), is_dialog=True)
 
 
@@ -425,10 +425,6 @@ def ask_theme(calendar: YearCalendar, limit: int, t: Translator) -> Screen:
         question=t("Please type the theme of the year, at most %(limit)s characters.", limit=limit),
         placeholder=t("Theme of the year"),
     )
-    route = pack("calendar.theme", *get_calendar_key(calendar))
-    return compose(
-        layout,
-        (make_back_row(t, "calendar.show", calendar.cluster_id, calendar.year),),
-        route=route,
-        asks=route,
-    )
+    key = get_calendar_key(calendar)
+    route = pack("calendar.theme", *key)
+    return compose(layout, (make_back_row(t, "calendar.show", *key),), route=route, asks=route)

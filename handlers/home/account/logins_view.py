@@ -17,6 +17,7 @@ from handlers.screen import (
     join_paragraphs,
     to_plain_text,
 )
+from handlers.year.layout_parts import make_rows
 from models.people.queries.logins import SignIn
 from models.people.rules.pin import MOST_TRIES
 
@@ -36,13 +37,9 @@ def render_logins(channels: Collection[str], t: Translator, *, may_forget: bool)
         ),
         section=t("Settings"),
     )
-    rows = (
-        (button(t("Make a code"), "ways.code", style="primary"),),
-        *(
-            ((button(t("Have no PIN any more"), "ways.forget", role="link"),),)
-            if may_forget
-            else ()
-        ),
+    rows = make_rows(
+        button(t("Make a code"), "ways.code", style="primary"),
+        may_forget and button(t("Have no PIN any more"), "ways.forget", role="link"),
         (back_button(t, "settings.show"), home_button(t)),
     )
     return compose(layout, rows, route="ways.show")

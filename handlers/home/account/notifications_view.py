@@ -61,7 +61,7 @@ def render_notification_settings(
         question = t("Choose where reminders of deadlines, meetings and votes should come.")
         layout = replace(layout, question=question)
     choices = [
-        button(_label_setup_button(kind, t), *_get_setup_route(kind))
+        _make_setup_button(kind, t)
         for kind in sorted(AddressKind, key=lambda kind: kind is AddressKind.MAIL)
         if kind in places and not (kind in by_kind and by_kind[kind].address)
     ]
@@ -138,16 +138,11 @@ def explain_push(kind: str, t: Translator) -> Screen:
     return compose(layout, rows, route="bells.device", per_device=True)
 
 
-def _get_setup_route(kind: AddressKind) -> tuple[str, ...]:
-    return ("bells.mail",) if kind is AddressKind.MAIL else ("bells.zalo", kind.value)
-
-
-def _label_setup_button(kind: AddressKind, t: Translator) -> Markup:
-    return {
-        AddressKind.MAIL: t("By e-mail"),
-        AddressKind.ZALO_BOT: t("By Zalo (bot)"),
-        AddressKind.ZALO_OA: t("By Zalo (official account)"),
-    }[kind]
+def _make_setup_button(kind: AddressKind, t: Translator) -> Button:
+    if kind is AddressKind.MAIL:
+        return button(t("By e-mail"), "bells.mail")
+    label = t("By Zalo (bot)") if kind is AddressKind.ZALO_BOT else t("By Zalo (official account)")
+    return button(label, "bells.zalo", kind.value)
 
 
 def _describe_address(state: AddressState, t: Translator) -> Entry:

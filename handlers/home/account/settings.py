@@ -35,29 +35,25 @@ def _reload_person(turn: Turn) -> Turn:
     return replace(turn, person=person, t=translator(person.locale))
 
 
-def _show_changed_settings(turn: Turn) -> Screen:
-    return show_settings(_reload_person(turn))
-
-
 @on.act("settings.language", light=True)
 def set_language(turn: Turn, locale: str) -> Screen:
     """Set the person's language."""
     act.choose_language(turn.session, turn.me, locale)
-    return _show_changed_settings(turn)
+    return show_settings(_reload_person(turn))
 
 
 @on.act("settings.loud", light=True)
 def set_notice_style(turn: Turn, loud: bool) -> Screen:
     """Choose between notices that stay (`loud`) and short toasts."""
     act.choose_loudness(turn.session, turn.me, loud=loud)
-    return _show_changed_settings(turn)
+    return show_settings(_reload_person(turn))
 
 
 @on.act("settings.seat", light=True)
 def set_current_seat(turn: Turn, mandate_id: int) -> Screen:
     """Switch to another of the person's seats."""
     act.switch_active_seat(turn.session, turn.me, mandate_id)
-    return _show_changed_settings(turn)
+    return show_settings(_reload_person(turn))
 
 
 @on.show("settings.seats")

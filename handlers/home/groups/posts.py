@@ -54,15 +54,11 @@ def write_post(turn: Turn, cluster_id: int, kind: str, params: Params) -> Markup
     try:
         if kind in _WRITERS:
             return _WRITERS[kind](turn, cluster_id, params)
-        return _write_shared_letter(turn, kind, params)
+        # The other posts have letters of their own in Telegram, whose buttons are left out.
+        letter = GROUP_LETTERS[kind](turn, params)
     except Refusal:
         return Markup()
-
-
-def _write_shared_letter(turn: Turn, kind: str, params: Params) -> Markup:
-    """Write a post that has a letter of its own in Telegram, without its buttons."""
-    screen = GROUP_LETTERS[kind](turn, params)
-    return screen.text if screen else Markup()
+    return letter.text if letter else Markup()
 
 
 def _write_checkpoint(turn: Turn, cluster_id: int, params: Params) -> Markup:

@@ -11,6 +11,7 @@ from handlers.layout import Details, Entry, Layout, Status, warn
 from handlers.navigation import make_back_row
 from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, shorten_names
+from handlers.year.layout_parts import make_rows
 from models.people.queries.zalo_group import GroupState
 from models.people.rules.zalo_posts import PostTopic
 from models.shared.messaging_tables import GroupProblem
@@ -86,7 +87,7 @@ def render_group(
         footnote=in_telegram if has_telegram else "",
         details=Details(t("What the bot keeps to"), manners) if can_join else None,
     )
-    rows = tuple((action,) for action in _list_actions(group, t, can_join=can_join))
+    rows = make_rows(*_list_actions(group, t, can_join=can_join))
     return compose(
         layout, rows, route=pack("zalo.show", cluster_id), topic=zalo_group_topic(cluster_id)
     )
