@@ -165,7 +165,7 @@ def _make_entry(duty: Duty, names: Names, now: datetime, t: Translator) -> Entry
         card.title,
         status=card.status and replace(card.status, label=card.due or card.status.label),
         note=join_parts(
-            card.context, card.figure and card.figure.to_text(), *card.body.splitlines()
+            card.context, card.figure.to_text() if card.figure else "", *card.body.splitlines()
         ),
         to=action.to,
         short=action.label,

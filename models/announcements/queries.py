@@ -7,7 +7,7 @@ from datetime import date, datetime
 from enum import Enum, auto
 from typing import Any
 
-from sqlalchemy import BindParameter, Row, bindparam, func
+from sqlalchemy import BindParameter, Row, Select, bindparam, func
 from sqlmodel import Session, col
 
 from models.announcements.tables import Announcement, AnnouncementRead, AnnouncementUnit
@@ -197,20 +197,24 @@ def _by_announcement(rows: Iterable[Sequence[int]]) -> Mapping[int, set[int]]:
     return unit_ids
 
 
-_UNCONFIRMED = (
-    select_columns(
-        Announcement.cluster_id, AnnouncementUnit.announcement_id, AnnouncementUnit.unit_id
+def _select_unconfirmed(*wanted: Any) -> Select[Any]:
+    """Select from the units that have yet to confirm an announcement which is not withdrawn."""
+    return (
+        select_columns(*wanted)
+        .select_from(AnnouncementUnit)
+        .join(Announcement, col(Announcement.id) == AnnouncementUnit.announcement_id)
+        .outerjoin(
+            AnnouncementRead,
+            (col(AnnouncementRead.announcement_id) == AnnouncementUnit.announcement_id)
+            & (col(AnnouncementRead.unit_id) == AnnouncementUnit.unit_id),
+        )
+        .where(col(Announcement.withdrawn_at).is_(None), col(AnnouncementRead.person_id).is_(None))
     )
-    .select_from(AnnouncementUnit)
-    .join(Announcement, col(Announcement.id) == AnnouncementUnit.announcement_id)
-    .outerjoin(
-        AnnouncementRead,
-        (col(AnnouncementRead.announcement_id) == AnnouncementUnit.announcement_id)
-        & (col(AnnouncementRead.unit_id) == AnnouncementUnit.unit_id),
-    )
-    .where(col(Announcement.withdrawn_at).is_(None), col(AnnouncementRead.person_id).is_(None))
-)
-_OPEN = _UNCONFIRMED.where(col(Announcement.cluster_id).in_(CLUSTERS))
+
+
+_OPEN = _select_unconfirmed(
+    Announcement.cluster_id, AnnouncementUnit.announcement_id, AnnouncementUnit.unit_id
+).where(col(Announcement.cluster_id).in_(CLUSTERS))
 
 
 def unread_key(cluster_id: int, announcement_id: int, unit_id: int) -> str:
@@ -223,9 +227,7 @@ def find_missing_confirmations(session: Session, cluster_ids: Sequence[int]) -> 
     return {unread_key(*tuple(row)) for row in fetch_prepared(session, _OPEN, clusters=cluster_ids)}
 
 
-_WAITING_FOR = _UNCONFIRMED.with_only_columns(
-    func.count(), func.max(AnnouncementUnit.announcement_id)
-).where(
+_WAITING_FOR = _select_unconfirmed(func.count(), func.max(AnnouncementUnit.announcement_id)).where(
     col(Announcement.cluster_id) == bindparam("cluster"),
     col(AnnouncementUnit.unit_id) == bindparam("unit"),
 )
