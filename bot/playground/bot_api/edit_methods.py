@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable
 from datetime import timedelta
-from typing import Any
 
 from bot.playground.bot_api.params import Json, Params, message_caption, message_text
 from bot.playground.bot_api.send_methods import read_media
@@ -75,18 +74,13 @@ def _edit(
     data = {key: value for key, value in post.data.items() if key not in replaced} | content
     if inline:
         data["reply_markup"] = inline
-    if _same(data, post.data):
+    if all(data.get(key) == post.data.get(key) for key in (*TEXT, *MEDIA, "reply_markup")):
         raise bad_request(NOT_MODIFIED)
     data["edit_date"] = int(world.clock().timestamp())
     post.file = stored or post.file
     post.edited = post.edited or bool(fields)
     world.change(chat, post, data)
     return data
-
-
-def _same(new: Json, old: Json) -> bool:
-    fields = (*TEXT, *MEDIA, "reply_markup")
-    return all(new.get(field) == old.get(field) for field in fields)
 
 
 def delete_message(world: World, params: Params) -> bool:
@@ -104,7 +98,8 @@ def delete_message(world: World, params: Params) -> bool:
 def delete_messages(world: World, params: Params) -> bool:
     """Delete up to 100 messages, skipping those that are gone or cannot be deleted."""
     ids = params.structure("message_ids")
-    if not isinstance(ids, list) or not 0 < len(ids) <= MAX_DELETE or not _all_whole(ids):
+    are_whole = isinstance(ids, list) and all(isinstance(message_id, int) for message_id in ids)
+    if not are_whole or not 0 < len(ids) <= MAX_DELETE:
         raise bad_request("expected from 1 to 100 message identifiers")
     chat = find_chat(world, params)
     for message_id in ids:
@@ -112,10 +107,6 @@ def delete_messages(world: World, params: Params) -> bool:
         if post is not None and _deletable(world, chat, post):
             world.delete(chat, post)
     return True
-
-
-def _all_whole(ids: list[Any]) -> bool:
-    return all(isinstance(message_id, int) for message_id in ids)
 
 
 def _deletable(world: World, chat: Chat, post: Post) -> bool:

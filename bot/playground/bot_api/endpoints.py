@@ -141,9 +141,11 @@ async def cut_connection(scope: Scope, receive: Receive, send: Send) -> None:
 async def read_params(scope: Scope, receive: Receive) -> Json:
     """Read the parameters from the query and from a JSON, urlencoded or multipart body."""
     query = dict(parse_qsl(scope["query_string"].decode(), keep_blank_values=True))
-    kind = _header(scope, b"content-type")
+    request = Request(scope, receive)
+    kind = request.headers.get("content-type", "")
     if kind.startswith("multipart/form-data"):
-        return query | await _read_form(scope, receive)
+        async with request.form(max_part_size=_MAX_FORM_TEXT) as form:
+            return query | {name: await _read_field(value) for name, value in form.items()}
     body = await _read_body(receive)
     if not body:
         return query
@@ -152,14 +154,8 @@ async def read_params(scope: Scope, receive: Receive) -> Json:
     return query | dict(parse_qsl(body.decode(errors="replace"), keep_blank_values=True))
 
 
-def _header(scope: Scope, name: bytes) -> str:
-    return next((value.decode("latin-1") for key, value in scope["headers"] if key == name), "")
-
-
 async def _read_body(receive: Receive) -> bytes:
     message = await receive()
-    if not message.get("more_body"):
-        return bytes(message.get("body", b""))
     parts = [message.get("body", b"")]
     while message.get("more_body"):
         message = await receive()
@@ -175,12 +171,6 @@ def _read_json(body: bytes) -> Json:
     if not isinstance(values, dict):
         raise bad_request("JSON object expected")
     return values
-
-
-async def _read_form(scope: Scope, receive: Receive) -> Json:
-    request = Request(scope, receive)
-    async with request.form(max_part_size=_MAX_FORM_TEXT) as form:
-        return {name: await _read_field(value) for name, value in form.items()}
 
 
 async def _read_field(value: str | UploadFile) -> str | Upload:

@@ -13,17 +13,14 @@ Method = Callable[[World, Params], Any | Awaitable[Any]]
 
 def get_me(world: World, _: Params) -> Json:
     """Return the bot as a Bot API User, with its abilities."""
-    abilities = dict.fromkeys(
-        (
-            "can_read_all_group_messages",
-            "supports_inline_queries",
-            "can_connect_to_business",
-            "has_main_web_app",
-        ),
-        False,
-    )
-    abilities["can_read_all_group_messages"] = not world.privacy
-    return {**world.bot, "can_join_groups": True, **abilities}
+    return {
+        **world.bot,
+        "can_join_groups": True,
+        "can_read_all_group_messages": not world.privacy,
+        "supports_inline_queries": False,
+        "can_connect_to_business": False,
+        "has_main_web_app": False,
+    }
 
 
 def log_out(world: World, _: Params) -> bool:

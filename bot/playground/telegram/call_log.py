@@ -1,6 +1,7 @@
 """The log of Bot API calls, without tokens."""
 
 from collections import deque
+from contextlib import suppress
 from itertools import islice
 from typing import Any
 
@@ -24,7 +25,9 @@ class Calls:
                 "n": self.count,
                 "at": at,
                 "method": method,
-                "params": _shown(params),
+                "params": {
+                    name: _plain(params, name, value) for name, value in params.values.items()
+                },
                 "ok": error_code is None,
                 "error_code": error_code,
                 "ms": round(ms, 3),
@@ -37,19 +40,12 @@ class Calls:
         return list(islice(self.rows, max(n + 1 - first, 0), None))
 
 
-def _shown(params: Params) -> Json:
-    return {
-        name: "…" if name in SECRETS else _plain(params, name, value)
-        for name, value in params.values.items()
-    }
-
-
 def _plain(params: Params, name: str, value: Any) -> Any:
+    if name in SECRETS:
+        return "…"
     if isinstance(value, Upload):
         return {"file": value.name, "size": len(value.content)}
     if isinstance(value, str) and value[:1] in {"{", "["} and name not in {"text", "caption"}:
-        try:
+        with suppress(Exception):  # what is not JSON is shown as it came
             return params.structure(name)
-        except Exception:  # noqa: BLE001 - what is not JSON is shown as it came
-            return value
     return value

@@ -3,7 +3,6 @@
 from collections import Counter, OrderedDict, deque
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Any
 
 from bot.playground.bot_api.params import Json
 from bot.playground.broadcast import Signal
@@ -88,7 +87,10 @@ class Chat:
         self.changed = Signal()
         self._order: OrderedDict[int, None] = OrderedDict()
         self._deleted: deque[tuple[int, int]] = deque(maxlen=1000)
-        self._json = _chat_json(chat_id, kind, title, username)
+        self._json: Json = {"id": chat_id, "type": kind}
+        self._json["first_name" if kind == "private" else "title"] = title
+        if username:
+            self._json["username"] = username
 
     def json(self) -> Json:
         """Return the chat as a Bot API Chat."""
@@ -129,11 +131,3 @@ class Chat:
     def deleted_since(self, version: int) -> list[int]:
         """List the ids of the posts deleted after `version`."""
         return [post_id for at, post_id in self._deleted if at > version]
-
-
-def _chat_json(chat_id: int, kind: str, title: str, username: str | None) -> Json:
-    chat: dict[str, Any] = {"id": chat_id, "type": kind}
-    chat["first_name" if kind == "private" else "title"] = title
-    if username:
-        chat["username"] = username
-    return chat

@@ -57,7 +57,7 @@ class Files:
         """Store an upload as a `photo` or a `document`, after the checks of its kind."""
         if not upload.content:
             raise bad_request("file must be non-empty")
-        sides = _photo_sides(upload) if kind == "photo" else (0, 0)
+        width, height = _photo_sides(upload) if kind == "photo" else (0, 0)
         number = len(self.by_id) + 1
         prefix = "AgAC" if kind == "photo" else "BQAC"
         name = upload.name.replace("/", "_").replace("\\", "_") or f"file_{number}"
@@ -68,8 +68,8 @@ class Files:
             name=name,
             mime=upload.mime,
             content=upload.content,
-            width=sides[0],
-            height=sides[1],
+            width=width,
+            height=height,
         )
         self.by_id[stored.id] = self.by_path[stored.path] = stored
         return stored
@@ -105,9 +105,9 @@ def image_sides(content: bytes) -> tuple[int, int]:
     """Return the width and height of a PNG, GIF or JPEG; (0, 0) for anything else."""
     with contextlib.suppress(struct.error):
         if content.startswith(PNG):
-            return _pair(">II", content, 16)
+            return struct.unpack_from(">II", content, 16)
         if content.startswith(GIF):
-            return _pair("<HH", content, 6)
+            return struct.unpack_from("<HH", content, 6)
         if content.startswith(JPEG):
             return _jpeg_sides(content)
     return 0, 0
@@ -121,17 +121,12 @@ def picture_type(content: bytes) -> str:
     return "application/octet-stream"
 
 
-def _pair(form: str, content: bytes, position: int) -> tuple[int, int]:
-    first, second = struct.unpack_from(form, content, position)
-    return first, second
-
-
 def _jpeg_sides(content: bytes) -> tuple[int, int]:
     """Walk the JPEG's segments to its frame header."""
     position = 2
     while True:
-        marker, length = _pair(">HH", content, position)
+        marker, length = struct.unpack_from(">HH", content, position)
         if marker in JPEG_FRAMES:
-            height, width = _pair(">HH", content, position + 5)
+            height, width = struct.unpack_from(">HH", content, position + 5)
             return width, height
         position += 2 + length

@@ -132,8 +132,7 @@ class _HtmlReader:
         self.offset += utf16_length(piece)
 
     def _start_tag(self, start: int) -> int:
-        match = _NAME.match(self.source, start + 1)
-        position = match.end() if match else len(self.source)
+        position = self._skip(_NAME, start + 1)
         if position >= len(self.source):
             raise self._refuse("Unclosed start tag", start)
         name = self.source[start + 1 : position].lower()
@@ -148,7 +147,7 @@ class _HtmlReader:
     def _attributes(self, name: str, start: int, position: int) -> tuple[dict[str, str], int]:
         attributes: dict[str, str] = {}
         while True:
-            position = self._skip_space(position)
+            position = self._skip(_SPACE, position)
             if position >= len(self.source):
                 raise self._refuse("Unclosed start tag", start)
             if self.source[position] == ">":
@@ -163,10 +162,9 @@ class _HtmlReader:
     def _end_tag(self, start: int) -> int:
         if not self.open:
             raise self._refuse("Unexpected end tag", start)
-        match = _NAME.match(self.source, start + 2)
-        position = match.end() if match else len(self.source)
+        position = self._skip(_NAME, start + 2)
         name = self.source[start + 2 : position].lower()
-        position = self._skip_space(position)
+        position = self._skip(_SPACE, position)
         if not self.source.startswith(">", position):
             raise self._refuse("Unclosed end tag", start)
         opened, attributes, offset = self.open.pop()
@@ -205,8 +203,8 @@ class _HtmlReader:
     def _covered(self, offset: int) -> str:
         return utf16_slice("".join(self.text), offset, self.offset - offset)
 
-    def _skip_space(self, position: int) -> int:
-        match = _SPACE.match(self.source, position)
+    def _skip(self, pattern: re.Pattern[str], position: int) -> int:
+        match = pattern.match(self.source, position)
         return match.end() if match else position
 
     def _bytes(self, position: int) -> int:

@@ -1,6 +1,5 @@
 """Telegram's rate limits. The real ones are unpublished and change; these are typical."""
 
-from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime
 from math import ceil
@@ -52,18 +51,14 @@ class Flood:
             ApiError: 429 with retry_after, when it does not fit; then nothing is counted.
         """
         now = self.clock()
-        buckets = list(self._buckets(chat, now))
+        if chat.id not in self.buckets:
+            self.buckets[chat.id] = self._new_bucket(chat, now)
+        buckets = self.all, self.buckets[chat.id]
         wait = max(bucket.wait(now) for bucket in buckets)
         if wait > 0:
             raise too_many(max(ceil(wait), 1))
         for bucket in buckets:
             bucket.tokens -= 1
-
-    def _buckets(self, chat: Chat, now: datetime) -> Iterator[_Bucket]:
-        yield self.all
-        if chat.id not in self.buckets:
-            self.buckets[chat.id] = self._new_bucket(chat, now)
-        yield self.buckets[chat.id]
 
     def _new_bucket(self, chat: Chat, now: datetime) -> _Bucket:
         limits = self.limits

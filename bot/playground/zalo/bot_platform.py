@@ -111,37 +111,33 @@ class BotPlatform:
         """Record a person's text or photo (with neither, a document); return its event."""
         self._known.add(person)
         self.inactive.discard(person)
-        number, now = f"m{next(self._numbers)}", self._clock()
-        self.arrivals.append(
-            ArrivedMessage(WAY, person, text, now, key=number, mine=True, has_file=bool(photo))
-        )
+        message = self._record_message(person, "PRIVATE", person, text, has_file=bool(photo))
         name, content = ("text", {"text": text}) if text else ("unsupported", {})
         if photo:
             name, content = "image", {"photo_url": self.pictures.put(photo), "caption": text}
         if person in self.protected or (self.previews_links and not photo and _LINK.search(text)):
             name, content = "unsupported", {}
-        message = {
-            "message_id": number,
-            "date": next(self._times),
-            "from": {"id": person, "display_name": person, "is_bot": False},
-            "chat": {"id": person, "chat_type": "PRIVATE"},
-            **content,
-        }
-        return {"event_name": f"message.{name}.received", "message": message}
+        return {"event_name": f"message.{name}.received", "message": message | content}
 
     def compose_in_group(self, group: str, person: str, text: str) -> dict[str, Any]:
         """Record a mention of the bot in a group, or a reply to its post; return the event."""
+        message = self._record_message(group, "GROUP", person, text)
+        return {"event_name": "message.text.received", "message": message | {"text": text}}
+
+    def _record_message(
+        self, chat: str, chat_type: str, person: str, text: str, *, has_file: bool = False
+    ) -> dict[str, Any]:
+        """Add a person's message to a chat, and return it for an event, without its content."""
         number = f"m{next(self._numbers)}"
-        arrival = ArrivedMessage(WAY, group, text, self._clock(), key=number, mine=True)
-        self.arrivals.append(arrival)
-        message = {
+        self.arrivals.append(
+            ArrivedMessage(WAY, chat, text, self._clock(), key=number, mine=True, has_file=has_file)
+        )
+        return {
             "message_id": number,
             "date": next(self._times),
             "from": {"id": person, "display_name": person, "is_bot": False},
-            "chat": {"id": group, "chat_type": "GROUP"},
-            "text": text,
+            "chat": {"id": chat, "chat_type": chat_type},
         }
-        return {"event_name": "message.text.received", "message": message}
 
     def write(self, person: str, text: str, photo: bytes = b"") -> None:
         """Queue a person's text or photo for a bot that polls."""
