@@ -64,8 +64,7 @@ class Paper:
         fonts = style.element.get_or_add_rPr().get_or_add_rFonts()
         for script in ("w:eastAsia", "w:cs", "w:hAnsi"):
             fonts.set(qn(script), FONT)
-        language = OxmlElement("w:lang")
-        language.set(qn("w:val"), LANGUAGES.get(locale, LANGUAGES["vi"]))
+        language = _make_element("lang", val=LANGUAGES.get(locale, LANGUAGES["vi"]))
         style.element.get_or_add_rPr().append(language)
         style.paragraph_format.space_before = style.paragraph_format.space_after = Pt(0)
         style.paragraph_format.widow_control = True
@@ -86,8 +85,7 @@ class Paper:
         section.different_first_page_header_footer = True
         line = section.header.paragraphs[0]
         line.alignment = CENTRE
-        number = OxmlElement("w:fldSimple")
-        number.set(qn("w:instr"), "PAGE")
+        number = _make_element("fldSimple", instr="PAGE")
         run = OxmlElement("w:r")
         text = OxmlElement("w:t")
         text.text = "2"
@@ -271,7 +269,7 @@ class Paper:
         self.document.paragraphs[-1].paragraph_format.line_spacing = Pt(1)
         properties = section._sectPr  # noqa: SLF001 - python-docx cannot restart page numbers
         if properties.find(qn("w:pgNumType")) is None:
-            restart = OxmlElement("w:pgNumType", {qn("w:start"): "1"})
+            restart = _make_element("pgNumType", start="1")
             properties.find(qn("w:pgMar")).addnext(restart)
         self.title(title, subject)
 
@@ -298,6 +296,10 @@ class Paper:
             cell.width = Cm(width)
             _remove_padding(cell)
         return tuple(table.rows[0].cells)
+
+
+def _make_element(tag: str, **attributes: str) -> Any:
+    return OxmlElement(f"w:{tag}", {qn(f"w:{name}"): value for name, value in attributes.items()})
 
 
 def _write_signer(cell: _Cell, signer: Mapping[str, Any], size: Length, *, high: bool) -> None:
@@ -347,10 +349,7 @@ def _add_rule(place: Any, width: float, length: float) -> None:
     """Add a centred rule under a heading: `length` of the `width` at hand, in cm."""
     line = place.add_paragraph()
     borders = OxmlElement("w:pBdr")
-    top = OxmlElement("w:top")
-    for name, value in (("val", "single"), ("sz", "6"), ("space", "1"), ("color", "000000")):
-        top.set(qn(f"w:{name}"), value)
-    borders.append(top)
+    borders.append(_make_element("top", val="single", sz="6", space="1", color="000000"))
     # First: the schema wants borders before distances, and python-docx puts its own in their place.
     line._p.get_or_add_pPr().append(borders)  # noqa: SLF001 - python-docx knows no borders
     shape = line.paragraph_format
@@ -361,8 +360,5 @@ def _add_rule(place: Any, width: float, length: float) -> None:
 def _remove_padding(cell: _Cell) -> None:
     margins = OxmlElement("w:tcMar")
     for side in ("left", "right"):
-        margin = OxmlElement(f"w:{side}")
-        margin.set(qn("w:w"), "0")
-        margin.set(qn("w:type"), "dxa")
-        margins.append(margin)
+        margins.append(_make_element(side, w="0", type="dxa"))
     cell._tc.get_or_add_tcPr().append(margins)  # noqa: SLF001 - python-docx knows no padding

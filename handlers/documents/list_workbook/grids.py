@@ -11,6 +11,8 @@ from dataclasses import dataclass
 from io import BytesIO
 from typing import Any
 
+from handlers.documents.cell_names import name_cell
+
 MOST_BYTES = 20 * 2**20
 MOST_UNPACKED = 10 * 2**20
 """Bytes of all parts: a table of a hundred items has half of one megabyte."""
@@ -52,9 +54,7 @@ class SheetCells:
 
     def at(self, row: int, column: int) -> str:
         """Return a cell's address as people say it, from indexes counted from 0: "Tiêu chí!F12"."""
-        from openpyxl.utils import get_column_letter  # as below
-
-        return f"{self.title}!{get_column_letter(column + 1)}{row + 1}"
+        return f"{self.title}!{name_cell(row, column)}"
 
 
 def read_workbook_sheets(content: bytes, *, computed: bool = False) -> Mapping[str, SheetCells]:

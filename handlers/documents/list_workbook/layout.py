@@ -129,17 +129,18 @@ RAW = CellKind("text", _same)
 
 def make_choice_kind(words: Mapping[str, str]) -> CellKind:
     """Return the kind of cell that holds one word of a closed list."""
-    return CellKind("choice", _Codes(words).code, lambda code: words.get(str(code), code), words)
+    read = _make_code_reader(words)
+    return CellKind("choice", read, lambda code: words.get(str(code), code), words)
 
 
 def make_list_kind(words: Mapping[str, str] | None = None) -> CellKind:
     """Return the kind of cell that holds codes, or words of a closed list, between commas."""
     known = words or {}
-    one = _Codes(known)
+    read_code = _make_code_reader(known)
 
     def read(value: Any) -> Any:
         parts = (part.strip() for part in _SEVERAL.split(str(_read_text(value))))
-        return [one.code(part) for part in parts if part]
+        return [read_code(part) for part in parts if part]
 
     def write(value: Any) -> Any:
         return ", ".join(str(known.get(str(code), code)) for code in value)
@@ -147,16 +148,11 @@ def make_list_kind(words: Mapping[str, str] | None = None) -> CellKind:
     return CellKind("text", read, write, known, several=True)
 
 
-class _Codes:
-    """Maps words back to their codes, however they are spelled."""
-
-    def __init__(self, words: Mapping[str, str]) -> None:
-        self.known = {fold_text(code): code for code in words}
-        self.known |= {fold_text(word): code for code, word in words.items()}
-
-    def code(self, value: Any) -> Any:
-        """Return a word's code; an unknown value stays as it is."""
-        return self.known.get(fold_text(value), value) if isinstance(value, str) else value
+def _make_code_reader(words: Mapping[str, str]) -> Read:
+    """Return what maps a word to its code, however it is spelled; other values stay as they are."""
+    codes = {fold_text(code): code for code in words}
+    codes |= {fold_text(word): code for code, word in words.items()}
+    return lambda value: codes.get(fold_text(value), value) if isinstance(value, str) else value
 
 
 _FLAG_WORDS = {"yes": "Có", "no": "Không"}

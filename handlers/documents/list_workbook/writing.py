@@ -1,6 +1,6 @@
 """A document of lists and a form written as a workbook that a clerk can edit and print."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
 from io import BytesIO
@@ -143,12 +143,7 @@ class Writer:
     def list(self, listing: Listing, entries: Sequence[Entry]) -> None:
         """Write a read-only list, each column of which can be filtered."""
         sheet = self._begin(listing.title, listing.guide, listing.columns)
-        for line, entry in enumerate(entries, start=FIRST):
-            _fit_row_height(
-                sheet, line, [(entry.get(other.key), other.width) for other in listing.columns]
-            )
-            for place, column in enumerate(listing.columns):
-                self._value(sheet, line, place, column.kind, entry.get(column.key))
+        self._write_entries(sheet, listing.columns, entries)
         last = max(HEADINGS + len(entries), FIRST)
         sheet.autofilter(HEADINGS, 0, last, len(listing.columns) - 1)
         sheet.print_area(0, 0, last, _count_printed(listing.columns) - 1)
@@ -185,23 +180,23 @@ class Writer:
         _set_up_printing(sheet, title, landscape=_sum_widths(columns) > _PORTRAIT)
         return sheet
 
-    def _listing(self, listing: Listing, entries: Iterable[Entry]) -> None:
+    def _listing(self, listing: Listing, entries: Sequence[Entry]) -> None:
         sheet = self._begin(listing.title, listing.guide, listing.columns)
-        line = FIRST
-        for line, entry in enumerate(entries, start=FIRST + 1):
-            _fit_row_height(
-                sheet, line - 1, [(entry.get(other.key), other.width) for other in listing.columns]
-            )
-            for place, column in enumerate(listing.columns):
-                self._value(sheet, line - 1, place, column.kind, entry.get(column.key))
+        self._write_entries(sheet, listing.columns, [*entries, *[{}] * SPARE_ROWS])
+        line = FIRST + len(entries)
         last = line + SPARE_ROWS
-        for row in range(line, last):
-            for place, column in enumerate(listing.columns):
-                self._value(sheet, row, place, column.kind, None)
         for place, column in enumerate(listing.columns):
             if rule := make_validation(column.kind, column.hint):
                 sheet.data_validation(FIRST, place, max(last, PREPARED), place, rule)
         sheet.print_area(0, 0, max(line - 1, FIRST), _count_printed(listing.columns) - 1)
+
+    def _write_entries(
+        self, sheet: "Worksheet", columns: Sequence[ListColumn], entries: Sequence[Entry]
+    ) -> None:
+        for row, entry in enumerate(entries, start=FIRST):
+            _fit_row_height(sheet, row, [(entry.get(other.key), other.width) for other in columns])
+            for place, column in enumerate(columns):
+                self._value(sheet, row, place, column.kind, entry.get(column.key))
 
     def _form(self, form: ListForm, values: Mapping[str, Any]) -> None:
         sheet = self._begin(form.title, form.guide, FORM_COLUMNS)

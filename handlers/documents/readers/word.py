@@ -131,9 +131,7 @@ def _read_look(run: Properties) -> _Look:
     return _Look(
         run.get("rFonts.hAnsi") or run.get("rFonts.ascii") or "theme",
         is_style_property_on(run, "b"),
-        is_style_property_on(run, "vanish")
-        or is_style_property_on(run, "strike")
-        or is_style_property_on(run, "dstrike"),
+        any(is_style_property_on(run, name) for name in ("vanish", "strike", "dstrike")),
         run.get("vertAlign") == "superscript",
     )
 
