@@ -30,7 +30,7 @@ from handlers.meetings.rollcall_view import offer_minutes
 from handlers.navigation import back_button, home_button, make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.screen import Button, File, Screen, button, compose, join_lines
+from handlers.screen import Button, File, Rows, Screen, button, compose, join_lines
 from handlers.year.ics import CalendarEvent, render_calendar_file
 from handlers.year.layout_parts import collect, list_warnings, make_rows
 from models.meetings.queries.meeting import InvitedUnit, MeetingState
@@ -53,12 +53,16 @@ def render_meeting(
 
     `there`: the unit is at the meeting already, so it is not asked whether it comes.
     """
-    meeting_id, can_answer = state.meeting_id, state.stands(now) and not there
+    meeting_id, args = state.meeting_id, _list_invitation_args(state, own)
+    layout, takes = _lay_out_summary(state, own, t, there=there), ""
+    answers: Rows = ()
+    if own and state.stands(now) and not there:
+        layout, answers = _lay_out_open_invitation(state, own, t), make_answer_rows(state, own, t)
+        takes = pack("invited.proof", *args) if own.reply is Reply.SUBSTITUTE else ""
+        if is_leader:
+            answers = _add_leader_buttons(answers, state, own, t)
     rows = make_rows(
-        make_code_button(state, own, t) if own and can_answer and is_leader else None,
-        *(make_answer_rows(state, own, t) if own and can_answer else ()),
-        make_vote_button(state, own, t) if own and can_answer and is_leader else None,
-        _make_rename_button(state, own, t) if own and can_answer and is_leader else None,
+        *answers,
         *(() if state.is_cancelled else make_paper_rows(state, t)),
         not state.is_cancelled and _make_roll_button(state, now, t),
         (
@@ -68,36 +72,25 @@ def render_meeting(
             home_button(t),
         ),
     )
-    return compose(
-        _lay_out_open_invitation(state, own, t)
-        if own and can_answer
-        else _lay_out_summary(state, own, t, there=there),
-        rows,
-        route=pack("invited.show", meeting_id, *_list_invitation_args(state, own)),
-        takes=_pack_proof_route(state, own) if own and can_answer and _may_send_proof(own) else "",
-        topic=cluster_topic(state.cluster_id),
-    )
+    route, topic = pack("invited.show", *args), cluster_topic(state.cluster_id)
+    return compose(layout, rows, route=route, takes=takes, topic=topic)
 
 
-def _make_rename_button(state: MeetingState, own: InvitedUnit, t: Translator) -> Button | None:
-    if not own.delegate_is_renamable:
-        return None
-    return button(
-        t("Correct the name"), "invited.rename", state.meeting_id, own.unit_id, role="link"
+def _add_leader_buttons(
+    answers: Rows, state: MeetingState, own: InvitedUnit, t: Translator
+) -> Rows:
+    rename = button(t("Correct the name"), "invited.rename", state.meeting_id, own.unit_id)
+    return make_rows(
+        make_code_button(state, own, t),
+        *answers,
+        make_vote_button(state, own, t),
+        own.delegate_is_renamable and replace(rename, role="link"),
     )
 
 
 def _list_invitation_args(state: MeetingState, own: InvitedUnit | None) -> tuple[int, ...]:
     """Return the payload arguments that name the invitation; a person may speak for two units."""
-    return () if own is None else (state.version, own.unit_id)
-
-
-def _pack_proof_route(state: MeetingState, own: InvitedUnit) -> str:
-    return pack("invited.proof", state.meeting_id, *_list_invitation_args(state, own))
-
-
-def _may_send_proof(own: InvitedUnit | None) -> bool:
-    return own is not None and own.reply is Reply.SUBSTITUTE
+    return (state.meeting_id,) if own is None else (state.meeting_id, state.version, own.unit_id)
 
 
 def _make_roll_button(state: MeetingState, now: datetime, t: Translator) -> Button:
@@ -129,7 +122,7 @@ def _lay_out_open_invitation(state: MeetingState, own: InvitedUnit, t: Translato
     hints = join_lines(
         own.stands
         and t("The answer can be changed until the meeting begins; the last one counts."),
-        _may_send_proof(own) and not own.proof and _ask_for_proof(t),
+        own.reply is Reply.SUBSTITUTE and not own.proof and _ask_for_proof(t),
     )
     return replace(lay_out_own_invitation(state, own, t), footnote=hints)
 
@@ -168,11 +161,6 @@ def _lay_out_question(
 # -- questions --------------------------------------------------------------------------------
 
 
-def _make_back_row(state: MeetingState, own: InvitedUnit, t: Translator) -> tuple[Button, ...]:
-    args = (state.meeting_id, *_list_invitation_args(state, own))
-    return make_back_row(t, "invited.show", *args)
-
-
 MAX_COLLEAGUES = 4
 """How many of the unit's people are offered as buttons; other names are typed."""
 
@@ -193,7 +181,7 @@ def ask_field(
     people: Sequence[Speaker] = (),
 ) -> Screen:
     """Ask for one field of the answer; an optional one can be skipped. `people` become buttons."""
-    field, args = ANSWER.field(part), (state.meeting_id, *_list_invitation_args(state, own))
+    field, args = ANSWER.field(part), _list_invitation_args(state, own)
     named = collect(bool(draft.name) and _make_substitute_entry(draft, t))
     hints = {"name": t("Full name"), "title": t("Position"), "why": t("Reason")}
     layout = replace(
@@ -204,7 +192,7 @@ def ask_field(
     rows = make_rows(
         *(_make_colleague_button(args, person) for person in people[:MAX_COLLEAGUES]),
         not field.needed and button(t("Go on without a title"), "invited.sure", *args, role="link"),
-        _make_back_row(state, own, t),
+        make_back_row(t, "invited.show", *args),
     )
     route, asks = _ROUTES[part]
     return compose(
@@ -228,7 +216,7 @@ def ask_correct_name(state: MeetingState, own: InvitedUnit, t: Translator) -> Sc
     )
     return compose(
         layout,
-        (_make_back_row(state, own, t),),
+        (make_back_row(t, "invited.show", *_list_invitation_args(state, own)),),
         route=pack("invited.rename", *args),
         asks=pack("invited.renamed", *args),
     )
@@ -247,12 +235,12 @@ def render_substitute_form(
     people: Sequence[Speaker] = (),
 ) -> Screen:
     """Render the page's form for a substitute, with a button for each of the `people`."""
-    args = (state.meeting_id, *_list_invitation_args(state, own))
+    args = _list_invitation_args(state, own)
     return compose(
         _lay_out_question(state, own, t, ""),
         (
             *((_make_colleague_button(args, person),) for person in people[:MAX_COLLEAGUES]),
-            _make_back_row(state, own, t),
+            make_back_row(t, "invited.show", *args),
         ),
         route=pack("invited.substitute", *args),
         kept=serialize_draft(state.meeting_id, draft),
@@ -285,12 +273,12 @@ def _warn_of_replacement(own: InvitedUnit, t: Translator, name: str = "") -> tup
 
 def confirm_replacing_substitute(state: MeetingState, own: InvitedUnit, t: Translator) -> Screen:
     """Ask before the leader replaces the substitute whom the unit has named."""
-    args = (state.meeting_id, *_list_invitation_args(state, own))
+    args = _list_invitation_args(state, own)
     question = t("Does the leader of the unit attend after all?")
     yes = button(t("✅ The leader attends"), "invited.instead", *args, style="primary")
     return compose(
         _lay_out_question(state, own, t, question, *_warn_of_replacement(own, t)),
-        ((yes,), _make_back_row(state, own, t)),
+        ((yes,), make_back_row(t, "invited.show", *args)),
         route=pack("invited.replacing", *args),
     )
 
@@ -299,7 +287,7 @@ def confirm_invitation_answer(
     state: MeetingState, own: InvitedUnit, draft: AnswerDraft, t: Translator
 ) -> Screen:
     """Show the answer for confirmation. An authorisation may be uploaded to this screen."""
-    args = (state.meeting_id, *_list_invitation_args(state, own))
+    args = _list_invitation_args(state, own)
     entries = collect(
         fact(t("Asks to be excused because"), draft.why)
         if draft.why
@@ -318,9 +306,9 @@ def confirm_invitation_answer(
     edit = button(t("Correct the name"), "invited.substitute", *args, role="link")
     return compose(
         layout,
-        make_rows(send, not draft.why and edit, _make_back_row(state, own, t)),
+        make_rows(send, not draft.why and edit, make_back_row(t, "invited.show", *args)),
         route=pack("invited.sure", *args),
-        takes="" if draft.why else _pack_proof_route(state, own),
+        takes="" if draft.why else pack("invited.proof", *args),
         kept=serialize_draft(state.meeting_id, draft),
     )
 

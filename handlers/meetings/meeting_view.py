@@ -118,12 +118,7 @@ def render_list(
     new = button(
         t("Prepare a meeting"), "meeting.new", cluster_id, style="" if coming else "primary"
     )
-    rows = make_rows(
-        coming is not None and coming,
-        runs and new,
-        *current.turning,
-        home_button(t),
-    )
+    rows = make_rows(coming, runs and new, *current.turning, home_button(t))
     return compose(layout, rows, route=current.route, topic=cluster_topic(cluster_id))
 
 
@@ -161,12 +156,8 @@ def ask_meeting_kind(cluster_id: int, t: Translator) -> Screen:
         for kind in MeetingKind
     )
     layout = Layout(t("Which meeting is it?"), entries=kinds, section=t("Prepare a meeting"))
-    rows = (_make_list_row(cluster_id, t),)
+    rows = (make_back_row(t, "meeting.list", cluster_id),)
     return compose(layout, rows, route=pack("meeting.new", cluster_id))
-
-
-def _make_list_row(cluster_id: int, t: Translator) -> tuple[Button, ...]:
-    return make_back_row(t, "meeting.list", cluster_id)
 
 
 def ask_start_time(
@@ -244,7 +235,7 @@ def render_draft(state: MeetingState, invited: Sequence[InvitedUnit], t: Transla
             style="primary" if state.place else "",
         ),
         button(t("Discard this draft"), "meeting.drop", meeting_id, role="link"),
-        _make_list_row(state.cluster_id, t),
+        back_button(t, "meeting.list", state.cluster_id),
     )
     asks = "" if state.place else pack("meeting.place", meeting_id)
     return compose(
@@ -341,7 +332,7 @@ def render_called_meeting(
     )
     if state.is_cancelled:
         layout, rows = mark_cancelled(layout, state, t), ((answers,),)
-    back = (*_make_list_row(state.cluster_id, t), home_button(t))
+    back = (back_button(t, "meeting.list", state.cluster_id), home_button(t))
     return compose(layout, (*rows, back), route=pack("meeting.show", meeting_id))
 
 

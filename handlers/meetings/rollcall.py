@@ -111,7 +111,7 @@ def report_presence(turn: Turn, meeting_id: int, unit_id: int, earlier_stays: in
     """Report that the person's unit is present. This also works from a letter."""
     stay = act.check_in(turn.session, turn.me, meeting_id, unit_id, earlier_stays, turn.now)
     state = _load_roll(turn, meeting_id)
-    notice = _describe_arrival(turn, state, _get_unit(state, unit_id), stay)
+    notice = _describe_arrival(turn, state, get_invited_unit(state, unit_id), stay)
     return show_attendance(turn, meeting_id).with_notice(notice)
 
 
@@ -135,7 +135,8 @@ def _describe_arrival(turn: Turn, state: Roll, unit: RollUnit, stay: Noted) -> M
     )
 
 
-def _get_unit(state: Roll, unit_id: int) -> RollUnit:
+def get_invited_unit(state: Roll, unit_id: int) -> RollUnit:
+    """Return a unit of the roll. Raises NotInvited."""
     unit = state.unit(unit_id)
     if unit is None:
         raise NotInvited
@@ -146,7 +147,7 @@ def _get_unit(state: Roll, unit_id: int) -> RollUnit:
 def confirm_departure(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
     """Ask before noting that a unit has left: the own one, or any for a keeper of the roll."""
     state = _load_roll(turn, meeting_id)
-    unit = _get_unit(state, unit_id)
+    unit = get_invited_unit(state, unit_id)
     if unit_id not in state.mine and not state.may_tick:
         raise NotKeepingRoll
     if unit.here is None or not state.going_on:
@@ -171,7 +172,7 @@ def note_departure(
         return screen
     state = _load_roll(turn, meeting_id)
     when = view.format_hour(stay.left_at, state, turn.t)
-    name = _get_unit(state, unit_id).name
+    name = get_invited_unit(state, unit_id).name
     return screen.with_notice(turn.t("🚪 Noted: %(unit)s left at %(when)s.", unit=name, when=when))
 
 
@@ -209,7 +210,7 @@ def mark_unit_present(
         turn.session, turn.me, meeting_id, unit_id, earlier_stays, turn.now
     )
     state = load_roll_as_keeper(turn, meeting_id)
-    notice = _describe_arrival(turn, state, _get_unit(state, unit_id), stay)
+    notice = _describe_arrival(turn, state, get_invited_unit(state, unit_id), stay)
     return view.render_absent_units(state, page, turn.t).with_notice(notice)
 
 
@@ -221,7 +222,7 @@ def _list_people(turn: Turn, state: Roll, unit_id: int) -> tuple[Speaker, ...]:
 def show_unit_attendance(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
     """Show one unit's stays, and ask who attends for it."""
     state = load_roll_as_keeper(turn, meeting_id)
-    unit = _get_unit(state, unit_id)
+    unit = get_invited_unit(state, unit_id)
     return unit_attendance_view.render_unit_attendance(
         state, unit, _list_people(turn, state, unit_id), turn.t
     )
@@ -231,7 +232,7 @@ def show_unit_attendance(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
 def ask_another_attendee(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
     """Ask who else attends for a unit."""
     state = load_roll_as_keeper(turn, meeting_id)
-    unit = _get_unit(state, unit_id)
+    unit = get_invited_unit(state, unit_id)
     if unit.here is None or not state.going_on:
         return show_unit_attendance(turn, meeting_id, unit_id)
     people = _list_people(turn, state, unit_id)
@@ -252,7 +253,7 @@ def choose_attendee(
     names = {person.mandate_id: person.name for person in _list_people(turn, state, unit_id)}
     name = names.get(mandate_id)
     if not name and mandate_id == unit_attendance_view.DELEGATE:
-        name = _get_unit(state, unit_id).delegate
+        name = get_invited_unit(state, unit_id).delegate
     if not name:
         raise UnknownButton
     return _save_attendee(turn, meeting_id, unit_id, presence_id, name, append=append)
@@ -272,7 +273,7 @@ def _save_attendee(
 ) -> Screen:
     act.name_guest(turn.session, turn.me, meeting_id, presence_id, name, turn.now, more=append)
     screen = show_unit_attendance(turn, meeting_id, unit_id)
-    unit = _get_unit(_load_roll(turn, meeting_id), unit_id)
+    unit = get_invited_unit(_load_roll(turn, meeting_id), unit_id)
     if presence_id not in {stay.presence_id for stay in unit.stays}:
         return screen  # somebody has just removed that stay
     return screen.with_notice(turn.t("✅ Noted: %(who)s.", who=name.strip()))
@@ -282,7 +283,7 @@ def _save_attendee(
 def confirm_stay_removal(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
     """Ask before removing a unit's latest stay from the list."""
     state = load_roll_as_keeper(turn, meeting_id)
-    unit = _get_unit(state, unit_id)
+    unit = get_invited_unit(state, unit_id)
     if not unit.stays or not state.going_on:
         return show_attendance(turn, meeting_id)
     return unit_attendance_view.confirm_attendance_removal(state, unit, unit.stays[-1], turn.t)

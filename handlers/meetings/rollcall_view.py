@@ -7,7 +7,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, ProgressBar, Status
-from handlers.navigation import home_button, make_back_row
+from handlers.navigation import back_button, home_button, make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -21,6 +21,7 @@ from handlers.screen import (
     join_lines,
     to_plain_text,
 )
+from handlers.year.layout_parts import make_rows
 from models.meetings.queries.rollcall import Roll, RollUnit, Stay
 from models.meetings.rules import can_reopen, compute_roll_call_start
 from models.meetings.tables import Reply
@@ -261,13 +262,10 @@ def render_notes(state: Roll, page: int, t: Translator) -> Screen:
         len(state.said),
         role="link",
     )
+    back = back_button(t, "rollcall.show", state.meeting_id)
     return compose(
         layout,
-        (
-            *current.turning,
-            *(((drop,),) if state.said else ()),
-            make_back_row(t, "rollcall.show", state.meeting_id),
-        ),
+        make_rows(*current.turning, drop if state.said else None, back),
         route=current.route,
         topic=cluster_topic(state.cluster_id),
         asks=pack("rollcall.said", state.meeting_id),

@@ -18,7 +18,7 @@ from handlers.screen import (
     compose,
     split_into_rows,
 )
-from handlers.year.layout_parts import list_warnings
+from handlers.year.layout_parts import list_warnings, make_rows
 from models.meetings.queries.rollcall import Roll, RollUnit, Stay
 from models.meetings.rules import split_guest_names
 from models.meetings.tables import Reply
@@ -47,26 +47,24 @@ def render_unit_attendance(
         section=state.title,
         placeholder=t("Full name") if current_stay else "",
     )
-    meeting_id, unit_id = state.meeting_id, row.unit_id
-    rows = (
+    args = (state.meeting_id, row.unit_id)
+    may_invite = state.may_run and state.going_on and row.unit_id not in state.mine
+    leave = button(t("🚪 It leaves now"), "rollcall.leaving", *args, style="primary")
+    strike = button(t("✖️ Noted by mistake"), "rollcall.striking", *args)
+    rows = make_rows(
         *(_make_name_rows(state, row, current_stay, people) if current_stay else ()),
-        *(
-            [(button(t("➕ Somebody else, too"), "rollcall.more", meeting_id, unit_id),)]
-            if has_name
-            else ()
-        ),
-        *_offer_invitation(state, row, t),
-        *_make_change_rows(state, row, t),
-        (button(t("◀️ Back to those present"), "rollcall.there", state.meeting_id, 0, role="back"),),
+        bool(has_name) and button(t("➕ Somebody else, too"), "rollcall.more", *args),
+        may_invite and button(t("Let a substitute vote"), "standin.ask", *args),
+        leave if current_stay else None,
+        strike if state.going_on and row.stays else None,
+        button(t("◀️ Back to those present"), "rollcall.there", state.meeting_id, 0, role="back"),
     )
     return compose(
         layout,
         rows,
-        route=pack("rollcall.unit", meeting_id, unit_id),
+        route=pack("rollcall.unit", *args),
         topic=cluster_topic(state.cluster_id),
-        asks=pack("rollcall.name", meeting_id, unit_id, current_stay.presence_id)
-        if current_stay
-        else "",
+        asks=pack("rollcall.name", *args, current_stay.presence_id) if current_stay else "",
     )
 
 
@@ -117,25 +115,6 @@ def _make_name_rows(
     return split_into_rows(buttons, 2)
 
 
-def _offer_invitation(state: Roll, row: RollUnit, t: Translator) -> Rows:
-    if not (state.may_run and state.going_on) or row.unit_id in state.mine:
-        return ()
-    return ((button(t("Let a substitute vote"), "standin.ask", state.meeting_id, row.unit_id),),)
-
-
-def _make_change_rows(state: Roll, row: RollUnit, t: Translator) -> Rows:
-    if not state.going_on or not row.stays:
-        return ()
-    meeting_id, unit_id = state.meeting_id, row.unit_id
-    strike = (button(t("✖️ Noted by mistake"), "rollcall.striking", meeting_id, unit_id),)
-    if row.here is None:
-        return (strike,)
-    return (
-        (button(t("🚪 It leaves now"), "rollcall.leaving", meeting_id, unit_id, style="primary"),),
-        strike,
-    )
-
-
 # -- before a change ------------------------------------------------------------------------------
 
 
@@ -149,24 +128,17 @@ def confirm_departure(
         "quorum any more until it comes back."
     )
     warning = t("⚠️ The hand entered for it in an open vote still counts.")
-    meeting_id, unit_id = state.meeting_id, row.unit_id
+    args = (state.meeting_id, row.unit_id)
     stay = (
         button(t("◀️ Stay"), "rollcall.show", state.meeting_id, style="primary")
         if is_own_unit
-        else button(t("◀️ Back"), "rollcall.unit", meeting_id, unit_id, style="primary")
+        else button(t("◀️ Back"), "rollcall.unit", *args, style="primary")
     )
-    leave = button(
-        t("🚪 Note the departure"),
-        "rollcall.leave",
-        meeting_id,
-        unit_id,
-        here.presence_id,
-        style="danger",
-    )
+    leaving = ("rollcall.leave", *args, here.presence_id)
+    leave = button(t("🚪 Note the departure"), *leaving, style="danger")
     rows = [(stay,), (leave,)]
     if has_hand and state.may_tick:
-        label = t("It left before the vote: remove its hand")
-        remove = button(label, "rollcall.leave", meeting_id, unit_id, here.presence_id, 1)
+        remove = button(t("It left before the vote: remove its hand"), *leaving, 1)
         rows = [(remove,), (leave,), (stay,)]  # both answers stay in sight on a phone
     layout = Layout(
         t("%(unit)s leaves before the end", unit=row.name),
@@ -174,9 +146,7 @@ def confirm_departure(
         entries=list_warnings([warning] if has_hand else []),
         section=state.title,
     )
-    return compose(
-        layout, tuple(rows), route=pack("rollcall.leaving", meeting_id, unit_id), is_dialog=True
-    )
+    return compose(layout, tuple(rows), route=pack("rollcall.leaving", *args), is_dialog=True)
 
 
 def confirm_attendance_removal(state: Roll, row: RollUnit, last: Stay, t: Translator) -> Screen:
@@ -190,20 +160,9 @@ def confirm_attendance_removal(state: Roll, row: RollUnit, last: Stay, t: Transl
             "history keeps what was noted, and by whom."
         ),
     )
-    meeting_id, unit_id = state.meeting_id, row.unit_id
-    rows = (
-        (button(t("◀️ Back"), "rollcall.unit", meeting_id, unit_id, style="primary"),),
-        (
-            button(
-                t("✖️ Take it out"),
-                "rollcall.strike",
-                meeting_id,
-                unit_id,
-                last.presence_id,
-                style="danger",
-            ),
-        ),
+    args = (state.meeting_id, row.unit_id)
+    rows = make_rows(
+        button(t("◀️ Back"), "rollcall.unit", *args, style="primary"),
+        button(t("✖️ Take it out"), "rollcall.strike", *args, last.presence_id, style="danger"),
     )
-    return compose(
-        layout, rows, route=pack("rollcall.striking", meeting_id, unit_id), is_dialog=True
-    )
+    return compose(layout, rows, route=pack("rollcall.striking", *args), is_dialog=True)
