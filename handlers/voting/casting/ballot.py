@@ -76,7 +76,7 @@ def show_ballot(turn: Turn, motion_id: int, unit_id: int | None = None) -> Scree
     """
     state = _load_ballot(turn, motion_id)
     if not state.takes(turn.now):
-        return _show_ended(turn, state)
+        return view.render_ended(state, turn.t, _state_outcome(turn, state))
     if unit_id is not None:
         _check_casting(turn, motion_id, unit_id)
         return _show_paper_or_receipt(turn, state, state.line(unit_id))
@@ -99,10 +99,6 @@ def send_document(turn: Turn, motion_id: int, unit_id: int | None = None) -> Scr
 
 def _load_ballot(turn: Turn, motion_id: int) -> BallotState:
     return ballot_state(turn.session, turn.me, motion_id, turn.now)
-
-
-def _show_ended(turn: Turn, state: BallotState) -> Screen:
-    return view.render_ended(state, turn.t, _state_outcome(turn, state))
 
 
 def _state_outcome(turn: Turn, state: BallotState) -> Markup:

@@ -7,7 +7,7 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.criteria.version_words import summarize_criteria_changes
-from handlers.formatting import bold
+from handlers.formatting import bold, quote
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout, Status
 from handlers.navigation import home_button, make_home_row
@@ -15,6 +15,7 @@ from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
     Button,
+    Rows,
     Screen,
     button,
     compose,
@@ -36,7 +37,6 @@ LABEL = 30
 NAMES_LENGTH = 2400
 """Characters that the names of a choice share, so that the text after them is never cut off."""
 _CITED_LENGTH = 120
-Rows = tuple[tuple[Button, ...], ...]
 
 
 def make_ballot_topic(state: BallotState) -> str:
@@ -108,8 +108,6 @@ def format_ballot_choice(state: BallotState, marks: Sequence[str], t: Translator
         return join_lines(
             *(Markup("{}. {}").format(*numbered) for numbered in enumerate(names, start=1))
         )
-    if len(names) == 1:
-        return names[0]
     return join_lines(*names)
 
 
@@ -216,7 +214,7 @@ def _describe_vote(state: BallotState, line: RollLine, t: Translator) -> Markup:
     if state.secret:
         return _format_check_code(state, line, t)
     if state.method is Method.COMMENT:
-        return Markup("<blockquote>{}</blockquote>").format(line.said)
+        return quote(line.said)
     heading = t("Present choice:") if state.state is MotionState.OPEN else t("Choice:")
     return join_lines(heading, format_ballot_choice(state, line.marks or (), t))
 

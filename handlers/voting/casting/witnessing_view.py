@@ -132,22 +132,20 @@ def _tell_titles_apart(titles: Sequence[str]) -> list[str]:
     ]
 
 
+def _map_titles(lists: Sequence[HandList], t: Translator) -> dict[int, str]:
+    titles = _tell_titles_apart([_name_list(hand_list, t) for hand_list in lists])
+    return {hand_list.motion_id: title for hand_list, title in zip(lists, titles, strict=True)}
+
+
 def list_objections(
     lists: Sequence[HandList], checksum: str, reader: WitnessReader, t: Translator
 ) -> Rows:
     """Return a button for each list that says that this one is wrong."""
-    titles = _tell_titles_apart([_name_list(hand_list, t) for hand_list in lists])
-    objections = [
-        button(
-            t("Not right: %(title)s", title=title),
-            "hands.object",
-            reader.session_id,
-            checksum,
-            hand_list.motion_id,
-        )
-        for hand_list, title in zip(lists, titles, strict=True)
-    ]
-    return split_into_rows(objections, 1)
+    args = (reader.session_id, checksum)
+    return tuple(
+        (button(t("Not right: %(title)s", title=title), "hands.object", *args, motion_id),)
+        for motion_id, title in _map_titles(lists, t).items()
+    )
 
 
 def render_provisional_lists(
@@ -213,10 +211,9 @@ def render_unwitnessed_hands(
 def ask_which_list(lists: Sequence[HandList], reader: WitnessReader, t: Translator) -> Screen:
     """Ask which of several lists is wrong."""
     args = (reader.session_id, hash_hand_lists(lists))
-    titles = _tell_titles_apart([_name_list(hand_list, t) for hand_list in lists])
     wrong = [
-        button(title, "hands.object", *args, hand_list.motion_id)
-        for hand_list, title in zip(lists, titles, strict=True)
+        button(title, "hands.object", *args, motion_id)
+        for motion_id, title in _map_titles(lists, t).items()
     ]
     back = button(t("◀️ Back"), "hands.check", reader.session_id, role="link")
     layout = Layout(t("Which vote was entered wrongly?"), section=name_witness_request(lists, t))
@@ -310,10 +307,8 @@ def _list_written(
     hand_list: HandList, reader: WitnessReader, room: int, t: Translator
 ) -> list[Markup]:
     """Name every unit with a written opinion: nobody saw it vote."""
-    answers, units = (
-        map_answers_to_labels(hand_list.method, hand_list.options, t),
-        dict[str, list[str]](),
-    )
+    answers = map_answers_to_labels(hand_list.method, hand_list.options, t)
+    units = dict[str, list[str]]()
     for unit_id, opinion in hand_list.written.items():
         answer = opinion.said or describe_raised_hand_choice(opinion.marks, answers)
         units.setdefault(answer, []).append(reader.names.get(unit_id, ""))

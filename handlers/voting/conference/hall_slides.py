@@ -48,7 +48,6 @@ from models.voting.queries.conferences.scoring_session import (
 )
 from models.voting.queries.criteria_changes import find_voted_changes
 from models.voting.queries.minutes import load_preparation
-from models.voting.queries.open_votes import OnRoll
 from models.voting.queries.results import Result, load_motion_results
 from models.voting.rules.conference import StepKind, StepProgress
 from models.voting.rules.motion import YES, Base, Method, VotingForm, read_options
@@ -259,21 +258,22 @@ def _render_open_votes(
     vote = choose_open_vote(session, on_phones, now)
     number, motion = next(x for x in enumerate(on_phones, 1) if x[1].id == vote.motion_id)
     entitled = [unit for unit in vote.roll if not unit.excluded]
-    context = [results_words.name_voting_form(vote.form, t)]
-    if len(on_phones) > 1:
-        context.append(t("Item %(number)s of %(all)s", number=number, all=len(on_phones)))
+    place = t("Item %(number)s of %(all)s", number=number, all=len(on_phones))
+    form, has_voted = results_words.name_voting_form(vote.form, t), Status(t("Has voted"), "good")
     criteria = find_voted_changes(session, motion.subject)
     change = read_score_motion(motion.subject)
     layout = Layout(
         format_title(vote.title, vote.round, t),
-        context=Markup(" · ").join(context),
+        context=join_with_dots(form, len(on_phones) > 1 and place),
         due=format_deadline(vote.closes_at, now, t),
         figure=Figure(str(vote.voted), t("/%(all)s have voted", all=len(entitled))),
         progress=ProgressBar(vote.voted, len(entitled)),
         body=describe_score_motion(change, t)
         or (criteria and summarize_criteria_changes(criteria, t, most=2))
         or _list_options(conference, motion, t),
-        entries=tuple(_render_tile(unit, t) for unit in entitled),
+        entries=tuple(
+            Entry(unit.short_name, status=has_voted if unit.voted else None) for unit in entitled
+        ),
         ends_at=vote.closes_at,
     )
     has_room = len(entitled) <= _TILES_BELOW_TABLE
@@ -308,10 +308,6 @@ def _list_options(conference: Conference, motion: Motion, t: Translator) -> str:
     if len(names) > _OPTIONS_SHOWN:
         return t("%(count)s options on the ballot", count=len(names))
     return t("On the ballot: %(names)s", names="; ".join(names)) if names else ""
-
-
-def _render_tile(unit: OnRoll, t: Translator) -> Entry:
-    return Entry(unit.short_name, status=Status(t("Has voted"), "good") if unit.voted else None)
 
 
 def _render_results(results: tuple[Result, ...], t: Translator) -> Slide:

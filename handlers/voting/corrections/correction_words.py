@@ -6,13 +6,11 @@ from markupsafe import Markup
 
 from handlers.honours.honour_words import format_honour_name
 from handlers.i18n import Translator
+from models.elections.queries.election import OFFICE_OF
 from models.voting.queries.agenda import MotionItem
 from models.voting.queries.results import NamedCorrection, ReplacedVote, Result
 from models.voting.rules.corrections import CorrectionKind
-from models.voting.rules.motion import MotionKind
 from models.voting.tables import MotionState
-
-_ELECTIONS = (MotionKind.HEAD, MotionKind.DEPUTY)
 
 
 def describe_corrections(result: Result, t: Translator) -> list[Markup]:
@@ -105,7 +103,7 @@ def _state_new_result(result: Result, named: NamedCorrection, t: Translator) -> 
     if not named.new_winners:
         return
     units = t.joined(named.new_winners)
-    if result.kind in _ELECTIONS:
+    if result.kind in OFFICE_OF:
         yield t("That vote elected %(units)s.", units=units)
     elif named.new_honour:
         honour = format_honour_name(named.new_honour, t)

@@ -4,8 +4,8 @@ from dataclasses import replace
 
 from handlers import on
 from handlers.correction_preview import Correction, preview_correction
+from handlers.documents.stored_editions import in_cluster_language
 from handlers.field_kinds import ForOthers
-from handlers.i18n import translator
 from handlers.route import pack
 from handlers.screen import Screen, button
 from handlers.turn import Turn
@@ -15,7 +15,6 @@ from handlers.voting.open_votes.opening import preview_drafts
 from handlers.voting.words import as_links, format_title
 from models.people.access import Right
 from models.people.queries.consent import needs_second_office
-from models.people.tables import Cluster
 from models.shared.refusals import ReasonNeeded, UnknownButton
 from models.shared.text import checked_reason
 from models.voting.actions.corrections.cancelling import cancel_votes
@@ -64,7 +63,7 @@ def ask_void_reason(
     if motion is None:
         return follow_vote(turn, motion_id)
     reason = _read_reason(turn, motion_id)
-    t = translator(turn.session.get_one(Cluster, motion.cluster_id).locale)
+    t = in_cluster_language(turn, motion.cluster_id).t
     if was_mistake and not reason:
         reason = t("The vote was opened by mistake").unescape()
     if late_unit_id and not reason:

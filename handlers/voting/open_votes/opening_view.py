@@ -29,7 +29,7 @@ from handlers.voting.open_votes.opening_warnings import list_warning_rows, needs
 from handlers.voting.voters_view import list_voter_lines
 from handlers.voting.words import (
     describe_voting_duration,
-    format_title,
+    format_numbered_title,
     format_vote_number,
     list_agenda_and_home_links,
     make_choice_button,
@@ -55,11 +55,7 @@ def render_preview(
 ) -> Screen:
     """Show what would be opened; if units cannot vote on it, say so first and offer remedies."""
     chosen, session_id = plan.list_chosen(state), state.session_id
-    short = (
-        []
-        if needs_roll_call(state, chosen)
-        else [draft for draft in chosen if state.is_short(draft)]
-    )
+    short = [] if needs_roll_call(state, chosen) else list(filter(state.is_short, chosen))
     layout = _lay_out_plan(state, plan, now, t, is_short=bool(short))
     if short:
         layout, rows = _add_warning(layout, state, short, t), _list_remedies(state, plan, short, t)
@@ -94,9 +90,7 @@ def _lay_out_plan(
     listed, hidden = chosen[:MOTIONS_SHOWN], len(chosen) - MOTIONS_SHOWN
     entries = [
         Entry(
-            Markup("{}. {}").format(
-                format_vote_number(draft), format_title(draft.title, draft.round, t, TITLE)
-            ),
+            format_numbered_title(draft, draft.title, draft.round, t, TITLE),
             note=name_form_in_sentence(draft.form, t),
         )
         for draft in listed
@@ -105,6 +99,9 @@ def _lay_out_plan(
         entries.append(
             Entry(t.n("… and %(count)s more motion", "… and %(count)s more motions", hidden))
         )
+    voters = t(
+        "%(voting)s/%(all)s units have somebody who votes", voting=state.voters, all=entitled
+    )
     rules = join_lines(
         *(
             Markup("{}. {}").format(
@@ -113,8 +110,8 @@ def _lay_out_plan(
             )
             for draft in listed
         ),
-        *_describe_quorums(state, chosen, t),
-        not (is_short or _is_all_paper(chosen)) and _count_voters(state, t),
+        *dict.fromkeys(_describe_quorum(state, draft, t) for draft in chosen),
+        not (is_short or _is_all_paper(chosen)) and voters,
     )
     return Layout(
         t("To be opened: %(count)s/%(all)s motions", count=len(chosen), all=len(state.drafts))
@@ -189,29 +186,10 @@ def _describe_closing(plan: OpeningPlan, now: datetime, t: Translator) -> Markup
     return t("⏰ Open until <b>%(when)s</b>", when=closes_at)
 
 
-def _describe_quorums(
-    state: Opening, chosen: Sequence[MotionToOpen], t: Translator
-) -> list[Markup]:
-    """Describe the quorums, once for all motions that have the same."""
-    entitled = len(state.units)
-    sentences: dict[str, Markup] = {}
-    for draft in chosen:
-        on_presence = draft.terms.quorum_on is QuorumOn.PRESENCE
-        line = (
-            describe_presence(draft.terms, state.present, entitled, t)
-            if on_presence
-            else describe_required_turnout(draft.terms, entitled, t)
-        )
-        sentences.setdefault(str(line), line)
-    return list(sentences.values())
-
-
-def _count_voters(state: Opening, t: Translator) -> Markup:
-    return t(
-        "%(voting)s/%(all)s units have somebody who votes",
-        voting=state.voters,
-        all=len(state.units),
-    )
+def _describe_quorum(state: Opening, draft: MotionToOpen, t: Translator) -> Markup:
+    if draft.terms.quorum_on is QuorumOn.PRESENCE:
+        return describe_presence(draft.terms, state.present, len(state.units), t)
+    return describe_required_turnout(draft.terms, len(state.units), t)
 
 
 # -- its buttons ----------------------------------------------------------------------------------

@@ -1,6 +1,6 @@
 """What the head should know before votes are opened."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime
 
@@ -60,10 +60,8 @@ def list_warning_rows(
     state: Opening, chosen: Sequence[MotionToOpen], now: datetime, t: Translator
 ) -> list[Entry]:
     """Return the warnings as rows; those that can be repaired lead there."""
-    agenda, voters = (
-        pack("agenda.show", state.session_id, 0),
-        pack("agenda.voters", state.session_id, 0),
-    )
+    agenda = pack("agenda.show", state.session_id, 0)
+    voters = pack("agenda.voters", state.session_id, 0)
     rows = list_absent_voter_rows(state.absent_voters, t)
     for sentence in list_warnings(state, chosen, now, t):
         row = Entry(sentence.removeprefix("⚠️ "), warns=True)
@@ -98,23 +96,21 @@ def _warn_of_paper(chosen: Sequence[MotionToOpen], t: Translator) -> list[Markup
 
 def _warn_of_roll_call(
     state: Opening, chosen: Sequence[MotionToOpen], t: Translator
-) -> list[Markup]:
-    if not needs_roll_call(state, chosen):
-        return []
+) -> Iterator[Markup]:
+    places = [format_vote_number(draft) for draft in chosen if _lacks_presence(state, draft)]
+    if not places:
+        return
     if state.meeting_id is None:
-        return [
-            t(
-                "⚠️ These motions count the units present, but the session belongs to no meeting: "
-                "%(places)s. Please change their quorum or their rule for absent units, or leave "
-                "them out.",
-                places=t.joined(
-                    [format_vote_number(draft) for draft in chosen if _lacks_presence(state, draft)]
-                ),
-            )
-        ]
-    if not state.roll_called:
-        return [t("⚠️ Roll has not been called; please open the roll call first.")]
-    return [t("⚠️ Too few units are present; please continue the roll call.")]
+        yield t(
+            "⚠️ These motions count the units present, but the session belongs to no meeting: "
+            "%(places)s. Please change their quorum or their rule for absent units, or leave "
+            "them out.",
+            places=t.joined(places),
+        )
+    elif not state.roll_called:
+        yield t("⚠️ Roll has not been called; please open the roll call first.")
+    else:
+        yield t("⚠️ Too few units are present; please continue the roll call.")
 
 
 def _warn_of_missing_voters(
@@ -144,49 +140,38 @@ def _ask_for_proxies(state: Opening, t: Translator) -> list[Markup]:
 
 def _warn_of_few_units(
     state: Opening, chosen: Sequence[MotionToOpen], t: Translator
-) -> list[Markup]:
+) -> Iterator[Markup]:
     secret = any(draft.form is not VotingForm.OPEN for draft in chosen)
-    if not secret or len(state.units) >= FEW:
-        return []
-    return [
-        t.n(
+    if secret and len(state.units) < FEW:
+        yield t.n(
             "⚠️ With only %(count)s unit it may be possible to infer who chose what.",
             "⚠️ With only %(count)s units it may be possible to infer who chose what.",
             len(state.units),
         )
-    ]
 
 
-def _warn_of_both_offices(chosen: Sequence[MotionToOpen], t: Translator) -> list[Markup]:
+def _warn_of_both_offices(chosen: Sequence[MotionToOpen], t: Translator) -> Iterator[Markup]:
     """Warn that two elections opened together may give one unit both offices."""
     heads, deputies = (
         {unit_id for draft in chosen if draft.kind is kind for unit_id in draft.units}
         for kind in (MotionKind.HEAD, MotionKind.DEPUTY)
     )
-    if not heads & deputies:
-        return []
-    return [
-        t(
+    if heads & deputies:
+        yield t(
             "⚠️ Units stand for head and for deputy: the deputy is best elected once the head has "
             "been."
         )
-    ]
 
 
 def _warn_of_expired_rules(
     chosen: Sequence[MotionToOpen], now: datetime, t: Translator
-) -> list[Markup]:
-    today = local_date(now)
-    warnings = []
+) -> Iterator[Markup]:
     for draft in chosen:
         preset = PRESETS.get(draft.terms.preset)
-        if preset is not None and not preset.holds(today):
-            warnings.append(
-                t(
-                    "⚠️ Motion %(place)s: the rule behind its majority (%(source)s) is not in force "
-                    "today. Please confirm the majority.",
-                    place=format_vote_number(draft),
-                    source=preset.source,
-                )
+        if preset is not None and not preset.holds(local_date(now)):
+            yield t(
+                "⚠️ Motion %(place)s: the rule behind its majority (%(source)s) is not in force "
+                "today. Please confirm the majority.",
+                place=format_vote_number(draft),
+                source=preset.source,
             )
-    return warnings

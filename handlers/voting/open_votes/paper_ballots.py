@@ -15,6 +15,7 @@ from handlers.voting.open_votes import opening
 from handlers.voting.open_votes.opening_plan import get_vote_opening_plan
 from handlers.voting.papers.printed_ballots import print_ballots
 from handlers.voting.words import format_title
+from handlers.year.layout_parts import make_rows
 from models.people.access import Right
 from models.voting.actions.voters.missing_voters import move_drafts_to_paper
 from models.voting.queries.agenda import load_agenda
@@ -114,13 +115,9 @@ def write_agreement_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | No
     if not (state.state is MotionState.OPEN and state.agreed and state.may_run):
         return None
     body = join_lines(t("The tellers' counts agree"), state.lacks_quorum and t("Too few votes"))
-    rows = (
-        (
-            button(
-                t("⏹ End the vote by this count"), "voting.count", state.motion_id, style="primary"
-            ),
-        ),
-        (button(t("Details"), "tellers.show", state.motion_id, role="link"),),
+    rows = make_rows(
+        button(t("⏹ End the vote by this count"), "voting.count", state.motion_id, style="primary"),
+        button(t("Details"), "tellers.show", state.motion_id, role="link"),
     )
     return compose(
         Layout(format_title(state.title, state.round, t), body=body),

@@ -22,7 +22,6 @@ from handlers.screen import (
     button,
     compose,
     join_lines,
-    split_into_rows,
     to_plain_text,
 )
 from handlers.voting.majority_words import describe_current_quorum, describe_required_majority
@@ -38,7 +37,7 @@ from handlers.voting.words import (
     name_form_in_sentence,
     name_voting_form,
 )
-from handlers.year.layout_parts import list_warnings
+from handlers.year.layout_parts import list_warnings, make_rows
 from models.shared.topic_names import group_topic, turnout_topic
 from models.voting.queries.open_votes import OnRoll, VoteBoard, VoteProgress
 from models.voting.queries.results import Result
@@ -321,11 +320,8 @@ def list_next_steps(
             if is_reminded and not steps:  # it would be refused, so it is no main button
                 return ((replace(remind, role="link"),),)
             steps.append(remind)
-    first = [replace(step, style="primary") for step in steps[:1]]
-    return (
-        *split_into_rows(first, 1),
-        *split_into_rows([replace(step, role="link") for step in steps[1:]], 2),
-    )
+    main = replace(steps[0], style="primary") if steps else None
+    return make_rows(main, *as_links(*steps[1:]))
 
 
 def _list_hand_steps(state: VoteBoard, t: Translator) -> list[Button]:
@@ -348,7 +344,8 @@ def _list_hand_steps(state: VoteBoard, t: Translator) -> list[Button]:
 def _list_other_actions(state: VoteBoard, now: datetime, t: Translator) -> Rows:
     """List the links to written opinions, more time, an early end and voiding."""
     progress, links = state.progress, dict[str, str]()
-    if state.may_prepare and progress.form is VotingForm.OPEN and _takes_written(progress):
+    takes_written = progress.form is VotingForm.OPEN and progress.terms.absent is not Absent.NONE
+    if state.may_prepare and takes_written:
         links["tellers.written"] = t("📄 Written opinions")
     if state.may_run and progress.takes_votes(now) and progress.form is not VotingForm.PAPER:
         links["voting.more"] = t("⏰ More time")
@@ -356,13 +353,7 @@ def _list_other_actions(state: VoteBoard, now: datetime, t: Translator) -> Rows:
             links["voting.ending"] = t("End early")
     if state.may_run:
         links["voting.voiding"] = t("Cancel the vote")
-    return split_into_rows(
-        [button(label, to, progress.motion_id, role="link") for to, label in links.items()], 2
-    )
-
-
-def _takes_written(progress: VoteProgress) -> bool:
-    return progress.terms.absent is not Absent.NONE
+    return as_links(*(button(label, to, progress.motion_id) for to, label in links.items()))
 
 
 def _list_board_exits(progress: VoteProgress, t: Translator) -> tuple[Button, ...]:
@@ -436,13 +427,13 @@ def render_open_votes(
     )
     on_paper = [vote for vote in open_now if vote.form is VotingForm.PAPER and may_vote]
     style = "" if to_end or casting else "primary"
-    rows = (
-        *(((end,),) if to_end else ()),
+    rows = make_rows(
+        end if to_end else None,
         *(
-            (button(t("Count of paper ballots"), "tellers.show", vote.motion_id, style=style),)
+            button(t("Count of paper ballots"), "tellers.show", vote.motion_id, style=style)
             for vote in on_paper[:1]
         ),
-        *(((cast,),) if casting else ()),
+        cast if casting else None,
         *current_page.turning,
         *as_links(results if ended_count else None),
         list_agenda_and_home_links(session_id, t),

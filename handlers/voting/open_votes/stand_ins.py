@@ -6,7 +6,7 @@ from functools import partial
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.field_kinds import OwnValue, is_name
-from handlers.meetings.rollcall import load_roll_as_keeper
+from handlers.meetings.rollcall import get_invited_unit, load_roll_as_keeper
 from handlers.people.invitation_files import find_ways_in
 from handlers.people.invitation_slips import render_qr_picture
 from handlers.people.representatives import load_managed_seat
@@ -16,7 +16,6 @@ from handlers.voting.open_votes import stand_ins_view as view
 from handlers.voting.open_votes.absent_voters import make_back_button, show_absent_voter
 from models.meetings.queries.meeting import meeting_for
 from models.meetings.queries.rollcall import Roll, RollUnit
-from models.meetings.refusals import NotInvited
 from models.meetings.rules import list_guest_names
 from models.people.access import Right
 from models.people.queries.consent import list_waiting
@@ -35,9 +34,7 @@ def _load_roll(turn: Turn, meeting_id: int) -> Roll:
 def _load_candidates(turn: Turn, meeting_id: int, unit_id: int) -> tuple[RollUnit, list[str]]:
     """Return a unit, and who may have come for it: its guests first, and none of its leaders."""
     state = _load_roll(turn, meeting_id)
-    unit = state.unit(unit_id)
-    if unit is None:
-        raise NotInvited
+    unit = get_invited_unit(state, unit_id)
     people = list_representatives(turn.session, state.cluster_id, turn.today, unit_id=unit_id)
     leaders = {person.name for person in people if person.role == Role.LEADER}
     guests = list_guest_names(unit.here.name if unit.here else unit.delegate)

@@ -11,6 +11,7 @@ from handlers.navigation import back_button, make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, join_lines, split_into_rows
+from handlers.year.layout_parts import make_rows
 from models.meetings.queries.rollcall import Roll, RollUnit
 from models.people.queries.members import Speaker
 
@@ -97,13 +98,9 @@ def render_code(
     layout = Layout(
         t("Show this code to comrade %(name)s only.", name=name), section=t("Roll call")
     )
-    rows = (
-        (Button(str(t("Continue")), to=back.to, style="primary"),),
-        (
-            button(
-                t("Correct the name"), "standin.rename", *args, hash_person_name(name), role="link"
-            ),
-        ),
+    rows = make_rows(
+        Button(str(t("Continue")), to=back.to, style="primary"),
+        button(t("Correct the name"), "standin.rename", *args, hash_person_name(name), role="link"),
     )
     return compose(
         layout, rows, route=pack("standin.code", *args, speaker.mandate_id), is_dialog=True

@@ -33,8 +33,8 @@ from handlers.voting.outcome.results_view import (
 from handlers.voting.outcome.results_words import describe_outcome
 from handlers.voting.outcome.tie_break_lots_view import format_drawn_number, make_confirm_button
 from handlers.voting.words import format_vote_number
+from models.elections.queries.election import OFFICE_OF
 from models.voting.queries.results import Result, SessionResults
-from models.voting.rules.motion import MotionKind
 from models.voting.tables import MotionState
 
 # -- results letters ------------------------------------------------------------------------------
@@ -55,13 +55,10 @@ def render_results_letter(
 ) -> Screen:
     """Render one letter for all votes that were opened together; `shares`: for an organiser."""
     only = results[0] if len(results) == 1 else None
-    link = (
-        button(t("📊 See the results"), "results.show", only.motion_id, style="primary")
-        if only
-        else button(
-            t("📊 See the results"), "results.list", session_results.session_id, 0, style="primary"
-        )
-    )
+    label = t("📊 See the results")
+    link = button(label, "results.list", session_results.session_id, 0, style="primary")
+    if only:
+        link = button(label, "results.show", only.motion_id, style="primary")
     minutes = offer_minutes(only, t) if only else ()
     rows = ((link,), *minutes, (make_share_button(session_results, t),)) if shares else ((link,),)
     return compose(
@@ -188,7 +185,7 @@ def _sum_up_results(results: Sequence[Result], t: Translator) -> Markup:
 
 
 def _sum_up_result(result: Result, t: Translator, *, is_alone: bool) -> Markup:
-    is_election = result.kind in (MotionKind.HEAD, MotionKind.DEPUTY)
+    is_election = result.kind in OFFICE_OF
     if is_election and result.passed and not (result.standing_correction or result.is_provisional):
         return describe_outcome(result, translator(t.locale))  # the elected unit may be named
     verdict = name_verdict(result, t).label

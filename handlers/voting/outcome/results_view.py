@@ -1,6 +1,6 @@
 """Screens with the results of one vote or of a whole session."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -9,7 +9,7 @@ from markupsafe import Markup
 from handlers.formatting import bold
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout, ProgressBar, Status
-from handlers.navigation import home_button, list_ways_back
+from handlers.navigation import list_ways_back
 from handlers.paging import Page, select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -33,6 +33,8 @@ from handlers.voting.outcome.hands_words import (
 )
 from handlers.voting.outcome.result_sentence import state_result_and_sequel
 from handlers.voting.words import as_links, format_vote_number
+from handlers.year.layout_parts import make_rows
+from models.elections.queries.election import OFFICE_OF
 from models.shared.topic_names import ballot_topic
 from models.voting.queries.minutes import NumberedPaper
 from models.voting.queries.results import Named, NamedVote, Result, SessionResults
@@ -291,8 +293,7 @@ def _describe_option(result: Result, count: Count, key: str, room: int, t: Trans
 
 def _describe_terms(result: Result, t: Translator) -> Markup:
     """Describe the quorum, thresholds and tie-break that were declared, with their numbers."""
-    count = result.count
-    has_threshold = count is not None and result.method not in (Method.RANK, Method.COMMENT)
+    has_threshold = result.method not in (Method.RANK, Method.COMMENT)
     needed = results_words.describe_thresholds(result, t) if has_threshold else []
     return join_lines(
         results_words.describe_quorum(result, t),
@@ -312,46 +313,32 @@ def _format_own_fingerprints(reader: ResultsReader, t: Translator) -> Markup:
 
 
 def _list_buttons(result: Result, reader: ResultsReader, t: Translator) -> Rows:
-    rows: list[tuple[Button, ...]] = []
     step = _make_next_step_button(result, t) if reader.runs else None
-    lot = _make_lot_button(result, t)
     if step and result.keeps_earlier_result:
-        rows += as_links(replace(step, style=""))
-    elif step:
-        rows.append((step,))
-    if lot:
-        rows.append((lot,))
+        step = replace(step, style="", role="link")
     correction = result.standing_correction
-    if correction and correction.new_motion_id:
-        rows += as_links(button(t("See the new result"), "results.show", correction.new_motion_id))
-    rows += offer_minutes(result, t) if reader.prepares else ()
-    rows += as_links(reader.revote)
+    new_id = correction.new_motion_id if correction else None
+    all_results = button(t("📊 All results"), "results.list", result.session_id, 0)
+    return make_rows(
+        step,
+        _make_lot_button(result, t),
+        button(t("See the new result"), "results.show", new_id, role="link") if new_id else None,
+        *(offer_minutes(result, t) if reader.prepares else ()),
+        *as_links(reader.revote),
+        *(replace(detail, role="menu") for detail in _list_detail_buttons(result, reader, t)),
+        list_ways_back(all_results, t),
+    )
+
+
+def _list_detail_buttons(result: Result, reader: ResultsReader, t: Translator) -> Iterator[Button]:
     if result.count and result.form is VotingForm.OPEN:
         comment = result.method is Method.COMMENT
         label = t("💬 Opinions by unit") if comment else t("👥 Who voted how")
-        rows.append((button(label, "results.votes", result.motion_id, 0, role="menu"),))
+        yield button(label, "results.votes", result.motion_id, 0)
     if reader.has_hand:
-        label = t("How my unit was counted")
-        rows.append((button(label, "hands.counted", result.session_id, role="menu"),))
+        yield button(t("How my unit was counted"), "hands.counted", result.session_id)
     if result.count and result.form is VotingForm.SECRET and _has_marks(result):
-        rows.append(
-            (
-                button(
-                    t("🔎 Check marks of all units"),
-                    "results.prints",
-                    result.motion_id,
-                    0,
-                    role="menu",
-                ),
-            )
-        )
-    rows.append(
-        (
-            button(t("📊 All results"), "results.list", result.session_id, 0, role="back"),
-            home_button(t),
-        )
-    )
-    return tuple(rows)
+        yield button(t("🔎 Check marks of all units"), "results.prints", result.motion_id, 0)
 
 
 def _has_marks(result: Result) -> bool:
@@ -389,7 +376,7 @@ def _make_repeat_button(result: Result, t: Translator) -> Button:
 
 
 def _make_follow_up_button(result: Result, t: Translator) -> Button | None:
-    if result.kind in (MotionKind.HEAD, MotionKind.DEPUTY):
+    if result.kind in OFFICE_OF:
         label = t("See the election") if result.has_term else t("🏛 Record the term of office")
         return button(label, "election.show", result.motion_id, style="primary")
     if result.honour is not None:

@@ -10,6 +10,7 @@ from handlers.i18n import Translator
 from handlers.voting.corrections.correction_words import name_standing_correction
 from handlers.voting.majority_words import format_share
 from models.criteria.rules.settings import Honour
+from models.elections.queries.election import OFFICE_OF
 from models.people.tables import Office
 from models.voting.queries.results import Result
 from models.voting.rules.motion import (
@@ -18,7 +19,6 @@ from models.voting.rules.motion import (
     YES,
     Base,
     Method,
-    MotionKind,
     Op,
     QuorumOn,
     Threshold,
@@ -164,7 +164,6 @@ def describe_quorum(result: Result, t: Translator) -> Markup:
 # The outcome of a vote in words, on screens and papers alike.
 
 
-_OFFICES = {MotionKind.HEAD: Office.HEAD, MotionKind.DEPUTY: Office.DEPUTY}
 BY_HEAD = "by_head:"
 PROPOSING = ("đề nghị tặng ", "đề nghị ", "propose ")
 _RESOLVING = ("thông qua ", "đề nghị ", "bầu ", "suy tôn ")
@@ -249,7 +248,7 @@ def _describe_success(result: Result, t: Translator) -> Markup:
     cluster, names = result.cluster_name, result.by_name(result.elected)
     if result.method is Method.RANK:
         return _describe_order(result, t)
-    if result.kind in _OFFICES:
+    if result.kind in OFFICE_OF:
         return _describe_election(result, t)
     units = names if result.method is Method.CHOOSE else [result.unit.name] if result.unit else []
     if result.honour is not None and units:
@@ -273,7 +272,7 @@ def _describe_order(result: Result, t: Translator) -> Markup:
 def _describe_election(result: Result, t: Translator) -> Markup:
     params = {
         "units": t.joined(result.by_name(result.elected)),
-        "office": office_name(_OFFICES[result.kind], result.cluster_kind, t),
+        "office": office_name(OFFICE_OF[result.kind], result.cluster_kind, t),
         "year": result.office_year,
     }
     if result.is_remote or result.is_preparatory:
@@ -355,12 +354,9 @@ def _describe_undecided_options(result: Result, count: Count, names: str, t: Tra
     if count.further == "second_round":
         return t("A second round between %(names)s follows.", names=names)
     if not count.tied:
-        is_incomplete = count.seats_left and result.elected
-        return (
-            t("Options left to choose: %(count)s.", count=count.seats_left)
-            if is_incomplete
-            else Markup()
-        )
+        if count.seats_left and result.elected:
+            return t("Options left to choose: %(count)s.", count=count.seats_left)
+        return Markup()
     consequence = {
         TieStep.RUN_OFF.value: t("these options are voted on again."),
         TieStep.LOT.value: t("a lot in public decides between them."),
@@ -410,7 +406,7 @@ def abbreviate_outcome(result: Result, t: Translator) -> Markup:
     if result.method is Method.COMMENT:
         return t.n("%(count)s opinion", "%(count)s opinions", result.count.sizes.cast)
     if result.method is Method.APPROVE:
-        return _format_verdict_with_votes(result, t) if not result.few else _name_verdict(result, t)
+        return _abbreviate_approval(result, result.count, t)
     return _abbreviate_choice(result, result.count, t)
 
 
@@ -442,7 +438,7 @@ def punctuate_title(title: str) -> Markup:
 
 
 def _name_verdict(result: Result, t: Translator) -> Markup:
-    if result.kind in _OFFICES and result.options:
+    if result.kind in OFFICE_OF and result.options:
         unit = result.names[result.options[0].key].short_name
         if result.passed:
             return t("%(unit)s is elected", unit=unit)
@@ -452,15 +448,12 @@ def _name_verdict(result: Result, t: Translator) -> Markup:
     return t("adopted") if result.passed else t("not adopted")
 
 
-def _format_verdict_with_votes(result: Result, t: Translator) -> Markup:
-    count = result.count
-    votes = count.votes.get(YES, 0) if count else 0
-    verdict = t(
-        "%(verdict)s, %(votes)s/%(size)s votes",
-        verdict=_name_verdict(result, t),
-        votes=votes,
-        size=get_base_size(result),
-    )
+def _abbreviate_approval(result: Result, count: Count, t: Translator) -> Markup:
+    verdict = _name_verdict(result, t)
+    if result.few:
+        return verdict
+    figures = {"votes": count.votes.get(YES, 0), "size": get_base_size(result)}
+    verdict = t("%(verdict)s, %(votes)s/%(size)s votes", verdict=verdict, **figures)
     return Markup(", ").join(filter(None, (verdict, name_missed_majority(result, t))))
 
 

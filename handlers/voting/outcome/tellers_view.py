@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from string import ascii_uppercase
 from typing import Any
 
 from markupsafe import Markup
@@ -19,11 +20,11 @@ from handlers.screen import (
     compose,
     join_lines,
     join_paragraphs,
-    split_into_rows,
     to_plain_text,
 )
 from handlers.voting.majority_words import describe_required_turnout
-from handlers.voting.words import format_title, list_agenda_and_home_links
+from handlers.voting.words import as_links, format_title, list_agenda_and_home_links
+from handlers.year.layout_parts import make_rows
 from models.shared.topic_names import turnout_topic
 from models.voting.queries.tellers import TELLERS, PaperCounts
 from models.voting.refusals import CountsDoNotAddUp
@@ -107,8 +108,9 @@ def render_counts(state: PaperCounts, t: Translator) -> Screen:
         footnote=_describe_order(state, 0, t) if awaits_mine else "",
         details=Details(t("Voting rules"), rules),
     )
+    result = button(t("📊 Results"), "results.show", motion_id, style="primary")
     rows = (
-        *(_list_actions(state, t) if is_open else _link_result(state, t)),
+        *(_list_actions(state, t) if is_open else make_rows(result)),
         *_list_links(state, t),
         list_agenda_and_home_links(state.session_id, t),
     )
@@ -152,29 +154,24 @@ def _list_links(state: PaperCounts, t: Translator) -> Rows:
         links.append(button(t("▶️ Count the next motion"), "tellers.show", state.next_id))
     if state.may_print and state.state is MotionState.OPEN:
         links.append(button(t("Print the ballots"), "voting.ballots", state.session_id))
-    return split_into_rows([replace(link, role="link") for link in links], 2)
+    return as_links(*links)
 
 
 def _describe_counts(state: PaperCounts, t: Translator) -> Markup:
     if not state.counts:
         return Markup()
-    shown = [count for count in state.counts if count.numbers is not None][:TELLERS_SHOWN]
     tellers = [
         t(
             "%(letter)s: %(name)s (%(unit)s)",
-            letter=_label_teller(number),
+            letter=ascii_uppercase[number],
             name=count.name,
             unit=count.unit,
         )
         for number, count in enumerate(state.counts[:TELLERS_SHOWN])
     ]
-    if not shown:
+    if all(count.numbers is None for count in state.counts):
         return join_lines(t("Counts have been entered by:"), *tellers)
     return join_paragraphs(join_lines(*tellers), _describe_next_step(state, t))
-
-
-def _label_teller(number: int) -> str:
-    return chr(ord("A") + number)
 
 
 def _compare_counts(state: PaperCounts, t: Translator) -> tuple[parts.Entry, ...]:
@@ -214,10 +211,6 @@ def _list_actions(state: PaperCounts, t: Translator) -> Rows:
     return tuple(rows)
 
 
-def _link_result(state: PaperCounts, t: Translator) -> Rows:
-    return ((button(t("📊 Results"), "results.show", state.motion_id, style="primary"),),)
-
-
 # -- one's own ------------------------------------------------------------------------------------
 
 
@@ -240,9 +233,15 @@ def render_count_entry(state: PaperCounts, counts: Sequence[int], t: Translator)
         if complete
         else _describe_order(state, len(counts), t),
     )
-    rows = (
-        *(_offer_confirmation(state, counts, t) if complete else _offer_numbers(state, counts)),
-        *_offer_undo(state, counts, t),
+    confirm = button(t("✅ Confirm my count"), "tellers.put", state.motion_id, style="primary")
+    undo = (
+        button(t("↩️ The line before"), "tellers.undo", state.motion_id, len(counts) - 1),
+        button(t("🔁 From the beginning"), "tellers.undo", state.motion_id, 0),
+    )
+    rows = make_rows(
+        complete and not find_count_error(state, counts) and confirm,
+        not complete and _offer_numbers(state, counts),
+        *(as_links(*undo) if counts else ()),
         list_ways_back(button(t("◀️ Back"), "tellers.show", state.motion_id), t),
     )
     return compose(
@@ -274,7 +273,7 @@ def _ask_confirmation(state: PaperCounts, numbers: Sequence[int], t: Translator)
     return t("Are all numbers right?")
 
 
-def _offer_numbers(state: PaperCounts, numbers: Sequence[int]) -> Rows:
+def _offer_numbers(state: PaperCounts, numbers: Sequence[int]) -> tuple[Button, ...]:
     """Offer the likely numbers for the next line as buttons."""
     line, likely = len(numbers), list[int]()
     name = state.lines[line]
@@ -284,25 +283,7 @@ def _offer_numbers(state: PaperCounts, numbers: Sequence[int]) -> Rows:
         likely = [numbers[0]]
     elif name in (INVALID, WRITTEN, BLANK):
         likely = [0]
-    row = tuple(
+    return tuple(
         button(str(number), "tellers.say", state.motion_id, line, number, role="choice")
         for number in dict.fromkeys(likely)
-    )
-    return (row,) if row else ()
-
-
-def _offer_confirmation(state: PaperCounts, numbers: Sequence[int], t: Translator) -> Rows:
-    if find_count_error(state, numbers):
-        return ()
-    return ((button(t("✅ Confirm my count"), "tellers.put", state.motion_id, style="primary"),),)
-
-
-def _offer_undo(state: PaperCounts, numbers: Sequence[int], t: Translator) -> Rows:
-    if not numbers:
-        return ()
-    back = button(
-        t("↩️ The line before"), "tellers.undo", state.motion_id, len(numbers) - 1, role="link"
-    )
-    return (
-        (back, button(t("🔁 From the beginning"), "tellers.undo", state.motion_id, 0, role="link")),
     )

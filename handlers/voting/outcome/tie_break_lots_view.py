@@ -43,13 +43,6 @@ def format_drawn_number(result: Result, t: Translator) -> Markup:
     return t("Drawn: <b>%(drawn)s</b>", drawn=lot.drawn) if lot and lot.drawn else Markup()
 
 
-def _explain_order(t: Translator) -> Markup:
-    return t(
-        "The order is that of the SHA-256 of commitment, number and option, one below the "
-        "other: anyone can work it out again."
-    )
-
-
 def make_confirm_button(result: Result, mark: str, t: Translator) -> Button:
     """Make the button with which a second person confirms the drawn number."""
     label = t("✅ This is what was drawn")
@@ -104,11 +97,15 @@ def _add_next_step(layout: Layout, result: Result, t: Translator, *, runs: bool)
     if lot is None:
         return replace(layout, body=t("The head of the cluster names the public source first."))
     if lot.confirmed:
+        order = t(
+            "The order is that of the SHA-256 of commitment, number and option, one below the "
+            "other: anyone can work it out again."
+        )
         return replace(
             layout,
             status=Status(t("The result is in"), "good"),
             body=join_paragraphs(bold(results_words.describe_outcome(result, t)), layout.body),
-            details=Details(t("Details of the count"), _explain_order(t)),
+            details=Details(t("Details of the count"), order),
         )
     if lot.drawn:
         question = join_lines(

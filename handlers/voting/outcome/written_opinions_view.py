@@ -204,10 +204,8 @@ def _list_choices(
     if state.method is Method.COMMENT:
         return (), ()
     names, ranks = label_choices(state, t), state.method is Method.RANK
-    keys, args = (
-        [key for key in names if not (ranks and key in entry.marks)],
-        (state.motion_id, entry.unit_id),
-    )
+    keys = [key for key in names if not (ranks and key in entry.marks)]
+    args = (state.motion_id, entry.unit_id)
     current_page = select_page(keys, page, PER_PAGE, "tellers.fill", *args)
     choices = tuple(
         parts.Entry(

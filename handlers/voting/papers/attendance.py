@@ -50,8 +50,7 @@ def add_attendance(paper: Official, state: Minutes, part: str, t: Translator) ->
         paper.say(t("Absent: %(units)s.", units=absent))
     paper.say(capitalise(describe_meeting_quorum(roll, t)))
     if arrivals := _list_arrivals_after_first_vote(state, t):
-        sentence = t("Arrived after voting had begun: %(units)s.", units="; ".join(arrivals))
-        paper.say(sentence)
+        paper.say(t("Arrived after voting had begun: %(units)s.", units="; ".join(arrivals)))
 
 
 def _list_arrivals_after_first_vote(state: Minutes, t: Translator) -> list[str]:

@@ -183,8 +183,9 @@ def _add_terms(paper: Official, result: Result, t: Translator) -> None:
     needed = _list_majorities(result, t)
     if needed and result.method not in (Method.RANK, Method.COMMENT):
         source = result.terms.source
-        by = f" ({to_paper_text(t('by %(source)s', source=source))})" if source else ""
-        paper.point(t("Needed to pass:"), f"{'; '.join(needed)}{by}.")
+        by = to_paper_text(t("by %(source)s", source=source)) if source else ""
+        majority = "; ".join(needed) + (f" ({by})" if by else "")
+        paper.point(t("Needed to pass:"), f"{majority}.")
     if tie := to_paper_text(results_words.describe_tie_break(result, t)):
         paper.point(t("Equal votes:"), f"{tie} {_describe_lot(result, t)}".strip())
 
