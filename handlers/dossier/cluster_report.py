@@ -84,12 +84,8 @@ def build_cluster_report_paper(
     ]
     if table:
         ranking = partial(write_ranking, table=table, before=before, mid_year=mid_year, t=t)
-        results.append(
-            (
-                t("Results by part of the criteria"),
-                partial(write_scores_by_criteria_part, table=table, t=t),
-            )
-        )
+        by_part = partial(write_scores_by_criteria_part, table=table, t=t)
+        results.append((t("Results by part of the criteria"), by_part))
         results.append((t("Points and ranking") if table.ranked else t("Points awarded"), ranking))
     results.append((t("Honours that are proposed"), bind(_write_honours)))
     sections: list[Section] = [

@@ -48,10 +48,6 @@ def _suggest_answers(turn: Turn, details: PaperDetails) -> dict[PaperDetail, str
     return suggestions
 
 
-def _list_shown(details: PaperDetails, *, everything: bool) -> Sequence[PaperDetail]:
-    return tuple(details.values) if everything or not details.unasked else details.unasked
-
-
 def _return_to_papers(turn: Turn, details: PaperDetails) -> Screen:
     cluster_id, year, code = details.half
     if code is PeriodCode.MID_YEAR or details.is_report_due:
@@ -67,13 +63,12 @@ def open_form(
 ) -> Screen:
     """Ask for the details that were not asked for yet, or show all of them to be changed."""
     details = _load_details(turn, cluster_id, year, code)
+    shows_all = everything or not details.unasked
     if turn.by_page:
-        shown, suggestions = (
-            _list_shown(details, everything=everything),
-            _suggest_answers(turn, details),
-        )
+        shown = tuple(details.values) if shows_all else details.unasked
+        suggestions = _suggest_answers(turn, details)
         return view.render_form(details, shown, suggestions, turn.t, everything=everything)
-    if everything or not details.unasked:
+    if shows_all:
         return view.render_overview(details, turn.t)
     return _ask_for(turn, details, details.unasked[0])
 

@@ -45,10 +45,8 @@ def offer_next_dossier_task(progress: DossierProgress, today: date, t: Translato
         del repairs[PaperKind.COUNT]  # the download numbers them
     minutes = progress.dossier.paper(PaperKind.MINUTES)
     if minutes.drafted and not progress.needs_new_vote:
-        repairs = {
-            PaperKind.MINUTES: repairs[PaperKind.MINUTES],
-            **repairs,
-        }  # the hall settles the rest
+        # The hall settles the rest.
+        repairs = {PaperKind.MINUTES: repairs[PaperKind.MINUTES]} | repairs
     return next(filter(None, (*repairs.values(), offer_details(progress, t))), None)
 
 

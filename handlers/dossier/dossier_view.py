@@ -29,7 +29,7 @@ from handlers.screen import (
     split_into_rows,
     to_plain_text,
 )
-from handlers.year.layout_parts import list_warnings
+from handlers.year.layout_parts import list_warnings, make_rows
 from models.dossier.queries.dossier import DossierPaperState, DossierState
 from models.dossier.queries.dossier_facts import FactDifference
 from models.dossier.rules.dossier import PaperKind
@@ -104,11 +104,8 @@ def _arrange_buttons(main: Button | None, links: Iterable[Button | None], back: 
         for link in links
         if link and (main is None or link.to != main.to)
     ]
-    return (
-        *([(replace(main, style="primary"),)] if main else []),
-        *split_into_rows(others, LINKS_PER_ROW),
-        (replace(back, role="back"),),
-    )
+    primary = replace(main, style="primary") if main else None
+    return make_rows(primary, *split_into_rows(others, LINKS_PER_ROW), replace(back, role="back"))
 
 
 def _offer_back(dossier: DossierState, t: Translator, route: str = "dossier.show") -> Button:
@@ -232,9 +229,7 @@ def _describe_waiting(progress: DossierProgress, check: PaperCheck, t: Translato
 def _remark_on_paper(progress: DossierProgress, kind: PaperKind, t: Translator) -> str:
     if kind is PaperKind.SUBMISSION and progress.proposals:
         return t.n("%(count)s proposal", "%(count)s proposals", progress.proposals)
-    if kind is PaperKind.REPORT and progress.late_units:
-        return _count_late_units(progress.dossier.paper(kind), t)
-    return ""
+    return _count_late_units(progress.dossier.paper(kind), t)
 
 
 def _count_late_units(state: DossierPaperState, t: Translator) -> str:
@@ -256,7 +251,12 @@ def render_paper(progress: DossierProgress, kind: PaperKind, today: date, t: Tra
         buttons.append(button(t("🏅 Add or change proposals"), "honours.show", *key))
     if kind is PaperKind.SUBMISSION and progress.bare_decrees and not check.paper.sha256:
         buttons.append(button(t("✏️ Change the legal basis"), "basis.show", *key))
-        entry = replace(entry, note=join_lines(entry.note, _warn_of_bare_decrees(progress, t)))
+        warning = t(
+            "Decree %(numbers)s is cited without its subject. You can add it from the decree "
+            "itself.",
+            numbers=t.joined(progress.bare_decrees),
+        )
+        entry = replace(entry, note=join_lines(entry.note, warning))
     if kind is PaperKind.REPORT and progress.late_units:
         buttons.append(button(t("👥 Reports of the units"), "report.list", *key, YEAR_END))
     return compose_paper(dossier, kind, entry, buttons, t)
@@ -296,13 +296,6 @@ def compose_paper(
     back = _offer_back(dossier, t, "dossier.correct" if dossier.sent_on else "dossier.show")
     rows = _arrange_buttons(next(iter(offered), None), offered, back)
     return compose(layout, rows, route=route, takes=pack("dossier.file", *args))
-
-
-def _warn_of_bare_decrees(progress: DossierProgress, t: Translator) -> Markup:
-    return t(
-        "Decree %(numbers)s is cited without its subject. You can add it from the decree itself.",
-        numbers=t.joined(progress.bare_decrees),
-    )
 
 
 def _list_unfinished(progress: DossierProgress, t: Translator) -> tuple[Entry, ...]:

@@ -48,17 +48,15 @@ def load_half_year_review(turn: Turn, cluster_id: int, year: int, code: str) -> 
 @on.show("report.review")
 def show_report(turn: Turn, cluster_id: int, year: int, code: str) -> Screen:
     """Show whether the cluster's report can be signed, and lead to what it lacks."""
-    return _prepare_report(
-        turn, load_half_year_review(turn, cluster_id, year, code), is_downloaded=False
-    )
+    half = load_half_year_review(turn, cluster_id, year, code)
+    return _prepare_report(turn, half, is_downloaded=False)
 
 
 @on.show("report.draft", needs="file")
 def send_report(turn: Turn, cluster_id: int, year: int, code: str) -> Screen:
     """Send the cluster's report, and the units' own files that it cites."""
-    return _prepare_report(
-        turn, load_half_year_review(turn, cluster_id, year, code), is_downloaded=True
-    )
+    half = load_half_year_review(turn, cluster_id, year, code)
+    return _prepare_report(turn, half, is_downloaded=True)
 
 
 def _prepare_report(turn: Turn, half: Half, *, is_downloaded: bool) -> Screen:

@@ -7,7 +7,8 @@ from handlers.i18n import Translator
 from handlers.layout import Layout, Status
 from handlers.navigation import home_button, make_home_row
 from handlers.route import pack
-from handlers.screen import Screen, button, compose, join_lines, split_into_rows
+from handlers.screen import Screen, button, compose, join_lines
+from handlers.voting.words import as_links
 from models.dossier.queries.cluster_report import ClusterReport
 from models.dossier.queries.paper_details import PaperDetails
 from models.scoring.tables import PeriodCode
@@ -60,7 +61,7 @@ def render_report(
     )
     rows = (
         (replace(main, style="primary"),),
-        *split_into_rows([replace(link, role="link") for link in links], 2),
+        *as_links(*links),
         *([] if main == home_button(t) else [make_home_row(t)]),
     )
     return compose(layout, rows, route=pack("report.review", *args))

@@ -19,7 +19,7 @@ from handlers.screen import (
     join_lines,
 )
 from handlers.voting.words import as_links
-from handlers.year.layout_parts import list_warnings
+from handlers.year.layout_parts import list_warnings, make_rows
 from models.elections.queries.election import Election, TermState, day_before
 from models.people.tables import Office
 
@@ -120,14 +120,10 @@ def _list_term_buttons(election: Election, tomorrow: date, t: Translator) -> Row
 
 
 def _list_exits(election: Election, t: Translator) -> Rows:
-    rows: list[tuple[Button, ...]] = []
-    if election.recorded and election.office is Office.HEAD:
-        handover = button(
-            t("🤝 Handover list"), "handover.show", election.cluster_id, election.year
-        )
-        rows.append((handover,))
+    has_handover = election.recorded and election.office is Office.HEAD
+    handover = button(t("🤝 Handover list"), "handover.show", election.cluster_id, election.year)
     back = button(t("◀️ Result of the vote"), "results.show", election.motion_id)
-    return (*rows, list_ways_back(back, t))
+    return make_rows(handover if has_handover else None, list_ways_back(back, t))
 
 
 def ask_term(election: Election, t: Translator) -> Screen:

@@ -6,6 +6,7 @@ from datetime import date
 
 from markupsafe import Markup
 
+from handlers.elections.election_view import format_term
 from handlers.formatting import office_name
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
@@ -110,10 +111,6 @@ def _name_sides(state: HandoverState, t: Translator) -> Markup:
     )
 
 
-def _name_line(number: int, line: HandoverLine, t: Translator) -> str:
-    return f"{number}. {to_plain_text(name_item(line.code, line.title, t), TEXT_LENGTH)}"
-
-
 def _find_status(line: HandoverLine, t: Translator) -> Status:
     if line.given:
         return Status(t("Handed over"), "good")
@@ -121,8 +118,9 @@ def _find_status(line: HandoverLine, t: Translator) -> Status:
 
 
 def _describe_line(number: int, line: HandoverLine, t: Translator) -> Entry:
+    name = to_plain_text(name_item(line.code, line.title, t), TEXT_LENGTH)
     note = to_plain_text(line.note, TEXT_LENGTH)
-    return Entry(_name_line(number, line, t), status=_find_status(line, t), note=note)
+    return Entry(f"{number}. {name}", status=_find_status(line, t), note=note)
 
 
 def _offer_tick(state: HandoverState, number: int, line: HandoverLine, t: Translator) -> Entry:
@@ -325,10 +323,7 @@ def confirm_successor(
     layout = Layout(
         t("Head in %(year)s: %(unit)s", year=year + 1, unit=name),
         body=join_lines(
-            t(
-                "Term: %(days)s",
-                days=t("from %(first)s to %(last)s", first=t.date(days[0]), last=t.date(days[1])),
-            ),
+            t("Term: %(days)s", days=format_term(*days, t)),
             t("The other offices go on until somebody is elected to them."),
             t("All units are told, and the record says that the unit was not elected."),
         ),

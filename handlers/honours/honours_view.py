@@ -203,21 +203,16 @@ def render_honour_letter(proposal: ProposedHonour, cluster_name: str, t: Transla
 
 
 def _describe_news(proposal: ProposedHonour, cluster_name: str, t: Translator) -> Markup:
-    name, day = (
-        name_proposed_honour(proposal, t),
-        t.date(proposal.decided_on) if proposal.decided_on else "",
-    )
+    name = name_proposed_honour(proposal, t)
+    day = t.date(proposal.decided_on) if proposal.decided_on else ""
     params = {"cluster": cluster_name, "honour": name}
     if proposal.state is HonourState.AWARDED:
-        decision_params = {
-            "number": proposal.decision_no,
-            "day": day,
-            "issuer": proposal.decided_by,
-        }
         return t(
             "The unit has been awarded %(honour)s by Decision %(number)s of %(day)s, %(issuer)s.",
             honour=name,
-            **decision_params,
+            number=proposal.decision_no,
+            day=day,
+            issuer=proposal.decided_by,
         )
     if proposal.state is HonourState.PROPOSED:
         return t("%(cluster)s proposes the unit for: <b>%(honour)s</b>.", **params)
