@@ -78,8 +78,6 @@ def write_restored_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:
 def write_undone_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Say that a sheet needs no correction, unless it is no longer submitted."""
     status = read_own_status(turn, params["sheet"])
-    return (
-        view.render_return_undone_letter(status, turn.t)
-        if status.state == SheetState.SUBMITTED
-        else None
-    )
+    if status.state != SheetState.SUBMITTED:
+        return None
+    return view.render_return_undone_letter(status, turn.t)

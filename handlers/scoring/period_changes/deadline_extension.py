@@ -32,9 +32,8 @@ OFFERED_DAYS = (1, 3, 5)
 def _show_request(turn: Turn, sheet_id: int, reason: str) -> Screen:
     opened = access.own_sheet(turn.session, turn.me, sheet_id, turn.today)
     act.require_extendable(opened)
-    if may(
-        turn.me, opened.period.cluster_id, Right.RUN, opened.period.year
-    ):  # the head needs nobody's consent
+    # The head needs nobody's consent.
+    if may(turn.me, opened.period.cluster_id, Right.RUN, opened.period.year):
         return ask_date(turn, sheet_id)
     status = sheet_status(opened, turn.now)
     if opened.sheet.time_asked_why:
@@ -47,7 +46,7 @@ def _show_request(turn: Turn, sheet_id: int, reason: str) -> Screen:
 @on.show("extension.ask")
 def ask_extension_reason_or_show_request(turn: Turn, sheet_id: int) -> Screen:
     """Ask the unit why it needs more time, or show the request that waits."""
-    return _show_request(turn, sheet_id, turn.kept_text(view.make_reason_draft_key(sheet_id)))
+    return _show_request(turn, sheet_id, _read_reason(turn, sheet_id))
 
 
 def _read_reason(turn: Turn, sheet_id: int) -> str:
@@ -63,7 +62,7 @@ def preview_extension_request(turn: Turn, sheet_id: int) -> Screen:
 @on.act("extension.send")
 def send_extension_request(turn: Turn, sheet_id: int) -> Screen:
     """Send the request on screen to the head."""
-    reason = turn.kept_text(view.make_reason_draft_key(sheet_id))
+    reason = _read_reason(turn, sheet_id)
     act.ask_for_time(turn.session, turn.me, sheet_id, reason, turn.now)
     return _show_request(turn, sheet_id, "")
 
@@ -105,9 +104,7 @@ def read_extension_deadline(turn: Turn, sheet_id: int) -> Screen:
 @on.show("extension.confirm")
 def confirm_deadline_extension(turn: Turn, sheet_id: int, due_at: datetime) -> Screen:
     """Show the new deadline with its reason: the unit's own, unless the head types one."""
-    return _preview_grant(
-        turn, sheet_id, due_at, turn.kept_text(view.make_reason_draft_key(sheet_id))
-    )
+    return _preview_grant(turn, sheet_id, due_at, _read_reason(turn, sheet_id))
 
 
 @on.text("extension.confirm", kind=ForOthers(draft=_read_reason))
@@ -119,7 +116,7 @@ def read_extension_reason(turn: Turn, sheet_id: int, due_at: datetime) -> Screen
 @on.act("extension.grant")
 def grant_deadline_extension(turn: Turn, sheet_id: int, due_at: datetime) -> Screen:
     """Grant the deadline on screen."""
-    reason = turn.kept_text(view.make_reason_draft_key(sheet_id))
+    reason = _read_reason(turn, sheet_id)
     act.grant_time(turn.session, turn.me, sheet_id, due_at, reason, turn.now)
     opened = _open_sheet(turn, sheet_id)
     notice = turn.t(
@@ -141,11 +138,9 @@ def write_request_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
     """Tell the head of a request, while it waits."""
     opened = _open_sheet(turn, params["sheet"])
     reason = opened.sheet.time_asked_why
-    return (
-        view.render_extension_request_letter(sheet_status(opened, turn.now), reason, turn.t)
-        if reason
-        else None
-    )
+    if not reason:
+        return None
+    return view.render_extension_request_letter(sheet_status(opened, turn.now), reason, turn.t)
 
 
 @on.letter("time-granted", "time-declined")

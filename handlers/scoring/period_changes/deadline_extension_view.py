@@ -115,10 +115,8 @@ def confirm_deadline_extension(
     )
     grant = (button(t("✅ Give more time"), "extension.grant", sheet_id, due_at, style="primary"),)
     back = make_back_row(t, "extension.date", sheet_id)
-    route, draft = (
-        pack("extension.confirm", sheet_id, due_at),
-        {make_reason_draft_key(sheet_id): why},
-    )
+    route = pack("extension.confirm", sheet_id, due_at)
+    draft = {make_reason_draft_key(sheet_id): why}
     return compose(layout, (grant, back) if why else (back,), route=route, asks=route, kept=draft)
 
 
@@ -126,16 +124,9 @@ def render_extension_request_letter(status: SheetStatus, why: str, t: Translator
     """Bring a unit's request for more time to the head."""
     title = t("%(unit)s asks for more time for its sheet", unit=status.unit_name)
     answer = button(t("⏳ Answer the request"), "extension.date", status.sheet_id, style="primary")
-    return compose(
-        lay_out_period(
-            title,
-            status.period,
-            t,
-            due=t("Due: %(when)s", when=t.moment(status.due_at)),
-            body=quote(why),
-        ),
-        ((answer,),),
-    )
+    due = t("Due: %(when)s", when=t.moment(status.due_at))
+    layout = lay_out_period(title, status.period, t, due=due, body=quote(why))
+    return compose(layout, ((answer,),))
 
 
 def render_extension_decision_letter(

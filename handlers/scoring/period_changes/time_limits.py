@@ -39,10 +39,8 @@ def _read_timer(name: str) -> Timer:
 def _ask_or_confirm_end(turn: Turn, period_id: int, name: str, until: datetime | None) -> Screen:
     period = access.period_to_finish(turn.session, turn.me, period_id)
     timer = _read_timer(name)
-    state, limits = (
-        read_period_state(turn, period),
-        list_limits(turn.session, period, timer, turn.now),
-    )
+    state = read_period_state(turn, period)
+    limits = list_limits(turn.session, period, timer, turn.now)
     if until is None:
         return offer_proxy_sheet_entry(
             turn, period, view.ask_new_time_limit(state, timer, limits, turn.t)

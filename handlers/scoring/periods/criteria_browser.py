@@ -118,17 +118,10 @@ def export_criteria(turn: Turn, set_id: int) -> Screen:
 def _compare_with_previous(turn: Turn, version: CriteriaSet) -> tuple[int, Comparison] | None:
     """Return the latest earlier year that has criteria, and the differences from them."""
     before = find_previous_adopted_table(turn.session, version.cluster_id, version.year)
-    return (
-        (
-            before.year,
-            compare_tables(
-                move_to_year(read_table_document(before), version.year),
-                read_table_document(version),
-            ),
-        )
-        if before
-        else None
-    )
+    if before is None:
+        return None
+    old = move_to_year(read_table_document(before), version.year)
+    return before.year, compare_tables(old, read_table_document(version))
 
 
 @on.letter("criteria-adopted")

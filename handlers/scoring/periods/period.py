@@ -11,7 +11,7 @@ from handlers.arguments import PageNumber
 from handlers.criteria.criteria import list_editable_years, show_draft
 from handlers.field_kinds import ForOthers
 from handlers.formatting import period_name
-from handlers.scoring.period_changes.common import read_period_state
+from handlers.scoring.period_changes.common import find_own_unit, read_period_state
 from handlers.scoring.periods import period_view as view
 from handlers.scoring.periods.schedule_words import warn_of_conference_conflict
 from handlers.screen import Screen
@@ -311,10 +311,8 @@ def extend_deadline(turn: Turn, period_id: int, due_at: datetime) -> Screen:
 
 
 def _find_own_sheet(turn: Turn, period: PeriodState) -> int | None:
-    for seat in turn.me.seats:
-        if seat.cluster_id == period.cluster_id and seat.unit_id is not None:
-            return find_sheet_id(turn.session, period.period_id, seat.unit_id)
-    return None
+    unit_id = find_own_unit(turn, period.cluster_id)
+    return None if unit_id is None else find_sheet_id(turn.session, period.period_id, unit_id)
 
 
 @on.letter("opened")

@@ -67,19 +67,11 @@ def ask_period(
     if proposed not in periods[:CHOICES]:
         periods.sort(key=lambda period: period != proposed)
     listed = select_page(periods, page, CHOICES, "period.new", cluster_id)
-    rows: list[tuple[Button, ...]] = [
-        (
-            button(
-                period_name(code, year, t),
-                "period.due",
-                cluster_id,
-                year,
-                code.value,
-                style="primary" if (code, year) == proposed else "",
-            ),
-        )
-        for code, year in listed.rows
-    ]
+    rows = []
+    for code, year in listed.rows:
+        label, args = period_name(code, year, t), (cluster_id, year, code.value)
+        style = "primary" if (code, year) == proposed else ""
+        rows.append((button(label, "period.due", *args, style=style),))
     layout = Layout(
         t("Open a self-scoring period"),
         question=t("Which review is it for?") if rows else "",
@@ -143,36 +135,23 @@ def ask_due(
     dates = [(t.day(due_at), due_at) for due_at in offers]
     if planned is not None:
         day = t.day(planned)
-        label = (
+        usual = (
             t("By the calendar: %(day)s", day=day)
             if code in REVIEWS
             else t("Usual: %(day)s", day=day)
         )
-        dates.insert(0, (str(label), planned))
-    buttons = [
-        button(label, "period.preview", cluster_id, year, code.value, at) for label, at in dates
-    ]
-    primary = 0 if planned else min(1, len(buttons) - 1)  # two weeks, if they fit
-    rows = [
-        (replace(choice, style="primary") if position == primary else choice,)
-        for position, choice in enumerate(buttons)
-    ]
+        dates.insert(0, (str(usual), planned))
+    args = (cluster_id, year, code.value)
+    primary = 0 if planned else min(1, len(dates) - 1)  # two weeks, if they fit
+    rows = []
+    for position, (label, at) in enumerate(dates):
+        style = "primary" if position == primary else ""
+        rows.append((button(label, "period.preview", *args, at, style=style),))
     if cancelled_id is not None:
-        rows.append(
-            (
-                make_secondary_button(
-                    t("↩️ Restore the cancelled period"), "period.restore", cancelled_id
-                ),
-            )
-        )
-    back = make_back_row(t, "period.new", cluster_id)
-    return compose(
-        layout,
-        (*rows, back),
-        route=pack("period.due", cluster_id, year, code.value),
-        asks=pack("period.due", cluster_id, year, code.value),
-        expects="date",
-    )
+        restore = t("↩️ Restore the cancelled period")
+        rows.append((make_secondary_button(restore, "period.restore", cancelled_id),))
+    back, route = make_back_row(t, "period.new", cluster_id), pack("period.due", *args)
+    return compose(layout, (*rows, back), route=route, asks=route, expects="date")
 
 
 def render_component_periods(

@@ -73,9 +73,8 @@ def _warn_of_missing_papers(
     """Repeat the receipt's warning of missing papers to a reader who may see the sheet's files."""
     if opened.sheet.state != SheetState.SUBMITTED:
         return ()
-    if not build_reader(turn.session, turn.me, opened.period, turn.today).sees_evidence(
-        opened.sheet
-    ):
+    reader = build_reader(turn.session, turn.me, opened.period, turn.today)
+    if not reader.sees_evidence(opened.sheet):
         return ()
     sheet = sheet or sheet_view(turn.session, opened, turn.now)
     return warn_of_papers(sheet, list_papers(turn.session, sheet), turn.t)
@@ -87,10 +86,8 @@ def show_sheet(turn: Turn, sheet_id: int, page: PageNumber) -> Screen:
     opened = access.readable_sheet(turn.session, turn.me, sheet_id, turn.today)
     sheet = sheet_view(turn.session, opened, turn.now)
     reader = build_reader(turn.session, turn.me, opened.period, turn.today)
-    proven, warnings = (
-        reader.sees_evidence(opened.sheet),
-        _warn_of_missing_papers(turn, opened, sheet),
-    )
+    proven = reader.sees_evidence(opened.sheet)
+    warnings = _warn_of_missing_papers(turn, opened, sheet)
     return view.render_sheet(sheet, page, turn.t, proven=proven, warnings=warnings)
 
 

@@ -74,22 +74,14 @@ def render_board(
 
 def tabulate_board(state: Board, t: Translator, own_unit_id: int | None = None) -> WideTable:
     """Return all units as one table, for the page."""
-    return WideTable(
-        tuple(map(to_plain_text, (t("Unit"), t("State"), t("Points")))),
-        tuple(
-            WideRow(
-                (
-                    row.name,
-                    f"{MARKS[row.standing]} "
-                    + to_plain_text(format_unit_progress(replace(row, points=None), t), 200),
-                    "" if row.points is None else t.points(row.points),
-                ),
-                "" if row.points is None else pack("board.unit", row.sheet_id),
-                mine=row.unit_id == own_unit_id,
-            )
-            for row in state.rows
-        ),
-    )
+    rows = []
+    for row in state.rows:
+        progress = to_plain_text(format_unit_progress(replace(row, points=None), t), 200)
+        points = "" if row.points is None else t.points(row.points)
+        to = "" if row.points is None else pack("board.unit", row.sheet_id)
+        cells = (row.name, f"{MARKS[row.standing]} {progress}", points)
+        rows.append(WideRow(cells, to, mine=row.unit_id == own_unit_id))
+    return WideTable(tuple(map(to_plain_text, (t("Unit"), t("State"), t("Points")))), tuple(rows))
 
 
 def format_progress(state: Board, now: datetime, t: Translator) -> Markup:
@@ -164,7 +156,7 @@ def _describe_standing(row: UnitRow, t: Translator) -> list[Markup]:
 
 
 def _list_period_actions(state: Board, now: datetime, t: Translator) -> Rows:
-    period, rows = state.period, []
+    period, buttons = state.period, []
     reached = [row for row in state.owing if row not in state.unheard]
     if state.may_invite and state.unheard and not period.over:
         label = t.n(
@@ -173,37 +165,24 @@ def _list_period_actions(state: Board, now: datetime, t: Translator) -> Rows:
             len(state.unheard),
         )
         style = "primary" if state.has_uninvited and not reached else ""
-        rows.append((button(label, "people.inviting", period.cluster_id, style=style),))
+        buttons.append(button(label, "people.inviting", period.cluster_id, style=style))
     if state.may_remind and state.to_remind:
-        count = len(state.to_remind)
-        rows.append(
-            (
-                button(
-                    t.n("🔔 Remind %(count)s unit", "🔔 Remind %(count)s units", count),
-                    "board.remind",
-                    period.period_id,
-                    0,
-                    style="primary"
-                    if is_time_to_remind(period.opened_at, period.due_at, now)
-                    else "",
-                ),
-            )
-        )
+        label = t.n("🔔 Remind %(count)s unit", "🔔 Remind %(count)s units", len(state.to_remind))
+        style = "primary" if is_time_to_remind(period.opened_at, period.due_at, now) else ""
+        buttons.append(button(label, "board.remind", period.period_id, 0, style=style))
+    style = "" if state.awaited else "primary"
     if any(row.may_enter for row in state.owing):
-        style = "" if state.awaited else "primary"
-        rows.append(
-            (button(t("✍️ Enter for a unit"), "proxy.units", period.period_id, style=style),)
+        buttons.append(
+            button(t("✍️ Enter for a unit"), "proxy.units", period.period_id, style=style)
         )
     if state.may_run and period.stage is Stage.SCORING:
-        style = "" if state.awaited else "primary"
-        rows.append(
-            (button(t("➡️ Close self-scoring"), "agreeing.close", period.period_id, style=style),)
-        )
+        label = t("➡️ Close self-scoring")
+        buttons.append(button(label, "agreeing.close", period.period_id, style=style))
     if state.may_appraise:
-        rows.append((button(t("⚖️ Appraisal"), "appraisal.show", period.period_id),))
+        buttons.append(button(t("⚖️ Appraisal"), "appraisal.show", period.period_id))
     if period.stage is not Stage.SCORING and (state.may_read or period.stage.is_open):
-        rows.append((button(t("🏆 Score table"), "ranking.show", period.period_id, 0),))
-    return tuple(rows)
+        buttons.append(button(t("🏆 Score table"), "ranking.show", period.period_id, 0))
+    return split_into_rows(buttons, 1)
 
 
 def _list_adjustments(state: Board, t: Translator) -> Rows:
@@ -265,33 +244,24 @@ def _describe_speaker(speaker: Speaker, t: Translator) -> Status:
 
 
 def _list_unit_actions(state: Board, row: UnitRow, t: Translator, *, undoable: bool) -> Rows:
-    rows: list[tuple[Button, ...]] = []
+    period, sheet_id, buttons = state.period, row.sheet_id, []
     if row.points is not None and (row.answered or row.standing == BoardStatus.SUBMITTED):
-        rows.append(
-            (button(t("📋 Read the sheet"), "board.sheet", row.sheet_id, 0, style="primary"),)
-        )
+        buttons.append(button(t("📋 Read the sheet"), "board.sheet", sheet_id, 0, style="primary"))
     owes = row.standing != BoardStatus.SUBMITTED and not row.over
     if row.standing == BoardStatus.NEVER_JOINED:
         if state.may_invite:
-            args = (state.period.cluster_id, row.unit_id)
-            label = t("🎟 Invite a representative")
-            rows.append((button(label, "people.unit", *args, style="primary"),))
+            label, args = t("🎟 Invite a representative"), (period.cluster_id, row.unit_id)
+            buttons.append(button(label, "people.unit", *args, style="primary"))
     elif state.may_remind and owes and not row.reminded_today:
-        rows.append(
-            (
-                button(
-                    t("🔔 Remind this unit"), "board.remind", state.period.period_id, row.sheet_id
-                ),
-            )
-        )
+        buttons.append(button(t("🔔 Remind this unit"), "board.remind", period.period_id, sheet_id))
     if row.may_enter:
         label = t("✍️ Correct the entry") if row.proxy else t("✍️ Enter for a unit")
-        rows.append((button(label, "proxy.show", row.sheet_id),))
-    if state.may_run and state.period.stage.is_running and not state.period.of_periods:
-        rows += split_into_rows(_list_decisions(row, t, undoable=undoable), 1)
+        buttons.append(button(label, "proxy.show", sheet_id))
+    if state.may_run and period.stage.is_running and not period.of_periods:
+        buttons += _list_decisions(row, t, undoable=undoable)
     if state.may_invite:
-        rows.append((offer_unit_correction(state.period.cluster_id, row.unit_id, t),))
-    return tuple(rows)
+        buttons.append(offer_unit_correction(period.cluster_id, row.unit_id, t))
+    return split_into_rows(buttons, 1)
 
 
 def _list_decisions(row: UnitRow, t: Translator, *, undoable: bool) -> list[Button]:

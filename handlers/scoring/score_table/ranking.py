@@ -151,7 +151,7 @@ def show_table(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
     state, t = read_table(turn, period), turn.t
     steps = list_next_steps(state, turn.me, t, is_early=_is_early(turn, period))
     unit_id, own = find_own_unit(turn, period.cluster_id), _find_own_row(turn, state)
-    is_head = may(turn.me, period.cluster_id, Right.RUN, period.year)
+    is_head = leads_period(turn, period)
     if own and not is_head:
         steps = (*steps, (button(t("Our result"), "ranking.own", period_id, style="primary"),))
     may_differ = period.code is PeriodCode.YEAR_END and period.stage.is_fixed and period.version > 1
@@ -235,12 +235,11 @@ def show_unit(turn: Turn, sheet_id: int, page: PageNumber) -> Screen:
 
 def _list_unit_actions(turn: Turn, state: ScoreTable, row: TableRow) -> Rows:
     cluster_id = state.period.cluster_id
-    actions: Rows = ()
-    if may(turn.me, cluster_id, Right.RUN, state.period.year) and not state.stage.is_fixed:
-        actions = ((button(turn.t("⛔ Eligibility"), "agreeing.grounds", row.sheet_id),),)
-    if may(turn.me, cluster_id, Right.RUN, state.period.year):
-        actions += ((offer_unit_correction(cluster_id, row.unit_id, turn.t),),)
-    return actions
+    if not may(turn.me, cluster_id, Right.RUN, state.period.year):
+        return ()
+    grounds = (button(turn.t("⛔ Eligibility"), "agreeing.grounds", row.sheet_id),)
+    correction = (offer_unit_correction(cluster_id, row.unit_id, turn.t),)
+    return (correction,) if state.stage.is_fixed else (grounds, correction)
 
 
 def _render_unit(turn: Turn, state: ScoreTable, row: TableRow, page: int) -> Screen:

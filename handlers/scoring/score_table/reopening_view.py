@@ -56,17 +56,10 @@ def ask_second_office(
 ) -> Screen:
     """Ask a second office to confirm or decline the request to reopen the table."""
     period_id = period.period_id
-    confirmations = [
-        (
-            button(
-                t("🔓 Confirm, objections until %(day)s", day=format_deadline_day(due_at, t)),
-                "agreeing.reopened",
-                period_id,
-                due_at,
-            ),
-        )
-        for due_at in dates
-    ]
+    confirmations = []
+    for due_at in dates:
+        label = t("🔓 Confirm, objections until %(day)s", day=format_deadline_day(due_at, t))
+        confirmations.append((button(label, "agreeing.reopened", period_id, due_at),))
     layout = lay_out_period(
         _name_request(t),
         period,

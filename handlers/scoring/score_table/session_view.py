@@ -132,17 +132,13 @@ def tabulate_items(table: ScoreTable, row: TableRow, t: Translator) -> WideTable
     """Return a unit's items with the points of each layer and the reason, without any evidence."""
     layers = (label_score_layer(layer, t).capitalize() for layer in _LAYERS)
     columns = (t("Item"), *layers, t("Points"), t("Reason"))
-    rows = (
-        WideRow(
-            (
-                name_item(item, t),
-                *(_format_cell(row.items[item.code].layers.get(layer), t) for layer in _LAYERS),
-                to_plain_text(format_counted(row, item, t)),
-                to_plain_text(join_reasons(row.items[item.code], t), _REASON_SHOWN),
-            )
-        )
-        for item in table.table_for(row).items
-    )
+    rows = []
+    for item in table.table_for(row).items:
+        scores = row.items[item.code]
+        points = (_format_cell(scores.layers.get(layer), t) for layer in _LAYERS)
+        counted = to_plain_text(format_counted(row, item, t))
+        reason = to_plain_text(join_reasons(scores, t), _REASON_SHOWN)
+        rows.append(WideRow((name_item(item, t), *points, counted, reason)))
     return WideTable(tuple(map(to_plain_text, columns)), tuple(rows))
 
 

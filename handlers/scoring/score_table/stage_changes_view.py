@@ -55,7 +55,7 @@ def list_next_steps(state: ScoreTable, me: Actor, t: Translator, *, is_early: bo
         rows.append((button(label, "agreeing.next", period_id, style=style),))
     if state.stage.is_open:
         rows.append((button(t("💬 Objections"), "objections.objections", period_id),))
-    if state.stage.is_fixed and may(me, cluster_id, Right.RUN, state.period.year):
+    if state.stage.is_fixed and finishes:
         rows.append((button(t("🔓 Ask to reopen"), "agreeing.reopen", period_id),))
     return tuple(rows)
 
@@ -153,18 +153,11 @@ def confirm_opening(
         question=t("Until when may units object? The button opens the table."),
         footnote=t("For another time, type it, for example 07/01 14:30."),
     )
-    rows = [
-        (
-            button(
-                t("📂 Open, objections until %(day)s", day=format_deadline_day(due_at, t)),
-                "agreeing.opened",
-                period_id,
-                due_at,
-                style="primary" if due_at == usual else "",
-            ),
-        )
-        for due_at in sorted(dates, key=lambda due_at: due_at != usual)
-    ]
+    rows = []
+    for due_at in sorted(dates, key=lambda due_at: due_at != usual):
+        label = t("📂 Open, objections until %(day)s", day=format_deadline_day(due_at, t))
+        style = "primary" if due_at == usual else ""
+        rows.append((button(label, "agreeing.opened", period_id, due_at, style=style),))
     return compose(
         layout,
         (*rows, make_back_row(t, "ranking.show", period_id, 0)),
