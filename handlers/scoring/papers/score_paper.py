@@ -60,16 +60,12 @@ def _list_annexed(table: ScoreTable) -> list[Group]:
 
 def _list_units(table: ScoreTable, part: Group) -> tuple[TableRow, ...]:
     """Return the units that have points for the part's items, not just a total."""
-    codes = {item.code for item in part.items}
-    return tuple(
-        row
-        for row in table.rows
-        if any(
-            item.final is not None or item.not_assigned
-            for code, item in row.items.items()
-            if code in codes
-        )
-    )
+
+    def has_points(row: TableRow) -> bool:
+        items = (row.items[item.code] for item in part.items if item.code in row.items)
+        return any(item.final is not None or item.not_assigned for item in items)
+
+    return tuple(filter(has_points, table.rows))
 
 
 def _list_shown(table: ScoreTable, part: Group) -> list[Group | Item]:
@@ -98,17 +94,14 @@ def _list_unannexed_reasons(table: ScoreTable, t: Translator) -> list[str]:
 
 def _format_annex_reference(table: ScoreTable, number: str, t: Translator) -> str:
     cluster, period = table.period.cluster_name, score_table_words.name_period(table, t)
-    if number:
-        return unescape_text(
-            t(
-                "(With the score summary No. %(number)s, %(cluster)s)",
-                number=number,
-                cluster=cluster,
-            )
+    reference = (
+        t("(With the score summary No. %(number)s, %(cluster)s)", number=number, cluster=cluster)
+        if number
+        else t(
+            "(With the score summary of %(cluster)s, %(period)s)", cluster=cluster, period=period
         )
-    return unescape_text(
-        t("(With the score summary of %(cluster)s, %(period)s)", cluster=cluster, period=period)
     )
+    return unescape_text(reference)
 
 
 def _split_into_pages(rows: tuple[TableRow, ...]) -> list[tuple[TableRow, ...]]:
@@ -181,21 +174,17 @@ def _build_annex_cell(table: ScoreTable, item: TableItem | None, t: Translator) 
 
 
 def _list_annex_notes(table: ScoreTable, part: Group, t: Translator) -> list[str]:
+    items = [item for row in table.rows for code, item in row.items.items() if code in part.codes]
     notes = []
     if len(_list_units(table, part)) < len(table.rows):
-        notes.append(unescape_text(t("Units without points for these items are not listed.")))
+        notes.append(t("Units without points for these items are not listed."))
     if len(_list_shown(table, part)) < len(list(walk_nodes(part))):
-        notes.append(unescape_text(t("Items for which no unit has points are not listed.")))
-    items = (item for row in table.rows for code, item in row.items.items() if code in part.codes)
+        notes.append(t("Items for which no unit has points are not listed."))
     if any(score_table_words.compute_final_difference(item, table) for item in items):
-        notes.append(
-            unescape_text(t("Below the points: the difference from the unit's self-score."))
-        )
-    if any(
-        row.items[code].not_assigned for row in table.rows for code in part.codes & row.items.keys()
-    ):
-        notes.append(unescape_text(t("n/a: the target was not assigned to the unit.")))
-    return notes + list(_list_reasons(table, part, t))
+        notes.append(t("Below the points: the difference from the unit's self-score."))
+    if any(item.not_assigned for item in items):
+        notes.append(t("n/a: the target was not assigned to the unit."))
+    return [*map(unescape_text, notes), *_list_reasons(table, part, t)]
 
 
 def _list_reasons(table: ScoreTable, part: Group, t: Translator) -> Iterator[str]:
@@ -291,12 +280,10 @@ def _list_introduction(table: ScoreTable, t: Translator) -> list[str]:
     )
     if str(table.table.year) in title:
         criteria = t("Points are given by: %(title)s.", title=title)
-    if table.stage.is_fixed:
-        return [unescape_text(criteria)]
-    return [
-        unescape_text(criteria),
-        unescape_text(t("The figures are provisional: the table is not yet agreed.")),
-    ]
+    lines = [criteria]
+    if not table.stage.is_fixed:
+        lines.append(t("The figures are provisional: the table is not yet agreed."))
+    return list(map(unescape_text, lines))
 
 
 def _build_summary(table: ScoreTable, t: Translator) -> Data:
@@ -309,21 +296,8 @@ def _build_summary(table: ScoreTable, t: Translator) -> Data:
         "final": t("Final points"),
         "grade": t("Grade"),
         "layers": [score_table_words.label_score_layer(layer, t) for layer in layers],
-        "rows": [_build_summary_row(table, row, layers, t) for row in table.rows],
+        "rows": [score_table_words.make_summary_row(table, row, row.name, t) for row in table.rows],
         "key": _explain_differences(table, t),
-    }
-
-
-def _build_summary_row(
-    table: ScoreTable, row: TableRow, layers: tuple[Layer, ...], t: Translator
-) -> Data:
-    return {
-        "rank": score_table_words.format_rank(row),
-        "tied": t("tied") if row.tied else "",
-        "name": row.name,
-        "cells": [score_table_words.make_layer_cell(row, layer, table, t) for layer in layers],
-        "final": score_table_words.format_points(row.final, t),
-        "grade": row.grade,
     }
 
 

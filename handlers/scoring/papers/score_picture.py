@@ -47,7 +47,7 @@ def build_score_picture_data(
         "rank_head": t("Rank"),
         "final_head": t("Result"),
         "columns": [score_table_words.label_score_layer(layer, t) for layer in layers],
-        "rows": [_build_row(table, row, layers, t) for row in rows],
+        "rows": [_build_row(table, row, t) for row in rows],
         "air": AIRY if len(rows) <= ROWS_AIRY else TIGHT,
         "signs": _build_legend(layers, t),
         "remarks": score_table_words.list_remarks(table, t, proxies=False)
@@ -66,17 +66,9 @@ def _select_rows(rows: tuple[TableRow, ...], leaf: int, count: int) -> tuple[Tab
     return rows[start : start + size + (leaf < longer)]
 
 
-def _build_row(table: ScoreTable, row: TableRow, layers: tuple[Layer, ...], t: Translator) -> Data:
-    return {
-        "rank": score_table_words.format_rank(row),
-        "tied": t("tied") if row.tied else "",
-        "proposed": bool(row.honour),
-        "name": row.listed_name,
-        "final": score_table_words.format_points(row.final, t),
-        "grade": row.grade,
-        "cells": [score_table_words.make_layer_cell(row, layer, table, t) for layer in layers],
-        "notes": _list_notes(table, row, t),
-    }
+def _build_row(table: ScoreTable, row: TableRow, t: Translator) -> Data:
+    summary = score_table_words.make_summary_row(table, row, row.listed_name, t)
+    return {**summary, "proposed": bool(row.honour), "notes": _list_notes(table, row, t)}
 
 
 def _list_notes(table: ScoreTable, row: TableRow, t: Translator) -> list[Data]:

@@ -72,9 +72,8 @@ def find_revised_layer(
     scored: TableItem | TableRow, layer: Layer, table: ScoreTable
 ) -> Layer | None:
     """Return the step of scoring before this layer, if it has one."""
-    return {later: earlier for earlier, later in pairwise(list_scoring_steps(scored, table))}.get(
-        layer
-    )
+    steps = pairwise(list_scoring_steps(scored, table))
+    return next((earlier for earlier, later in steps if later == layer), None)
 
 
 def compute_layer_difference(
@@ -108,6 +107,18 @@ def make_layer_cell(row: TableRow, layer: Layer, table: ScoreTable, t: Translato
         "points": format_points(row.layers.get(layer), t),
         "difference": format_difference(difference, t),
         "sign": get_sign(difference),
+    }
+
+
+def make_summary_row(table: ScoreTable, row: TableRow, name: str, t: Translator) -> Data:
+    """Return a unit's rank, totals and grade under this name, for the paper and the picture."""
+    return {
+        "rank": format_rank(row),
+        "tied": t("tied") if row.tied else "",
+        "name": name,
+        "cells": [make_layer_cell(row, layer, table, t) for layer in list_visible_layers(table)],
+        "final": format_points(row.final, t),
+        "grade": row.grade,
     }
 
 
@@ -204,11 +215,8 @@ def list_remarks(
     if approved or table.approval is not TableApproval.APPROVED:
         notes += _list_approval(table, t)
     if table.sensitive:
-        notes.append(
-            unescape_text(
-                t("The leading places change with the way in which cross-scores are added up.")
-            )
-        )
+        warning = t("The leading places change with the way in which cross-scores are added up.")
+        notes.append(unescape_text(warning))
     return notes + list_sheets_entered_on_behalf(table, t) if proxies else notes
 
 

@@ -14,7 +14,7 @@ from handlers.i18n import Translator
 from handlers.scoring.papers.score_table_words import format_maximum_points
 from handlers.scoring.papers.sheet_picture import describe_state, list_submission_details
 from handlers.scoring.sheets.item_view import format_answer
-from models.criteria.rules.table import Group, Item
+from models.criteria.rules.table import Group, Item, walk_tree
 from models.scoring.queries.sheets.sheet import ItemState, SheetView
 from models.shared.dates import local_date
 from models.shared.points import ZERO
@@ -87,18 +87,12 @@ def _list_part_rows(view: SheetView, part: Group, t: Translator) -> Iterator[Dat
     yield _build_heading("part", part, points, t)
     if part.code in view.items:  # only its total is known
         return
-    for child in part.children:
-        yield from _list_node_rows(view, child, t)
-
-
-def _list_node_rows(view: SheetView, node: Group | Item, t: Translator) -> Iterator[Data]:
-    if isinstance(node, Item):
-        yield _build_item_row(view, view.items[node.code], t)
-        return
-    points = view.totals.by_group.get(node.code)
-    yield _build_heading("group", node, "" if points is None else t.points2(points), t)
-    for child in node.children:
-        yield from _list_node_rows(view, child, t)
+    for node in walk_tree(part.children):
+        if isinstance(node, Item):
+            yield _build_item_row(view, view.items[node.code], t)
+        else:
+            total = view.totals.by_group.get(node.code)
+            yield _build_heading("group", node, "" if total is None else t.points2(total), t)
 
 
 def _build_heading(kind: str, node: Group, points: str, t: Translator) -> Data:

@@ -70,19 +70,11 @@ def build_score_workbook(table: ScoreTable, t: Translator, now: datetime) -> byt
         for column in list_columns(table)
     }
     summary = add_landscape_sheet(book, unescape_text(t("Summary")))
-    writers = [
-        PartWriter(
-            add_landscape_sheet(
-                book, unescape_text(t("Annex %(number)s", number=format_roman(number)))
-            ),
-            formats,
-            table,
-            part,
-            t,
-        )
-        for number, part in enumerate(table.table.parts, start=1)
-    ]
-    parts = [writer.write(scores) for writer in writers]
+    parts = []
+    for number, part in enumerate(table.table.parts, start=1):
+        name = unescape_text(t("Annex %(number)s", number=format_roman(number)))
+        writer = PartWriter(add_landscape_sheet(book, name), formats, table, part, t)
+        parts.append(writer.write(scores))
     _Summary(summary, formats, table, t).write(parts, scores, now)
     book.close()
     return out.getvalue()

@@ -188,12 +188,10 @@ class PartWriter:
             self.sheet.write_string(LAYER_ROW, index, name_column(column, self.t), self.look.head())
 
     def _write_criterion(self, line: int, node: Group | Item) -> None:
-        bold = isinstance(node, Group)
-        self.sheet.set_row(
-            line, compute_row_height((self._name_node(node), NAME_WIDTH, LINE_HEIGHT))
-        )
+        bold, name = isinstance(node, Group), self._name_node(node)
+        self.sheet.set_row(line, compute_row_height((name, NAME_WIDTH, LINE_HEIGHT)))
         self.sheet.write_string(line, CODE, node.code, self.look(bold=bold))
-        self.sheet.write_string(line, NAME, self._name_node(node), self.look(bold=bold))
+        self.sheet.write_string(line, NAME, name, self.look(bold=bold))
         write_max_points(
             self.sheet, name_cell(line, MAX), node, self.look(bold=bold, num_format=POINTS)
         )
@@ -201,11 +199,8 @@ class PartWriter:
     def _write_sum_labels(self) -> None:
         t, foot = self.t, self.look(bold=True, bg_color="#EBEBEB")
         points = self.look(bold=True, bg_color="#EBEBEB", num_format=POINTS)
-        total = unescape_text(t("Total of part %(code)s", code=self.part.code))
-        for line, name in (
-            (self.sum_row, total),
-            (self.sum_row + 1, unescape_text(t("Maximum assigned"))),
-        ):
+        names = (t("Total of part %(code)s", code=self.part.code), t("Maximum assigned"))
+        for line, name in enumerate(map(unescape_text, names), start=self.sum_row):
             self.sheet.write_blank(line, CODE, None, foot)
             self.sheet.write_string(line, NAME, name, foot)
             write_max_points(self.sheet, name_cell(line, MAX), self.part, points)
@@ -269,7 +264,7 @@ class PartWriter:
         )
         formula = f"ROUND({added},2)"
         if self.table.table.caps[self.part.code] == self.part.max:
-            formula = f"MIN({formula},{self._format_max_address()})"
+            formula = f"MIN({formula},{name_cell(self.sum_row, MAX, is_column_fixed=True)})"
         self.sheet.write_formula(self.sum_row, index, f"={formula}", look, float(value))
 
     def _write_assigned(self, index: int, scored: Scored) -> None:
@@ -297,9 +292,6 @@ class PartWriter:
         end = rows[-1].items[-1] if isinstance(rows[-1], Group) else rows[-1]
         first = name_cell(self.lines[rows[0].code], index, is_column_fixed=fixed)
         return f"{first}:{name_cell(self.lines[end.code], index, is_column_fixed=fixed)}"
-
-    def _format_max_address(self) -> str:
-        return name_cell(self.sum_row, MAX, is_column_fixed=True)
 
     def _name_node(self, node: Group | Item) -> str:
         return self.t.pick(node.name_vi, node.name_en)
@@ -343,11 +335,9 @@ def _convert_to_pixels(width: float) -> int:
 
 def name_column(column: Column, t: Translator) -> str:
     """Return the header of a column of points."""
-    return (
-        unescape_text(t("Final points"))
-        if column == FINAL
-        else score_table_words.label_score_layer(Layer(column), t)
-    )
+    if column == FINAL:
+        return unescape_text(t("Final points"))
+    return score_table_words.label_score_layer(Layer(column), t)
 
 
 def add_landscape_sheet(book: "Workbook", name: str) -> "Worksheet":

@@ -168,12 +168,8 @@ def build_sheet_workbook(view: SheetView, t: Translator, now: datetime) -> bytes
     from xlsxwriter import Workbook  # late, to keep start-up short
 
     with Workbook(content, options) as book:
-        book.set_properties(
-            {
-                "title": strip_markup(_format_title(t)),
-                "created": to_local_time(now).replace(tzinfo=None),
-            }
-        )
+        made_at = to_local_time(now).replace(tzinfo=None)
+        book.set_properties({"title": _format_title(t), "created": made_at})
         book.set_custom_property("thidua_stamp", compute_sheet_stamp(view))
         _SheetWriter(book, view, t).draw()
     return content.getvalue()
@@ -276,9 +272,7 @@ class _SheetWriter:
         for column in (NUMBER, UNIT, TARGET, RESULT, MARK, NOTE):
             self.page.write_blank(f"{column}{row}", None, band.words)
         self.page.write_string(f"{CODE}{row}", group.code, band.words)
-        self.page.write_string(
-            f"{NAME}{row}", self.t.pick(group.name_vi, group.name_en), band.words
-        )
+        self.page.write_string(f"{NAME}{row}", name, band.words)
         write_max_points(self.page, f"{MOST}{row}", group, band.most)
         value = self.formulas.heading_now(heading)
         self.page.write_formula(
