@@ -124,12 +124,12 @@ class OwnGrid(SheetGrid):
     def summarize(self) -> Summary:
         t, view, status = self.t, self.view, self.view.status
         links = [button(t("Excel, PDF, more"), "sheet.downloads", self.subject_id)]
-        if not status.editable:  # withdrawing, or asking for more time
-            links.append(button(t("Other actions"), "sheet.show", self.subject_id))
         if status.editable:
-            links += [
+            links.append(
                 button(t("Check and submit"), "sheet.check", self.subject_id, style="primary")
-            ]
+            )
+        else:  # withdrawing, or asking for more time
+            links.append(button(t("Other actions"), "sheet.show", self.subject_id))
         is_submitted = status.state == SheetState.SUBMITTED
         return Summary(
             period_of(status.period, t),

@@ -49,11 +49,8 @@ OR = "|"
 
 def confirm_answer(view: SheetView, code: str, t: Translator) -> Markup:
     """Confirm the answer as it was read, with its points and, if they may surprise, why."""
-    item, answer, working = (
-        view.items[code].item,
-        view.items[code].answer,
-        explain_item_points(view, code),
-    )
+    item, answer = view.items[code].item, view.items[code].answer
+    working = explain_item_points(view, code)
     if working is None or answer is None:
         result = t("Stored")
     elif working.not_assigned:
@@ -84,10 +81,8 @@ def offer_follow_ups(view: SheetView, code: str, t: Translator, *, by_page: bool
 
     A chat shows these buttons far from the confirmation, so there they name the item.
     """
-    item_args, suffix = (
-        (view.status.sheet_id, view.items[code].number),
-        "" if by_page else f" {code}",
-    )
+    item_args = (view.status.sheet_id, view.items[code].number)
+    suffix = "" if by_page else f" {code}"
     change = button(t("Change answer") + suffix, "sheet.item", *item_args, *TO_EDIT)
     prove = button(t("Add evidence") + suffix, "evidence.show", *item_args)
     return set_button_role("notice", [(change, prove)])
@@ -171,16 +166,10 @@ def offer_figures(
 ) -> Screen:
     """Ask in place of an item's `screen` which of a sentence's figures is its answer."""
     item, item_args = state.item, (view.status.sheet_id, state.number)
-    choices = [
-        button(
-            _describe_proposed(view, item, answer, t),
-            "sheet.set",
-            *item_args,
-            write_answer(item, answer),
-            state.version,
-        )
-        for answer in answers.values()
-    ]
+    choices = []
+    for answer in answers.values():
+        label, written = _describe_proposed(view, item, answer, t), write_answer(item, answer)
+        choices.append([button(label, "sheet.set", *item_args, written, state.version)])
     question = join_lines(
         describe_present_answer(view, state, t),
         t("Which of these do you mean?")
@@ -191,7 +180,7 @@ def offer_figures(
         ),
     )
     rows = (
-        *set_button_role("choice", [[choice] for choice in choices]),
+        *set_button_role("choice", choices),
         (button(t("No"), "sheet.item", *item_args),),
     )
     route = pack("sheet.propose", *item_args, OR.join(answers))

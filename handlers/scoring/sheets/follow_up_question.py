@@ -3,19 +3,16 @@
 from handlers import on
 from handlers.scoring.sheets import follow_up_question_view as view
 from handlers.scoring.sheets.item import find_known_target_of, show_item
+from handlers.scoring.sheets.loading import get_item_code, load_sheet
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.criteria.rules.partial_answers import read_lone_amount, read_lone_count
-from models.scoring.queries.sheets.sheet import ItemState, SheetView, my_sheet
-from models.shared.refusals import UnknownButton
+from models.scoring.queries.sheets.sheet import ItemState, SheetView
 
 
 def _load_item(turn: Turn, sheet_id: int, number: int) -> tuple[SheetView, ItemState]:
-    sheet = my_sheet(turn.session, turn.me, sheet_id, turn.now)
-    item = sheet.loaded.item_by_number(number)
-    if item is None:
-        raise UnknownButton
-    return sheet, sheet.items[item.code]
+    sheet = load_sheet(turn, sheet_id)
+    return sheet, sheet.items[get_item_code(sheet, number)]
 
 
 @on.show("sheet.target")

@@ -98,18 +98,11 @@ def ask_count(view: SheetView, state: ItemState, position: int, t: Translator) -
 def ask_which_fault(view: SheetView, state: ItemState, times: int, t: Translator) -> Screen:
     """Ask which of the item's violations a typed count is for."""
     item, args = state.item, (view.status.sheet_id, state.number)
-    choices = [
-        [
-            button(
-                name_fault(t.pick(violation.vi, violation.en)),
-                "sheet.step",
-                *args,
-                write_with_counts(item, state.answer or Answer(), {violation.code: times}),
-                state.version,
-            )
-        ]
-        for violation in item.counted
-    ]
+    choices = []
+    for violation in item.counted:
+        label = name_fault(t.pick(violation.vi, violation.en))
+        answer = write_with_counts(item, state.answer or Answer(), {violation.code: times})
+        choices.append([button(label, "sheet.step", *args, answer, state.version)])
     question = t.n("What happened %(count)s time?", "What happened %(count)s times?", times)
     return compose(
         _lay_out_question(view, state, "", question, t),

@@ -187,9 +187,6 @@ def _explain_rate(item: Item, working: Working, t: Translator) -> list[Markup]:
     return [t("%(max)s × %(rate)s%%", max=t.points(item.max), rate=rate)]
 
 
-# -- question -------------------------------------------------------------------------------------
-
-
 # -- item -----------------------------------------------------------------------------------------
 
 

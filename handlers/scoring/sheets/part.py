@@ -47,10 +47,8 @@ def read_field_numbers(asks: str) -> tuple[int, int]:
 
 def omit_known_list(turn: Turn, screen: Screen, listed: int) -> Screen:
     """Keep Zalo from sending the list again that begins with item `listed`, which was just read."""
-    is_known = screen.route.startswith("sheet.part") and read_field_numbers(screen.asks) == (
-        0,
-        listed,
-    )
+    is_list = screen.route.startswith("sheet.part")
+    is_known = is_list and read_field_numbers(screen.asks) == (0, listed)
     return keep_to_notice(screen) if turn.by_zalo and listed and is_known else screen
 
 

@@ -105,10 +105,8 @@ def render_part(
 
 
 def _lay_out_part(view: SheetView, number: int, t: Translator, *, has_claims: bool) -> Layout:
-    sections, is_blank = (
-        view.loaded.table.sections,
-        view.status.editable and not view.status.answered,
-    )
+    sections = view.loaded.table.sections
+    is_blank = view.status.editable and not view.status.answered
     hint = t("A Word or Excel table with the column “Tự chấm” filled in can be sent here.")
     return Layout(
         format_with_code(sections[number], t),

@@ -236,28 +236,16 @@ def _offer_goal(view: SheetView, state: ItemState, goal: GoalOffer | None, t: Tr
         goal_args = (status.period.cluster_id, status.period.year, status.unit_id, goal.untold)
         return ((button(t("🎯 Tell the target first"), "goal.one", *goal_args),),)
     result = "/".join(t.points(Decimal(figure)) for figure in goal.typed.split("/"))
-    label = (
-        t("💡 Take from the good practices: %(count)s", count=result)
-        if goal.practices
-        else t(
-            "🎯 Take from the target: %(result)s",
-            result=t("%(points)s points", points=result)
-            if state.item.is_given
-            else f"{result}{format_unit_suffix(state.item)}",
-        )
-    )
+    if goal.practices:
+        label = t("💡 Take from the good practices: %(count)s", count=result)
+    else:
+        points = t("%(points)s points", points=result)
+        shown = points if state.item.is_given else f"{result}{format_unit_suffix(state.item)}"
+        label = t("🎯 Take from the target: %(result)s", result=shown)
     is_chosen = _get_stated_number(state.answer) == Decimal(goal.typed.partition("/")[0])
     args = (status.sheet_id, state.number, goal.typed, state.version)
-    return (
-        (
-            button(
-                (Markup("● ") if is_chosen else NO_WORDS) + label,
-                "sheet.goal",
-                *args,
-                selected=is_chosen,
-            ),
-        ),
-    )
+    sign = Markup("● ") if is_chosen else NO_WORDS
+    return ((button(sign + label, "sheet.goal", *args, selected=is_chosen),),)
 
 
 def _get_stated_number(answer: Answer | None) -> Decimal | int | None:

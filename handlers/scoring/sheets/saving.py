@@ -43,9 +43,8 @@ def save_choice(
     if fault:
         return save_count(turn, sheet_id, key, answer, expected_version, fault)
     saved = save_answer(turn, sheet_id, key, answer, expected_version)
-    if not (
-        with_note and (remark := turn.kept_text(answer_confirmation_view.make_remark_key(key)))
-    ):
+    remark = turn.kept_text(answer_confirmation_view.make_remark_key(key)) if with_note else ""
+    if not remark:
         return omit_known_list(turn, confirm_and_advance(turn, sheet_id, saved), listed)
     note = f"{load_sheet(turn, sheet_id).items[saved.code].note} {remark}".strip()
     act.set_note(turn.session, turn.me, sheet_id, saved.code, note, turn.now)

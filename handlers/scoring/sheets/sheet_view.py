@@ -32,7 +32,6 @@ from handlers.scoring.sheets.submitting.submission_view import (
 )
 from handlers.screen import (
     NO_WORDS,
-    Button,
     Rows,
     Screen,
     button,
@@ -319,29 +318,13 @@ def confirm_doubtful_answers(
 ) -> Screen:
     """Read back typed lines that are implausible or would take points from answered items."""
     sheet_id = view.status.sheet_id
-    warnings = [
-        *(
-            Entry(
-                code,
-                t(
-                    "read as %(answer)s",
-                    answer=explain_how_answer_was_read(view.items[code], doubt, t),
-                ),
-            )
-            for code, doubt in doubts.items()
-        ),
-        *(
-            Entry(
-                loss.code,
-                t(
-                    "%(before)s → %(after)s points",
-                    before=t.points(loss.before),
-                    after=t.points(loss.after),
-                ),
-            )
-            for loss in lost
-        ),
-    ]
+    warnings = []
+    for code, doubt in doubts.items():
+        reading = explain_how_answer_was_read(view.items[code], doubt, t)
+        warnings.append(Entry(code, t("read as %(answer)s", answer=reading)))
+    for loss in lost:
+        points = {"before": t.points(loss.before), "after": t.points(loss.after)}
+        warnings.append(Entry(loss.code, t("%(before)s → %(after)s points", **points)))
     more = len(warnings) - LOSSES_SHOWN
     layout = Layout(
         t("Please check these answers") if doubts else t("This lowers the points"),
@@ -369,15 +352,11 @@ def ask_note(view: SheetView, code: str, t: Translator) -> Screen:
         question=t("What is the note for this item?"),
         placeholder=t("At most 1000 characters"),
     )
-    rows: list[tuple[Button, ...]] = []
-    if state.note:
-        rows.append(
-            (make_secondary_button(t("Remove the note"), "sheet.unnote", sheet_id, state.number),)
-        )
-    rows.append(make_back_row(t, "sheet.item", sheet_id, state.number))
+    remove = make_secondary_button(t("Remove the note"), "sheet.unnote", sheet_id, state.number)
+    back = make_back_row(t, "sheet.item", sheet_id, state.number)
     return compose(
         layout,
-        tuple(rows),
+        ((remove,), back) if state.note else (back,),
         route=pack("sheet.note", sheet_id, state.number),
         topic=sheet_topic(sheet_id),
         asks=pack("sheet.noted", sheet_id, state.number),

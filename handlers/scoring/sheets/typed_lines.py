@@ -131,11 +131,9 @@ def confirm_risky_lines(turn: Turn, sheet_id: int) -> Screen | None:
     lost = act.list_losses(turn.session, turn.me, sheet_id, pairs, turn.now)
     sheet = load_sheet(turn, sheet_id)
     doubts = find_doubts(sheet, pairs)
-    return (
-        view.confirm_doubtful_answers(sheet, lost, doubts, turn.text, turn.t)
-        if lost or doubts
-        else None
-    )
+    if not (lost or doubts):
+        return None
+    return view.confirm_doubtful_answers(sheet, lost, doubts, turn.text, turn.t)
 
 
 @on.show("sheet.again")
@@ -194,9 +192,8 @@ def save_lines(
         for key, text, refusal in refused[:ERRORS_SHOWN]
     )
     saved_keys = {key for key, _ in pairs} - {key for key, _, _ in refused}
-    screen = (None if is_form else _find_open_list(turn, sheet_id, saved_keys)) or show_sheet(
-        turn, sheet_id
-    )
+    open_list = None if is_form else _find_open_list(turn, sheet_id, saved_keys)
+    screen = open_list or show_sheet(turn, sheet_id)
     screen = screen.with_notice(
         join_lines(confirmation, *_list_receipts(turn, sheet_id, saved_keys), *errors)
     )

@@ -148,20 +148,15 @@ def attach_file(
 def _answer_with_file(
     turn: Turn, sheet_id: int, state: ItemState, upload: Upload, expected_version: int
 ) -> Screen:
-    code, text = state.item.code, upload.caption
-    attached = act.attach_file(
-        turn.session, turn.me, sheet_id, code, convert_upload(upload), "", turn.now
-    )
+    code, file, text = state.item.code, convert_upload(upload), upload.caption
+    attached = act.attach_file(turn.session, turn.me, sheet_id, code, file, "", turn.now)
     try:
         saved = answer_if_clear(
             turn.session, turn.me, sheet_id, str(state.number), text, expected_version, turn.now
         )
-    except (
-        ChangedMeanwhile
-    ) as refusal:  # the colleague's answer stays; this text describes the file
-        act.attach_file(
-            turn.session, turn.me, sheet_id, code, convert_upload(upload), text, turn.now
-        )
+    except ChangedMeanwhile as refusal:
+        # The colleague's answer stays; this text describes the file.
+        act.attach_file(turn.session, turn.me, sheet_id, code, file, text, turn.now)
         return acknowledge_evidence(turn, sheet_id, attached).with_notice(refusal.said(turn.t))
     if saved is None:
         return _confirm_answer(turn, sheet_id, state.number, text, expected_version)

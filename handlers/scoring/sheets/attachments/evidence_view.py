@@ -9,7 +9,7 @@ from markupsafe import Markup
 from handlers.formatting import format_with_code
 from handlers.i18n import Translator
 from handlers.layout import Attachment, Details, Entry, Layout, Status
-from handlers.navigation import back_button, make_back_row
+from handlers.navigation import make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.scoring.buttons import set_button_role
@@ -348,12 +348,8 @@ def _offer_viewing(piece: Piece, t: Translator) -> Rows:
 
 def offer_link(piece: Piece, t: Translator) -> tuple[Button, ...]:
     """Return a row with a button that opens the evidence's link."""
-    return (
-        Button(
-            to_plain_text(t("🔗 Open %(link)s", link=to_plain_text(piece.url, MAX_NAME_LENGTH))),
-            url=piece.url,
-        ),
-    )
+    label = t("🔗 Open %(link)s", link=to_plain_text(piece.url, MAX_NAME_LENGTH))
+    return (Button(to_plain_text(label), url=piece.url),)
 
 
 def _offer_changes(view: SheetView, piece: Piece, t: Translator) -> Rows:
@@ -404,10 +400,9 @@ def render_decision_question(view: SheetView, piece: Piece, number: int, t: Tran
         placeholder=t("Number, date, issuer"),
     )
     item_args = (view.status.sheet_id, view.items[piece.code].number)
-    back = back_button(t, "evidence.show", *item_args)
     return compose(
         layout,
-        ((back,),),
+        (make_back_row(t, "evidence.show", *item_args),),
         route=pack("evidence.describe", piece.evidence_id),
         topic=sheet_topic(view.status.sheet_id),
         asks=pack("evidence.described", piece.evidence_id),

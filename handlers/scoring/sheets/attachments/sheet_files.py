@@ -24,9 +24,8 @@ from models.shared.refusals import UnknownButton
 def _load_files(turn: Turn, sheet_id: int) -> tuple[OpenSheet, list[SheetFile]]:
     """Return the sheet and its visible files. They show all points: peers and bodies get none."""
     opened = access.readable_sheet(turn.session, turn.me, sheet_id, turn.today)
-    if not build_reader(turn.session, turn.me, opened.period, turn.today).sees_evidence(
-        opened.sheet
-    ):
+    reader = build_reader(turn.session, turn.me, opened.period, turn.today)
+    if not reader.sees_evidence(opened.sheet):
         raise NotForYou
     files = list_files(turn.session, sheet_id)
     return opened, files if _is_own(turn, opened) else select_handed_in(files, opened.entry)

@@ -214,11 +214,8 @@ def _attach_files(turn: Turn, sheet_id: int, code: str) -> Screen:
     is_late = not sheet.takes_evidence(code)
     attached = None
     for file in files:
-        kind = EvidenceKind(file["kind"])
-        piece, caption = (
-            NewEvidence(kind, file["sha256"], file["name"], file["size"]),
-            file["caption"],
-        )
+        piece = NewEvidence(EvidenceKind(file["kind"]), file["sha256"], file["name"], file["size"])
+        caption = file["caption"]
         if is_late:
             explain.attach_explanation_evidence(
                 turn.session, turn.me, sheet_id, code, piece, caption, turn.now

@@ -145,9 +145,8 @@ def _describe_status(filled_table: FilledTable, table: CriteriaTable, t: Transla
     if lost := sum(row.is_lost for row in filled_table.rows.values()):
         words = t.n("%(count)s scored row is not used", "%(count)s scored rows are not used", lost)
         return Status(words.unescape(), "bad")
-    if count := len(
-        list(describe_mismatched_totals(table, filled_table.answers, filled_table.totals, t))
-    ):
+    mismatches = describe_mismatched_totals(table, filled_table.answers, filled_table.totals, t)
+    if count := len(list(mismatches)):
         words = t.n("%(count)s subtotal differs", "%(count)s subtotals differ", count)
         return Status(words.unescape(), "bad")
     if WHOLE not in filled_table.totals or not filled_table.answers:

@@ -50,10 +50,8 @@ def compare_filled_table_to_sheet(
 
     An empty cell changes nothing, and a result stays where the file has the points that it gives.
     """
-    changes, warnings = (
-        [],
-        [*describe_refused_cells(table, t).items(), *describe_unmatched(table, t)],
-    )
+    changes = []
+    warnings = [*describe_refused_cells(table, t).items(), *describe_unmatched(table, t)]
     for code, answer in table.answers.items():
         state = sheet.items[code]
         working = compute_item_points(

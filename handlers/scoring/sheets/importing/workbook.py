@@ -83,9 +83,8 @@ def import_workbook(turn: Turn, sheet_id: int | None = None) -> Screen:
         return _import_criteria(turn)
     sheet_id = book.sheet_id if sheet_id is None else sheet_id
     sheet = load_sheet(turn, sheet_id)
-    lock_sheet_for_editing(
-        turn.session, turn.me, sheet.status.sheet_id, turn.now
-    )  # refuse before comparing
+    # Refuse before comparing.
+    lock_sheet_for_editing(turn.session, turn.me, sheet.status.sheet_id, turn.now)
     filled = compare_workbook(book, sheet)
     if not (filled.changes or filled.faults or filled.both):
         raise NoWorkbookChanges

@@ -155,10 +155,8 @@ def _gives_full_points(view: SheetView, change: WorkbookChange) -> bool:
     state = view.items[change.code]
     if change.old is not None or change.new is None or state.item.kind in ADDED:
         return False
-    return (
-        compute_item_points(state.item, change.new, assigned_target=state.target).points
-        == state.item.max
-    )
+    working = compute_item_points(state.item, change.new, assigned_target=state.target)
+    return working.points == state.item.max
 
 
 def _count_invalid_cells(preview: Preview) -> int:

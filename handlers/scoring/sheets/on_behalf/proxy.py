@@ -52,10 +52,6 @@ _DAY = re.compile(r"(?:ngay )?([0-9]{1,2})[/.-]([0-9]{1,2})(?:[/.-](?:20)?([0-9]
 @on.show("proxy.units")
 def show_units(turn: Turn, period_id: int, page: int = 0) -> Screen:
     """List the units for which a sheet can be entered or corrected."""
-    return _list_units(turn, period_id, page)
-
-
-def _list_units(turn: Turn, period_id: int, page: int = 0) -> Screen:
     period = access.period_for(turn.session, turn.me, period_id, Right.PREPARE)
     overview = load_board(turn.session, period, turn.me, turn.now, turn.today)
     return view.list_units(overview, page, turn.t, seat_in(turn.me, period.cluster_id).unit_id)
@@ -293,7 +289,7 @@ def save_draft(turn: Turn, sheet_id: int, checksum: str) -> Screen:
     notice = turn.t(
         "✅ Entered for %(unit)s: %(points)s points.", unit=opened.unit_name, points=points
     )
-    return _list_units(turn, opened.sheet.period_id).with_notice(notice)
+    return show_units(turn, opened.sheet.period_id).with_notice(notice)
 
 
 @on.show("proxy.drop")
@@ -308,7 +304,7 @@ def remove_entry(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Remove the entry that was on screen."""
     act.remove_entry(turn.session, turn.me, sheet_id, number, turn.now)
     status = sheet_status(open_draft(turn, sheet_id)[0], turn.now)
-    return _list_units(turn, status.period.period_id).with_notice(
+    return show_units(turn, status.period.period_id).with_notice(
         view.describe_removal(status, turn.t)
     )
 

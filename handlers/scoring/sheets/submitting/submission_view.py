@@ -202,12 +202,9 @@ def describe_approval(status: SheetStatus, t: Translator) -> Markup:
     if status.handed_up_at is not None:
         when = t.moment(status.handed_up_at)
         return t("⏳ With the unit's leader for approval since %(when)s.", when=when)
-    reason = status.handed_back_why
-    return (
-        join_lines(t("The unit's leader has given it back:"), quote(reason))
-        if reason
-        else Markup("")
-    )
+    if not status.handed_back_why:
+        return Markup("")
+    return join_lines(t("The unit's leader has given it back:"), quote(status.handed_back_why))
 
 
 def render_checklist(
@@ -248,11 +245,11 @@ def render_checklist(
             not status.replaces and format_deadline(status.due_at, now, t),
         ),
     )
-    *steps, back = _offer_submission(view, leader, t)
+    steps = _offer_approval(view, leader, t) if leader else _offer_submission(view, t)
     review = make_secondary_button(t("Review the whole sheet"), "sheet.parts", status.sheet_id)
     return compose(
         layout,
-        (*steps, (review,), back),
+        (*steps, (review,), make_back_row(t, "sheet.show", status.sheet_id)),
         route=pack("sheet.check", status.sheet_id),
         topic=sheet_topic(status.sheet_id),
     )
@@ -321,42 +318,26 @@ def offer_signed_copy(view: SheetView, t: Translator) -> Button:
     return button(t("Attach the signed sheet"), "sheetfiles.show", view.status.sheet_id)
 
 
-def _offer_submission(view: SheetView, leader: str, t: Translator) -> Rows:
+def _offer_submission(view: SheetView, t: Translator) -> Rows:
     sheet_id, missing = view.status.sheet_id, view.missing()
-    if leader:
-        return _offer_approval(view, leader, t)
     shown = to_hundredths(view.points)  # only the total that was shown may be submitted
-    back = make_back_row(t, "sheet.show", sheet_id)
     if missing:
-        fill = button(
-            t("▶️ Complete %(code)s", code=missing[0].item.code),
-            "sheet.item",
-            sheet_id,
-            missing[0].number,
-            style="primary",
-        )
-        submit = button(t("📤 Submit all the same"), "sheet.submit", sheet_id, shown)
-        return ((fill,), (submit,), back)
-    submit = button(
-        t("📤 Submit %(points)s points", points=t.points(view.points)),
-        "sheet.submit",
-        sheet_id,
-        shown,
-        style="primary",
-    )
-    return ((submit,), back)
+        label = t("▶️ Complete %(code)s", code=missing[0].item.code)
+        fill = button(label, "sheet.item", sheet_id, missing[0].number, style="primary")
+        return (fill,), (button(t("📤 Submit all the same"), "sheet.submit", sheet_id, shown),)
+    label = t("📤 Submit %(points)s points", points=t.points(view.points))
+    return ((button(label, "sheet.submit", sheet_id, shown, style="primary"),),)
 
 
 def _offer_approval(view: SheetView, leader: str, t: Translator) -> Rows:
     """Offer to send the sheet to the unit's leader, unless it is waiting there unchanged."""
     sheet_id = view.status.sheet_id
-    back = make_back_row(t, "sheet.show", sheet_id)
     if view.status.handed_up_at is not None:
-        return (back,)
+        return ()
     label = t("📨 To %(leader)s for approval", leader=address_as_comrade(leader, t))
     style = "" if view.missing() else "primary"
     send = button(label, "approval.hand", sheet_id, to_hundredths(view.points), style=style)
-    return ((send,), back)
+    return ((send,),)
 
 
 def confirm_withdrawal(view: SheetView, t: Translator) -> Screen:
@@ -426,17 +407,10 @@ def confirm_returning_sheet(
         body=join_lines(t("Reason:"), quote(why)),
         question=t("Until when is the unit to submit again? The button sends the sheet back."),
     )
-    rows = [
-        (
-            button(
-                t("↩️ Return, until %(day)s", day=format_deadline_day(due_at, t)),
-                "board.returned",
-                status.sheet_id,
-                due_at,
-            ),
-        )
-        for due_at in dates
-    ]
+    rows = []
+    for due_at in dates:
+        label = t("↩️ Return, until %(day)s", day=format_deadline_day(due_at, t))
+        rows.append((button(label, "board.returned", status.sheet_id, due_at),))
     back = make_back_row(t, "board.unit", status.sheet_id, label=t("◀️ Do not return"))
     return compose(
         layout,
