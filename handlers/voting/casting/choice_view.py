@@ -16,6 +16,7 @@ from handlers.paging import select_page_by_route
 from handlers.route import pack
 from handlers.screen import (
     Button,
+    Rows,
     Screen,
     button,
     compose,
@@ -25,7 +26,6 @@ from handlers.screen import (
 )
 from handlers.voting.casting.vote_list_and_receipt_view import (
     PER_PAGE,
-    Rows,
     describe_ballot,
     format_ballot_choice,
     list_secondary_ballot_buttons,
