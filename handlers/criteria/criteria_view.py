@@ -93,17 +93,11 @@ class SentTable:
 
 def render_table(state: CriteriaScreenState, t: Translator) -> Screen:
     """Render the overview of a year's table."""
-    outdated = tuple(
-        warn(
-            t(
-                "%(period)s is still scored by an earlier version.",
-                period=period_name(code, state.year, t),
-            ),
-            t("Switch the table"),
-            pack("swap.show", period_id),
-        )
-        for period_id, code in state.outdated
-    )
+    outdated = []
+    for period_id, code in state.outdated:
+        period = period_name(code, state.year, t)
+        label = t("%(period)s is still scored by an earlier version.", period=period)
+        outdated.append(warn(label, t("Switch the table"), pack("swap.show", period_id)))
     layout = Layout(
         t("Criteria table %(year)s", year=state.year),
         body=warn_of_contradictions(state.contradictions, t),
@@ -157,10 +151,9 @@ def _make_part_entry(part: TablePart, name: str, t: Translator) -> Entry:
 
 def _add_outline(layout: Layout, state: Outline, t: Translator) -> Layout:
     """Add the table's own title, its total and its parts to a card."""
-    names = shorten_names(
-        [_shorten_name(t.pick(part.name_vi, part.name_en)) for part in state.parts], PARTS_ROOM
-    )
-    parts = [_make_part_entry(*pair, t) for pair in zip(state.parts, names, strict=True)]
+    names = [to_plain_text(t.pick(part.name_vi, part.name_en), NAME_SHOWN) for part in state.parts]
+    named = zip(state.parts, shorten_names(names, PARTS_ROOM), strict=True)
+    parts = [_make_part_entry(part, name, t) for part, name in named]
     count = state.items - state.extra_items
     caption = t.n("standard points, %(count)s item", "standard points, %(count)s items", count)
     return replace(
@@ -501,7 +494,3 @@ def _describe_differences(comparison: Comparison, t: Translator) -> Iterable[Mar
     if comparison.resettled:
         yield t("General information, grades or other lists are different.")
     yield from list_item_differences(comparison, t)
-
-
-def _shorten_name(name: str) -> str:
-    return name if len(name) <= NAME_SHOWN else name[: NAME_SHOWN - 1].rstrip() + "…"

@@ -234,11 +234,9 @@ _DAYS = frozenset({"from", "to", "until", "above"})
 def describe_fault(fault: Fault, t: Translator) -> Markup:
     """Describe a fault after its path, with entries counted from 1: "units › 3 › name: …"."""
     sentence = fill_fault_message(_SENTENCES[fault.code], fault, t)
-    return (
-        t("%(place)s: %(sentence)s", place=_format_path(fault), sentence=sentence)
-        if fault.path
-        else sentence
-    )
+    if not fault.path:
+        return sentence
+    return t("%(place)s: %(sentence)s", place=_format_path(fault), sentence=sentence)
 
 
 def fill_fault_message(message: str, fault: Fault, t: Translator) -> Markup:

@@ -72,7 +72,7 @@ class OutlineGrid(Grid):
 
     def summarize(self) -> Summary:
         t, table = self.t, self.table
-        is_draft = table.state == SetState.DRAFT
+        is_draft, differences = table.state == SetState.DRAFT, table.differences[:DIFFERENCES_SHOWN]
         return Summary(
             t("Criteria table %(year)s", year=table.data["year"]),
             Status(t("Version %(number)s", number=table.version)),
@@ -89,12 +89,7 @@ class OutlineGrid(Grid):
                 for key, index in self.indexes.items()
                 if (line := table.lines[index]).area == SECTIONS and line.is_heading
             },
-            join_lines(
-                *(
-                    describe_sum_mismatch(difference, t)
-                    for difference in table.differences[:DIFFERENCES_SHOWN]
-                )
-            ),
+            join_lines(*(describe_sum_mismatch(stated, t) for stated in differences)),
         )
 
     def list_keys(self) -> Iterable[str]:

@@ -196,11 +196,8 @@ def _name_row(line: EditorLine) -> str:
 
 def offer_undo(table: Editable, route: str, t: Translator, *args: object) -> tuple[Button, ...]:
     """Return the undo button, if there is an edit to take back."""
-    return (
-        (button(t("Undo the edit"), route, *table.key, *args, role="link"),)
-        if table.can_undo
-        else ()
-    )
+    undo = button(t("Undo the edit"), route, *table.key, *args, role="link")
+    return (undo,) if table.can_undo else ()
 
 
 def describe_saved_edit(before: Editable, after: Editable, t: Translator) -> Markup:
@@ -321,55 +318,44 @@ def describe_rule(line: EditorLine, t: Translator) -> list[Markup]:
             return [t("For each full %(every)s: %(points)s points", points=points, every=every)]
         return [t(MENUS["rule"][RowEdit.EACH]) + f": {points}"]
     rule = RowEdit.LEVELS if line.node.get("tiers") else _RULES.get(line.node["kind"], RowEdit.FREE)
-    entries = _list_entries(line, rule)
-    names = shorten_names([name for name, _ in entries], ENTRIES_ROOM)
-    prices = (
-        t.points(points) + cap
-        for (_, points), cap in zip(entries, _list_caps(line, rule, t), strict=True)
-    )
+    entries = _list_entries(line, rule, t)
+    names = shorten_names([name for name, _, _ in entries], ENTRIES_ROOM)
+    prices = (t.points(points) + cap for _, points, cap in entries)
     listed = zip(names, prices, strict=True)
     return [t(MENUS["rule"][rule]), *(Markup("{}: {}").format(*entry) for entry in listed)]
 
 
-def _list_entries(line: EditorLine, rule: RowEdit) -> list[tuple[str, Decimal]]:
-    entries = as_list(line.node.get(_ENTRY_KEYS.get(rule, "")))
-    return [(entry["vi"], read_number(entry, "points") or ZERO) for entry in entries]
-
-
-def _list_caps(line: EditorLine, rule: RowEdit, t: Translator) -> list[str]:
-    """Write each entry's cap as it is typed behind its points; empty where it has none."""
-    caps = (
-        read_number(entry, "cap") for entry in as_list(line.node.get(_ENTRY_KEYS.get(rule, "")))
-    )
-    return [f", {t('at most %(points)s', points=_write_typed(x, t))}" if x else "" for x in caps]
+def _list_entries(line: EditorLine, rule: RowEdit, t: Translator) -> list[tuple[str, Decimal, str]]:
+    """List the levels or violations: name, points, and any cap as it is typed behind them."""
+    entries = []
+    for entry in as_list(line.node.get(_ENTRY_KEYS.get(rule, ""))):
+        cap = read_number(entry, "cap")
+        typed_cap = f", {t('at most %(points)s', points=_write_typed(cap, t))}" if cap else ""
+        entries.append((entry["vi"], read_number(entry, "points") or ZERO, typed_cap))
+    return entries
 
 
 def _write_rule(line: EditorLine, rule: RowEdit, t: Translator) -> str:
-    entries = write_entries(_list_entries(line, rule), t).splitlines()
-    return "\n".join(map(str.__add__, entries, _list_caps(line, rule, t)))
+    entries = _list_entries(line, rule, t)
+    return "\n".join(write_entries([(name, points)], t) + cap for name, points, cap in entries)
 
 
 def render_edit_menu(table: Editable, index: int, name: str, t: Translator) -> Screen:
     """Render one group of a row's edits."""
     at, key = Cursor(table.lines, index), (*table.key, index)
     possible, inside = list_edits(at), len(at.list_inside())
-    choices = tuple(
-        Entry(
-            t(words),
-            to=pack(
-                "outline.ask" if needs_typed_value(at.line, edit) else "outline.edit", *key, edit
-            ),
-        )
-        for edit, words in MENUS[name].items()
-        if edit in possible
-    )
+    choices = []
+    for edit, words in MENUS[name].items():
+        if edit in possible:
+            route = "outline.ask" if needs_typed_value(at.line, edit) else "outline.edit"
+            choices.append(Entry(t(words), to=pack(route, *key, edit)))
     layout = Layout(
         t(_MENU_NAMES[name]),
         context=join_lines(to_plain_text(_name_row(at.line), ROW_SHOWN), describe_row_kind(at, t)),
         body=t("This also concerns the rows inside it (%(count)s).", count=inside)
         if name == "role" and inside
         else "",
-        entries=choices,
+        entries=tuple(choices),
     )
     back = back_button(t, "outline.row", *key)
     return compose(layout, ((back,),), route=pack("outline.menu", *key, name))

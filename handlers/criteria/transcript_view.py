@@ -61,11 +61,8 @@ def render_reading(
 
     A chat gets a `page` of the rules. While anything is open, the main button leads there.
     """
-    t, args, route = (
-        turn.t,
-        (transcript.id, transcript.version),
-        pack("transcript.show", transcript.id),
-    )
+    t, args = turn.t, (transcript.id, transcript.version)
+    route = pack("transcript.show", transcript.id)
     layout = Layout(
         t("Is the file read correctly?"), transcript.file_name, section=t("Criteria table")
     )
@@ -254,17 +251,11 @@ def format_question(transcript: OpenTranscript, doubt: NumberDoubt, t: Translato
     sums = {"given": t.points(doubt.given or ZERO), "found": t.points(doubt.found or ZERO)}
     if doubt.kind in _OF_ALL:
         return t(_OF_ALL[doubt.kind], **sums)
-    if doubt.kind is not Open.SUM:
-        return join_lines(
-            bold(_format_line_name(transcript, doubt.line)),
-            doubt.words and to_plain_text(doubt.words, NAMES_SHOWN),
-            t(_OF_A_LINE[doubt.kind], **sums),
-        )
-    return join_lines(
-        bold(_format_line_name(transcript, doubt.line)),
-        *_describe_children(transcript, doubt.line, t),
-        t(_OF_A_LINE[doubt.kind], **sums),
-    )
+    details: list[str] = [to_plain_text(doubt.words, NAMES_SHOWN)]
+    if doubt.kind is Open.SUM:
+        details = [*_describe_children(transcript, doubt.line, t)]
+    name = bold(_format_line_name(transcript, doubt.line))
+    return join_lines(name, *details, t(_OF_A_LINE[doubt.kind], **sums))
 
 
 def _get_line(transcript: OpenTranscript, at: int) -> Line:
@@ -295,13 +286,14 @@ def _describe_children(transcript: OpenTranscript, at: int, t: Translator) -> li
     typed = {
         answer.line: answer.value for answer in transcript.answers if answer.what is Say.POINTS
     }
-    room, shown = NAMES_SHOWN // max(len(list_children(transcript, at)[:MOST_LISTED]), LISTED), []
-    for index in list_children(transcript, at)[:MOST_LISTED]:
+    children = list_children(transcript, at)
+    room, shown = NAMES_SHOWN // max(len(children[:MOST_LISTED]), LISTED), []
+    for index in children[:MOST_LISTED]:
         points = typed.get(index, _get_line(transcript, index).points)
         if points is not None:
             name = to_plain_text(str(_format_line_name(transcript, index)), room)
             shown.append(small(Markup("{}: {}").format(name, t.points(points))))
-    return [*shown, Markup("…")] if list_children(transcript, at)[MOST_LISTED:] else shown
+    return [*shown, Markup("…")] if children[MOST_LISTED:] else shown
 
 
 _ANSWERS: Mapping[Say, str] = {

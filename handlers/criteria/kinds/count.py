@@ -17,10 +17,11 @@ from handlers.criteria.sheetbook.cells import (
     Check,
     allow_count,
     format_formula_number,
+    format_highest_formula,
     wrap_if_number,
 )
 from handlers.criteria.sheetbook.file import ItemRows, read_cell, read_count_cell
-from handlers.criteria.sheetbook.layout import MOST, RESULT, ItemBlock
+from handlers.criteria.sheetbook.layout import RESULT, ItemBlock
 from handlers.documents.list_workbook.layout import NUMBER, ListColumn
 from handlers.formatting import format_highest_points
 from handlers.i18n import Translator
@@ -110,11 +111,7 @@ class CountView(KindView):
     def formula(self, block: ItemBlock, working: Working, t: Translator) -> str:
         item, result = block.item, f"{RESULT}{block.row}"
         times = result if item.every == 1 else f"INT({result}/{item.every})"
-        highest = (
-            f"{MOST}{block.row}"
-            if item.highest == item.max
-            else format_formula_number(item.highest)
-        )
+        highest = format_highest_formula(block)
         earned = f"ROUND(MIN({times}*{format_formula_number(item.per_unit)},{highest}),2)"
         return wrap_if_number(result, earned)
 

@@ -5,7 +5,12 @@ from decimal import Decimal
 from markupsafe import Markup
 
 from handlers.criteria.kinds.view import HIGHEST, KindView, Offers, SuggestedAnswer
-from handlers.criteria.sheetbook.cells import Check, allow_points, format_formula_number
+from handlers.criteria.sheetbook.cells import (
+    Check,
+    allow_points,
+    format_highest_formula,
+    wrap_if_number,
+)
 from handlers.criteria.sheetbook.file import (
     ItemRows,
     WorkbookCell,
@@ -13,7 +18,7 @@ from handlers.criteria.sheetbook.file import (
     read_as_typed,
     read_cell,
 )
-from handlers.criteria.sheetbook.layout import MOST, RESULT, ItemBlock
+from handlers.criteria.sheetbook.layout import RESULT, ItemBlock
 from handlers.formatting import format_highest_points
 from handlers.i18n import Translator
 from handlers.screen import split_into_rows
@@ -49,27 +54,16 @@ class PointsView(KindView):
 
     def offers(self, state: ItemState, t: Translator) -> Offers:
         given = state.answer.actual if state.answer else None
-        return split_into_rows(
-            [
-                SuggestedAnswer(
-                    t("%(points)s points", points=t.points(points)),
-                    format(points.normalize(), "f"),
-                    chosen=points == given,
-                )
-                for points in _list_quick_points(state.item.highest)
-            ],
-            3,
-        )
+        offers = []
+        for points in _list_quick_points(state.item.highest):
+            label = t("%(points)s points", points=t.points(points))
+            offers.append(SuggestedAnswer(label, f"{points.normalize():f}", chosen=points == given))
+        return split_into_rows(offers, 3)
 
     def formula(self, block: ItemBlock, working: Working, t: Translator) -> str:
-        result, item = f"{RESULT}{block.row}", block.item
-        most = (
-            f"{MOST}{block.row}"
-            if item.highest == item.max
-            else format_formula_number(item.highest)
-        )
+        result, most = f"{RESULT}{block.row}", format_highest_formula(block)
         fits = f'IF(AND({result}>=0,{result}<={most}),ROUND({result},2),"?")'
-        return f'IF(ISNUMBER({result}),{fits},IF({result}="","","?"))'
+        return wrap_if_number(result, fits)
 
     def allowed(self, block: ItemBlock, t: Translator) -> Check:
         return allow_points(block.item.highest, t)

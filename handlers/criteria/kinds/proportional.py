@@ -18,6 +18,7 @@ from handlers.criteria.kinds.view import (
 from handlers.criteria.sheetbook.cells import (
     build_deduction_formula,
     format_formula_number,
+    format_highest_formula,
     wrap_if_number,
 )
 from handlers.criteria.sheetbook.layout import MOST, RESULT, TARGET, ItemBlock
@@ -79,7 +80,7 @@ class ProportionalView(MeasuredView):
         goal, sign = get_target(state), format_unit_suffix(state.item)
         if goal is None:
             return ()
-        quick = QUICK_RATES if state.item.unit == PERCENT else (_format_plainly(goal),)
+        quick = QUICK_RATES if state.item.unit == PERCENT else (f"{goal.normalize():f}",)
         given = state.answer.actual if state.answer and state.answer.target is None else None
         offers = [
             SuggestedAnswer(f"{result}{sign}", result, chosen=Decimal(result) == given)
@@ -92,7 +93,7 @@ class ProportionalView(MeasuredView):
         result, most, target = f"{RESULT}{row}", f"{MOST}{row}", f"{TARGET}{row}"
         if block.takes_target and item.target is not None:
             target = f'IF({target}="",{format_formula_number(item.target)},{target})'
-        highest = most if item.highest == item.max else format_formula_number(item.highest)
+        highest = format_highest_formula(block)
         earned = f"{result}*{most}/{target}"
         if item.per_percent:
             cost = format_formula_number(item.per_percent * get_full_percent(item))
@@ -121,7 +122,3 @@ def _describe_share(state: ItemState, t: Translator) -> Markup:
         unit=format_unit_suffix(state.item),
         max=highest,
     )
-
-
-def _format_plainly(value: Decimal) -> str:
-    return format(value.normalize(), "f")

@@ -53,16 +53,11 @@ class SubtractView(KindView):
             (SuggestedAnswer(t("✅ Nothing happened"), "0", chosen=nothing),)
         ]
         for index, violation in enumerate(counted):
-            times = (
-                f"({counts[index]}) " if counts[index] else ""
-            )  # first: a chat cuts a long label
+            count = counts[index]
+            times = f"({count}) " if count else ""  # first: a chat cuts a long label
             label = f"➕ {times}{name_fault(t.pick(violation.vi, violation.en))}"
-            row = (_offer_count(label, counts, index, counts[index] + 1),)
-            rows.append(
-                (*row, _offer_count("➖", counts, index, counts[index] - 1))
-                if counts[index]
-                else row
-            )
+            more = _offer_count(label, counts, index, count + 1)
+            rows.append((more, _offer_count("➖", counts, index, count - 1)) if count else (more,))
         return tuple(rows)
 
     def formula(self, block: ItemBlock, working: Working, t: Translator) -> str:

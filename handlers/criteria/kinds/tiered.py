@@ -34,16 +34,11 @@ class TieredView(KindView):
 
     def offers(self, state: ItemState, t: Translator) -> Offers:
         chosen = state.answer.tier if state.answer else None
-        return tuple(
-            (
-                SuggestedAnswer(
-                    f"{t.pick(tier.vi, tier.en)} · {t.points(tier.points)}",
-                    str(n),
-                    chosen=chosen == n,
-                ),
-            )
-            for n, tier in enumerate(state.item.tiers, start=1)
-        )
+        rows = []
+        for n, tier in enumerate(state.item.tiers, start=1):
+            label = f"{t.pick(tier.vi, tier.en)} · {t.points(tier.points)}"
+            rows.append((SuggestedAnswer(label, str(n), chosen=chosen == n),))
+        return tuple(rows)
 
     def formula(self, block: ItemBlock, working: Working, t: Translator) -> str:
         """Look the level up by comparison; MATCH would take a question mark for any letter."""
@@ -77,8 +72,6 @@ def _read_level_cell(rows: ItemRows, cell: WorkbookCell) -> Answer:
     reading, *others = [typed] if rows.numbers_levels else list_readings(item, typed)
     if others:
         raise LevelOrPoints(typed)
-    return (
-        Answer(tier=read_level(item.tiers, typed))
-        if reading == typed
-        else parse_answer(item, reading)
-    )
+    if reading == typed:
+        return Answer(tier=read_level(item.tiers, typed))
+    return parse_answer(item, reading)

@@ -6,7 +6,7 @@ from decimal import Decimal
 from itertools import groupby
 from typing import Any
 
-from handlers.criteria.sheetbook.layout import RESULT, ItemBlock, strip_markup
+from handlers.criteria.sheetbook.layout import MOST, RESULT, ItemBlock, strip_markup
 from handlers.i18n import Translator
 from models.criteria.rules.answers import MOST_TIMES
 from models.criteria.rules.table import Group, Item
@@ -28,6 +28,12 @@ def format_formula_number(value: Decimal | None) -> str:
 def wrap_if_number(cell: str, formula: str) -> str:
     """Wrap a formula so that it applies only to a number, and gives "?" for other content."""
     return f'IF(ISNUMBER({cell}),{formula},IF({cell}="","","?"))'
+
+
+def format_highest_formula(block: ItemBlock) -> str:
+    """Return an item's highest points for a formula: their cell, if they are its maximum."""
+    item = block.item
+    return f"{MOST}{block.row}" if item.highest == item.max else format_formula_number(item.highest)
 
 
 def build_sum_formula(group: Group, add_rows: Callable[[Sequence[Group | Item]], str]) -> str:
@@ -85,14 +91,8 @@ def limit_formula(group: Group, added: str) -> str:
 
 def build_deduction_formula(block: ItemBlock) -> str:
     """Build the formula of what an item's violations cost; an empty cell counts as none."""
-    total = (
-        "("
-        + (
-            "+".join(_build_violation_formula(*violation_row) for violation_row in block.below)
-            or "0"
-        )
-        + ")"
-    )
+    costs = "+".join(_build_violation_formula(violation, row) for violation, row in block.below)
+    total = f"({costs or 0})"
     together = block.item.taken_max
     return total if together is None else f"MIN({total},{format_formula_number(together)})"
 

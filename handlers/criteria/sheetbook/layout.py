@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from decimal import Decimal
 from functools import cached_property
+from itertools import count
 from typing import TYPE_CHECKING
 
 from handlers.i18n import Translator
@@ -127,38 +128,26 @@ def lay_out_sheet(view: SheetView) -> SheetLayout:
     headings: list[Heading] = []
     blocks: list[ItemBlock] = []
     levels = dict(_list_level_ranges(view.loaded.table))
+
+    def lay_out_group(group: Group, row: int, *, top: bool) -> int:
+        """Lay out a group from `row` on, and return the first row after it."""
+        following = row + 1
+        for child in group.children:
+            if isinstance(child, Group):
+                following = lay_out_group(child, following, top=False)
+                continue
+            below = tuple(zip(child.violations, count(following + 1)))
+            state = view.items[child.code]
+            blocks.append(ItemBlock(state, following, below, levels.get(child.code, NO_LEVELS)))
+            following += 1 + len(below)
+        headings.append(Heading(group, row, following - 1, top))
+        return following
+
     row = HEADER + 1
     for part in view.loaded.table.parts:
-        row = _lay_out_group(part, row, view, levels, headings, blocks, top=True)
-    return SheetLayout(
-        tuple(sorted(headings, key=lambda heading: heading.row)), tuple(blocks), levels
-    )
-
-
-def _lay_out_group(
-    group: Group,
-    row: int,
-    view: SheetView,
-    levels: Mapping[str, tuple[int, int]],
-    headings: list[Heading],
-    blocks: list[ItemBlock],
-    *,
-    top: bool = False,
-) -> int:
-    """Lay out a group from `row` on, and return the first row after it."""
-    following = row + 1
-    for child in group.children:
-        if isinstance(child, Group):
-            following = _lay_out_group(child, following, view, levels, headings, blocks)
-            continue
-        below = tuple(
-            (violation, following + n) for n, violation in enumerate(child.violations, start=1)
-        )
-        state = view.items[child.code]
-        blocks.append(ItemBlock(state, following, below, levels.get(child.code, NO_LEVELS)))
-        following += 1 + len(below)
-    headings.append(Heading(group, row, following - 1, top))
-    return following
+        row = lay_out_group(part, row, top=True)
+    headings.sort(key=lambda heading: heading.row)
+    return SheetLayout(tuple(headings), tuple(blocks), levels)
 
 
 def _list_level_ranges(table: CriteriaTable) -> Iterator[tuple[str, tuple[int, int]]]:
