@@ -10,17 +10,16 @@ from models.people import access
 from models.people.access import Actor, Right, may
 from models.people.queries.members import unit_names
 from models.people.tables import ClusterKind
-from models.reminders.queries import load_reminder_schedules, load_snapshots
-from models.reminders.refusals import ReminderGone
+from models.reminders.queries import load_reminder_schedules, load_snapshot
 from models.reminders.rules.plan import (
     Planned,
     ReminderItem,
     ReminderSnapshot,
     digest_after,
-    find_planned_reminder,
     list_unreachable_units,
     pick_example_recipient,
     plan_reminders,
+    require_planned_reminder,
 )
 from models.reminders.rules.schedule import USUAL, ReminderSchedule
 from models.scoring.queries.progress_board import latest_period
@@ -118,14 +117,10 @@ def list_changed_schedules(session: Session, cluster_id: int) -> frozenset[DutyK
     return frozenset(kind for kind, schedule in schedules.items() if schedule != USUAL[kind])
 
 
-def _book(session: Session, cluster_id: int, now: datetime) -> ReminderSnapshot:
-    return load_snapshots(session, [cluster_id], now)[cluster_id]
-
-
 def plan_state(session: Session, me: Actor, cluster_id: int, now: datetime) -> PlanState:
     """Load all planned reminders of the cluster."""
     at = load_reminder_scope(session, me, cluster_id)
-    return PlanState(at, plan_reminders(_book(session, cluster_id, now), now))
+    return PlanState(at, plan_reminders(load_snapshot(session, cluster_id, now), now))
 
 
 def slot_state(
@@ -133,10 +128,8 @@ def slot_state(
 ) -> SlotState:
     """Load one planned reminder; raise ReminderGone if it is not planned."""
     where = load_reminder_scope(session, me, cluster_id)
-    book = _book(session, cluster_id, now)
-    reminder = find_planned_reminder(plan_reminders(book, now), at, thing_mark)
-    if reminder is None:
-        raise ReminderGone
+    book = load_snapshot(session, cluster_id, now)
+    reminder = require_planned_reminder(book, at, thing_mark, now)
     reader, items = pick_example_recipient(book, reminder)
     lost = list_unreachable_units(book, reminder.thing)
     units = {*reminder.units, *lost, reader.unit_id, *(item.duty.unit_id for item in items)}
@@ -152,7 +145,7 @@ def _short_names(session: Session, unit_ids: Iterable[int], now: datetime) -> di
 def week_state(session: Session, me: Actor, cluster_id: int, now: datetime) -> WeekState:
     """Load the head's week: what is due, who is late, and which reminders will be sent."""
     where, until = load_reminder_scope(session, me, cluster_id), digest_after(now)
-    book = _book(session, cluster_id, now)
+    book = load_snapshot(session, cluster_id, now)
     names = _short_names(session, {duty.unit_id for duty in book.duties}, now)
     period = latest_period(session, cluster_id)
     return WeekState(

@@ -16,7 +16,6 @@ from sqlmodel import select as select_rows
 
 from models.announcements.queries import find_missing_confirmations
 from models.people.outbox import enqueue_group_news, list_clusters_with_group
-from models.people.rules.quiet_hours import skip_quiet_hours
 from models.people.tables import Cluster, Mandate
 from models.reminders.actions.notifications import list_office_recipients
 from models.reminders.queries import is_due, load_snapshots
@@ -187,16 +186,14 @@ def _letter(
     kind: str, key: str, person: Recipient, slot: datetime, now: datetime, **params: Any
 ) -> dict[str, Any]:
     """Build the row of a letter that waits until the person's quiet hours are over."""
-    meant = skip_quiet_hours(slot, person.zone, person.quiet_from, person.quiet_to)
+    meant = person.skip_quiet_hours(slot)
     return {
         "key": f"{kind}:{key}:{person.person_id}",
         "kind": kind,
         "person_id": person.person_id,
         "params": {"slot": slot.isoformat(), "meant": meant.isoformat(), **params},
         "made_at": now,
-        "not_before": skip_quiet_hours(
-            max(slot, now), person.zone, person.quiet_from, person.quiet_to
-        ),
+        "not_before": person.skip_quiet_hours(max(slot, now)),
         "attempts": 0,
         "state": LetterState.WAITING,
     }
@@ -216,29 +213,24 @@ def _mark_done(session: Session, cluster_books: Mapping[int, ReminderSnapshot]) 
     rows = fetch_prepared(session, _OPEN, clusters=list(cluster_books))
     if not rows:
         return
-    owed = _find_open_duty_keys(session, cluster_books)
-    stale = [
-        row.id for row in rows if any(_is_over(key, owed, cluster_books) for key, _ in row.tells)
-    ]
+    finished = _select_finished(
+        session, cluster_books, (key for row in rows for key, _ in row.tells)
+    )
+    stale = [row.id for row in rows if any(key in finished for key, _ in row.tells)]
     if stale:
         session.execute(update(Letter).where(col(Letter.id).in_(stale)).values(stale=True))
 
 
-def _find_open_duty_keys(
-    session: Session, cluster_books: Mapping[int, ReminderSnapshot]
+def _select_finished(
+    session: Session, cluster_books: Mapping[int, ReminderSnapshot], keys: Iterable[str]
 ) -> set[str]:
+    """Keep the keys of these clusters' duties that are no longer open."""
     owed = {duty.key for book in cluster_books.values() for duty in book.duties}
-    return owed | find_missing_confirmations(session, list(cluster_books))
+    owed |= find_missing_confirmations(session, list(cluster_books))
+    return {key for key in keys if int(key.partition("/")[0]) in cluster_books} - owed
 
 
 def find_finished_duties(session: Session, keys: Collection[str], now: datetime) -> set[str]:
     """Return those of the duty keys that are no longer open, for rewriting a sent message."""
-    cluster_books = load_snapshots(
-        session, sorted({int(key.partition("/")[0]) for key in keys}), now
-    )
-    owed = _find_open_duty_keys(session, cluster_books)
-    return {key for key in keys if _is_over(key, owed, cluster_books)}
-
-
-def _is_over(key: str, owed: set[str], cluster_books: Mapping[int, ReminderSnapshot]) -> bool:
-    return int(key.partition("/")[0]) in cluster_books and key not in owed
+    cluster_ids = sorted({int(key.partition("/")[0]) for key in keys})
+    return _select_finished(session, load_snapshots(session, cluster_ids, now), keys)

@@ -6,12 +6,10 @@ from sqlmodel import Session
 
 from models.people.access import Actor, Right, require
 from models.people.actions.features import set_features
-from models.people.outbox import invalidate_screens, recheck_reminders
 from models.people.rules.features import Feature
+from models.reminders.actions.schedules import note_change
 from models.reminders.duties.active_subjects import Survey
 from models.reminders.refusals import ConsultationRunning, CrossScoringRunning
-from models.shared.audit import write_audit_entry
-from models.shared.topic_names import cluster_topic
 
 
 def switch_feature(
@@ -26,12 +24,7 @@ def switch_feature(
         return
     if not on:
         check_can_hide(session, cluster_id, feature, now)
-    topic, change = cluster_topic(cluster_id), {feature.value: on}
-    write_audit_entry(
-        session, now, "switched", topic, cluster_id=cluster_id, person_id=me.person_id, new=change
-    )
-    invalidate_screens(session, topic, but=me.chat)
-    recheck_reminders(session, cluster_id, now)
+    note_change(session, me, cluster_id, "switched", now, new={feature.value: on})
 
 
 def check_can_hide(session: Session, cluster_id: int, feature: Feature, now: datetime) -> None:

@@ -13,8 +13,8 @@ from models.people.access import Actor, Right
 from models.people.outbox import enqueue_letter_at
 from models.people.queries.members import member_units
 from models.people.tables import Office
-from models.reminders.actions.schedules import enqueue_manual_reminder
-from models.reminders.queries import load_snapshots
+from models.reminders.actions.schedules import enqueue_manual_reminder, log_action
+from models.reminders.queries import load_snapshot
 from models.reminders.refusals import ReminderNotPending, TooManyReminders
 from models.reminders.requested import (
     Addressees,
@@ -22,7 +22,6 @@ from models.reminders.requested import (
     list_pending_reminders,
     read_addressees,
 )
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Letter, LetterState
 from models.shared.refusals import DateInPast
@@ -128,7 +127,7 @@ def remind_units(
     members = {unit.unit_id for unit in member_units(session, cluster_id, local_date(now))}
     units = members.intersection(addressees.units or members)
     if addressees.things:
-        book = load_snapshots(session, [cluster_id], now)[cluster_id]
+        book = load_snapshot(session, cluster_id, now)
         units &= {duty.unit_id for duty in book.duties if duty.thing in addressees.things}
         by = Office.HEAD if access.may(me, cluster_id, Right.RUN) else Office.SECRETARY
         for person in book.people:
@@ -136,15 +135,7 @@ def remind_units(
                 enqueue_manual_reminder(
                     session, person, cluster_id, addressees.things, stamp, now, by
                 )
-    write_audit_entry(
-        session,
-        now,
-        "reminded",
-        f"cluster:{cluster_id}",
-        cluster_id=cluster_id,
-        person_id=me.person_id,
-        new={"units": sorted(units)},
-    )
+    log_action(session, me, cluster_id, "reminded", now, new={"units": sorted(units)})
     if units and text:
         draft = ToSend(stamp, text, units=frozenset(units))
         send_announcement(session, me, cluster_id, draft, now)

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterable
 from datetime import datetime, timedelta
 from enum import StrEnum
+from typing import Any
 
 from sqlmodel import Session, select
 
@@ -11,16 +12,14 @@ from models.people.access import Actor, Right
 from models.people.outbox import enqueue_letter_at, invalidate_screens, recheck_reminders
 from models.people.rules.quiet_hours import skip_quiet_hours
 from models.people.tables import Office, Person
-from models.reminders.queries import load_snapshots, own_duties
-from models.reminders.refusals import ReminderAlreadySent, ReminderGone, SnoozeOver
+from models.reminders.queries import load_snapshot, own_duties
+from models.reminders.refusals import ReminderAlreadySent, SnoozeOver
 from models.reminders.requested import PUT_OFF, find_waiting_snooze, list_duties_to_snooze
 from models.reminders.rules.plan import (
     Recipient,
-    ReminderSnapshot,
     Sent,
-    find_planned_reminder,
     hash_duty_subject,
-    plan_reminders,
+    require_planned_reminder,
 )
 from models.reminders.rules.schedule import (
     MORNING_HOUR,
@@ -66,7 +65,8 @@ def change_reminder_schedule(
         row.rungs, row.after_days, row.daily = after.stored(), after.after_days, after.daily
         row.by, row.at = me.person_id, now
     if after != before:
-        _noted(session, me, cluster_id, "ladder changed", now, before, after, kind)
+        change = _describe_change(kind, before, after)
+        note_change(session, me, cluster_id, "ladder changed", now, **change)
 
 
 def _held(
@@ -102,34 +102,34 @@ def reset_reminder_schedule(
         return
     before = parse_reminder_schedule(row.rungs, row.after_days, daily=row.daily)
     session.delete(row)
-    _noted(session, me, cluster_id, "ladder reset", now, before, USUAL[kind], kind)
+    change = _describe_change(kind, before, USUAL[kind])
+    note_change(session, me, cluster_id, "ladder reset", now, **change)
 
 
-def _noted(
-    session: Session,
-    me: Actor,
-    cluster_id: int,
-    verb: str,
-    now: datetime,
-    before: ReminderSchedule,
-    after: ReminderSchedule,
-    kind: DutyKind,
-) -> None:
-    write_audit_entry(
-        session,
-        now,
-        verb,
-        f"cluster:{cluster_id}",
-        cluster_id=cluster_id,
-        person_id=me.person_id,
-        part=kind.value,
-        old={"rungs": before.stored(), "after": before.after_days, "daily": before.daily},
-        new={"rungs": after.stored(), "after": after.after_days, "daily": after.daily},
+def _describe_change(
+    kind: DutyKind, before: ReminderSchedule, after: ReminderSchedule
+) -> dict[str, Any]:
+    """Return the audit log's columns for a change of a schedule."""
+    old, new = (
+        {"rungs": schedule.stored(), "after": schedule.after_days, "daily": schedule.daily}
+        for schedule in (before, after)
     )
-    _told(session, me, cluster_id, now)
+    return {"part": kind.value, "old": old, "new": new}
 
 
-def _told(session: Session, me: Actor, cluster_id: int, now: datetime) -> None:
+def log_action(
+    session: Session, me: Actor, cluster_id: int, verb: str, now: datetime, **facts: Any
+) -> None:
+    """Add a line about a cluster's reminders to the audit log."""
+    who = {"cluster_id": cluster_id, "person_id": me.person_id}
+    write_audit_entry(session, now, verb, f"cluster:{cluster_id}", **who, **facts)
+
+
+def note_change(
+    session: Session, me: Actor, cluster_id: int, verb: str, now: datetime, **facts: Any
+) -> None:
+    """Log a change to what a cluster is reminded of, and update its screens and reminders."""
+    log_action(session, me, cluster_id, verb, now, **facts)
     invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
     recheck_reminders(session, cluster_id, now)
 
@@ -145,14 +145,13 @@ def hold_reminder(
     access.require(me, cluster_id, Right.RUN)
     if at <= now:
         raise ReminderAlreadySent(at)
-    reminder = find_planned_reminder(
-        plan_reminders(_book(session, cluster_id, now), now), at, thing_mark
+    reminder = require_planned_reminder(
+        load_snapshot(session, cluster_id, now), at, thing_mark, now
     )
-    if reminder is None:
-        raise ReminderGone
     values = {"cluster_id": cluster_id, "thing": reminder.thing, "slot": at}
     if insert_new(session, ReminderHold, **values, by=me.person_id, at=now):
-        _noted_hold(session, me, cluster_id, "reminder held", reminder.thing, at, now)
+        hold = {"thing": reminder.thing, "slot": at.isoformat()}
+        note_change(session, me, cluster_id, "reminder held", now, new=hold)
 
 
 def release_reminder(
@@ -164,40 +163,14 @@ def release_reminder(
     held changes nothing. Refuses: NotForYou, NotYourCluster, ReminderGone.
     """
     access.require(me, cluster_id, Right.RUN)
-    reminder = find_planned_reminder(
-        plan_reminders(_book(session, cluster_id, now), now), at, thing_mark
+    reminder = require_planned_reminder(
+        load_snapshot(session, cluster_id, now), at, thing_mark, now
     )
-    if reminder is None:
-        raise ReminderGone
     row = session.get(ReminderHold, (cluster_id, reminder.thing, at))
     if row is not None:
         session.delete(row)
-        _noted_hold(session, me, cluster_id, "reminder released", reminder.thing, at, now)
-
-
-def _noted_hold(
-    session: Session,
-    me: Actor,
-    cluster_id: int,
-    verb: str,
-    thing: str,
-    at: datetime,
-    now: datetime,
-) -> None:
-    write_audit_entry(
-        session,
-        now,
-        verb,
-        f"cluster:{cluster_id}",
-        cluster_id=cluster_id,
-        person_id=me.person_id,
-        new={"thing": thing, "slot": at.isoformat()},
-    )
-    _told(session, me, cluster_id, now)
-
-
-def _book(session: Session, cluster_id: int, now: datetime) -> ReminderSnapshot:
-    return load_snapshots(session, [cluster_id], now)[cluster_id]
+        hold = {"thing": reminder.thing, "slot": at.isoformat()}
+        note_change(session, me, cluster_id, "reminder released", now, new=hold)
 
 
 def remind_now(
@@ -210,7 +183,7 @@ def remind_now(
     NotForYou, NotYourCluster, NothingPending, RemindedToday.
     """
     access.require(me, cluster_id, Right.RUN)
-    book = _book(session, cluster_id, now)
+    book = load_snapshot(session, cluster_id, now)
     owing = [duty for duty in book.duties if hash_duty_subject(duty.thing) == thing_mark]
     if not owing:
         raise NothingPending
@@ -224,16 +197,9 @@ def remind_now(
     ]
     if not told:
         raise RemindedToday
-    write_audit_entry(
-        session,
-        now,
-        "reminded now",
-        f"cluster:{cluster_id}",
-        cluster_id=cluster_id,
-        person_id=me.person_id,
-        new={"thing": owing[0].thing, "people": len(told)},
-    )
-    later = sum(_may_come(person, now) > now for person in told)
+    facts = {"thing": owing[0].thing, "people": len(told)}
+    log_action(session, me, cluster_id, "reminded now", now, new=facts)
+    later = sum(person.skip_quiet_hours(now) > now for person in told)
     return Sent(len(told), len({person.unit_id for person in told}), later)
 
 
@@ -247,14 +213,10 @@ def enqueue_manual_reminder(
     by: Office = Office.HEAD,
 ) -> bool:
     """Remind a person of these `Duty.thing`s outside their schedule; False if `key` has done so."""
-    meant = _may_come(person, now)
+    meant = person.skip_quiet_hours(now)
     asked = [[cluster_id, thing] for thing in things]
     params = {"slot": now.isoformat(), "meant": meant.isoformat(), "asked": asked, "by": by.value}
     return enqueue_letter_at(session, now, meant, "remind", key, person.person_id, params)
-
-
-def _may_come(person: Recipient, now: datetime) -> datetime:
-    return skip_quiet_hours(now, person.zone, person.quiet_from, person.quiet_to)
 
 
 # -- snoozing -------------------------------------------------------------------------------------

@@ -8,6 +8,8 @@ from functools import cached_property
 from zlib import crc32
 
 from models.criteria.rules.settings import WEEKS
+from models.people.rules.quiet_hours import skip_quiet_hours
+from models.reminders.refusals import ReminderGone
 from models.reminders.rules.schedule import (
     HEAD_FOREWARNED,
     UNIT,
@@ -53,6 +55,10 @@ class Recipient:
     quiet_to: int
     has_notifications: bool = True
     """Whether the person is notified when a message arrives."""
+
+    def skip_quiet_hours(self, moment: datetime) -> datetime:
+        """Return the first moment from `moment` on at which the person may be written to."""
+        return skip_quiet_hours(moment, self.zone, self.quiet_from, self.quiet_to)
 
 
 @dataclass(frozen=True, slots=True)
@@ -449,6 +455,16 @@ def find_planned_reminder(planned: Iterable[Planned], at: datetime, mark: str) -
         ),
         None,
     )
+
+
+def require_planned_reminder(
+    book: ReminderSnapshot, at: datetime, mark: str, now: datetime
+) -> Planned:
+    """Return the future reminder at that moment with this mark. Raises ReminderGone."""
+    reminder = find_planned_reminder(plan_reminders(book, now), at, mark)
+    if reminder is None:
+        raise ReminderGone
+    return reminder
 
 
 @dataclass(frozen=True, slots=True)
