@@ -3,8 +3,9 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date
+from typing import Any
 
-from sqlalchemy import BindParameter, bindparam
+from sqlalchemy import BindParameter, Row, Select, bindparam
 from sqlmodel import Session, col
 
 from models.criteria.queries import get_cached_table
@@ -121,7 +122,7 @@ def build_reader(session: Session, me: Actor | None, period: Period, today: date
     )
     units = [seat.unit_id for seat in seats if seat.unit_id is not None]
     cluster = session.get_one(Cluster, period.cluster_id)
-    tasks = _tasks(session, period, units)
+    tasks = _fetch_for_units(session, _TASKS, period, units)
     crossing = session.get(CrossRound, period.id)
     return Reader(
         seats,
@@ -130,7 +131,8 @@ def build_reader(session: Session, me: Actor | None, period: Period, today: date
         cross_closed=crossing is None or crossing.closed_at is not None,
         peer_of=frozenset(sheet_id for sheet_id, _ in tasks),
         owes_cross=any(submitted_at is None for _, submitted_at in tasks),
-        appraises=any(has_right(s, Right.RUN) for s in seats) or _named(session, period, units),
+        appraises=any(has_right(s, Right.RUN) for s in seats)
+        or bool(_fetch_for_units(session, _NAMED, period, units)),
         head_units=_heads(session, period, today) if any(s.offices for s in seats) else frozenset(),
         # A member's representative is a competitor, so cannot also score for an outside body.
         charged=frozenset()
@@ -176,17 +178,10 @@ def list_outside_body_items(session: Session, me: Actor, period: Period) -> froz
     return items_under(table, {code for row in rows for code in row.codes})
 
 
-def _tasks(session: Session, period: Period, units: list[int]) -> list[tuple[int, object]]:
-    if not units:
-        return []
-    rows = fetch_prepared(session, _TASKS, period_id=period.id, units=units)
-    return [(row.sheet_id, row.submitted_at) for row in rows]
-
-
-def _named(session: Session, period: Period, units: list[int]) -> bool:
-    if not units:
-        return False
-    return bool(fetch_prepared(session, _NAMED, period_id=period.id, units=units))
+def _fetch_for_units(
+    session: Session, query: Select[Any], period: Period, units: list[int]
+) -> Sequence[Row[Any]]:
+    return fetch_prepared(session, query, period_id=period.id, units=units) if units else ()
 
 
 def _heads(session: Session, period: Period, today: date) -> frozenset[int]:

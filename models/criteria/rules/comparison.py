@@ -46,7 +46,7 @@ class Comparison:
 def compare_tables(old: Data, new: Data) -> Comparison:
     """Compare two valid table documents."""
     before, after = read_table(old), read_table(new)
-    both = [(before.by_code[code], after.by_code[code]) for code in _shared(before, after)]
+    both = [(before.item(code), after.item(code)) for code in after.codes if code in before.by_code]
     old_settings, new_settings = _beside(old), _beside(new)
     settings = frozenset(
         key for key in old_settings | new_settings if old_settings.get(key) != new_settings.get(key)
@@ -61,10 +61,6 @@ def compare_tables(old: Data, new: Data) -> Comparison:
         settings=settings,
         changed=tuple(pair for pair in both if pair[0] != pair[1]),
     )
-
-
-def _shared(before: CriteriaTable, after: CriteriaTable) -> list[str]:
-    return [code for code in after.by_code if code in before.by_code]
 
 
 def _headings(table: CriteriaTable) -> list[Any]:

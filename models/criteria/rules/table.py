@@ -249,6 +249,11 @@ class CriteriaTable:
         """The cache of the answers that stand for full marks, by item code and assigned target."""
         return {}
 
+    def get_optional_parts(self, period_code: str) -> frozenset[str]:
+        """Return the codes of the parts that a unit may leave blank in a period."""
+        own = (period.optional_sections for period in self.periods if period.code == period_code)
+        return next(own, frozenset())
+
     def item(self, code: str) -> Item:
         """Return the item with this code. Raises KeyError."""
         return self.by_code[code]

@@ -1,10 +1,10 @@
 """The head's actions on a round of cross-scoring: open, move the deadline, remind, close."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlmodel import Session, col
+from sqlmodel import Session, select
 
 from models.people.access import Actor, Right
 from models.people.actions.features import set_features
@@ -13,7 +13,8 @@ from models.people.queries.members import joined_people
 from models.people.refusals import NotYourCluster
 from models.people.rules.features import Feature
 from models.scoring import access
-from models.scoring.queries.cross_round import list_tasks, load_round_setup
+from models.scoring.actions.period_helpers import log_change
+from models.scoring.queries.cross_round import list_tasks, load_round_setup, select_tasks
 from models.scoring.queries.period import is_of_periods
 from models.scoring.refusals import (
     AssignmentChanged,
@@ -30,10 +31,8 @@ from models.scoring.refusals import (
 from models.scoring.rules.cross_assignment import FEWEST, is_assignment_valid
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import CrossRound, CrossTask, Period, Sheet
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.refusals import DateInPast, RemindedToday
-from models.shared.tables import select_columns
 from models.shared.topic_names import cluster_topic, cross_task_topic
 
 
@@ -103,7 +102,9 @@ def open_round(
             opened_by=me.person_id,
         )
     )
-    _give_tasks(session, period, pairs)
+    sheet_of = map_sheet_ids(session, period)
+    for rater, scored in pairs:
+        session.add(CrossTask(period_id=period_id, rater_unit_id=rater, sheet_id=sheet_of[scored]))
     facts = {"per_unit": per_unit, "due_at": due_at.isoformat(), "pairs": [list(p) for p in pairs]}
     note_crossing(session, me, period, "opened-cross", now, new=facts)
     for unit_id in dict.fromkeys(rater for rater, _ in pairs):
@@ -113,13 +114,10 @@ def open_round(
     recheck_reminders(session, period.cluster_id, now)
 
 
-def _give_tasks(session: Session, period: Period, pairs: Iterable[tuple[int, int]]) -> None:
-    sheets = session.execute(
-        select_columns(Sheet.unit_id, Sheet.id).where(col(Sheet.period_id) == period.id)
-    ).all()
-    sheet_of = {unit_id: sheet_id for unit_id, sheet_id in sheets}  # noqa: C416 - rows, not pairs
-    for rater, scored in pairs:
-        session.add(CrossTask(period_id=period.id, rater_unit_id=rater, sheet_id=sheet_of[scored]))
+def map_sheet_ids(session: Session, period: Period) -> dict[int, int]:
+    """Map the id of each unit of a period to the id of its sheet, excused or not."""
+    query = select(Sheet.unit_id, Sheet.id).where(Sheet.period_id == period.id)
+    return dict(session.exec(query).all())
 
 
 def list_unit_people(session: Session, period: Period, unit_id: int, now: datetime) -> list[int]:
@@ -222,13 +220,7 @@ def lock_round_tasks(session: Session, period: Period) -> list[CrossTask]:
 
     A score that is being entered meanwhile is then either part of the round or refused.
     """
-    query = (
-        select_columns(CrossTask)
-        .where(col(CrossTask.period_id) == period.id)
-        .order_by(col(CrossTask.id))
-        .with_for_update()
-        .execution_options(populate_existing=True)
-    )
+    query = select_tasks(period).with_for_update().execution_options(populate_existing=True)
     return list(session.scalars(query).all())
 
 
@@ -242,15 +234,7 @@ def note_crossing(
     **facts: Any,
 ) -> None:
     """Log a change to the round, and invalidate the screens of the round and of `tasks`."""
-    write_audit_entry(
-        session,
-        now,
-        verb,
-        f"period:{period.id}",
-        person_id=me.person_id,
-        cluster_id=period.cluster_id,
-        **facts,
-    )
+    log_change(session, me, period, verb, now, **facts)
     invalidate_screens(
         session,
         cluster_topic(period.cluster_id),

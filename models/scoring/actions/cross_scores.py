@@ -16,6 +16,7 @@ from models.scoring.actions.cross_round import (
     lock_open_round,
     lock_period_for_cross_scoring,
     lock_round_tasks,
+    map_sheet_ids,
     note_crossing,
 )
 from models.scoring.queries.cross_scores import CrossItem, TaskView, task_view
@@ -29,12 +30,11 @@ from models.scoring.refusals import (
     WrongStage,
 )
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import CrossConflict, CrossRound, CrossScore, CrossTask, Period, Sheet
+from models.scoring.tables import CrossConflict, CrossRound, CrossScore, CrossTask, Period
 from models.shared import audit_verbs
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.refusals import UnknownButton
-from models.shared.tables import select_columns
 from models.shared.text import checked_reason, many_lines, says_something
 from models.shared.topic_names import cluster_topic, cross_task_topic
 
@@ -200,7 +200,7 @@ def submit_cross_scores(session: Session, me: Actor, task_id: int, now: datetime
     if missing := desk.view.missing:
         raise CrossMissing(tuple(item.code for item in missing))
     desk.task.submitted_at, desk.task.submitted_by = now, me.person_id
-    _note(desk, "cross-submitted", "", new={"items": len(desk.view.items)})
+    _note(desk, "cross-submitted", new={"items": len(desk.view.items)})
     recheck_reminders(session, desk.cluster_id, now)
 
 
@@ -214,13 +214,13 @@ def withdraw_cross_scores(session: Session, me: Actor, task_id: int, now: dateti
     if desk.task.submitted_at is None:
         return
     desk.task.submitted_at = desk.task.submitted_by = None
-    _note(desk, "cross-withdrawn", "")
+    _note(desk, "cross-withdrawn")
     recheck_reminders(session, desk.cluster_id, now)
 
 
-def _note(desk: CrossDesk, verb: str, code: str, **facts: Any) -> None:
+def _note(desk: CrossDesk, verb: str, **facts: Any) -> None:
     """Add a line to the audit log, and invalidate the screens that show the task's progress."""
-    _audit(desk, verb, code, **facts)
+    _audit(desk, verb, "", **facts)
     _mark_cards(desk)
 
 
@@ -255,10 +255,8 @@ def declare_conflict(
     period = lock_period_for_cross_scoring(session, me, period_id)
     if session.get(CrossRound, period_id) is not None:
         lock_open_round(session, period_id)
-    known = session.scalars(
-        select_columns(Sheet.unit_id).where(col(Sheet.period_id) == period_id)
-    ).all()
-    if one == other or not {one, other} <= set(known):
+    sheet_of = map_sheet_ids(session, period)
+    if one == other or not {one, other} <= sheet_of.keys():
         raise UnknownButton
     reason = checked_reason(why)
     first, second = sorted((one, other))
@@ -269,29 +267,15 @@ def declare_conflict(
         )
         session.add(row)
     row.why, row.by, row.at = reason, me.person_id, now
-    ended = _end_tasks(session, me, period, {first, second}, reason, now)
-    facts = {"units": [first, second], "ended": ended}
+    unit_of = {sheet_id: unit_id for unit_id, sheet_id in sheet_of.items()}
+    tasks = lock_round_tasks(session, period)
+    ended = [task for task in tasks if {task.rater_unit_id, unit_of[task.sheet_id]} == {one, other}]
+    for task in ended:
+        _end_task(session, me, period, task, unit_of[task.sheet_id], reason, now)
+    facts = {"units": [first, second], "ended": len(ended)}
     note_crossing(session, me, period, "declared-conflict", now, new=facts, why=reason)
     if ended:
         recheck_reminders(session, period.cluster_id, now)
-    return ended
-
-
-def _end_tasks(
-    session: Session, me: Actor, period: Period, pair: set[int], why: str, now: datetime
-) -> int:
-    sheets = dict(
-        session.execute(
-            select_columns(Sheet.id, Sheet.unit_id).where(col(Sheet.period_id) == period.id)
-        ).all()
-    )
-    ended = [
-        task
-        for task in lock_round_tasks(session, period)
-        if {task.rater_unit_id, sheets[task.sheet_id]} == pair
-    ]
-    for task in ended:
-        _end_task(session, me, period, task, sheets[task.sheet_id], why, now)
     return len(ended)
 
 

@@ -18,8 +18,14 @@ from models.scoring.actions.appraisal import (
     parse_recognition,
     store_appraisal,
 )
+from models.scoring.actions.period_helpers import list_sheet_people
 from models.scoring.actions.sheets.evidence import NewEvidence, add_evidence
-from models.scoring.queries.appraisal import ACCEPTED, AppraisalMark, AppraisedItem, appraisal_view
+from models.scoring.queries.appraisal import (
+    ACCEPTED,
+    AppraisalMark,
+    AppraisedItem,
+    load_appraisal_view,
+)
 from models.scoring.refusals import (
     AnsweredAlready,
     ExplainedAlready,
@@ -30,7 +36,6 @@ from models.scoring.refusals import (
 )
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Appointment, Exchange, ExchangeKind
-from models.scoring.visibility import build_reader
 from models.shared.dates import local_date
 from models.shared.text import checked_reason, many_lines
 
@@ -50,7 +55,8 @@ def ask_question(
     item = desk.item(key)
     question = _keep(desk, item.code, ExchangeKind.QUESTION, many_lines(text), desk.my_unit)
     note_appraisal(desk, "asked", item.code, why=question.said)
-    enqueue_letters(session, now, "asked", str(question.id), _people_of(desk), exchange=question.id)
+    people = list_sheet_people(session, desk.found, now)
+    enqueue_letters(session, now, "asked", str(question.id), people, exchange=question.id)
     recheck_reminders(session, desk.found.period.cluster_id, now)
     return item.code
 
@@ -195,7 +201,7 @@ def _tell_answer(desk: AppraisalDesk, explanation: Exchange) -> None:
         new={"accepted": explanation.accepted},
         why=explanation.answer,
     )
-    people = _people_of(desk)
+    people = list_sheet_people(desk.session, desk.found, desk.now)
     key = str(explanation.id)
     enqueue_letters(
         desk.session, desk.now, "explanation-answered", key, people, exchange=explanation.id
@@ -208,15 +214,12 @@ def _tell_answer(desk: AppraisalDesk, explanation: Exchange) -> None:
 
 def _own(session: Session, me: Actor, sheet_id: int, now: datetime) -> AppraisalDesk:
     """Lock the actor's own sheet during the appraisal, and return its desk."""
-    today = local_date(now)
     access.hold_period(session, sheet_id)
-    open_sheet = access.own_sheet(session, me, sheet_id, today, lock=True)
+    open_sheet = access.own_sheet(session, me, sheet_id, local_date(now), lock=True)
     if open_sheet.period.stage is not Stage.APPRAISAL:
         raise WrongStage(open_sheet.period.stage)
-    reader = build_reader(session, me, open_sheet.period, today)
-    return AppraisalDesk(
-        session, me, open_sheet, appraisal_view(session, open_sheet, reader, now), now
-    )
+    view = load_appraisal_view(session, me, open_sheet, now)
+    return AppraisalDesk(session, me, open_sheet, view, now)
 
 
 def _explained(desk: AppraisalDesk, key: str) -> AppraisedItem:
@@ -266,10 +269,3 @@ def _answer(desk: AppraisalDesk, row: Exchange, text: str, *, accepted: bool | N
         raise AnsweredAlready
     row.answer, row.accepted = text, accepted
     row.answered_by, row.answered_at = desk.me.person_id, desk.now
-
-
-def _people_of(desk: AppraisalDesk) -> list[int]:
-    """List the ids of the people who have joined for the sheet's unit."""
-    sheet, period = desk.found.sheet, desk.found.period
-    today = local_date(desk.now)
-    return joined_people(desk.session, period.cluster_id, today, unit_id=sheet.unit_id)

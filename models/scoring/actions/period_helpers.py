@@ -8,7 +8,8 @@ from sqlmodel import Session, col, select
 
 from models.people.access import Actor
 from models.people.outbox import invalidate_screens, recheck_reminders
-from models.people.queries.members import list_representatives
+from models.people.queries.members import joined_people, list_representatives
+from models.scoring.access import OpenSheet
 from models.scoring.queries.progress_board import sheets_in
 from models.scoring.refusals import WrongStage
 from models.scoring.tables import Period, Sheet
@@ -44,6 +45,12 @@ def list_recipients(
     return sorted(people - {me.person_id} if me else people)
 
 
+def list_sheet_people(session: Session, open_sheet: OpenSheet, now: datetime) -> list[int]:
+    """List the ids of the people who have joined for the sheet's unit."""
+    cluster_id, unit_id = open_sheet.period.cluster_id, open_sheet.sheet.unit_id
+    return joined_people(session, cluster_id, local_date(now), unit_id=unit_id)
+
+
 def log_change(
     session: Session,
     me: Actor | None,
@@ -51,16 +58,17 @@ def log_change(
     verb: str,
     now: datetime,
     sheet: Sheet | None = None,
+    unit_id: int | None = None,
     **facts: Any,
 ) -> None:
-    """Add a line about the period, or about one of its sheets, to the audit log."""
+    """Add a line about the period, one of its sheets or one of its units to the audit log."""
     write_audit_entry(
         session,
         now,
         verb,
         f"sheet:{sheet.id}" if sheet else f"period:{period.id}",
         person_id=me.person_id if me else None,
-        unit_id=sheet.unit_id if sheet else None,
+        unit_id=sheet.unit_id if sheet else unit_id,
         cluster_id=period.cluster_id,
         **facts,
     )

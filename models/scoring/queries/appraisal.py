@@ -302,7 +302,8 @@ def appraisal_view(
     scorers = scored_by(bodies)
     sheet_id, told = sheet.status.sheet_id, open_sheet.sheet.appraised_at
     sees = reader.sees(open_sheet.sheet, Layer.STANDING)
-    judgements = _judgements(session, sheet_id) if sees else {}
+    rows = fetch_prepared(session, _JUDGEMENTS, sheet_id=sheet_id) if sees else ()
+    judgements = {row.code: _judgement(row) for row in rows}
     exchanges = list_exchanges(session, sheet_id)
     return AppraisalView(
         sheet,
@@ -323,13 +324,19 @@ def appraisal_view(
     )
 
 
+def load_appraisal_view(
+    session: Session, me: Actor, open_sheet: OpenSheet, now: datetime
+) -> AppraisalView:
+    """Load as much of a sheet's appraisal as the actor may see."""
+    reader = build_reader(session, me, open_sheet.period, local_date(now))
+    return appraisal_view(session, open_sheet, reader, now)
+
+
 def load_appraisal(session: Session, me: Actor, sheet_id: int, now: datetime) -> AppraisalView:
     """Load the appraisal of a sheet, or of the part of it, that the actor may appraise."""
     today = local_date(now)
     open_sheet = access.require_sheet_to_judge(session, me, sheet_id, today)
-    view = appraisal_view(
-        session, open_sheet, build_reader(session, me, open_sheet.period, today), now
-    )
+    view = load_appraisal_view(session, me, open_sheet, now)
     people = joined_people(
         session, open_sheet.period.cluster_id, today, unit_id=open_sheet.sheet.unit_id
     )
@@ -338,11 +345,8 @@ def load_appraisal(session: Session, me: Actor, sheet_id: int, now: datetime) ->
 
 def load_own_appraisal(session: Session, me: Actor, sheet_id: int, now: datetime) -> AppraisalView:
     """Load the sheet of the actor's own unit, with as much of its appraisal as it may see."""
-    today = local_date(now)
-    open_sheet = access.own_sheet(session, me, sheet_id, today)
-    return appraisal_view(
-        session, open_sheet, build_reader(session, me, open_sheet.period, today), now
-    )
+    open_sheet = access.own_sheet(session, me, sheet_id, local_date(now))
+    return load_appraisal_view(session, me, open_sheet, now)
 
 
 def load_exchange_with_item(
@@ -380,12 +384,6 @@ _JUDGEMENTS = (
     .join(Person, col(Person.id) == Appraisal.by)
     .where(col(Appraisal.sheet_id) == bindparam("sheet_id"))
 )
-
-
-def _judgements(session: Session, sheet_id: int) -> dict[str, Judgement]:
-    return {
-        row.code: _judgement(row) for row in fetch_prepared(session, _JUDGEMENTS, sheet_id=sheet_id)
-    }
 
 
 def _judgement(row: Row[Any]) -> Judgement:

@@ -1,17 +1,24 @@
 """Load the overview of a period's appraisal: progress, appraisers and unanswered explanations."""
 
 from collections import Counter, defaultdict
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 from decimal import Decimal
+from typing import Any
 
+from sqlalchemy import Row
 from sqlmodel import Session, col
 
 from models.people.access import Actor, Right, has_right
 from models.people.queries.members import MemberUnit, list_representatives, member_units, unit_names
 from models.people.tables import Cluster, Office
 from models.scoring.access import OpenSheet
-from models.scoring.queries.appraisal import accepted_by_units, appraisal_view, list_exchanges
+from models.scoring.queries.appraisal import (
+    accepted_by_units,
+    list_exchanges,
+    load_appraisal_view,
+)
 from models.scoring.queries.outside_bodies import appraised_codes, list_outside_bodies
 from models.scoring.queries.period import PeriodState, is_of_periods, period_state
 from models.scoring.queries.progress_board import sheets_in, table_for
@@ -24,8 +31,7 @@ from models.scoring.tables import (
     Sheet,
     SheetState,
 )
-from models.scoring.visibility import Reader, build_reader
-from models.shared.dates import local_date
+from models.scoring.visibility import Reader
 from models.shared.points import ZERO
 from models.shared.tables import select_columns
 
@@ -245,12 +251,14 @@ def _waiting(
 
 def count_open_explanations(session: Session, period_id: int) -> int:
     """Count the unanswered explanations of a period."""
-    query = select_columns(Exchange.id).where(
-        col(Exchange.period_id) == period_id,
-        col(Exchange.kind) == ExchangeKind.EXPLANATION,
-        col(Exchange.answered_at).is_(None),
+    return len(_list_open_explanations(session, period_id))
+
+
+def _list_open_explanations(session: Session, period_id: int) -> Sequence[Row[Any]]:
+    query = select_columns(Exchange.id, Exchange.sheet_id, Exchange.code).filter_by(
+        period_id=period_id, kind=ExchangeKind.EXPLANATION, answered_at=None
     )
-    return len(session.scalars(query).all())
+    return session.execute(query.order_by(col(Exchange.id))).all()
 
 
 def _row(
@@ -282,18 +290,9 @@ def _row(
 def _waiting_for_me(
     session: Session, period: Period, mine: dict[int, str], part: frozenset[str] | None
 ) -> tuple[WaitingExplanation, ...]:
-    query = (
-        select_columns(Exchange.id, Exchange.sheet_id, Exchange.code)
-        .where(
-            col(Exchange.period_id) == period.id,
-            col(Exchange.kind) == ExchangeKind.EXPLANATION,
-            col(Exchange.answered_at).is_(None),
-        )
-        .order_by(col(Exchange.id))
-    )
     return tuple(
         WaitingExplanation(exchange_id, mine[sheet_id], code)
-        for exchange_id, sheet_id, code in session.execute(query).all()
+        for exchange_id, sheet_id, code in _list_open_explanations(session, period.id)
         if sheet_id in mine and (part is None or code in part)
     )
 
@@ -321,8 +320,7 @@ def summarize_appraisal(
     told = open_sheet.sheet.appraised_at is not None
     if not told and not list_exchanges(session, open_sheet.sheet.id):
         return None
-    reader = build_reader(session, me, open_sheet.period, local_date(now))
-    view = appraisal_view(session, open_sheet, reader, now)
+    view = load_appraisal_view(session, me, open_sheet, now)
     questions = len(view.waiting(ExchangeKind.QUESTION))
     if not told and not questions:
         return None

@@ -5,7 +5,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date, datetime
 from decimal import Decimal
+from typing import Any
 
+from sqlalchemy import Select
 from sqlmodel import Session, col
 
 from models.criteria.queries import Loaded
@@ -180,7 +182,20 @@ def load_round_progress(
         for sheet_id in {task.sheet_id for task in tasks}
     }
     done = _done(session, period, asked)
-    rows = tuple(_row(task, sheets[task.sheet_id], names, asked, done) for task in tasks)
+    rows = tuple(
+        TaskRow(
+            task_id=task.id,
+            sheet_id=task.sheet_id,
+            rater_id=task.rater_unit_id,
+            rater=names[task.rater_unit_id][1],
+            unit_id=sheets[task.sheet_id].unit_id,
+            unit=names[sheets[task.sheet_id].unit_id][1],
+            done=done[task.id],
+            whole=len(asked[task.sheet_id]),
+            submitted=task.submitted_at is not None,
+        )
+        for task in tasks
+    )
     return RoundProgress(
         _state(session, period, now),
         crossing.per_unit,
@@ -194,12 +209,12 @@ def load_round_progress(
 
 def list_tasks(session: Session, period: Period) -> list[CrossTask]:
     """List a period's cross-scoring tasks in the order of the assignment."""
-    query = (
-        select_columns(CrossTask)
-        .where(col(CrossTask.period_id) == period.id)
-        .order_by(col(CrossTask.id))
-    )
-    return list(session.scalars(query).all())
+    return list(session.scalars(select_tasks(period)).all())
+
+
+def select_tasks(period: Period) -> Select[Any]:
+    """Build the query for a period's cross-scoring tasks, in the order of the assignment."""
+    return select_columns(CrossTask).filter_by(period_id=period.id).order_by(col(CrossTask.id))
 
 
 def list_peer_scored_codes(declared: PeriodSheets, sheet: Sheet) -> tuple[str, ...]:
@@ -233,26 +248,6 @@ def _done(session: Session, period: Period, asked: Mapping[int, tuple[str, ...]]
         for row in session.execute(query).all()
         if row.code in asked.get(row.sheet_id, ())
         and (row.declared_at is None or row.declared_at <= row.at)
-    )
-
-
-def _row(
-    task: CrossTask,
-    sheet: Sheet,
-    names: Names,
-    asked: Mapping[int, tuple[str, ...]],
-    done: Counter[int],
-) -> TaskRow:
-    return TaskRow(
-        task_id=task.id,
-        sheet_id=task.sheet_id,
-        rater_id=task.rater_unit_id,
-        rater=names[task.rater_unit_id][1],
-        unit_id=sheet.unit_id,
-        unit=names[sheet.unit_id][1],
-        done=done[task.id],
-        whole=len(asked[task.sheet_id]),
-        submitted=task.submitted_at is not None,
     )
 
 

@@ -4,9 +4,8 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
 from decimal import Decimal
-from typing import Any
 
-from sqlalchemy import Row, bindparam
+from sqlalchemy import bindparam
 from sqlmodel import Session, col
 
 from models.criteria.queries import Loaded
@@ -169,9 +168,7 @@ def asked_codes(
 
     Leaves out unassigned items, and optional parts that the unit left wholly blank.
     """
-    here = (period_rule for period_rule in loaded.table.periods if period_rule.code == period)
-    optional = next((period_rule.optional_sections for period_rule in here), frozenset())
-    blank = frozenset(optional) - {loaded.part_of[code] for code in answered}
+    blank = loaded.table.get_optional_parts(period) - {loaded.part_of[code] for code in answered}
     asked = asked_of_peers(loaded.table)
     return tuple(
         code
@@ -227,11 +224,7 @@ _GIVEN = (
 
 def _given(session: Session, task_id: int) -> dict[str, CrossScoreEntry]:
     rows = fetch_prepared(session, _GIVEN, task_id=task_id)
-    return {row.code: _one(row) for row in rows}
-
-
-def _one(row: Row[Any]) -> CrossScoreEntry:
-    return CrossScoreEntry(row.points, row.comment, row.version, row.by, row.at)
+    return {code: CrossScoreEntry(*values) for code, *values in rows}
 
 
 # -- a unit's tasks --------------------------------------------------------------------------------

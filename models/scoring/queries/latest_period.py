@@ -1,25 +1,18 @@
 """A cluster's latest period with its sheets, in one statement."""
 
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import datetime
 
-from sqlalchemy import bindparam
 from sqlmodel import Session, col
 
 from models.people.tables import Mandate, has_account, valid_on
+from models.scoring.queries.progress_board import CLUSTER_PERIODS
 from models.scoring.queries.sheet_deadlines import is_sheet_closed
-from models.scoring.tables import NOT_CANCELLED, NOT_EXCUSED, Period, ProxySheet, Sheet, SheetState
+from models.scoring.tables import NOT_EXCUSED, Period, ProxySheet, Sheet, SheetState
 from models.shared.dates import local_date
 from models.shared.tables import TODAY, select_columns
 
-_LATEST = (
-    select_columns(Period.id)
-    .where(col(Period.cluster_id) == bindparam("cluster"), NOT_CANCELLED)
-    .order_by(col(Period.opened_at).desc(), col(Period.id).desc())
-    .limit(1)
-    .correlate(None)
-    .scalar_subquery()
-)
+_LATEST = CLUSTER_PERIODS.with_only_columns(col(Period.id)).limit(1).correlate(None)
 _JOINED = select_columns(Mandate.id).where(
     col(Mandate.cluster_id) == Period.cluster_id,
     col(Mandate.unit_id) == Sheet.unit_id,
@@ -32,7 +25,7 @@ _SHEETS = (
         Period, Sheet, _JOINED.exists().label("joined"), _BY_PROXY.exists().label("by_proxy")
     )
     .outerjoin(Sheet, (col(Sheet.period_id) == Period.id) & NOT_EXCUSED)
-    .where(col(Period.id) == _LATEST)
+    .where(col(Period.id) == _LATEST.scalar_subquery())
 )
 
 
@@ -70,13 +63,9 @@ def load_glance(
         units=len(rows),
         submitted=len(rows) - len(missing),
         to_remind=sum(
-            not is_sheet_closed(row.Sheet, period, now) and not _was_reminded(row.Sheet, today)
+            not is_sheet_closed(row.Sheet, period, now) and not row.Sheet.was_reminded_on(today)
             for row in missing
             if row.joined
         ),
         unjoined=sum(not row.joined for row in missing),
     )
-
-
-def _was_reminded(sheet: Sheet, today: date) -> bool:
-    return sheet.reminded_at is not None and local_date(sheet.reminded_at) == today

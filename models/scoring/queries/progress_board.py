@@ -1,6 +1,6 @@
 """Load the progress board, find a cluster's periods, and load all sheets of a period at once."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from decimal import Decimal
@@ -28,7 +28,7 @@ from models.people.tables import (
     valid_on,
 )
 from models.scoring.access import list_entries
-from models.scoring.queries.period import PeriodState, period_state
+from models.scoring.queries.period import PeriodState, list_opened_codes, period_state
 from models.scoring.queries.sheet_deadlines import days_late, is_sheet_closed, sheet_due
 from models.scoring.queries.sheets.evidence import proven_in_period
 from models.scoring.queries.sheets.proxy import adapt_table
@@ -36,8 +36,7 @@ from models.scoring.queries.sheets.sheet import add_up_answers, has_lateness_ded
 from models.scoring.rules.proxy import Proxy, ProxyEntry
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import NOT_CANCELLED, NOT_EXCUSED, Entry, Period, Sheet, SheetState
-from models.scoring.visibility import build_reader
-from models.shared.dates import local_date
+from models.scoring.visibility import Reader, build_reader
 from models.shared.points import ZERO
 from models.shared.tables import TODAY, fetch_prepared, select_columns
 
@@ -133,19 +132,11 @@ def load_board(
     state = period_state(period, cluster.name, now)
     seats = [seat for seat in me.seats if seat.cluster_id == period.cluster_id] if me else []
     reader = build_reader(session, me, period, today)
-    sheets = _sheets(session, period, today)
-    rows = tuple(
-        _row(
-            sheet,
-            period,
-            names,
-            sees=reader.sees(sheet, Layer.SELF),
-            joined=joined,
-            now=now,
-            today=today,
-        )
-        for sheet, names, joined in sheets
-    )
+    sheets = sheets_in(session, period)
+    names = unit_names(session, [sheet.unit_id for sheet in sheets], today)
+    members = fetch_prepared(session, _JOINED, cluster=period.cluster_id, today=today)
+    joined = {row.unit_id for row in members}
+    rows = tuple(_row(sheet, reader, names[sheet.unit_id], joined, now, today) for sheet in sheets)
     if state.stage.is_running and any(has_right(seat, Right.REMIND, period.year) for seat in seats):
         rows = _mark_unreached(session, rows, period.cluster_id, today)
     may_invite = any(has_right(seat, Right.INVITE) for seat in seats)
@@ -166,7 +157,7 @@ def load_board(
         has_uninvited=has_uninvited,
         may_read=any(has_right(seat, Right.SEE_POINTS, period.year) for seat in seats),
         may_appraise=period.stage is Stage.APPRAISAL
-        and any(reader.may_appraise(sheet) for sheet, _, _ in sheets),
+        and any(reader.may_appraise(sheet) for sheet in sheets),
     )
 
 
@@ -204,21 +195,6 @@ def _add_proxies(
     return tuple(map(add, rows))
 
 
-def _sheets(
-    session: Session, period: Period, today: date
-) -> list[tuple[Sheet, tuple[str, str], bool]]:
-    sheets = sheets_in(session, period)
-    names = unit_names(session, [sheet.unit_id for sheet in sheets], today)
-    joined = _joined_units(session, period.cluster_id, today)
-    return [(sheet, names[sheet.unit_id], sheet.unit_id in joined) for sheet in sheets]
-
-
-def _joined_units(session: Session, cluster_id: int, today: date) -> set[int]:
-    return {
-        unit_id for (unit_id,) in fetch_prepared(session, _JOINED, cluster=cluster_id, today=today)
-    }
-
-
 _SHEETS = (
     select_columns(Sheet)
     .where(col(Sheet.period_id) == bindparam("period"), NOT_EXCUSED)
@@ -235,29 +211,26 @@ _REACHED = _JOINED.where(can_be_notified(Mandate.person_id))
 
 def _row(
     sheet: Sheet,
-    period: Period,
+    reader: Reader,
     names: tuple[str, str],
-    *,
-    sees: bool,
-    joined: bool,
+    joined: Collection[int],
     now: datetime,
     today: date,
 ) -> UnitRow:
-    handed_in = sheet.state == SheetState.SUBMITTED
-    reminded = sheet.reminded_at is not None and local_date(sheet.reminded_at) == today
+    period, handed_in = reader.period, sheet.state == SheetState.SUBMITTED
     awaited, due_at = period.stage.is_running and not handed_in, sheet_due(sheet, period)
     return UnitRow(
         sheet_id=sheet.id,
         unit_id=sheet.unit_id,
         name=names[0],
         short_name=names[1],
-        standing=_standing(sheet, joined=joined),
+        standing=_standing(sheet, joined=sheet.unit_id in joined),
         answered=sheet.answered,
         countable=sheet.countable,
-        points=sheet.points if sees else None,
+        points=sheet.points if reader.sees(sheet, Layer.SELF) else None,
         late_days=sheet.late_days if handed_in else days_late(sheet, period, now),
         over=not handed_in and is_sheet_closed(sheet, period, now),
-        reminded_today=reminded,
+        reminded_today=sheet.was_reminded_on(today),
         asks_time=awaited and bool(sheet.time_asked_why),
         own_due_at=due_at if awaited and due_at > period.due_at else None,
     )
@@ -290,22 +263,17 @@ def latest_period(session: Session, cluster_id: int) -> Period | None:
     return period
 
 
-_LATEST = (
+CLUSTER_PERIODS = (
     select_columns(Period)
     .where(col(Period.cluster_id) == bindparam("cluster"), NOT_CANCELLED)
     .order_by(col(Period.opened_at).desc(), col(Period.id).desc())
-    .limit(1)
 )
+_LATEST = CLUSTER_PERIODS.limit(1)
 
 
 def list_cluster_periods(session: Session, cluster_id: int) -> list[Period]:
     """List the cluster's periods that are not cancelled, newest first."""
-    order = (col(Period.opened_at).desc(), col(Period.id).desc())
-    return list(
-        session.exec(
-            select(Period).where(Period.cluster_id == cluster_id, NOT_CANCELLED).order_by(*order)
-        )
-    )
+    return list(session.scalars(CLUSTER_PERIODS, {"cluster": cluster_id}))
 
 
 def find_sheet_id(session: Session, period_id: int, unit_id: int) -> int | None:
@@ -323,15 +291,7 @@ _ITS_SHEET = select_columns(Sheet.id).where(
 
 def opened_codes(session: Session, cluster_id: int, year: int) -> frozenset[str]:
     """Return the codes of the periods that the cluster has opened in the year."""
-    rows = fetch_prepared(session, _OPENED, cluster=cluster_id, year=year)
-    return frozenset(row.code.value for row in rows)
-
-
-_OPENED = select_columns(Period.code).where(
-    col(Period.cluster_id) == bindparam("cluster"),
-    col(Period.year) == bindparam("year"),
-    NOT_CANCELLED,
-)
+    return frozenset(code.value for code in list_opened_codes(session, cluster_id, year))
 
 
 def load_theme(session: Session, cluster_id: int, year: int) -> str:
@@ -387,6 +347,11 @@ class PeriodSheets:
         """Return the targets of a sheet's unit by item code."""
         return self.targets.get(sheet.unit_id, {})
 
+    def map_targets(self, code: str) -> dict[int, Decimal]:
+        """Map the units that have handed in to their assigned target for an item, if any."""
+        targets = {sheet.unit_id: self.targets_of(sheet).get(code) for sheet in self.handed_in}
+        return {unit_id: target for unit_id, target in targets.items() if target is not None}
+
     def unproven_of(self, sheet: Sheet) -> frozenset[str]:
         """Return the items that lack required evidence; they score zero and cannot lead."""
         if sheet.id in self.entries:
@@ -407,14 +372,9 @@ class PeriodSheets:
 
     def blank_parts(self, sheet: Sheet) -> frozenset[str]:
         """Return the codes of the period's optional parts that the unit left wholly blank."""
-        table, answers = self.loaded.table, self.answers_of(sheet)
-        here = (
-            period_rule for period_rule in table.periods if period_rule.code == self.period.code
-        )
-        optional = next((period_rule.optional_sections for period_rule in here), frozenset())
         part_of = self.loaded_for(sheet).part_of
-        begun = {part_of[code] for code in answers if code in part_of}
-        return frozenset(optional) - begun
+        begun = {part_of[code] for code in self.answers_of(sheet) if code in part_of}
+        return self.loaded.table.get_optional_parts(self.period.code) - begun
 
     def fine(self, sheet: Sheet) -> Decimal:
         """Return the deduction for lateness; zero if the criteria table deducts it itself."""

@@ -39,18 +39,10 @@ class Bonus(CountRule):
         return Answer(count=0)
 
 
-class Deduction(CountRule):
+class Deduction(Bonus):
     """Points for each event, taken off the total."""
 
     part = DEDUCTIONS
-    parameters = BESIDE
-    lists = Tiered.lists
-    needed = frozenset()
-    agreements = (*CountRule.agreements, check_levels_descend, check_price_or_levels)
-
-    def best(self, item: Terms, assigned: Target) -> Answer:
-        """Return no events."""
-        return Answer(count=0)
 
 
 class GivenBonus(PointsRule):

@@ -19,7 +19,7 @@ from models.people.refusals import NotYourCluster
 from models.people.tables import Office, Role
 from models.scoring import access
 from models.scoring.access import OpenSheet
-from models.scoring.actions.period_helpers import log_change
+from models.scoring.actions.period_helpers import list_sheet_people, log_change
 from models.scoring.actions.score_table.versions import begin_version
 from models.scoring.queries.progress_board import table_for
 from models.scoring.queries.score_table.changes import favours_units, is_item_voted
@@ -55,7 +55,6 @@ from models.scoring.tables import (
 )
 from models.scoring.visibility import Reader, build_reader
 from models.shared import audit_verbs
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.points import ZERO
 from models.shared.text import checked_reason, one_line
@@ -371,19 +370,13 @@ def _tell(
         now,
         "points-agreed",
         f"{open_sheet.sheet.id}:{code}:{open_sheet.period.version}",
-        _people_of(session, open_sheet, now),
+        list_sheet_people(session, open_sheet, now),
         sheet=open_sheet.sheet.id,
         code=code,
         why=why,
         before=before,
         after=after,
     )
-
-
-def _people_of(session: Session, open_sheet: OpenSheet, now: datetime) -> list[int]:
-    """List the ids of the people who have joined for the sheet's unit."""
-    where = open_sheet.period.cluster_id, local_date(now)
-    return joined_people(session, *where, unit_id=open_sheet.sheet.unit_id)
 
 
 def _said(points: Decimal | None) -> dict[str, str | None]:
@@ -447,7 +440,7 @@ def object_to(
         raise ObjectionLate(period.review_due_at)
     get_table_item(session, open_sheet, code)
     reason = checked_reason(text)
-    if _waiting(session, sheet_id, code, unit_id):
+    if _is_objection_waiting(session, sheet_id=sheet_id, code=code, unit_id=unit_id):
         raise ObjectedAlready
     objection = Exchange(
         period_id=period.id,
@@ -468,7 +461,9 @@ def object_to(
     )
     deputies = office_people(session, period.cluster_id, local_date(now), Office.DEPUTY)
     # The unit whose points are in question is notified, so that it can be heard first.
-    theirs = _people_of(session, open_sheet, now) if unit_id != open_sheet.sheet.unit_id else []
+    theirs = (
+        list_sheet_people(session, open_sheet, now) if unit_id != open_sheet.sheet.unit_id else []
+    )
     wanted = dict.fromkeys(
         [*heads, *(deputies or _list_stand_ins(session, open_sheet, now)), *theirs]
     )
@@ -492,14 +487,8 @@ def _list_stand_ins(session: Session, opened: OpenSheet, now: datetime) -> list[
     ]
 
 
-def _waiting(session: Session, sheet_id: int, code: str, unit_id: int) -> bool:
-    query = select(Exchange.id).where(
-        Exchange.sheet_id == sheet_id,
-        Exchange.code == code,
-        Exchange.kind == ExchangeKind.OBJECTION,
-        Exchange.unit_id == unit_id,
-        col(Exchange.answered_at).is_(None),
-    )
+def _is_objection_waiting(session: Session, **columns: object) -> bool:
+    query = select(Exchange.id).filter_by(kind=ExchangeKind.OBJECTION, answered_at=None, **columns)
     return session.exec(query).first() is not None
 
 
@@ -534,10 +523,7 @@ def accept_objection(
 
 def require_waiting_objection(session: Session, exchange_id: int, sheet_id: int, code: str) -> None:
     """Raise AnsweredAlready unless this is an unanswered objection to this item."""
-    waiting = select(Exchange.id).filter_by(
-        id=exchange_id, sheet_id=sheet_id, code=code, kind=ExchangeKind.OBJECTION, answered_at=None
-    )
-    if session.exec(waiting).first() is None:
+    if not _is_objection_waiting(session, id=exchange_id, sheet_id=sheet_id, code=code):
         raise AnsweredAlready
 
 
@@ -672,15 +658,5 @@ def _note_ground(
 ) -> None:
     if period.stage is Stage.REVIEW:  # a ground changes ranks and proposals
         begin_version(session, period, now)
-    write_audit_entry(
-        session,
-        now,
-        verb,
-        f"period:{period.id}",
-        part=ground,
-        person_id=me.person_id,
-        unit_id=unit_id,
-        cluster_id=period.cluster_id,
-        why=why,
-    )
+    log_change(session, me, period, verb, now, unit_id=unit_id, part=ground, why=why)
     invalidate_screens(session, cluster_topic(period.cluster_id), but=me.chat)

@@ -10,13 +10,12 @@ from models.people.queries.members import Speaker, list_representatives
 from models.people.refusals import NotForYou
 from models.people.tables import Cluster, Role
 from models.scoring.access import OpenSheet
-from models.scoring.actions.period_helpers import log_change
-from models.scoring.actions.sheets.sheet import LockedSheet, lock_sheet_for_editing, sum_up
+from models.scoring.actions.sheets.sheet import lock_sheet_for_editing, sum_up
 from models.scoring.refusals import LeaderApproves, NotAwaitingApproval, SheetEmpty
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.text import checked_reason
-from models.shared.topic_names import cluster_topic, sheet_topic
+from models.shared.topic_names import cluster_topic
 
 
 def set_approval_required(
@@ -80,7 +79,7 @@ def request_leader_approval(session: Session, me: Actor, sheet_id: int, now: dat
         enqueue_letters(
             session, now, "approval", key, [leader.person_id], sheet=sheet_id, at=now.isoformat()
         )
-        _note(desk, "handed-up")
+        desk.announce("handed-up")
     return leader.name
 
 
@@ -93,20 +92,6 @@ def return_sheet_to_officers(
     the sheet shows; tells the others of the unit. Refuses: NotYourUnit, SheetHandedIn, PeriodOver,
     NotForYou, NotAwaitingApproval, ReasonNeeded, TextTooLong.
     """
-    desk = _open_waiting_sheet(session, me, sheet_id, now)
-    reason = checked_reason(why)
-    desk.sheet.handed_up_at, desk.sheet.handed_back_why = None, reason
-    people = list_representatives(
-        session, desk.period.cluster_id, local_date(now), unit_id=desk.sheet.unit_id
-    )
-    others = {speaker.person_id for speaker in people if speaker.reachable} - {me.person_id}
-    enqueue_letters(
-        session, now, "handed-back", f"{sheet_id}:{now.isoformat()}", sorted(others), sheet=sheet_id
-    )
-    _note(desk, "handed-back", why=reason)
-
-
-def _open_waiting_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) -> LockedSheet:
     desk = lock_sheet_for_editing(session, me, sheet_id, now)
     people = list_representatives(
         session, desk.period.cluster_id, local_date(now), unit_id=desk.sheet.unit_id
@@ -115,10 +100,10 @@ def _open_waiting_sheet(session: Session, me: Actor, sheet_id: int, now: datetim
         raise NotForYou
     if desk.sheet.handed_up_at is None:
         raise NotAwaitingApproval
-    return desk
-
-
-def _note(desk: LockedSheet, verb: str, **facts: str) -> None:
-    session, sheet = desk.session, desk.sheet
-    log_change(session, desk.me, desk.period, verb, desk.now, sheet, **facts)
-    invalidate_screens(session, sheet_topic(sheet.id), but=desk.me.chat)
+    reason = checked_reason(why)
+    desk.sheet.handed_up_at, desk.sheet.handed_back_why = None, reason
+    others = {speaker.person_id for speaker in people if speaker.reachable} - {me.person_id}
+    enqueue_letters(
+        session, now, "handed-back", f"{sheet_id}:{now.isoformat()}", sorted(others), sheet=sheet_id
+    )
+    desk.announce("handed-back", why=reason)

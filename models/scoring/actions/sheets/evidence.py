@@ -12,7 +12,6 @@ from typing import Any
 from sqlalchemy import update
 from sqlmodel import Session, col, select
 
-from models.criteria.queries import get_cached_table
 from models.criteria.rules.answers import NOTE_LIMIT
 from models.people.access import Actor
 from models.people.outbox import invalidate_screens
@@ -101,9 +100,7 @@ def _open_sheet(
     access.hold_period(session, sheet_id)
     open_sheet = access.own_sheet(session, me, sheet_id, local_date(now), lock=True)
     sheet, period = open_sheet.sheet, open_sheet.period
-    item = get_cached_table(session, period.criteria_set_id, open_sheet.content_hash).items.get(
-        code
-    )
+    item = load_sheet_table(session, open_sheet, draft=True).items.get(code)
     handed_in, told = sheet.state == SheetState.SUBMITTED, sheet.appraised_at is not None
     handed_in = handed_in and not open_sheet.is_being_replaced
     if item is not None and accepts_late_evidence(

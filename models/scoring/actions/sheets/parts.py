@@ -16,9 +16,7 @@ from models.people.access import Actor, Right, cluster_for
 from models.people.outbox import invalidate_screens
 from models.people.tables import Person
 from models.scoring import access
-from models.scoring.actions.period_helpers import log_change
 from models.scoring.actions.sheets.sheet import (
-    LockedSheet,
     finish_entering,
     lock_sheet_for_editing,
     write_entry,
@@ -30,7 +28,7 @@ from models.scoring.tables import Entry
 from models.shared import audit_verbs
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
-from models.shared.topic_names import cluster_topic, sheet_topic
+from models.shared.topic_names import cluster_topic
 
 
 def confirm_together(
@@ -87,13 +85,7 @@ def postpone_item(session: Session, me: Actor, sheet_id: int, code: str, now: da
     postponed = desk.sheet.postponed or []
     if code in desk.loaded.items and code not in postponed:
         desk.sheet.postponed = [*postponed, code]
-        _announce_change(desk, "item-postponed")
-
-
-def _announce_change(desk: LockedSheet, verb: str) -> None:
-    session, me, sheet = desk.session, desk.me, desk.sheet
-    log_change(session, me, desk.period, verb, desk.now, sheet)
-    invalidate_screens(session, sheet_topic(sheet.id), but=me.chat)
+        desk.announce("item-postponed")
 
 
 def declare_extras(session: Session, me: Actor, sheet_id: int, now: datetime) -> None:
@@ -105,7 +97,7 @@ def declare_extras(session: Session, me: Actor, sheet_id: int, now: datetime) ->
     desk = lock_sheet_for_editing(session, me, sheet_id, now)
     if not desk.sheet.extras_declared:
         desk.sheet.extras_declared = True
-        _announce_change(desk, "extras-declared")
+        desk.announce("extras-declared")
 
 
 def set_item_by_item_preference(

@@ -7,7 +7,6 @@ from typing import Any, Self
 
 from sqlmodel import Session
 
-from models.criteria.queries import get_cached_table
 from models.criteria.rules.answers import Answer, from_json, to_json
 from models.criteria.rules.items import check_answer
 from models.criteria.rules.kinds.rule import Compared
@@ -35,7 +34,13 @@ from models.scoring.actions.sheets.superseding import (
 )
 from models.scoring.queries.period import is_of_periods
 from models.scoring.queries.sheets.proxy import list_files
-from models.scoring.queries.sheets.sheet import SheetView, my_sheet, preview_entry, sheet_status
+from models.scoring.queries.sheets.sheet import (
+    SheetView,
+    load_sheet_table,
+    my_sheet,
+    preview_entry,
+    sheet_status,
+)
 from models.scoring.refusals import (
     ComesOfPeriods,
     ProxyChanged,
@@ -241,7 +246,7 @@ def discard_entry(session: Session, me: Actor, open_sheet: OpenSheet, now: datet
     set_files(session, me, open_sheet, {}, now, by_proxy=True)
     sheet = open_sheet.sheet
     sheet.state, sheet.late_days, sheet.computed = SheetState.DRAFT, 0, {}
-    loaded = get_cached_table(session, open_sheet.period.criteria_set_id, open_sheet.content_hash)
+    loaded = load_sheet_table(session, open_sheet, draft=True)
     sum_up(LockedSheet(session, me, open_sheet, loaded, open_sheet.targets, now))
     people = _list_concerned(session, me, open_sheet, now)
     enqueue_letters(

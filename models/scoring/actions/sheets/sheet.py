@@ -83,6 +83,15 @@ class LockedSheet:
             return self.sheet.late_days
         return days_late(self.sheet, self.period, self.now)
 
+    def log(self, verb: str, **facts: Any) -> None:
+        """Add a line about the sheet to the audit log."""
+        log_change(self.session, self.me, self.period, verb, self.now, self.sheet, **facts)
+
+    def announce(self, verb: str, **facts: Any) -> None:
+        """Log a change that concerns only the sheet's own screens, and have them redrawn."""
+        self.log(verb, **facts)
+        invalidate_screens(self.session, sheet_topic(self.sheet.id), but=self.me.chat)
+
 
 def lock_sheet_for_editing(
     session: Session, me: Actor, sheet_id: int, now: datetime
@@ -165,17 +174,7 @@ def write_entry(
     desk.sheet.handed_up_at = None  # the leader approves what was shown
     entry.version += 1
     entry.by, entry.at = desk.me.person_id, desk.now
-    log_change(
-        desk.session,
-        desk.me,
-        desk.period,
-        verb,
-        desk.now,
-        desk.sheet,
-        part=code,
-        old=old,
-        new=_kept(entry),
-    )
+    desk.log(verb, part=code, old=old, new=_kept(entry))
     return entry
 
 
@@ -280,8 +279,10 @@ def answer_many(
     entries, refused = _load_entries(desk), []
     for key, text in pairs:
         try:
-            item, given = _read_pair(desk, entries, key, text)
-            entry, stored = entries.get(item.code), to_json(given)
+            item = _find_item(desk, key)
+            given = parse_answer(item, text, desk.targets.get(item.code))
+            entry = entries.get(item.code)
+            stored = to_json(_with_counts(entry, given))
             if entry is None or entry.answer != stored:
                 remark = entry.note if entry else ""
                 entries[item.code] = write_entry(
@@ -339,14 +340,6 @@ def finish_entering(desk: LockedSheet) -> SheetRows:
 def _load_entries(desk: LockedSheet) -> dict[str, Entry]:
     rows = desk.session.exec(select(Entry).where(Entry.sheet_id == desk.sheet.id))
     return {entry.code: entry for entry in rows}
-
-
-def _read_pair(
-    desk: LockedSheet, entries: Mapping[str, Entry], key: str, text: str
-) -> tuple[Item, Answer]:
-    item = _find_item(desk, key)
-    given = parse_answer(item, text, desk.targets.get(item.code))
-    return item, _with_counts(entries.get(item.code), given)
 
 
 def _with_counts(entry: Entry | None, given: Answer) -> Answer:
@@ -426,10 +419,8 @@ def _record(
         # A repeated press must lead to the same screen as the first.
         return replace(saved, had_one=expected_version != 0)
     access.check_expected_version(desk.session, desk.me, entry, expected_version)
-    _write(desk, item.code, entry, stored, entry.note if entry else "", audit_verbs.ANSWERED)
-    rows = load_sheet_rows(desk.session, desk.sheet.id)
-    sum_up(desk, rows)
-    return replace(saved, rows=rows)
+    write_entry(desk, item.code, entry, stored, entry.note if entry else "", audit_verbs.ANSWERED)
+    return replace(saved, rows=finish_entering(desk))
 
 
 def set_note(
@@ -445,7 +436,8 @@ def set_note(
         raise UnknownItem(code)
     text = many_lines(text, NOTE_LIMIT) if text.strip() else ""
     entry = session.get(Entry, (desk.sheet.id, code))
-    _write(desk, code, entry, entry.answer if entry else None, text, audit_verbs.ANNOTATED)
+    write_entry(desk, code, entry, entry.answer if entry else None, text, audit_verbs.ANNOTATED)
+    invalidate_screens(session, sheet_topic(sheet_id), board_topic(desk.period.id), but=me.chat)
 
 
 def undo_answer(session: Session, me: Actor, sheet_id: int, audit_id: int, now: datetime) -> str:
@@ -479,20 +471,6 @@ def undo_answer(session: Session, me: Actor, sheet_id: int, audit_id: int, now: 
     )
     finish_entering(desk)
     return change.part
-
-
-def _write(
-    desk: LockedSheet,
-    code: str,
-    entry: Entry | None,
-    stored: dict[str, Any] | None,
-    text: str,
-    verb: str,
-) -> None:
-    write_entry(desk, code, entry, stored, text, verb)
-    invalidate_screens(
-        desk.session, sheet_topic(desk.sheet.id), board_topic(desk.period.id), but=desk.me.chat
-    )
 
 
 # -- workbook --------------------------------------------------------------------------------------

@@ -5,7 +5,7 @@ from datetime import datetime
 from decimal import Decimal
 from typing import Any
 
-from sqlmodel import Session, col, select
+from sqlmodel import Session, col, func, select
 
 from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.points import Totals, late_points
@@ -13,9 +13,10 @@ from models.criteria.rules.table import Item
 from models.criteria.tables import CriteriaSet, SetState
 from models.people.access import Actor
 from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
-from models.people.queries.members import joined_people, office_people
+from models.people.queries.members import office_people
 from models.scoring import access
-from models.scoring.actions.period_helpers import log_change
+from models.scoring.access import OpenSheet
+from models.scoring.actions.period_helpers import list_period_topics, list_sheet_people, log_change
 from models.scoring.actions.sheets.approval import require_approval
 from models.scoring.actions.sheets.evidence import include_late_evidence
 from models.scoring.actions.sheets.sheet import LockedSheet, require_editable_sheet, sum_up
@@ -34,10 +35,9 @@ from models.scoring.refusals import (
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Appraisal, Entry, Period, Sheet, SheetState, Submission
 from models.shared import audit_verbs
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.tables import select_columns
-from models.shared.topic_names import board_topic, cluster_topic, group_topic, sheet_topic
+from models.shared.topic_names import sheet_topic
 
 # -- comparing all units ---------------------------------------------------------------------------
 
@@ -67,30 +67,17 @@ def _compared(sheets: PeriodSheets, item: Item, rule: Compared) -> dict[int, Dec
         for sheet in sheets.handed_in
         if item.code in sheets.answers_of(sheet) and item.code not in sheets.unproven_of(sheet)
     }
-    plans = {
-        sheet.unit_id: plan
-        for sheet in sheets.handed_in
-        if (plan := sheets.targets_of(sheet).get(item.code)) is not None
-    }
-    return dict(rule.compare(item, given, plans))
+    return dict(rule.compare(item, given, sheets.map_targets(item.code)))
 
 
 def _note(
     session: Session, period: Period, sheet: Sheet, computed: dict[str, str], now: datetime
 ) -> None:
     for code, points in computed.items():
-        if sheet.computed.get(code) != points:
-            write_audit_entry(
-                session,
-                now,
-                audit_verbs.COMPUTED,
-                f"sheet:{sheet.id}",
-                part=code,
-                unit_id=sheet.unit_id,
-                cluster_id=period.cluster_id,
-                old=sheet.computed.get(code),
-                new=points,
-            )
+        old = sheet.computed.get(code)
+        if old != points:
+            change: dict[str, Any] = {"part": code, "old": old, "new": points}
+            log_change(session, None, period, audit_verbs.COMPUTED, now, sheet, **change)
 
 
 # -- submission ------------------------------------------------------------------------------------
@@ -132,9 +119,13 @@ def submit_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) -> s
     if period.stage is Stage.APPRAISAL:
         compute_leaders(session, period, now)
         _to_be_told_again(session, sheet)
-    _announce(desk, submission)
+    receipt, people = submission.receipt, _list_colleagues(session, me, open_sheet, now)
+    facts = {"points": str(submission.points), "late_days": submission.late_days}
+    desk.log("submitted", new={"receipt": receipt, **facts})
+    enqueue_letters(session, now, "receipt", receipt, people, sheet=sheet_id, receipt=receipt)
+    invalidate_screens(session, sheet_topic(sheet_id), *list_period_topics(period), but=me.chat)
     recheck_reminders(session, period.cluster_id, now)
-    return submission.receipt
+    return receipt
 
 
 def _to_be_told_again(session: Session, sheet: Sheet) -> None:
@@ -166,15 +157,9 @@ def keep_submission(desk: LockedSheet, totals: Totals, entries: Entries, days: i
 
     Stores a copy of `entries`, and freezes the criteria table.
     """
-    number = (
-        len(
-            desk.session.exec(
-                select(Submission.id).where(Submission.sheet_id == desk.sheet.id)
-            ).all()
-        )
-        + 1
-    )
     sheet, period = desk.sheet, desk.period
+    earlier = select(func.count(col(Submission.id))).where(Submission.sheet_id == sheet.id)
+    number = desk.session.exec(earlier).one() + 1
     fine = late_points(days, period.late_per_day, period.late_cap)
     final = (
         totals.final
@@ -237,34 +222,6 @@ def _freeze(session: Session, period: Period, now: datetime) -> None:
         criteria.state, criteria.frozen_at = SetState.FROZEN, now
 
 
-def _announce(desk: LockedSheet, submission: Submission) -> None:
-    session, now, sheet, period = desk.session, desk.now, desk.sheet, desk.period
-    log_change(
-        session,
-        desk.me,
-        period,
-        "submitted",
-        now,
-        sheet,
-        new={
-            "receipt": submission.receipt,
-            "points": str(submission.points),
-            "late_days": submission.late_days,
-        },
-    )
-    people = joined_people(session, period.cluster_id, local_date(now), unit_id=sheet.unit_id)
-    enqueue_letters(
-        session,
-        now,
-        "receipt",
-        submission.receipt,
-        [person for person in people if person != desk.me.person_id],
-        sheet=sheet.id,
-        receipt=submission.receipt,
-    )
-    _mark_all(session, sheet, period, desk.me)
-
-
 def withdraw_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) -> None:
     """Take a submitted sheet back to change it.
 
@@ -289,27 +246,14 @@ def withdraw_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) ->
     sheet.state = SheetState.DRAFT
     include_late_evidence(session, sheet_id)
     log_change(session, me, period, "withdrew", now, sheet, old={"receipt": submission.receipt})
-    people = joined_people(session, period.cluster_id, local_date(now), unit_id=sheet.unit_id)
-    enqueue_letters(
-        session,
-        now,
-        "withdrawn",
-        submission.receipt,
-        [person for person in people if person != me.person_id],
-        sheet=sheet.id,
-        receipt=submission.receipt,
-    )
-    _mark_all(session, sheet, period, me)
+    receipt, people = submission.receipt, _list_colleagues(session, me, open_sheet, now)
+    enqueue_letters(session, now, "withdrawn", receipt, people, sheet=sheet_id, receipt=receipt)
+    invalidate_screens(session, sheet_topic(sheet_id), *list_period_topics(period), but=me.chat)
     recheck_reminders(session, period.cluster_id, now)
 
 
-def _mark_all(session: Session, sheet: Sheet, period: Period, me: Actor) -> None:
-    cluster = period.cluster_id
-    invalidate_screens(
-        session,
-        sheet_topic(sheet.id),
-        board_topic(period.id),
-        cluster_topic(cluster),
-        group_topic(cluster),
-        but=me.chat,
-    )
+def _list_colleagues(
+    session: Session, me: Actor, open_sheet: OpenSheet, now: datetime
+) -> list[int]:
+    people = list_sheet_people(session, open_sheet, now)
+    return [person for person in people if person != me.person_id]

@@ -7,6 +7,7 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import Any
 
+from sqlalchemy import ColumnElement
 from sqlmodel import Session, col
 
 from models.criteria.rules.settings import Layer
@@ -60,7 +61,10 @@ def score_table(
     without saving them, and `results` other results of computed items.
     """
     scores = gather_scores(session, period, results)
-    seen = {sheet.id: _seen(reader, sheet) for sheet in scores.declared.sheets}
+    seen = {
+        sheet.id: frozenset(layer for layer in Layer if reader.sees(sheet, layer))
+        for sheet in scores.declared.sheets
+    }
     units = [_unit(scores, sheet, seen[sheet.id], changed) for sheet in scores.declared.sheets]
     table = scores.declared.loaded.table
     ranking = rank_cluster(table, units)
@@ -115,10 +119,6 @@ def compute_unfiltered_score_table(
     return scores, units, rank_cluster(scores.declared.loaded.table, units)
 
 
-def _seen(reader: Reader, sheet: Sheet) -> frozenset[Layer]:
-    return frozenset(layer for layer in Layer if reader.sees(sheet, layer))
-
-
 def _needed(table: CriteriaTable, scores: PeriodScores) -> frozenset[Layer]:
     """Return the layers that ranks depend on. A reader who cannot see them all gets no ranks."""
     peers = {Layer.CROSS} if scores.asked and table.final_score.method in PEERS_COUNT else set()
@@ -141,7 +141,7 @@ def _has_agreed(scores: PeriodScores) -> bool:
 
 def _shown(seen: Mapping[int, frozenset[Layer]], scores: PeriodScores) -> tuple[Layer, ...]:
     """Return the layers in use that the reader may see for at least one unit."""
-    everything = frozenset[Layer]().union(*seen.values()) if seen else frozenset[Layer]()
+    everything = frozenset[Layer]().union(*seen.values())
     hidden = set() if _has_agreed(scores) else {Layer.AGREED}
     if not scores.asked:
         hidden.add(Layer.CROSS)
@@ -411,36 +411,31 @@ _OBJECTION = (
 
 def objections_in(session: Session, period_id: int, today: date) -> tuple[Objection, ...]:
     """Return a period's objections, unanswered ones first and otherwise oldest first."""
-    query = _OBJECTION.where(col(Exchange.period_id) == period_id).order_by(col(Exchange.id))
-    rows = session.execute(query).all()
-    units = {unit for row, unit, _ in rows} | {row.unit_id for row, _, _ in rows}
-    names = unit_names(session, sorted(units), today)
-    objections = [_objection(row, unit, names, name) for row, unit, name in rows]
+    objections = _load_objections(session, col(Exchange.period_id) == period_id, today)
     return tuple(sorted(objections, key=lambda objection: not objection.waits))
 
 
 def find_objection(session: Session, exchange_id: int, today: date) -> Objection | None:
     """Return the objection with this id, if there is one."""
-    objection_row = session.execute(_OBJECTION.where(col(Exchange.id) == exchange_id)).first()
-    if objection_row is None:
-        return None
-    row, unit, name = objection_row
-    names = unit_names(session, sorted({unit, row.unit_id}), today)
-    return _objection(row, unit, names, name)
+    return next(iter(_load_objections(session, col(Exchange.id) == exchange_id, today)), None)
 
 
-def _objection(
-    row: Exchange, unit_id: int, names: Mapping[int, tuple[str, str]], author: str
-) -> Objection:
-    return Objection(
-        **same_fields(Objection, row),
-        exchange_id=row.id,
-        by_unit_id=row.unit_id,
-        unit=names[unit_id][0],
-        by_unit=names[row.unit_id][1],
-        by=author,
-        is_about_own_points=row.unit_id == unit_id,
-    )
+def _load_objections(session: Session, which: ColumnElement[bool], today: date) -> list[Objection]:
+    rows = session.execute(_OBJECTION.where(which).order_by(col(Exchange.id))).all()
+    units = {unit_id for row, owner_id, _ in rows for unit_id in (owner_id, row.unit_id)}
+    names = unit_names(session, sorted(units), today) if rows else {}
+    return [
+        Objection(
+            **same_fields(Objection, row),
+            exchange_id=row.id,
+            by_unit_id=row.unit_id,
+            unit=names[owner_id][0],
+            by_unit=names[row.unit_id][1],
+            by=author,
+            is_about_own_points=row.unit_id == owner_id,
+        )
+        for row, owner_id, author in rows
+    ]
 
 
 def waiting_objections(session: Session, sheet_id: int, code: str) -> int:

@@ -150,7 +150,7 @@ def _standing(
         if not isinstance(item.rule, Compared):
             continue
         results = _results(declared, recognised, code)
-        compared = item.rule.compare(item, results, _plans(declared, code))
+        compared = item.rule.compare(item, results, declared.map_targets(code))
         for sheet in declared.handed_in:
             sheet_id = sheet.id
             row = recognised.get(sheet_id, {}).get(code)
@@ -181,14 +181,6 @@ def _results(
 def _counts(declared: PeriodSheets, sheet: Sheet, code: str, row: Recognised | None) -> bool:
     """Return whether a result counts: it has its evidence, or was appraised with a reason."""
     return code not in declared.unproven_of(sheet) or bool(row and row.reason)
-
-
-def _plans(declared: PeriodSheets, code: str) -> dict[int, Decimal]:
-    return {
-        sheet.unit_id: plan
-        for sheet in declared.handed_in
-        if (plan := declared.targets_of(sheet).get(code)) is not None
-    }
 
 
 def _peers(session: Session, period: Period) -> dict[int, dict[str, dict[int, Decimal]]]:

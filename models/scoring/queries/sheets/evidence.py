@@ -247,13 +247,10 @@ def _where(open_sheet: OpenSheet) -> dict[str, Any]:
     }
 
 
-def _same_file(here: Row[Any], there: Row[Any]) -> bool:
-    return bool(here.sha256) and here.sha256 == there.sha256
-
-
 def _use(here: Row[Any], there: Row[Any], *, same_period: bool, unit: str = "") -> Use:
     period = None if same_period else there.period
-    return Use(here.id, there.code, not _same_file(here, there), period, there.year, unit)
+    is_same_file = here.sha256 and here.sha256 == there.sha256
+    return Use(here.id, there.code, not is_same_file, period, there.year, unit)
 
 
 def find_reused_evidence(session: Session, open_sheet: OpenSheet) -> dict[int, tuple[Use, ...]]:

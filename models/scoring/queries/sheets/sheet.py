@@ -246,10 +246,6 @@ class SheetView:
 
 def sheet_status(open_sheet: OpenSheet, now: datetime) -> SheetStatus:
     """Return a sheet's status, without its items."""
-    return _status(open_sheet, now)
-
-
-def _status(open_sheet: OpenSheet, now: datetime) -> SheetStatus:
     sheet, period = open_sheet.sheet, open_sheet.period
     due = sheet_due(sheet, period)
     handed_in = sheet.state == SheetState.SUBMITTED
@@ -292,7 +288,7 @@ class SheetRows:
 
 def load_sheet_rows(session: Session, sheet_id: int) -> SheetRows:
     """Read what a sheet's totals and its view are both made from."""
-    entries = _entries(session, sheet_id)
+    entries = {row.code: row for row in fetch_prepared(session, _ENTRIES, sheet_id=sheet_id)}
     answers = parse_stored_answers((code, row.answer) for code, row in entries.items())
     return SheetRows(entries, answers, count_evidence(session, sheet_id))
 
@@ -323,7 +319,7 @@ def sheet_view(
     """
     sheet, period = open_sheet.sheet, open_sheet.period
     receipt = _receipt(session, sheet)
-    status = _status(open_sheet, now)
+    status = sheet_status(open_sheet, now)
     files = (
         len(select_handed_in(list_files(session, status.sheet_id), open_sheet.entry))
         if receipt
@@ -332,7 +328,7 @@ def sheet_view(
     if open_sheet.entry and not (viewer and open_sheet.is_being_replaced):
         view = _view_entry(session, open_sheet, open_sheet.entry, status, part)
         return replace(view, receipt=receipt, files=files) if part is None else view
-    loaded = get_cached_table(session, period.criteria_set_id, open_sheet.content_hash)
+    loaded = load_sheet_table(session, open_sheet, draft=True)
     if part is not None:
         loaded = restrict_to_items(loaded, part)
     rows = rows or load_sheet_rows(session, status.sheet_id)
@@ -410,7 +406,7 @@ def preview_entry(
     session: Session, open_sheet: OpenSheet, entry: ProxyEntry, now: datetime
 ) -> SheetView:
     """Build a sheet's view with an unsaved proxy entry. Receipt on the due day is not late."""
-    status, period = _status(open_sheet, now), open_sheet.period
+    status, period = sheet_status(open_sheet, now), open_sheet.period
     days = max((entry.proxy.received_on - local_date(status.due_at)).days, 0)
     fine = late_points(days, period.late_per_day, period.late_cap)
     status = replace(status, late_days=days, late_points=fine, proxy=entry.proxy)
@@ -469,10 +465,6 @@ _ENTRIES = (
 )
 
 
-def _entries(session: Session, sheet_id: int) -> dict[str, Row[Any]]:
-    return {row.code: row for row in fetch_prepared(session, _ENTRIES, sheet_id=sheet_id)}
-
-
 def _item(
     loaded: Loaded,
     code: str,
@@ -528,21 +520,13 @@ def add_up_answers(
     `computed`: item code -> points from comparing all units, once self-scoring is closed.
     `unproven`: the items that lack required evidence.
     """
-    optional = next(
-        (
-            period_rule.optional_sections
-            for period_rule in loaded.table.periods
-            if period_rule.code == period.code
-        ),
-        (),
-    )
     return sum_sheet(
         loaded.table,
         answers,
         automatic=compute_automatic_values(days),
         targets={code: value for code, value in targets.items() if value is not None},
         leader={code: Decimal(points) for code, points in computed.items()},
-        optional_parts=frozenset(optional),
+        optional_parts=loaded.table.get_optional_parts(period.code),
         unproven=unproven,
     )
 
