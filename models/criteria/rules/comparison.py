@@ -6,7 +6,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from models.criteria.rules.table import CriteriaTable, Item, read_table
+from models.criteria.rules.table import CriteriaTable, Group, Item, read_table, walk_tree
 from models.shared.document_validation import as_number, as_text
 
 Data = Mapping[str, Any]
@@ -66,14 +66,9 @@ def compare_tables(old: Data, new: Data) -> Comparison:
 def _headings(table: CriteriaTable) -> list[Any]:
     """List the groups in order, each with its names, maximum and the codes of its subgroups."""
     headings: list[Any] = []
-    waiting: list[Any] = list(reversed(table.parts))
-    while waiting:
-        node = waiting.pop()
-        if isinstance(node, Item):
-            continue
+    for node in (node for node in walk_tree(table.parts) if isinstance(node, Group)):
         headings.append((node.code, node.name_vi, node.name_en, node.max, node.taken_max))
         headings.append([child.code for child in node.children if not isinstance(child, Item)])
-        waiting += reversed(node.children)
     return headings
 
 

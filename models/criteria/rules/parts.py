@@ -1,27 +1,19 @@
 """Parts of a criteria table, for the outside bodies that score and see only those."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 from typing import Any
 
-from models.criteria.rules.table import CriteriaTable, Group, Item
+from models.criteria.rules.table import CriteriaTable, Group, Item, walk_tree
 from models.shared.document_validation import as_list, as_mapping, as_text
 from models.shared.points import ZERO
 
 
 def items_under(table: CriteriaTable, codes: Collection[str]) -> frozenset[str]:
     """Return the codes of the items that these codes name or contain, ignoring unknown ones."""
-    return frozenset(code for part in table.parts for code in _under(part, codes, named=False))
-
-
-def _under(node: Group | Item, codes: Collection[str], *, named: bool) -> Iterator[str]:
-    named = named or node.code in codes
-    if isinstance(node, Item):
-        yield from [node.code] if named else []
-        return
-    for child in node.children:
-        yield from _under(child, codes, named=named)
+    named = (node for node in walk_tree(table.parts) if node.code in codes)
+    return frozenset(node.code for node in walk_tree(named) if isinstance(node, Item))
 
 
 def map_outside_bodies_to_codes(data: Mapping[str, Any]) -> dict[str, list[str]]:

@@ -180,11 +180,7 @@ def find_grade(
     assigned set no floor.
     """
     points = sums.final if final is None else final
-    sections = [
-        (sums.by_part[code], reachable)
-        for code, reachable in sums.assigned_by_part.items()
-        if reachable
-    ]
+    sections = _map_section_shares(sums).values()
     return find_highest_grade(table, (points, table.scale.base_max), sections, items.values())
 
 
@@ -230,12 +226,7 @@ def find_grade_obstacle(
     """Find the weakest section, else item, that costs a better grade; None if none does."""
     whole = (final, table.scale.base_max)
     earned = next(band for band in table.grades if _reaches(whole, band.min_total))
-    sections = {
-        code: (sums.by_part[code], reachable)
-        for code, reachable in sums.assigned_by_part.items()
-        if reachable
-    }
-    asked = ((sections, earned.min_each_section), (items, earned.min_each_item))
+    asked = ((_map_section_shares(sums), earned.min_each_section), (items, earned.min_each_item))
     for is_item, (shares, needed) in enumerate(asked):
         weak = [
             (points * 100 / most, code)
@@ -247,6 +238,11 @@ def find_grade_obstacle(
             shown = percent.quantize(HUNDREDTH, ROUND_DOWN)
             return HeldBack(earned.code, part, shown, needed, item=bool(is_item))
     return None
+
+
+def _map_section_shares(sums: Sums) -> Shares:
+    reachable = sums.assigned_by_part
+    return {code: (sums.by_part[code], most) for code, most in reachable.items() if most}
 
 
 def _reaches(share: Share, percent: Decimal) -> bool:

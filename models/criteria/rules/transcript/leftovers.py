@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from models.criteria.rules.kinds import ADDED, RuleKind
-from models.criteria.rules.table import CriteriaTable, Group, Item
+from models.criteria.rules.table import CriteriaTable, Group, Item, walk_tree
 from models.criteria.rules.transcript.applied_numbers import AppliedNumbers, has_amount
 from models.criteria.rules.transcript.bonuses_and_deductions import find_heading_cap
 from models.criteria.rules.transcript.corrections import ColumnRole, FileTable
@@ -132,15 +132,9 @@ class _Audit:
         self.file, self.draft, self.table = file, draft, table
         self.lines = file.transcript.lines
         self.grids = {at: grid for grid in file.grids for at in range(grid.start, grid.end)}
-        self.parents: dict[str, Group] = {}
-        entries: dict[str, Entry] = {}
-        waiting: list[Entry] = list(table.parts)
-        while waiting:
-            entry = waiting.pop()
-            entries[entry.code] = entry
-            if isinstance(entry, Group):
-                self.parents |= {row.code: entry for row in entry.children}
-                waiting += entry.children
+        entries = {entry.code: entry for entry in walk_tree(table.parts)}
+        groups = (entry for entry in entries.values() if isinstance(entry, Group))
+        self.parents = {row.code: group for group in groups for row in group.children}
         self.rows = dict.fromkeys(entries, -1) | {x: self.lines[at].row for at, x in written.codes}
         self.own: dict[int, list[Entry]] = {}
         for at, code in written.codes:

@@ -7,13 +7,14 @@ from collections.abc import Collection, Iterator, Mapping
 from copy import deepcopy
 from dataclasses import dataclass
 from decimal import Decimal
+from itertools import chain
 from typing import Any
 
 from models.criteria.rules.answers import PERCENT, Answer
 from models.criteria.rules.items import compute_item_points
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.table import CriteriaTable, Item, read_table
-from models.criteria.rules.transcript.entries import IMPORTED, remove_rule
+from models.criteria.rules.transcript.entries import IMPORTED, list_siblings, remove_rule
 from models.criteria.rules.transcript.scoring import find_points
 from models.criteria.rules.transcript.wording import (
     count_per_price,
@@ -77,11 +78,8 @@ def _work_examples(item: Item) -> Iterator[Example]:
 def decline_rules(data: Mapping[str, Any], codes: Collection[str]) -> dict[str, Any]:
     """Return the document with these items scored freely; their rules stay in their words."""
     changed = deepcopy(dict(data))
-    waiting = [*changed["sections"], changed.get("bonus", {}), changed.get("deductions", {})]
-    while waiting:
-        entry = waiting.pop()
-        inside = entry.get("children") or entry.get("items") or []
-        waiting += inside
+    for entry in chain.from_iterable(list_siblings(changed)):
+        inside = entry.get("children") or entry.get("items")
         # A deduction inside a part has no points that could be given freely.
         if entry.get("code") in codes and not inside and entry.get("max") != 0:
             remove_rule(entry)
