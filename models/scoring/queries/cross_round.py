@@ -311,7 +311,8 @@ def load_peer_scores(session: Session, me: Actor, sheet_id: int, today: date) ->
         raise CrossBlind
     declared = period_sheets(session, period)
     workings = declared.totals(open_sheet.sheet).workings
-    given, expected = _scores(session, open_sheet, today), _expected(session, sheet_id)
+    given = _scores(session, open_sheet, today)
+    expected = len(session.scalars(select_tasks(period).filter_by(sheet_id=sheet_id)).all())
     items = {
         code: _result(
             declared.loaded, code, workings[code].points or ZERO, given.get(code, []), expected
@@ -328,11 +329,6 @@ def load_peer_scores(session: Session, me: Actor, sheet_id: int, today: date) ->
         loaded=declared.loaded,
         items=items,
     )
-
-
-def _expected(session: Session, sheet_id: int) -> int:
-    query = select_columns(CrossTask.id).where(col(CrossTask.sheet_id) == sheet_id)
-    return len(session.scalars(query).all())
 
 
 Rows = list[tuple[str, Decimal, str]]

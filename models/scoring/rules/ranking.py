@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from models.criteria.rules.points import (
@@ -45,11 +45,11 @@ class Standing:
     sums: Sums
     final: Decimal | None
     grade: str
-    rank: int | None
-    tied: bool
-    honour: str
-    decided_by: str
-    blocked: Blocks
+    rank: int | None = None
+    tied: bool = False
+    honour: str = ""
+    decided_by: str = ""
+    blocked: Blocks = ()
     held_back: HeldBack | None = None
     """Why the grade is lower than the total would give."""
 
@@ -62,19 +62,6 @@ class Ranking:
     undecided: tuple[str, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class _Scored:
-    """A unit's points and grade before ranking."""
-
-    scores: UnitScores
-    points: Points
-    missing: tuple[str, ...]
-    sums: Sums
-    final: Decimal | None
-    grade: str
-    held_back: HeldBack | None = None
-
-
 def rank_cluster(table: CriteriaTable, units: Sequence[UnitScores]) -> Ranking:
     """Put a cluster's units in order of merit, and propose the best for the table's honours.
 
@@ -82,15 +69,13 @@ def rank_cluster(table: CriteriaTable, units: Sequence[UnitScores]) -> Ranking:
     tie, and among the unranked at the end, the order is that of `units`. A unit without a rank
     takes none from the others.
     """
-    scored = [_scored(unit.collapsed or table, unit) for unit in units]
+    scored = [(unit, _score_unit(unit.collapsed or table, unit)) for unit in units]
     outside = {ground.code for ground in table.ineligibility if ground.effect == "unranked"}
     candidates = sorted(
         (
-            Candidate(unit.scores, unit.sums, unit.final, unit.grade)
-            for unit in scored
-            if unit.final is not None
-            and not unit.scores.unranked
-            and outside.isdisjoint(unit.scores.grounds)
+            Candidate(unit, standing.sums, standing.final, standing.grade)
+            for unit, standing in scored
+            if standing.final is not None and not unit.unranked and outside.isdisjoint(unit.grounds)
         ),
         key=lambda candidate: candidate.final,
         reverse=True,
@@ -99,51 +84,41 @@ def rank_cluster(table: CriteriaTable, units: Sequence[UnitScores]) -> Ranking:
     proposals = propose_honours(table, candidates)
     ranked = {candidate.scores.unit_id: ranks[candidate.final] for candidate in candidates}
     standings = [
-        _standing(table, unit, ranked.get(unit.scores.unit_id), proposals) for unit in scored
+        _place_unit(table, unit, standing, ranked.get(unit.unit_id), proposals)
+        for unit, standing in scored
     ]
     standings.sort(key=lambda standing: standing.rank or len(units) + 1)
     return Ranking(tuple(standings), tuple(proposals.undecided))
 
 
-def _standing(
+def _place_unit(
     table: CriteriaTable,
-    scored: _Scored,
+    scores: UnitScores,
+    standing: Standing,
     place: tuple[int, bool] | None,
     proposals: Proposals,
 ) -> Standing:
-    scores = scored.scores
     rank, tied = place or (None, False)
     honour, decided_by = proposals.given.get(scores.unit_id, ("", ""))
     passed = tuple((code, GRADE) for code in proposals.passed.get(scores.unit_id, ()))
-    return Standing(
-        unit_id=scores.unit_id,
-        points=scored.points,
-        missing=scored.missing,
-        sums=scored.sums,
-        final=scored.final,
-        grade=scored.grade,
-        rank=rank,
-        tied=tied,
-        honour=honour,
-        decided_by=decided_by,
-        blocked=find_barred_honours(table, scores.grounds) + passed,
-        held_back=scored.held_back,
+    blocked = find_barred_honours(table, scores.grounds) + passed
+    return replace(
+        standing, rank=rank, tied=tied, honour=honour, decided_by=decided_by, blocked=blocked
     )
 
 
-def _scored(table: CriteriaTable, scores: UnitScores) -> _Scored:
+def _score_unit(table: CriteriaTable, scores: UnitScores) -> Standing:
+    """Return a unit's points and grade, as yet without a rank or an honour."""
     points, missing = final_points(table, scores)
     sums = add_up_points(table, scores, points)
     if missing or not scores.submitted:
-        return _Scored(scores, points, missing, sums, None, "")
+        return Standing(scores.unit_id, points, missing, sums, None, "")
     final = round_points(max(sums.final - scores.late_points, table.scale.final_min))
     blank = (part.codes for part in table.sections if part.code in scores.blank_parts)
     shares = item_shares(table, points, scores.not_assigned.union(*blank))
-    given, held = (
-        find_grade(table, sums, final, shares),
-        find_grade_obstacle(table, sums, final, shares),
-    )
-    return _Scored(scores, points, missing, sums, final, given, held)
+    grade = find_grade(table, sums, final, shares)
+    held_back = find_grade_obstacle(table, sums, final, shares)
+    return Standing(scores.unit_id, points, missing, sums, final, grade, held_back=held_back)
 
 
 def _ranks(finals: Sequence[Decimal]) -> dict[Decimal, tuple[int, bool]]:

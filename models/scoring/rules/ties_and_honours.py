@@ -60,22 +60,23 @@ def break_tie(
 
 def _in_order(step: TieBreaker, tied: Sequence[Candidate]) -> list[list[Candidate]]:
     """Group the units by the step's value, best first; as one group if any value is missing."""
-    values = {candidate.scores.unit_id: _measure(step, candidate) for candidate in tied}
+    values = {
+        candidate.scores.unit_id: get_tie_breaker_value(step, candidate) for candidate in tied
+    }
     if None in values.values():
         return [list(tied)]
 
     def value(candidate: Candidate) -> Fraction:
         return values[candidate.scores.unit_id] or Fraction(0)
 
-    lower_first = (step.direction or _usual_direction(step)) == "asc"
-    ordered = sorted(tied, key=value, reverse=not lower_first)
+    ordered = sorted(tied, key=value, reverse=True)
     return [list(equals) for _, equals in groupby(ordered, key=value)]
 
 
 def get_tie_breaker_value(step: TieBreaker, candidate: Candidate) -> Fraction | None:
     """Return a unit's value for a tie-breaker, higher being better; None if it is unknown."""
     value = _measure(step, candidate)
-    lower_first = (step.direction or _usual_direction(step)) == "asc"
+    lower_first = step.direction == "asc" if step.direction else step.by == "deductions"
     return -value if lower_first and value is not None else value
 
 
@@ -87,23 +88,11 @@ def _measure(step: TieBreaker, candidate: Candidate) -> Fraction | None:
     return _VALUES[step.by](step, candidate)
 
 
-def _usual_direction(step: TieBreaker) -> str:
-    return "asc" if step.by == "deductions" else "desc"
-
-
 def _section(step: TieBreaker, candidate: Candidate) -> Fraction | None:
     """Return the share of a section's assigned points, so that unassigned items cost nothing."""
     code = step.section or ""
     reachable = candidate.sums.assigned_by_part[code]
     return Fraction(candidate.sums.by_part[code]) / Fraction(reachable) if reachable else None
-
-
-def _deductions(_step: TieBreaker, candidate: Candidate) -> Fraction | None:
-    return Fraction(candidate.sums.deductions)
-
-
-def _bonus(_step: TieBreaker, candidate: Candidate) -> Fraction | None:
-    return Fraction(candidate.sums.bonus)
 
 
 def _layer_mean(step: TieBreaker, candidate: Candidate) -> Fraction | None:
@@ -114,8 +103,8 @@ def _layer_mean(step: TieBreaker, candidate: Candidate) -> Fraction | None:
 
 _VALUES: Mapping[str, Callable[[TieBreaker, Candidate], Fraction | None]] = {
     "section": _section,
-    "deductions": _deductions,
-    "bonus": _bonus,
+    "deductions": lambda _step, candidate: Fraction(candidate.sums.deductions),
+    "bonus": lambda _step, candidate: Fraction(candidate.sums.bonus),
     "layer_mean": _layer_mean,
 }
 

@@ -86,15 +86,12 @@ def apply_correction(
     next version as agreed; tells everybody. A vote on the earlier version does not approve this
     one. Refuses: NotForYou, NotYourCluster, NoReopening, OtherOfficeNeeded.
     """
-    period, today = (
-        stage_changes.lock_period_to_answer(session, me, period_id, now),
-        local_date(now),
-    )
+    period = stage_changes.lock_period_to_answer(session, me, period_id, now)
     request = waiting_reopening(session, period_id)
     if request is None or request.id != request_id or request.sheet_id is None:
         raise NoReopening
     stage_changes.record_second_office(session, me, period, request, now)
-    opened = access.any_sheet(session, me, request.sheet_id, today)
+    opened = access.any_sheet(session, me, request.sheet_id, local_date(now))
     change = make_approved_change(session, me, opened, request, now)
     if change is not None and me.person_id != request.by:
         change.confirmed_by = me.person_id
