@@ -129,8 +129,8 @@ def build_reader(session: Session, me: Actor | None, period: Period, today: date
         period,
         always=cluster.points_visible == PointsVisible.ALWAYS,
         cross_closed=crossing is None or crossing.closed_at is not None,
-        peer_of=frozenset(sheet_id for sheet_id, _ in tasks),
-        owes_cross=any(submitted_at is None for _, submitted_at in tasks),
+        peer_of=frozenset(task.sheet_id for task in tasks),
+        owes_cross=any(task.submitted_at is None for task in tasks),
         appraises=any(has_right(s, Right.RUN) for s in seats)
         or bool(_fetch_for_units(session, _NAMED, period, units)),
         head_units=_heads(session, period, today) if any(s.offices for s in seats) else frozenset(),

@@ -291,9 +291,9 @@ def _waiting_for_me(
     session: Session, period: Period, mine: dict[int, str], part: frozenset[str] | None
 ) -> tuple[WaitingExplanation, ...]:
     return tuple(
-        WaitingExplanation(exchange_id, mine[sheet_id], code)
-        for exchange_id, sheet_id, code in _list_open_explanations(session, period.id)
-        if sheet_id in mine and (part is None or code in part)
+        WaitingExplanation(row.id, mine[row.sheet_id], row.code)
+        for row in _list_open_explanations(session, period.id)
+        if row.sheet_id in mine and (part is None or row.code in part)
     )
 
 

@@ -224,7 +224,10 @@ _GIVEN = (
 
 def _given(session: Session, task_id: int) -> dict[str, CrossScoreEntry]:
     rows = fetch_prepared(session, _GIVEN, task_id=task_id)
-    return {code: CrossScoreEntry(*values) for code, *values in rows}
+    return {
+        row.code: CrossScoreEntry(row.points, row.comment, row.version, row.by, row.at)
+        for row in rows
+    }
 
 
 # -- a unit's tasks --------------------------------------------------------------------------------

@@ -391,7 +391,7 @@ def note_item(
     code: str,
     now: datetime,
     why: str = "",
-    **values: object,
+    **values: Any,
 ) -> None:
     """Add a line about an item of a sheet to the audit log."""
     log_change(

@@ -119,10 +119,10 @@ def submit_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) -> s
     if period.stage is Stage.APPRAISAL:
         compute_leaders(session, period, now)
         _to_be_told_again(session, sheet)
-    receipt, people = submission.receipt, _list_colleagues(session, me, open_sheet, now)
+    receipt, others = submission.receipt, _list_colleagues(session, me, open_sheet, now)
     facts = {"points": str(submission.points), "late_days": submission.late_days}
     desk.log("submitted", new={"receipt": receipt, **facts})
-    enqueue_letters(session, now, "receipt", receipt, people, sheet=sheet_id, receipt=receipt)
+    enqueue_letters(session, now, "receipt", receipt, others, sheet=sheet_id, receipt=receipt)
     invalidate_screens(session, sheet_topic(sheet_id), *list_period_topics(period), but=me.chat)
     recheck_reminders(session, period.cluster_id, now)
     return receipt
@@ -246,8 +246,8 @@ def withdraw_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) ->
     sheet.state = SheetState.DRAFT
     include_late_evidence(session, sheet_id)
     log_change(session, me, period, "withdrew", now, sheet, old={"receipt": submission.receipt})
-    receipt, people = submission.receipt, _list_colleagues(session, me, open_sheet, now)
-    enqueue_letters(session, now, "withdrawn", receipt, people, sheet=sheet_id, receipt=receipt)
+    receipt, others = submission.receipt, _list_colleagues(session, me, open_sheet, now)
+    enqueue_letters(session, now, "withdrawn", receipt, others, sheet=sheet_id, receipt=receipt)
     invalidate_screens(session, sheet_topic(sheet_id), *list_period_topics(period), but=me.chat)
     recheck_reminders(session, period.cluster_id, now)
 
