@@ -1,7 +1,7 @@
 """The shape of a criteria table's document: which keys stand where, and what each may hold.
 
 The shape looks at one value at a time; what values must be to each other is the business of
-`check.py`.
+`validation.py`.
 """
 
 from collections.abc import Iterator, Mapping

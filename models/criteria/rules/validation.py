@@ -1,6 +1,6 @@
 """Validate a criteria table's document, finding all faults at once.
 
-First `shape.py` checks each value, then the checks here compare values: sums, caps, order and
+After `document_schema.py` has checked each value, these compare values: sums, caps, order and
 references. They skip unreadable values, which the shape check has reported.
 """
 

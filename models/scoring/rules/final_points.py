@@ -165,7 +165,7 @@ class UnitScores:
     asked_of_peers: frozenset[str] = NO_CODES
     blank_parts: frozenset[str] = NO_CODES
     collapsed: CriteriaTable | None = None
-    """The table that scores this unit, if only totals are known of it: see `totals.py`."""
+    """The table that scores this unit, if only totals are known of it: see `totals_only.py`."""
     unranked: bool = False
     """The unit has left the cluster, and the head has decided that it gets no rank."""
 
