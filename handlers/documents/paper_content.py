@@ -43,7 +43,7 @@ class Official:
 
     def head(self, data: Data) -> None:
         """Add the letterhead: issuer and number at left; state, motto, place and date at right."""
-        self._add("head", data=dict(data))
+        self._add("head", data=convert_to_json_value(data))
 
     def compact(self) -> None:
         """Set what follows tightly, so that a short paper fits one page; a PDF is set so anyway."""

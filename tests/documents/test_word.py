@@ -106,3 +106,11 @@ def test_from_the_last_sentence_to_the_last_recipient_all_stays_on_one_page():
         len(closing) - 1
     )
     assert closing[-1].text == "- Lưu: VT."
+
+
+def test_a_place_with_an_apostrophe_stays_text_in_the_letterhead():
+    paper, t = Official("Giấy mời", "Cụm thi đua số 10"), translator("vi")
+    paper.head({**HEAD, "dated": t("%(place)s, %(date)s", place="Ea H'leo", date="ngày 9")})
+    (letterhead,) = Document(BytesIO(render_docx(paper, t))).tables
+
+    assert letterhead.cell(0, 1).paragraphs[-1].text == "Ea H'leo, ngày 9"
