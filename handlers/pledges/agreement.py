@@ -291,10 +291,7 @@ def _show_content(turn: Turn, draft: AgreementDraft, number: int) -> Screen:
 def add_typed_contents(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Add the typed contents to the draft."""
     draft = _load_draft(turn, cluster_id, year)
-    contents = (*draft.contents, *read_contents(turn.text))
-    if len(contents) > CONTENTS_AT_MOST:
-        raise TooManyContents(CONTENTS_AT_MOST)
-    return _show_content(turn, replace(draft, contents=contents), len(draft.contents) + 1)
+    return _replace_content(turn, draft, len(draft.contents) + 1, read_contents(turn.text))
 
 
 @on.file("agreement.word")
@@ -308,9 +305,7 @@ def import_word_contents(turn: Turn, cluster_id: int, year: int) -> Screen:
     suggested = first_draft(turn.session, cluster_id, year)
     own = () if imported and draft.contents == suggested else draft.contents
     contents = (*own, *(content for content in imported if content not in own))
-    if len(contents) > CONTENTS_AT_MOST:
-        raise TooManyContents(CONTENTS_AT_MOST)
-    screen = _render_draft(turn, replace(draft, contents=contents))
+    screen = _render_draft(turn, _set_contents(draft, contents))
     return prepend_import_summary(screen, text, len(imported), turn.t)
 
 
@@ -353,7 +348,14 @@ def _replace_content(
     turn: Turn, draft: AgreementDraft, number: int, replacements: Sequence[AgreementItem]
 ) -> Screen:
     contents = (*draft.contents[: number - 1], *replacements, *draft.contents[number:])
-    return _show_content(turn, replace(draft, contents=contents), number)
+    return _show_content(turn, _set_contents(draft, contents), number)
+
+
+def _set_contents(draft: AgreementDraft, contents: tuple[AgreementItem, ...]) -> AgreementDraft:
+    """Return the draft with these contents. One that is too long already may get shorter."""
+    if len(contents) > max(CONTENTS_AT_MOST, len(draft.contents)):
+        raise TooManyContents(CONTENTS_AT_MOST)
+    return replace(draft, contents=contents)
 
 
 @on.show("agreement.date")

@@ -8,6 +8,7 @@ from handlers.pledges.agreement_text import parse_agreement_file
 from models.pledges.actions.agreement import record_paper_signature
 from models.pledges.rules.agreement import as_contents, read_contents
 from models.pledges.tables import Agreement
+from models.shared.messaging_tables import Card
 from models.year.actions.calendar import put_in_force
 from models.year.queries.calendar import year_calendar
 from models.year.rules.steps import YearStep
@@ -89,6 +90,17 @@ async def test_a_content_of_a_long_draft_is_picked_from_a_short_menu(stage):
 
     assert "9. Nhân rộng điển hình" in head.card
     assert all(line in head.card for line in NINE.splitlines()[:8])
+
+
+@pytest.mark.parametrize(("lines", "stored"), [(52, 60), (53, 9)])
+async def test_rewording_one_content_keeps_the_draft_within_its_limit(stage, lines, stored):
+    head = await stage.head()
+    await head.tap_data("agreement.new:1:2026")
+    await head.send(NINE)
+    await head.tap_data("agreement.content:1:2026:1")
+    await head.send("\n".join(f"Hoàn thành việc số {number}" for number in range(lines)))
+
+    assert len(stage.rows(Card, chat_id=head.user_id)[0].kept["agreement"]["contents"]) == stored
 
 
 @pytest.mark.telegram  # the page shows the whole text
