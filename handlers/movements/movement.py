@@ -353,9 +353,7 @@ def launch_movement(turn: Turn, cluster_id: int, draft_id: str) -> Screen:
     access.require(turn.me, cluster_id, Right.RUN)
     movement_id = find_movement_by_key(turn.session, turn.me, draft_id)
     if movement_id is None:
-        draft = movement_draft_view.read_draft(turn.kept, cluster_id)
-        if draft is None or draft.draft_id != draft_id or MOVEMENT.missing(draft):
-            raise UnknownButton
+        draft = _load_complete_draft(turn, cluster_id, draft_id)
         movement_id = act.launch_movement(turn.session, turn.me, cluster_id, draft.plan(), turn.now)
     notice = turn.t("✅ The movement has been launched. Everybody is being told.")
     return show_movement(turn, movement_id).with_notice(notice)
@@ -364,11 +362,17 @@ def launch_movement(turn: Turn, cluster_id: int, draft_id: str) -> Screen:
 @on.act("movement.propose")
 def propose_movement(turn: Turn, cluster_id: int, draft_id: str) -> Screen:
     """Send a member's draft to the head."""
-    draft = movement_draft_view.read_draft(turn.kept, cluster_id)
-    if draft is not None and draft.draft_id == draft_id and not MOVEMENT.missing(draft):
-        act.propose_movement(turn.session, turn.me, cluster_id, draft.plan(), turn.now)
+    draft = _load_complete_draft(turn, cluster_id, draft_id)
+    act.propose_movement(turn.session, turn.me, cluster_id, draft.plan(), turn.now)
     notice = turn.t("📤 The head of the cluster is being asked to launch it.")
     return list_movements(turn, cluster_id).with_notice(notice)
+
+
+def _load_complete_draft(turn: Turn, cluster_id: int, draft_id: str) -> MovementDraft:
+    draft = movement_draft_view.read_draft(turn.kept, cluster_id)
+    if draft is None or draft.draft_id != draft_id or MOVEMENT.missing(draft):
+        raise UnknownButton
+    return draft
 
 
 @on.show("movement.proposed")

@@ -174,6 +174,7 @@ async def test_a_units_movement_is_launched_for_all_by_the_head(stage):
     stage.clock.advance(timedelta(days=3))
     await presses(unit, "movement.propose:1:123")
     assert len(stage.rows(Letter, kind="movement-proposed")) == 1
+    assert "📤" not in unit.card, "nothing was sent this time"
 
 
 async def test_the_open_progress_follows_by_itself(stage):
