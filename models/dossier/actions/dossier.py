@@ -10,11 +10,11 @@ from models.dossier.rules.dossier import PaperKind
 from models.dossier.tables import Dossier, DossierDraft, DossierPaper
 from models.people import access
 from models.people.access import Actor, Right
+from models.people.actions.audit_log import log_action
 from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import list_representatives
 from models.people.tables import Cluster, Role
 from models.shared import audit_verbs
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.issued_papers import Edition, list_editions
 from models.shared.refusals import DateInFuture
@@ -139,13 +139,8 @@ def note_unfinished(
     """
     if missing:
         facts = {"part": str(edition.number), "new": dict(missing)}
-        write_audit_entry(
-            session,
-            now,
-            audit_verbs.PAPERS_UNFINISHED,
-            edition.subject,
-            cluster_id=cluster_id,
-            **facts,
+        log_action(
+            session, None, cluster_id, edition.subject, audit_verbs.PAPERS_UNFINISHED, now, **facts
         )
 
 
@@ -203,5 +198,5 @@ def note_change(
 ) -> None:
     """Log a change to the dossier of that cluster and year, and redraw the screens of others."""
     thing = f"dossier:{key[0]}:{key[1]}"
-    write_audit_entry(session, now, verb, thing, person_id=me.person_id, cluster_id=key[0], **facts)
+    log_action(session, me, key[0], thing, verb, now, **facts)
     invalidate_screens(session, cluster_topic(key[0]), but=me.chat)

@@ -19,6 +19,7 @@ from models.elections.queries.election import (
 from models.elections.refusals import SameUnitTwice, TermTaken, WinnerLeft
 from models.elections.rules.terms_of_office import check_term, usual_term
 from models.people.access import Actor, Right, load_actor
+from models.people.actions.audit_log import log_action
 from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import (
     joined_people,
@@ -28,7 +29,6 @@ from models.people.queries.members import (
 )
 from models.people.tables import Cluster, Office, OfficeTerm
 from models.record.actions import append_entry
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.topic_names import cluster_topic, group_topic
 from models.voting.actions.vote_messages import make_term_params
@@ -180,16 +180,8 @@ def _tell(
     }
     year = session.get_one(ReviewSession, motion.session_id).year
     append_entry(session, cluster_id, year, "elected", facts, now, me)
-    write_audit_entry(
-        session,
-        now,
-        "elected",
-        f"motion:{motion.id}",
-        person_id=me.person_id if me else None,
-        unit_id=unit_id,
-        cluster_id=cluster_id,
-        new=facts,
-    )
+    thing = f"motion:{motion.id}"
+    log_action(session, me, cluster_id, thing, "elected", now, unit_id=unit_id, new=facts)
     today = local_date(now)
     people = (
         list_other_people(session, me, cluster_id, today)

@@ -25,6 +25,7 @@ from models.elections.refusals import (
 from models.elections.rules.handover import ITEMS, OWN, OWN_AT_MOST, check_settled
 from models.elections.tables import Handover, HandoverItem
 from models.people.access import Actor, speaks_for
+from models.people.actions.audit_log import log_action
 from models.people.outbox import (
     enqueue_letter_at,
     enqueue_letters,
@@ -35,7 +36,6 @@ from models.people.queries.members import joined_people, list_other_people, map_
 from models.people.refusals import NotForYou
 from models.people.tables import Office, OfficeTerm
 from models.record.actions import append_entry
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date, working_day_from
 from models.shared.tables import insert_all_new, insert_new
 from models.shared.text import one_line
@@ -298,15 +298,8 @@ def _invite_to_next_year(
 
 
 def _note(session: Session, me: Actor, row: Handover, verb: str, now: datetime) -> None:
-    write_audit_entry(
-        session,
-        now,
-        verb,
-        f"handover:{row.id}",
-        person_id=me.person_id,
-        cluster_id=row.cluster_id,
-        new={"version": row.version},
-    )
+    new = {"version": row.version}
+    log_action(session, me, row.cluster_id, f"handover:{row.id}", verb, now, new=new)
 
 
 def _mark(session: Session, me: Actor, row: Handover) -> None:

@@ -35,6 +35,7 @@ from models.elections.refusals import (
 from models.elections.rules.terms_of_office import check_term, usual_term
 from models.people import access
 from models.people.access import Actor, Right, speaks_for
+from models.people.actions.audit_log import log_action
 from models.people.actions.mandates import create_invitation, create_seat
 from models.people.actions.units import end_term
 from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
@@ -42,7 +43,6 @@ from models.people.queries.members import list_other_people, map_unit_codes
 from models.people.refusals import NotForYou
 from models.people.tables import Cluster, Office, OfficeTerm, Role
 from models.record.actions import append_entry
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.refusals import StaleCard
 from models.shared.topic_names import cluster_topic
@@ -81,10 +81,8 @@ def name_successor(
     check_term(*days, today)
     added, former_ends = _add_terms(session, cluster_id, unit_id, days, today)
     begin_handover(session, me, (cluster_id, year), succession.outgoing_id, unit_id, now)
-    where = {"person_id": me.person_id, "cluster_id": cluster_id, "unit_id": unit_id}
-    write_audit_entry(
-        session, now, NAMED, f"year:{cluster_id}:{year + 1}", **where, old=former_ends, new=added
-    )
+    logged = {"unit_id": unit_id, "old": former_ends, "new": added}
+    log_action(session, me, cluster_id, f"year:{cluster_id}:{year + 1}", NAMED, now, **logged)
     facts = {
         "office": Office.HEAD.value,
         "unit": map_unit_codes(session, [unit_id])[unit_id],
@@ -124,8 +122,8 @@ def withdraw_naming(session: Session, me: Actor, cluster_id: int, year: int, now
         if shortened := session.get(OfficeTerm, term_id):
             shortened.to_on = last
     drop_handover(session, me, cluster_id, year)
-    where = {"person_id": me.person_id, "cluster_id": cluster_id, "unit_id": naming.unit_id}
-    write_audit_entry(session, now, WITHDRAWN, f"year:{cluster_id}:{year + 1}", **where)
+    thing = f"year:{cluster_id}:{year + 1}"
+    log_action(session, me, cluster_id, thing, WITHDRAWN, now, unit_id=naming.unit_id)
     facts = {
         "office": Office.HEAD.value,
         "unit": map_unit_codes(session, [naming.unit_id])[naming.unit_id],

@@ -34,6 +34,7 @@ from models.honours.rules.honours import BARRING, QUOTA_AT_MOST, judge_unit, str
 from models.honours.tables import HonourChoice, HonourProposal, HonourQuota, HonourState
 from models.people import access
 from models.people.access import Actor, Right
+from models.people.actions.audit_log import log_action
 from models.people.outbox import enqueue_letters, invalidate_screens
 from models.people.queries.members import joined_people, map_unit_codes
 from models.people.tables import Cluster
@@ -41,7 +42,6 @@ from models.record.actions import append_entry
 from models.scoring.queries.period import agreed_version, find_period
 from models.scoring.rules.evidence import Decision
 from models.scoring.tables import PeriodCode
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.refusals import DateInFuture, OutOfRange, UnknownButton, WhyNeeded
 from models.shared.text import checked_reason, one_line
@@ -476,7 +476,6 @@ def note_honours(
     session: Session, me: Actor | None, key: tuple[int, int], verb: str, now: datetime, **facts: Any
 ) -> None:
     """Log a change to the honours of a (cluster id, year), and have their screens redrawn."""
-    thing = f"honours:{key[0]}:{key[1]}"
-    person_id, chat = (me.person_id, me.chat) if me else (None, None)
-    write_audit_entry(session, now, verb, thing, person_id=person_id, cluster_id=key[0], **facts)
-    invalidate_screens(session, cluster_topic(key[0]), but=chat)
+    cluster_id, year = key
+    log_action(session, me, cluster_id, f"honours:{cluster_id}:{year}", verb, now, **facts)
+    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat if me else None)

@@ -42,6 +42,7 @@ from models.meetings.rules import (
 from models.meetings.tables import Invitee, Meeting, MeetingKind, MeetingPaper, Reply
 from models.people import access
 from models.people.access import Actor, Right
+from models.people.actions.audit_log import log_action
 from models.people.outbox import (
     enqueue_group_news,
     enqueue_letter_at,
@@ -53,7 +54,6 @@ from models.people.queries.members import list_representatives, member_units
 from models.people.tables import Cluster, Role
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.rules.evidence import shown_name
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Letter, LetterState
 from models.shared.refusals import RemindedToday
@@ -262,15 +262,7 @@ def log_meeting_change(
     session: Session, me: Actor, meeting: Meeting, verb: str, now: datetime, **facts: object
 ) -> None:
     """Add an entry about a meeting to the audit log."""
-    write_audit_entry(
-        session,
-        now,
-        verb,
-        f"meeting:{meeting.id}",
-        person_id=me.person_id,
-        cluster_id=meeting.cluster_id,
-        **facts,
-    )
+    log_action(session, me, meeting.cluster_id, f"meeting:{meeting.id}", verb, now, **facts)
 
 
 # -- preparing -------------------------------------------------------------------------------------

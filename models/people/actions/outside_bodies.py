@@ -7,6 +7,7 @@ from datetime import date, datetime, timedelta
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor, Right, require
+from models.people.actions.audit_log import log_action
 from models.people.actions.mandates import revoke_invitations, set_last_day
 from models.people.actions.seat_notices import (
     Cause,
@@ -25,7 +26,6 @@ from models.people.tables import (
     UnitName,
     valid_on,
 )
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.text import fold_text, one_line
 from models.shared.topic_names import cluster_topic
@@ -155,7 +155,7 @@ def _noted(
     now: datetime,
     **facts: object,
 ) -> None:
-    who = {"person_id": me.person_id if me else None, "unit_id": unit_id, "cluster_id": cluster_id}
-    write_audit_entry(session, now, verb, f"cluster:{cluster_id}", **who, **facts)
+    thing = f"cluster:{cluster_id}"
+    log_action(session, me, cluster_id, thing, verb, now, unit_id=unit_id, **facts)
     invalidate_screens(session, cluster_topic(cluster_id), but=me.chat if me else None)
     recheck_reminders(session, cluster_id, now)

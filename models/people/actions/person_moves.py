@@ -10,6 +10,7 @@ from models.people.actions.consent import require_consent
 from models.people.actions.mandates import (
     add_speaker,
     end_mandate,
+    log_seat_change,
     revoke_invitations,
     set_last_day,
 )
@@ -20,7 +21,6 @@ from models.people.refusals import ConsentNeeded, MandateOver, NotYourCluster, S
 from models.people.rules.consent import ConsentKind, SeatChange
 from models.people.tables import ConsentRequest, Mandate, Person, Role, valid_on
 from models.shared import audit_verbs
-from models.shared.audit import write_audit_entry
 from models.shared.topic_names import cluster_topic
 
 
@@ -68,8 +68,7 @@ def move_person(
     if person.seat_id == old.id:
         person.seat_id = new.id
     facts = {"old": {"unit": old.unit_id}, "new": {"unit": unit_id}}
-    place = {"cluster_id": old.cluster_id, "unit_id": unit_id, "person_id": me.person_id}
-    write_audit_entry(session, now, audit_verbs.SEAT_MOVED, f"mandate:{new.id}", **place, **facts)
+    log_seat_change(session, me.person_id, new, audit_verbs.SEAT_MOVED, now, **facts)
     if old.person_id != me.person_id:
         enqueue_letters(session, now, "unit-changed", str(new.id), [old.person_id], mandate=new.id)
     cause = Cause(now, me.person_id, consent)

@@ -66,6 +66,4 @@ def rename_person(session: Session, me: Actor, person_id: int, name: str, now: d
         person_id=me.person_id,
         **facts,
     )
-    invalidate_screens(
-        session, *(cluster_topic(cluster_id) for cluster_id in sorted(clusters)), but=me.chat
-    )
+    invalidate_screens(session, *map(cluster_topic, sorted(clusters)), but=me.chat)

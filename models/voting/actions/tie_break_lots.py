@@ -8,13 +8,13 @@ from sqlmodel import Session
 
 from models.honours.actions.honours import record_vote
 from models.people.access import Actor, Right, list_own_unit_ids, load_actor, seat_in
+from models.people.actions.audit_log import log_action
 from models.people.outbox import enqueue_group_letter, enqueue_letters
 from models.people.queries.consent import list_second_offices
 from models.people.queries.members import list_representatives, member_units
 from models.people.refusals import NotForYou
 from models.people.tables import Office
 from models.record.actions import append_entry
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.refusals import NothingTyped, StaleCard
 from models.shared.text import many_lines
@@ -150,15 +150,8 @@ def confirm_lot(session: Session, me: Actor, motion_id: int, mark: str, now: dat
     )
     replace_earlier_vote(session, motion, now, me)
     record_vote(session, motion, now, me)
-    write_audit_entry(
-        session,
-        now,
-        "lot-drawn",
-        f"motion:{motion_id}",
-        person_id=me.person_id,
-        cluster_id=motion.cluster_id,
-        new={"drawn": lot.drawn, "typed_by": lot.by},
-    )
+    new = {"drawn": lot.drawn, "typed_by": lot.by}
+    log_action(session, me, motion.cluster_id, f"motion:{motion_id}", "lot-drawn", now, new=new)
     enqueue_letters(session, now, "lot-drawn", str(motion_id), result_readers(session, motion, now),
         motion=motion_id)  # fmt: skip
     enqueue_group_letter(

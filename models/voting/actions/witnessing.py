@@ -15,12 +15,12 @@ from sqlmodel import Session, col, select
 
 from models.honours.actions.honours import notify_proposed_units
 from models.people.access import Actor, Right, load_actor, speaks_for
+from models.people.actions.audit_log import log_action
 from models.people.outbox import enqueue_letter_at, enqueue_letters, invalidate_screens
 from models.people.queries.members import list_reachable_people, map_unit_codes
 from models.people.refusals import NotForYou
 from models.people.rules.consent import ANSWER_DAYS
 from models.record.actions import append_entry
-from models.shared.audit import write_audit_entry
 from models.shared.dates import end_of_working_day, local_date
 from models.voting.actions.corrections.denied_hands import annul_denied_vote, may_deny
 from models.voting.actions.counting import close_early
@@ -379,5 +379,4 @@ def _add_dispute(
 
 
 def _log(session: Session, me: Actor | None, motion: Motion, verb: str, now: datetime) -> None:
-    thing, person_id = f"motion:{motion.id}", me.person_id if me else None
-    write_audit_entry(session, now, verb, thing, person_id=person_id, cluster_id=motion.cluster_id)
+    log_action(session, me, motion.cluster_id, f"motion:{motion.id}", verb, now)

@@ -7,6 +7,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor, Right
+from models.people.actions.audit_log import log_action
 from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.people.queries.delivery_settings import Bar, find_group_restriction
 from models.people.queries.members import office_people
@@ -32,16 +33,8 @@ def link_group(session: Session, me: Actor, cluster_id: int, chat_id: int, now: 
         raise GroupTaken
     if cluster.group_chat_id == chat_id:
         return
-    write_audit_entry(
-        session,
-        now,
-        "linked",
-        f"cluster:{cluster_id}",
-        person_id=me.person_id,
-        cluster_id=cluster_id,
-        old=cluster.group_chat_id,
-        new=chat_id,
-    )
+    thing, old = f"cluster:{cluster_id}", cluster.group_chat_id
+    log_action(session, me, cluster_id, thing, "linked", now, old=old, new=chat_id)
     cluster.group_chat_id = chat_id
     invalidate_screens(session, group_topic(cluster_id))  # redraws the card in a former group
     recheck_reminders(session, cluster_id, now)
@@ -61,9 +54,7 @@ def unlink_group(session: Session, chat_id: int, now: datetime) -> None:
         .values(dead=True, message_id=None, route="", topic="", fresh_from=Card.wanted + 1)
     )
     if cluster is not None:
-        write_audit_entry(
-            session, now, "unlinked", f"cluster:{cluster.id}", cluster_id=cluster.id, old=chat_id
-        )
+        log_action(session, None, cluster.id, f"cluster:{cluster.id}", "unlinked", now, old=chat_id)
         cluster.group_chat_id = None
 
 

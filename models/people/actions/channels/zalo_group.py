@@ -3,12 +3,12 @@
 import re
 from datetime import datetime, timedelta
 from random import Random
-from typing import Any
 
 from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor, Right
+from models.people.actions.audit_log import log_action
 from models.people.actions.signing_in.invitation_codes import CODE_LETTERS, hash_code
 from models.people.outbox import (
     enqueue_group_post,
@@ -20,7 +20,6 @@ from models.people.queries.members import office_people
 from models.people.queries.zalo_group import find_group_cluster
 from models.people.refusals import GroupTaken
 from models.people.rules.zalo_posts import PostTopic, read_topics
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.messaging_tables import GroupProblem, ZaloGroup
 from models.shared.tables import insert_new
@@ -50,14 +49,8 @@ def make_link_code(session: Session, me: Actor, cluster_id: int, now: datetime, 
     group = _lock_group(session, me, cluster_id)
     code = "".join(rng.choice(CODE_LETTERS) for _ in range(CODE_LENGTH))
     group.code_hash, group.code_until = hash_code(code), now + CODE_LASTS
-    write_audit_entry(
-        session, now, "zalo-code-made", f"cluster:{cluster_id}", **_name_actor(me, cluster_id)
-    )
+    log_action(session, me, cluster_id, f"cluster:{cluster_id}", "zalo-code-made", now)
     return f"{code[:4]}-{code[4:]}"
-
-
-def _name_actor(me: Actor, cluster_id: int) -> dict[str, Any]:
-    return {"person_id": me.person_id, "cluster_id": cluster_id}
 
 
 def link_group(session: Session, address: str, text: str, now: datetime) -> bool:
@@ -75,7 +68,7 @@ def link_group(session: Session, address: str, text: str, now: datetime) -> bool
     if find_group_cluster(session, address) not in (None, cluster_id):
         raise GroupTaken
     group.address, group.trouble = address, None
-    write_audit_entry(session, now, "zalo-linked", f"cluster:{cluster_id}", cluster_id=cluster_id)
+    log_action(session, None, cluster_id, f"cluster:{cluster_id}", "zalo-linked", now)
     for kind in ("linked", "due"):
         enqueue_group_post(session, now, kind, f"linked:{hashes[0][:20]}", cluster_id)
     _redraw(session, cluster_id)
@@ -93,9 +86,7 @@ def unlink_group(session: Session, me: Actor, cluster_id: int, now: datetime) ->
     if group.address is None:
         return
     group.address = group.trouble = group.posted_at = None
-    write_audit_entry(
-        session, now, "zalo-unlinked", f"cluster:{cluster_id}", **_name_actor(me, cluster_id)
-    )
+    log_action(session, me, cluster_id, f"cluster:{cluster_id}", "zalo-unlinked", now)
     _redraw(session, cluster_id, me.chat)
 
 
@@ -108,10 +99,8 @@ def switch_topic(
     if on == (topic not in muted):
         return
     group.muted = " ".join(sorted(muted ^ {topic}))
-    actor = _name_actor(me, cluster_id)
-    write_audit_entry(
-        session, now, "zalo-switched", f"cluster:{cluster_id}", new={topic.value: on}, **actor
-    )
+    new = {topic.value: on}
+    log_action(session, me, cluster_id, f"cluster:{cluster_id}", "zalo-switched", now, new=new)
     _redraw(session, cluster_id, me.chat)
 
 

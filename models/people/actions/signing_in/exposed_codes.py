@@ -8,13 +8,13 @@ from datetime import datetime
 from sqlalchemy import delete, update
 from sqlmodel import Session, col, select
 
+from models.people.actions.audit_log import log_action
 from models.people.actions.channels import notification_addresses, zalo_group
 from models.people.actions.signing_in import devices
 from models.people.actions.signing_in.invitation_codes import CODE_LENGTH, CODE_LETTERS, hash_code
 from models.people.outbox import enqueue_letters, invalidate_screens
 from models.people.queries.members import office_people
 from models.people.tables import Account, Device, Invitation, Mandate, NotificationAddress, valid_on
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.messaging_tables import ZaloGroup
 from models.shared.topic_names import cluster_topic
@@ -68,9 +68,8 @@ def spend_exposed_codes(session: Session, text: str, now: datetime) -> bool:
 
 def _tell_heads(session: Session, exposed: Exposed, key: str, now: datetime) -> None:
     for cluster_id, codes in sorted(exposed.items()):
-        write_audit_entry(
-            session, now, "code-exposed", f"cluster:{cluster_id}", cluster_id=cluster_id, new=codes
-        )
+        thing = f"cluster:{cluster_id}"
+        log_action(session, None, cluster_id, thing, "code-exposed", now, new=codes)
         heads = office_people(session, cluster_id, local_date(now))
         enqueue_letters(
             session, now, "code-exposed", f"{cluster_id}:{key}", heads, cluster=cluster_id, **codes

@@ -6,9 +6,9 @@ from datetime import datetime
 from sqlmodel import Session
 
 from models.people.access import Actor, Right, require
+from models.people.actions.audit_log import log_action
 from models.people.outbox import invalidate_screens
 from models.people.tables import Cluster
-from models.shared.audit import write_audit_entry
 from models.shared.topic_names import cluster_topic
 from models.voting.actions.agenda import lock_agenda
 from models.voting.actions.motion import change_motion, lock_editable_draft
@@ -36,10 +36,8 @@ def remember_manner(
     if cluster.voting_manner == manner:
         return
     cluster.voting_manner = manner.value
-    who = {"person_id": me.person_id, "cluster_id": cluster_id}
-    write_audit_entry(
-        session, now, "manner-chosen", f"cluster:{cluster_id}", new=manner.value, **who
-    )
+    thing = f"cluster:{cluster_id}"
+    log_action(session, me, cluster_id, thing, "manner-chosen", now, new=manner.value)
     invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
 
 
@@ -60,9 +58,8 @@ def apply_manner(
         if form is motion.form:
             continue
         change_motion(session, me, motion_id, motion.version, MotionPart.FORM, form, now)
-        if (
-            form is not VotingForm.OPEN and absent is Absent.WRITTEN
-        ):  # a written opinion is not secret
+        # A written opinion is not secret.
+        if form is not VotingForm.OPEN and absent is Absent.WRITTEN:
             change_motion(
                 session, me, motion_id, motion.version, MotionPart.ABSENT, Absent.NONE, now
             )

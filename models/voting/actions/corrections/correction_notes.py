@@ -5,10 +5,10 @@ from datetime import datetime
 from sqlmodel import Session
 
 from models.people.access import Actor
+from models.people.actions.audit_log import log_action
 from models.people.outbox import invalidate_screens
 from models.people.queries.members import map_unit_codes
 from models.record.actions import append_entry
-from models.shared.audit import write_audit_entry
 from models.shared.topic_names import ballot_topic, cluster_topic
 from models.voting.rules.corrections import CorrectionKind, VoteCorrection
 from models.voting.tables import Motion, ReviewSession
@@ -37,6 +37,5 @@ def note_correction(
     is_confirmed = correction.confirmed_by or correction.by_operator
     if correction.kind is not CorrectionKind.CANCELLED or is_confirmed:
         append_entry(session, cluster_id, year, "vote-corrected", facts, now, me)
-    who = {"person_id": me.person_id if me else None, "cluster_id": cluster_id}
-    write_audit_entry(session, now, "vote-corrected", f"motion:{motion.id}", new=facts, **who)
+    log_action(session, me, cluster_id, f"motion:{motion.id}", "vote-corrected", now, new=facts)
     invalidate_screens(session, ballot_topic(motion.id), cluster_topic(cluster_id))

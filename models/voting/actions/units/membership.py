@@ -11,7 +11,9 @@ from models.meetings.queries.meeting import invited_ids
 from models.meetings.tables import Invitee, Meeting
 from models.people import access
 from models.people.access import Actor, Right
+from models.people.actions.audit_log import log_action
 from models.people.actions.consent import require_consent
+from models.people.actions.mandates import log_seat_change
 from models.people.actions.seat_notices import Cause, announce_start
 from models.people.actions.units import revert_edits, write_change
 from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
@@ -28,7 +30,6 @@ from models.record.tables import RecordEntry
 from models.scoring.actions.membership import align_sheets
 from models.scoring.actions.score_table.departures import set_unranked
 from models.shared import audit_verbs
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.topic_names import cluster_topic, group_topic
 from models.voting.queries.units.membership import check_change, is_built_on
@@ -72,8 +73,7 @@ def change_units(
         Mandate.person_id == me.person_id, Mandate.unit_id == unit_id, col(Mandate.id) > last_seat
     )
     for mandate in session.exec(gained).all():
-        place = {"cluster_id": cluster_id, "unit_id": unit_id, "person_id": me.person_id}
-        write_audit_entry(session, now, audit_verbs.SEAT_MOVED, f"mandate:{mandate.id}", **place)
+        log_seat_change(session, me.person_id, mandate, audit_verbs.SEAT_MOVED, now)
         announce_start(session, mandate, Cause(now, me.person_id, consent))
     if request.founds_unit:
         _invite(session, meetings, [unit_id])
@@ -190,17 +190,9 @@ def _announce(
     session: Session, me: Actor, change: UnitChange, people: Sequence[int], now: datetime
 ) -> None:
     cluster_id, undone = change.cluster_id, change.undone_at is not None
-    write_audit_entry(
-        session,
-        now,
-        "unit-change-undone" if undone else "unit-changed",
-        f"unit:{change.unit_id}",
-        person_id=me.person_id,
-        unit_id=change.unit_id,
-        cluster_id=cluster_id,
-        old=change.names,
-        new=change.request,
-    )
+    verb = "unit-change-undone" if undone else "unit-changed"
+    logged = {"unit_id": change.unit_id, "old": change.names, "new": change.request}
+    log_action(session, me, cluster_id, f"unit:{change.unit_id}", verb, now, **logged)
     key = f"{change.id}:{undone:d}"
     enqueue_daytime_letters(
         session, now, "units-changed", key, set(people), change=change.id, undone=undone

@@ -14,6 +14,7 @@ from sqlmodel import Session, SQLModel, col, select
 from models.criteria.tables import CriteriaSet, SetState
 from models.people import access
 from models.people.access import Actor, Right
+from models.people.actions.audit_log import log_action
 from models.people.actions.consent import require_consent
 from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import list_other_people, map_unit_codes
@@ -21,7 +22,6 @@ from models.people.rules.consent import ConsentKind, SeatChange
 from models.people.tables import Cluster, ConsentRequest, Mandate, OfficeTerm
 from models.record.actions import append_entry
 from models.record.tables import RecordEntry
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Card
 from models.shared.topic_names import cluster_topic
@@ -97,8 +97,7 @@ def restart_cluster(
     )
 
     for each_id in (cluster_id, successor.id):
-        place = {"cluster_id": each_id, "person_id": me.person_id}
-        write_audit_entry(session, now, RESTARTED, f"cluster:{each_id}", new=facts, **place)
+        log_action(session, me, each_id, f"cluster:{each_id}", RESTARTED, now, new=facts)
     cause = {"by": me.person_id, "request": request_id}
     enqueue_letters(session, now, "restarted", str(cluster_id), told, cluster=successor.id, **cause)
     invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)

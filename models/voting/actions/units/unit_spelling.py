@@ -7,13 +7,13 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor, Right
+from models.people.actions.audit_log import log_action
 from models.people.outbox import enqueue_daytime_letters, invalidate_screens
 from models.people.queries.members import list_other_people
 from models.people.queries.unit_changes import list_changes
 from models.people.queries.unit_spelling import RESPELLED, Respelling, check_respelling
 from models.people.rules.unit_spelling import replace_name
 from models.people.tables import NAME_AT_MOST, Mandate, Membership, Person, UnitName
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.text import fold_text, is_placeholder_name
 from models.shared.topic_names import (
@@ -125,17 +125,16 @@ def _announce(
     unit_id, today = respelling.unit_id, local_date(now)
     old = {"name": wrong_name, "short_name": respelling.old_short_name}
     new = {"name": respelling.name, "short_name": respelling.short_name}
-    place = {"person_id": me.person_id, "unit_id": unit_id, "cluster_id": cluster_id}
-    write_audit_entry(session, now, RESPELLED, f"unit:{unit_id}", old=old, new=new, **place)
-    year = find_working_year(session, cluster_id, today)
     names = {"old": old, "new": new}
+    log_action(session, me, cluster_id, f"unit:{unit_id}", RESPELLED, now, unit_id=unit_id, **names)
+    year = find_working_year(session, cluster_id, today)
     entry = record_name_change(session, me, cluster_id, unit_id, RESPELLED, names, now)
     people, key = (
         list_other_people(session, me, cluster_id, today),
         f"{cluster_id}:{year}:{entry.seq}",
     )
     enqueue_daytime_letters(
-        session, now, "unit-respelled", key, people, cluster=cluster_id, old=old, new=new
+        session, now, "unit-respelled", key, people, cluster=cluster_id, **names
     )
     topics = cluster_topic(cluster_id), group_topic(cluster_id)
     invalidate_screens(session, *topics, but=me.chat)
