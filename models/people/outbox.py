@@ -77,7 +77,7 @@ def _make_letter_row(
     not_before: datetime,
     kind: str,
     key: str,
-    person_id: int,
+    person_id: int | None,
     params: Mapping[str, Any],
 ) -> dict[str, Any]:
     return {
@@ -119,19 +119,9 @@ def _insert_group_letter(
     cluster_id: int,
     params: Mapping[str, Any],
 ) -> bool:
-    return insert_new(
-        session,
-        Letter,
-        key=make_group_key(kind, key, cluster_id),
-        kind=kind,
-        person_id=None,
-        cluster_id=cluster_id,
-        params=params,
-        made_at=now,
-        not_before=not_before,
-        attempts=0,
-        state=LetterState.WAITING,
-    )
+    row = _make_letter_row(now, not_before, kind, key, None, params)
+    row |= {"key": make_group_key(kind, key, cluster_id), "cluster_id": cluster_id}
+    return insert_new(session, Letter, **row)
 
 
 _LINKED = select_columns(ZaloGroup.cluster_id).where(

@@ -8,7 +8,7 @@ from datetime import date
 from enum import StrEnum
 
 from models.dossier.refusals import ReceiptUnread
-from models.shared.refusals import DateInFuture, NoSuchDay
+from models.honours.rules.honours import resolve_past_day
 from models.shared.text import one_line
 
 NUMBER_AT_MOST = 60
@@ -62,17 +62,4 @@ def parse_receipt(text: str, today: date) -> tuple[str, date]:
     number = _BEFORE.sub("", f"{line[: last.start()]} {line[last.end() :]}").strip(" ,;:.")
     if not number or len(number) > NUMBER_AT_MOST:
         raise ReceiptUnread
-    return number, _day(last, today)
-
-
-def _day(match: re.Match[str], today: date) -> date:
-    day, month, year = int(match[1]), int(match[2]), int(match[3] or today.year)
-    try:
-        given = date(year, month, day)
-        if given > today and not match[3]:
-            given = date(year - 1, month, day)
-    except ValueError:
-        raise NoSuchDay(match[0]) from None
-    if given > today:
-        raise DateInFuture(given)
-    return given
+    return number, resolve_past_day(last, last[0], today)

@@ -20,6 +20,7 @@ from models.elections.refusals import SameUnitTwice, TermTaken, WinnerLeft
 from models.elections.rules.terms_of_office import check_term, usual_term
 from models.people.access import Actor, Right, load_actor
 from models.people.actions.audit_log import log_action
+from models.people.actions.units import build_term
 from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import (
     joined_people,
@@ -137,16 +138,9 @@ def _make_room(rows: Sequence[OfficeTerm], office: Office, days: Days, *, shorte
 
 
 def _add(session: Session, motion: Motion, unit_id: int, office: Office, days: Days) -> None:
-    session.add(
-        OfficeTerm(
-            cluster_id=motion.cluster_id,
-            unit_id=unit_id,
-            office=office,
-            from_on=days[0],
-            to_on=days[1],
-            motion_id=motion.id,
-        )
-    )
+    term = build_term(motion.cluster_id, unit_id, office, days)
+    term.motion_id = motion.id
+    session.add(term)
 
 
 def _take_along(

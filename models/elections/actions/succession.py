@@ -37,12 +37,13 @@ from models.people import access
 from models.people.access import Actor, Right, speaks_for
 from models.people.actions.audit_log import log_action
 from models.people.actions.mandates import create_invitation, create_seat
-from models.people.actions.units import end_term
+from models.people.actions.units import build_term, end_term
 from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import list_other_people, map_unit_codes
 from models.people.refusals import NotForYou
 from models.people.tables import Cluster, Office, OfficeTerm, Role
 from models.record.actions import append_entry
+from models.record.tables import RecordEntry
 from models.shared.dates import local_date
 from models.shared.refusals import StaleCard
 from models.shared.topic_names import cluster_topic
@@ -91,14 +92,7 @@ def name_successor(
         "ballot": "",
     }
     entry = append_entry(session, cluster_id, year, "elected", facts, now, me)
-    people, key = (
-        list_other_people(session, me, cluster_id, today),
-        f"{cluster_id}:{year}:{entry.seq}",
-    )
-    params = {"cluster": cluster_id, "year": year, "unit": unit_id, "after_vote": bool(elections)}
-    enqueue_daytime_letters(session, now, "head-named", key, people, **params)
-    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
-    recheck_reminders(session, cluster_id, now)
+    _announce(session, me, entry, "head-named", now, unit=unit_id, after_vote=bool(elections))
 
 
 def withdraw_naming(session: Session, me: Actor, cluster_id: int, year: int, now: datetime) -> None:
@@ -129,12 +123,17 @@ def withdraw_naming(session: Session, me: Actor, cluster_id: int, year: int, now
         "unit": map_unit_codes(session, [naming.unit_id])[naming.unit_id],
     }
     entry = append_entry(session, cluster_id, year, "term-withdrawn", facts, now, me)
-    people, key = (
-        list_other_people(session, me, cluster_id, today),
-        f"{cluster_id}:{year}:{entry.seq}",
-    )
-    params = {"cluster": cluster_id, "year": year, "unit": naming.unit_id}
-    enqueue_daytime_letters(session, now, "head-unnamed", key, people, **params)
+    _announce(session, me, entry, "head-unnamed", now, unit=naming.unit_id)
+
+
+def _announce(
+    session: Session, me: Actor, entry: RecordEntry, kind: str, now: datetime, **facts: object
+) -> None:
+    """Tell everybody else of a naming or its withdrawal, once for its entry in the record."""
+    cluster_id, year = entry.cluster_id, entry.year
+    people = list_other_people(session, me, cluster_id, local_date(now))
+    key = f"{cluster_id}:{year}:{entry.seq}"
+    enqueue_daytime_letters(session, now, kind, key, people, cluster=cluster_id, year=year, **facts)
     invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
     recheck_reminders(session, cluster_id, now)
 
@@ -175,14 +174,7 @@ def _add_terms(
     for office, holder_id in {Office.HEAD: unit_id, **renewed}.items():
         terms = list_conflicting_terms(session, cluster_id, office, 0, days)
         if holder_id is not None and not terms:
-            term = OfficeTerm(
-                cluster_id=cluster_id,
-                unit_id=holder_id,
-                office=office,
-                from_on=days[0],
-                to_on=days[1],
-            )
-            added.append(term)
+            added.append(build_term(cluster_id, holder_id, office, days))
     session.add_all(added)
     session.flush()  # their ids
     return [term.id for term in added], former_ends

@@ -9,18 +9,18 @@ from sqlmodel import Session, col, select
 
 from models.elections.refusals import VoteReplaced
 from models.elections.rules.terms_of_office import usual_term
+from models.honours.queries.honours import read_votes
 from models.people.access import Actor, Right, may
 from models.people.queries.members import unit_names
 from models.people.tables import RIVALS, Cluster, ClusterKind, Office, OfficeTerm, holds_office_on
 from models.shared.dates import local_date
+from models.shared.tables import same_fields
 from models.shared.text import fold_text
 from models.voting.queries.motion import motion_for
 from models.voting.refusals import NotClosed, NotOpenYet, StillOpen, VoteVoid
 from models.voting.rules.motion import (
-    SHOWN_FROM,
     Method,
     MotionKind,
-    VotingForm,
     choose_method,
     read_options,
 )
@@ -206,7 +206,7 @@ def load_election(
         office=office,
         unit_id=unit_id,
         unit_name=names[unit_id][0],
-        votes=_votes(motion, unit_id),
+        votes=read_votes(motion)[unit_id].votes,
         cast=count.valid,
         present=states[present.id] if present else None,
         recorded=states[given.id] if given else None,
@@ -218,26 +218,11 @@ def load_election(
     )
 
 
-def _votes(motion: Motion, unit_id: int) -> int | None:
-    count, options = read_count(motion.result), read_options(motion.options)
-    if motion.form is VotingForm.SECRET and count.valid < SHOWN_FROM:
-        return None
-    votes = count.votes
-    if choose_method(motion.kind, options) is Method.APPROVE:
-        return votes["yes"]
-    return next(votes[option.key] for option in options if option.unit_id == unit_id)
-
-
 def _states(session: Session, terms: Sequence[OfficeTerm], today: date) -> dict[int, TermState]:
     names = unit_names(session, [term.unit_id for term in terms], today)
     return {
         term.id: TermState(
-            term.id,
-            term.office,
-            term.unit_id,
-            names[term.unit_id][0],
-            term.from_on,
-            term.to_on,
+            **same_fields(TermState, term), term_id=term.id, unit_name=names[term.unit_id][0]
         )
         for term in terms
     }

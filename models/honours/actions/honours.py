@@ -30,7 +30,7 @@ from models.honours.refusals import (
     ProposalNotSent,
     UnitIneligible,
 )
-from models.honours.rules.honours import BARRING, QUOTA_AT_MOST, judge_unit, strip_honour_prefix
+from models.honours.rules.honours import QUOTA_AT_MOST, strip_honour_prefix
 from models.honours.tables import HonourChoice, HonourProposal, HonourQuota, HonourState
 from models.people import access
 from models.people.access import Actor, Right
@@ -97,9 +97,8 @@ def _held(
     session: Session, me: Actor, cluster_id: int, year: int, code: str
 ) -> tuple[ProposalBasis, Honour]:
     """Check the right, lock the cluster, and return the year's basis and the named honour."""
-    access.require(me, cluster_id, Right.RUN, year)
     # One at a time for a cluster: two presses must not both find the last place free.
-    session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
+    dossier.lock_dossier(session, me, cluster_id, year)
     ground = load_proposal_basis(session, cluster_id, year)
     for honour in ground.table.honours:
         if honour.code == code:
@@ -169,7 +168,7 @@ def _propose(
     if not (vote and vote.passed):
         if contender is None:
             raise UnknownButton
-        if judge_unit(ground.table, honour, contender, {}).why in BARRING:
+        if ground.bars(honour, contender):
             raise UnitIneligible
         if vote or ground.demands_vote(honour):
             raise BallotNeeded

@@ -14,7 +14,7 @@ from models.honours.queries.honours import (
     find_proposal_basis,
     list_proposals,
 )
-from models.honours.rules.honours import BARRING, Contender, judge_unit
+from models.honours.rules.honours import Contender
 from models.honours.tables import HonourProposal
 from models.people.queries.members import unit_names
 from models.voting.queries.corrections import can_vote_again, list_revotes
@@ -50,7 +50,7 @@ def list_doubtful_honours(
         unit, honour = contenders.get(row.unit_id), honours.get(row.code)
         if row.state in DECIDED or unit is None or honour is None:
             continue
-        is_barred = _is_barred(ground, honour, unit)
+        is_barred = ground.bars(honour, unit)
         rival = None if is_barred else _find_rival(ground, honour, row, unit, proposals)
         if is_barred or rival:
             names = unit_names(session, [unit.unit_id, (rival or unit).unit_id], today)
@@ -72,10 +72,6 @@ def find_present_rank(session: Session, proposal: HonourProposal) -> int | None:
     ground = find_proposal_basis(session, proposal.cluster_id, proposal.year)
     ranks = {unit.unit_id: unit.rank for unit in ground.contenders} if ground else {}
     return ranks.get(proposal.unit_id, proposal.rank)
-
-
-def _is_barred(ground: ProposalBasis, honour: Honour, unit: Contender) -> bool:
-    return judge_unit(ground.table, honour, unit, {}).why in BARRING
 
 
 def _find_rival(
@@ -104,7 +100,7 @@ def _find_rival(
         other
         for other in ground.contenders
         if other.rank and other.rank < unit.rank and other.unit_id not in settled
-        if not _is_barred(ground, honour, other)
+        if not ground.bars(honour, other)
     )
     return min(rivals, key=lambda other: other.rank or 0, default=None)
 

@@ -20,7 +20,6 @@ from models.honours.queries.honours import (
     load_proposal_basis,
 )
 from models.honours.rules.honour_plan import HonourSource, Pair, Suggestion, Tie, suggest_honours
-from models.honours.rules.honours import BARRING, judge_unit
 from models.honours.tables import HonourChoice, HonourProposal
 from models.meetings.tables import Meeting, MeetingKind
 from models.people.queries.members import unit_names
@@ -249,7 +248,7 @@ def _suggest(
         (contender.unit_id, honour.code)
         for contender in ground.contenders
         for honour in honours
-        if judge_unit(ground.table, honour, contender, {}).why in BARRING
+        if ground.bars(honour, contender)
     }
     needs_merits = len(given) < sum(honour.count for honour in honours)
     ranking = _group_equals(session, key, ground, version, needs_merits=needs_merits)
@@ -329,7 +328,7 @@ def _list_rows(
                 stands[pair],
                 ground.votes.get(pair),
                 ids.get(pair, 0),
-                contender is None or judge_unit(ground.table, honour, contender, {}).why in BARRING,
+                contender is None or ground.bars(honour, contender),
             )
             for honour in ground.table.honours
             if (pair := (unit_id, honour.code)) in stands

@@ -52,7 +52,7 @@ from models.voting.rules.motion import (
     read_options,
     read_terms,
 )
-from models.voting.rules.tally import Count, read_count
+from models.voting.rules.tally import Count, count_votes_needed, read_count
 from models.voting.tables import Motion, MotionState
 
 # -- what honours rest on -------------------------------------------------------------------------
@@ -99,6 +99,10 @@ class ProposalBasis:
     def demands_vote(self, honour: Honour) -> bool:
         """Say whether the criteria table forbids proposing this honour without a vote."""
         return honour.needs_ballot and honour.code in self.stated
+
+    def bars(self, honour: Honour, unit: Contender) -> bool:
+        """Say whether the table keeps a unit from an honour, whatever the votes."""
+        return judge_unit(self.table, honour, unit, {}).why in BARRING
 
     def quota(self, honour: Honour) -> int:
         """Return how many units may be proposed for an honour."""
@@ -199,7 +203,7 @@ def read_votes(motion: Motion) -> dict[int, Vote]:
 
 def _vote(motion: Motion, count: Count, key: str, base: int, *, shown: bool) -> Vote:
     votes = count.votes.get(key, 0) if shown else None
-    least = max(1, read_terms(motion.terms).min_yes, *(need.votes for need in count.needs))
+    least = count_votes_needed(read_terms(motion.terms), count)
     waits = bool(count.further) and key in count.candidates
     needed = least if shown else 0
     return Vote(

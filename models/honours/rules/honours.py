@@ -77,13 +77,18 @@ def parse_past_day(text: str, today: date) -> date:
     match = _DAY.fullmatch(typed_day.lower()[:SHOWN])
     if match is None:
         raise NotADate(typed_day[:SHOWN])
+    return resolve_past_day(match, typed_day[:SHOWN], today)
+
+
+def resolve_past_day(match: re.Match[str], shown: str, today: date) -> date:
+    """Return the day of a match of day, month and optional year. Raises NoSuchDay, DateInFuture."""
     day, month, year = int(match[1]), int(match[2]), int(match[3] or today.year)
     try:
         given = date(year, month, day)
         if given > today and not match[3]:
             given = date(year - 1, month, day)
     except ValueError:
-        raise NoSuchDay(typed_day[:SHOWN]) from None
+        raise NoSuchDay(shown) from None
     if given > today:
         raise DateInFuture(given)
     return given

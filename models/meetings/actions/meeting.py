@@ -1,13 +1,11 @@
 """Prepare, change, call and cancel meetings, and tell the invited units."""
 
 from collections.abc import Iterator, Sequence
-from contextlib import suppress
 from datetime import datetime, time, timedelta
 
 from sqlmodel import Session, col, select
 
-from models.criteria.queries import current_set, get_cached_table
-from models.criteria.refusals import NoCriteria
+from models.criteria.queries import find_current, get_cached_table
 from models.meetings.queries.meeting import (
     find_start_time,
     invited_ids,
@@ -124,13 +122,17 @@ def compute_answer_deadline(meeting: Meeting, now: datetime) -> datetime:
 
 
 def _invite(session: Session, meeting: Meeting, units: Sequence[int], now: datetime) -> None:
-    soon = is_soon([meeting.starts_at], now)
+    # Waiting for the end of quiet hours may be too late.
+    kind = "invitation-soon" if is_soon([meeting.starts_at], now) else "invitation"
+    _tell_units(session, meeting, units, kind, now)
+
+
+def _tell_units(
+    session: Session, meeting: Meeting, units: Sequence[int], kind: str, now: datetime
+) -> None:
     for unit_id, people in iterate_recipients(session, meeting, units, now):
-        key, about = f"{meeting.id}:{unit_id}", {"meeting": meeting.id, "unit": unit_id}
-        if soon:  # waiting for the end of quiet hours may be too late
-            enqueue_letters(session, now, "invitation-soon", key, people, **about)
-        else:
-            enqueue_letters(session, now, "invitation", key, people, **about)
+        key = f"{meeting.id}:{unit_id}"
+        enqueue_letters(session, now, kind, key, people, meeting=meeting.id, unit=unit_id)
 
 
 def _tell_group(session: Session, meeting: Meeting, news: str, now: datetime) -> None:
@@ -149,10 +151,8 @@ def _tell_observers(
         if speaker.role == Role.OBSERVER and speaker.reachable
     ]
     key = f"{meeting.id}:{meeting.version}"
-    if is_soon(moments, now):
-        enqueue_letters(session, now, "meeting-observed-soon", key, people, meeting=meeting.id)
-    else:
-        enqueue_letters(session, now, "meeting-observed", key, people, meeting=meeting.id)
+    kind = "meeting-observed-soon" if is_soon(moments, now) else "meeting-observed"
+    enqueue_letters(session, now, kind, key, people, meeting=meeting.id)
 
 
 def iterate_recipients(
@@ -225,12 +225,8 @@ def cancel_meeting(session: Session, me: Actor, meeting_id: int, why: str, now: 
     meeting.cancelled_at, meeting.cancelled_why = now, clean_reason(why)
     meeting.version += 1
     log_meeting_change(session, me, meeting, "cancelled", now, why=meeting.cancelled_why)
-    for unit_id, people in iterate_recipients(session, meeting, invited_ids(session, meeting), now):
-        key, about = f"{meeting_id}:{unit_id}", {"meeting": meeting_id, "unit": unit_id}
-        if is_soon([meeting.starts_at], now):
-            enqueue_letters(session, now, "meeting-cancelled-soon", key, people, **about)
-        else:
-            enqueue_letters(session, now, "meeting-cancelled", key, people, **about)
+    kind = "meeting-cancelled-soon" if is_soon([meeting.starts_at], now) else "meeting-cancelled"
+    _tell_units(session, meeting, invited_ids(session, meeting), kind, now)
     _tell_group(session, meeting, "changed", now)
     _tell_observers(session, meeting, [meeting.starts_at], now)
     invalidate_meeting_screens(session, me, meeting)
@@ -344,12 +340,10 @@ def _same_draft(
 
 def _quorum(session: Session, cluster_id: int, year: int) -> str:
     """Return the ballot quorum of the adopted criteria table; two thirds without a table."""
-    with suppress(NoCriteria):
-        criteria_set = current_set(session, cluster_id, year)
-        return get_cached_table(
-            session, criteria_set.id, criteria_set.content_hash
-        ).table.ballot.quorum[:10]
-    return USUAL_SHARE
+    criteria = find_current(session, cluster_id, year)
+    if criteria is None:
+        return USUAL_SHARE
+    return get_cached_table(session, criteria.id, criteria.content_hash).table.ballot.quorum[:10]
 
 
 # -- editing ---------------------------------------------------------------------------------------
@@ -441,15 +435,12 @@ def _tell_change(session: Session, meeting: Meeting, old: Changes, now: datetime
         "changed": told,
         "was": before.isoformat() if isinstance(before, datetime) else "",
     }
-    soon = is_soon([before, meeting.starts_at], now)
+    kind = (
+        "meeting-changed-soon" if is_soon([before, meeting.starts_at], now) else "meeting-changed"
+    )
     for unit_id, people in iterate_recipients(session, meeting, invited_ids(session, meeting), now):
         key = f"{meeting.id}:{unit_id}:{meeting.version}"
-        if soon:
-            enqueue_letters(
-                session, now, "meeting-changed-soon", key, people, unit=unit_id, **about
-            )
-        else:
-            enqueue_letters(session, now, "meeting-changed", key, people, unit=unit_id, **about)
+        enqueue_letters(session, now, kind, key, people, unit=unit_id, **about)
     _tell_group(session, meeting, "changed", now)
     _tell_observers(session, meeting, [before, meeting.starts_at], now)
 

@@ -3,14 +3,14 @@
 Attendance is stored as one row for each stay, so the quorum at any moment can be queried.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
 from sqlalchemy import update
 from sqlmodel import Session, col, select
 
-from models.meetings.actions.meeting import log_meeting_change
+from models.meetings.actions.meeting import invalidate_meeting_screens, log_meeting_change
 from models.meetings.actions.stand_in_consent import put_requests_to_hall
 from models.meetings.refusals import (
     MeetingCancelled,
@@ -36,7 +36,7 @@ from models.meetings.rules import (
 from models.meetings.tables import Invitee, Meeting, Presence, Reply
 from models.people import access
 from models.people.access import Actor, Right
-from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
+from models.people.outbox import enqueue_letters, recheck_reminders
 from models.people.queries.members import list_reachable_people, list_representatives
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Role
@@ -45,7 +45,6 @@ from models.shared.dates import local_date
 from models.shared.messaging_tables import IS_WAITING, Letter
 from models.shared.refusals import DateInPast
 from models.shared.text import many_lines, one_line
-from models.shared.topic_names import cluster_topic
 
 # -- stays ----------------------------------------------------------------------------------------
 
@@ -209,7 +208,7 @@ def note_stay(
     about = {"part": f"unit:{stay.unit_id}", "unit_id": stay.unit_id}
     log_meeting_change(session, me, meeting, verb, now, **about, **values)
     put_requests_to_hall(session, meeting, now)
-    invalidate_screens(session, cluster_topic(meeting.cluster_id), but=me.chat)
+    invalidate_meeting_screens(session, me, meeting)
 
 
 # -- opening and closing ---------------------------------------------------------------------------
@@ -242,7 +241,7 @@ def open_roll(
     meeting.roll_until = until
     _note_window(session, me, meeting, audit_verbs.ROLL_OPENED, old, now)
     _tell(session, me, meeting, until, now)
-    _mark_window(session, me, meeting)
+    invalidate_meeting_screens(session, me, meeting)
     recheck_reminders(session, meeting.cluster_id, now)
 
 
@@ -291,7 +290,7 @@ def close_roll(session: Session, me: Actor, meeting_id: int, now: datetime) -> N
         return
     meeting.roll_until = max(now, opened_at)
     _note_window(session, me, meeting, "roll-closed", old, now)
-    _mark_window(session, me, meeting)
+    invalidate_meeting_screens(session, me, meeting)
 
 
 def end_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) -> None:
@@ -312,7 +311,7 @@ def end_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) -> 
     present = len(_there(session, meeting))
     new = {"at": meeting.closed_at.isoformat(), "present": present}
     log_meeting_change(session, me, meeting, audit_verbs.MEETING_ENDED, now, new=new)
-    _mark_window(session, me, meeting)
+    invalidate_meeting_screens(session, me, meeting)
     session.execute(
         update(Letter)
         .where(IS_WAITING, col(Letter.kind) == "meeting-checkpoint")
@@ -339,7 +338,7 @@ def resume_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) 
     for stay in list_stays(session, meeting.id):
         stay.left_at = stay.left_at or meeting.closed_at
     meeting.closed_at = None
-    _mark_window(session, me, meeting)
+    invalidate_meeting_screens(session, me, meeting)
     recheck_reminders(session, meeting.cluster_id, now)
 
 
@@ -387,12 +386,7 @@ def check_out(
 
 def _my_meeting(session: Session, me: Actor, meeting_id: int, unit_id: int) -> Meeting:
     meeting = lock_ongoing_meeting(session, me, meeting_id, None)
-    mine = any(
-        seat.cluster_id == meeting.cluster_id
-        and seat.unit_id == unit_id
-        and seat.role != Role.OBSERVER
-        for seat in me.seats
-    )
+    mine = access.speaks_for(me, meeting.cluster_id, unit_id)
     if not mine or session.get(Invitee, (meeting_id, unit_id)) is None:
         raise NotInvited
     return meeting
@@ -424,10 +418,6 @@ def _note_window(
     log_meeting_change(
         session, me, meeting, verb, now, old=old.isoformat() if old else None, new=new
     )
-
-
-def _mark_window(session: Session, me: Actor, meeting: Meeting) -> None:
-    invalidate_screens(session, cluster_topic(meeting.cluster_id), but=me.chat)
 
 
 # -- keeping the list, as head or secretary --------------------------------------------------------
@@ -521,7 +511,7 @@ def add_discussion_note(
     Refuses: NotYourCluster, NotKeepingRoll, MeetingNotCalled,
     MeetingCancelled, RollNotOpened, NothingTyped, TextTooLong, TooManyNotes.
     """
-    meeting = _minuted(session, me, meeting_id)
+    meeting = _kept(session, me, meeting_id, lock_called_meeting)
     remark = many_lines(text, NOTE_AT_MOST)
     if meeting.discussion[-1:] == [remark]:
         return
@@ -529,7 +519,7 @@ def add_discussion_note(
         raise TooManyNotes(NOTES_AT_MOST)
     meeting.discussion = [*meeting.discussion, remark]
     log_meeting_change(session, me, meeting, "said", now, new=remark)
-    invalidate_screens(session, cluster_topic(meeting.cluster_id), but=me.chat)
+    invalidate_meeting_screens(session, me, meeting)
 
 
 def remove_discussion_note(
@@ -540,21 +530,12 @@ def remove_discussion_note(
     Nothing changes unless there are still `number` notes, as were on screen. Rights and refusals
     are those of `add_discussion_note`.
     """
-    meeting = _minuted(session, me, meeting_id)
+    meeting = _kept(session, me, meeting_id, lock_called_meeting)
     if number != len(meeting.discussion) or not number:
         return
     old, meeting.discussion = meeting.discussion[-1], meeting.discussion[:-1]
     log_meeting_change(session, me, meeting, "said no more", now, old=old)
-    invalidate_screens(session, cluster_topic(meeting.cluster_id), but=me.chat)
-
-
-def _minuted(session: Session, me: Actor, meeting_id: int) -> Meeting:
-    try:
-        meeting = lock_called_meeting(session, me, meeting_id, Right.REMIND)
-    except NotForYou:
-        raise NotKeepingRoll from None
-    find_check_in_window(meeting)
-    return meeting
+    invalidate_meeting_screens(session, me, meeting)
 
 
 def delete_stay(
@@ -573,9 +554,15 @@ def delete_stay(
     return True
 
 
-def _kept(session: Session, me: Actor, meeting_id: int) -> Meeting:
+def _kept(
+    session: Session,
+    me: Actor,
+    meeting_id: int,
+    lock: Callable[..., Meeting] = lock_ongoing_meeting,
+) -> Meeting:
+    """Lock a meeting whose roll has been called, for the head or the secretary."""
     try:
-        meeting = lock_ongoing_meeting(session, me, meeting_id, Right.REMIND)
+        meeting = lock(session, me, meeting_id, Right.REMIND)
     except NotForYou:
         raise NotKeepingRoll from None
     find_check_in_window(meeting)

@@ -1,6 +1,6 @@
 """Load a meeting's roll call: each unit's attendance, and the quorum."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime
 from functools import cached_property
@@ -20,10 +20,10 @@ from models.meetings.rules import (
 )
 from models.meetings.tables import Invitee, Meeting, MeetingKind, Presence, Reply
 from models.people import access
-from models.people.access import Actor, Right, has_right
+from models.people.access import Actor, Right
 from models.people.queries.members import Speaker, list_representatives, unit_names
 from models.people.refusals import NotYourCluster
-from models.people.tables import Membership, Role, valid_on
+from models.people.tables import Membership, valid_on
 from models.shared.audit import Audit
 from models.shared.dates import local_date
 from models.shared.tables import fetch_prepared, same_fields, select_columns
@@ -212,12 +212,11 @@ def load_roll_call(session: Session, me: Actor, meeting_id: int, today: date) ->
     if meeting is None:
         raise NotYourCluster
     access.seat_in(me, meeting.cluster_id)
-    seats = [seat for seat in me.seats if seat.cluster_id == meeting.cluster_id]
-    runs = any(has_right(seat, Right.RUN, meeting.year) for seat in seats)
+    runs = access.may(me, meeting.cluster_id, Right.RUN, meeting.year)
     if meeting.called_at is None and not runs:
         raise MeetingNotCalled
     called, units = _is_called(meeting), list_roll_units(session, meeting, today)
-    own = {seat.unit_id for seat in seats if seat.role != Role.OBSERVER}
+    own = access.list_own_unit_ids(me, meeting.cluster_id)
     return Roll(
         **same_fields(Roll, meeting),
         meeting_id=meeting_id,
@@ -230,8 +229,8 @@ def load_roll_call(session: Session, me: Actor, meeting_id: int, today: date) ->
         mine=tuple(unit.unit_id for unit in units if unit.unit_id in own),
         reader_name=me.name,
         may_run=runs,
-        may_tick=any(has_right(seat, Right.REMIND, meeting.year) for seat in seats),
-        may_look=any(has_right(seat, Right.SEE_BOARD, meeting.year) for seat in seats),
+        may_tick=access.may(me, meeting.cluster_id, Right.REMIND, meeting.year),
+        may_look=access.may(me, meeting.cluster_id, Right.SEE_BOARD, meeting.year),
     )
 
 
@@ -249,7 +248,7 @@ def list_roll_units(session: Session, meeting: Meeting, today: date) -> tuple[Ro
     given = {"meeting": meeting.id, "day": day}
     invited = {invitee.unit_id: invitee for invitee in session.scalars(_INVITED, given).all()}
     names = unit_names(session, list(invited), held_on)
-    people = _by_unit(list_representatives(session, meeting.cluster_id, day))
+    people = list_representatives(session, meeting.cluster_id, day)
     stays: dict[int, list[Presence]] = {}
     for row in session.scalars(_STAYS, {"meeting": meeting.id}).all() if called else ():
         stays.setdefault(row.unit_id, []).append(row)
@@ -261,7 +260,7 @@ def list_roll_units(session: Session, meeting: Meeting, today: date) -> tuple[Ro
             invitee,
             names.get(invitee.unit_id, ("", "")),
             stays.get(invitee.unit_id, ()),
-            people.get(invitee.unit_id, ()),
+            [speaker for speaker in people if speaker.unit_id == invitee.unit_id],
             began_at,
         )
         for invitee in invited.values()
@@ -282,13 +281,6 @@ def list_reopenings(
     query = select(Audit).filter_by(thing=f"meeting:{meeting_id}", verb=REOPENED)
     entries = session.exec(query.where(Audit.at <= until).order_by(col(Audit.id)))
     return tuple((datetime.fromisoformat(entry.old), entry.at) for entry in entries)
-
-
-def _by_unit(people: Iterable[Speaker]) -> Mapping[int | None, list[Speaker]]:
-    people_by_unit: dict[int | None, list[Speaker]] = {}
-    for speaker in people:
-        people_by_unit.setdefault(speaker.unit_id, []).append(speaker)
-    return people_by_unit
 
 
 def _unit(

@@ -55,6 +55,15 @@ def write_change(
     return unit_id, [_make_edit(key, before.get(key), after.get(key)) for key in changed]
 
 
+def build_term(
+    cluster_id: int, unit_id: int, office: Office, days: tuple[date, date]
+) -> OfficeTerm:
+    """Build the unsaved row of a unit's term of office, from its first and last day."""
+    return OfficeTerm(
+        cluster_id=cluster_id, unit_id=unit_id, office=office, from_on=days[0], to_on=days[1]
+    )
+
+
 def end_term(session: Session, term: OfficeTerm, last: date) -> bool:
     """Let a term of office end by `last`; delete it and return False if it begins later."""
     if last < term.from_on:
@@ -101,15 +110,7 @@ def _pass_offices(
         elif leaves or (head_leaves and term.to_on < day):
             # A new head's term would end the offices that others carry on, so they are renewed.
             holder = successor if leaves else term.unit_id
-            session.add(
-                OfficeTerm(
-                    cluster_id=cluster_id,
-                    unit_id=holder,
-                    office=term.office,
-                    from_on=first,
-                    to_on=last,
-                )
-            )
+            session.add(build_term(cluster_id, holder, term.office, (first, last)))
     mine = {seat.unit_id for seat in me.seats if seat.cluster_id == cluster_id}
     if mine & {*request.leaving} and head_leaves and successor not in mine:
         session.add(

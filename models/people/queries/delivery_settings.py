@@ -21,9 +21,6 @@ from models.shared.audit import Audit
 from models.shared.messaging_tables import IS_WAITING, Letter
 from models.shared.tables import fetch_prepared, same_fields, select_columns
 
-_REST = select_columns(Person.zone, Person.quiet_from, Person.quiet_to).where(
-    col(Person.id) == bindparam("person_id")
-)
 _PEOPLE: BindParameter[Sequence[int]] = bindparam("people", expanding=True)
 _MANNERS = select_columns(Person.id, Person.zone, Person.quiet_from, Person.quiet_to).where(
     col(Person.id).in_(_PEOPLE)
@@ -46,7 +43,7 @@ class Rest:
 
 def load_quiet_hours(session: Session, person_id: int) -> Rest:
     """Load a person's quiet hours and time zone."""
-    row = fetch_prepared(session, _REST, person_id=person_id)[0]
+    row = fetch_prepared(session, _MANNERS, people=[person_id])[0]
     return Rest(row.zone, row.quiet_from, row.quiet_to)
 
 

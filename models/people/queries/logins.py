@@ -27,6 +27,7 @@ from models.people.tables import (
     Role,
     has_account,
     identify_channel,
+    is_usable_invitation,
 )
 from models.shared.messaging_tables import Card
 from models.shared.tables import fetch_prepared, select_columns
@@ -148,12 +149,7 @@ def map_unused_code_expiries(
     rows = session.execute(
         select_columns(Invitation.mandate_id, func.max(Invitation.expires_at).label("until"))
         .join(Mandate, col(Mandate.id) == Invitation.mandate_id)
-        .where(
-            *here,
-            col(Invitation.used_at).is_(None),
-            col(Invitation.revoked_at).is_(None),
-            col(Invitation.expires_at) > now,
-        )
+        .where(*here, is_usable_invitation(now))
         .group_by(col(Invitation.mandate_id))
     ).all()
     return {row.mandate_id: row.until for row in rows}

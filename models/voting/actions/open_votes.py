@@ -38,11 +38,13 @@ from models.voting.actions.vote_messages import (
     outdate_witness_requests,
     schedule_checkpoint,
 )
+from models.voting.queries.corrections import find_year
 from models.voting.queries.full_turnout import FullTurnout
 from models.voting.queries.motion import (
     check_open,
     find_last_agenda_position,
-    list_session_motions,
+    list_opened_together,
+    list_units_in_room,
     list_units_present_now,
     lock_open_motion,
     motion_for,
@@ -135,9 +137,7 @@ def extend_interrupted_votes(session: Session, since: datetime, now: datetime) -
     motions = session.exec(hit.filter_by(state=MotionState.OPEN, void_why="").with_for_update())
     for vote in load_vote_progress(session, motions.all(), now):
         motion = session.get_one(Motion, vote.motion_id)
-        there = list_units_present_now(
-            session, session.get_one(ReviewSession, vote.session_id), now
-        )
+        there = list_units_in_room(session, vote.session_id, now)
         if not (missing := [unit.person_id or 0 for unit in list_pending_voters(vote, there)]):
             continue
         is_in_session = there and now - since < most
@@ -167,7 +167,7 @@ def record_extension(
 ) -> None:
     """Move a locked vote's closing time, and write that into the record."""
     motion.closes_at = closes_at
-    year = session.get_one(ReviewSession, motion.session_id).year
+    year = find_year(session, motion)
     facts = {"ballot": motion.seal, "closes_at": closes_at.isoformat()}
     append_entry(session, motion.cluster_id, year, "extended", facts, now, me, told=told)
 
@@ -242,10 +242,8 @@ def _tell_at_once(session: Session, motion: Motion, now: datetime) -> None:
 
 def _others_open(session: Session, motion: Motion) -> bool:
     """Return whether a vote that was opened together with this one is still open."""
-    return any(
-        other_motion.opening == motion.opening and other_motion.state is MotionState.OPEN
-        for other_motion in list_session_motions(session, motion.session_id)
-    )
+    together = list_opened_together(session, motion.session_id, motion.opening)
+    return any(other_motion.state is MotionState.OPEN for other_motion in together)
 
 
 def queue_results(
@@ -315,16 +313,8 @@ def record_void(
     reason = RESTORED if motion.void_why == RESTORED and me is None else why
     motion.state, motion.void_why, motion.closed_at = MotionState.VOID, reason, now
     release_voted_item(session, motion)
-    agenda = session.get_one(ReviewSession, motion.session_id)
-    append_entry(
-        session,
-        motion.cluster_id,
-        agenda.year,
-        "void",
-        {"ballot": motion.seal, "why": why},
-        now,
-        me,
-    )
+    facts = {"ballot": motion.seal, "why": why}
+    append_entry(session, motion.cluster_id, find_year(session, motion), "void", facts, now, me)
 
 
 def stop_restored_secret_votes(session: Session, now: datetime) -> int:
@@ -448,10 +438,9 @@ def remind_voters(session: Session, me: Actor, motion_id: int, now: datetime) ->
         raise RemindedLately(last + PAUSE)
     key = f"{motion.session_id}:{motion.opening}:{now:%Y%m%dT%H%M%S}"
     params = {"agenda": motion.session_id, "opening": motion.opening}
-    if motion.closes_at is not None and motion.closes_at <= now + SOON:
-        enqueue_letters(session, now, "ballot-remind", key, people, **params)
-    else:
-        enqueue_daytime_letters(session, now, "ballot-remind", key, people, **params)
+    is_urgent = motion.closes_at is not None and motion.closes_at <= now + SOON
+    enqueue = enqueue_letters if is_urgent else enqueue_daytime_letters
+    enqueue(session, now, "ballot-remind", key, people, **params)
     facts = {"person_id": me.person_id, "cluster_id": motion.cluster_id, "new": len(people)}
     write_audit_entry(session, now, audit_verbs.VOTERS_REMINDED, thing, part=part, **facts)
     invalidate_screens(session, turnout_topic(motion_id), but=me.chat)

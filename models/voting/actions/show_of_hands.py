@@ -43,7 +43,7 @@ from models.voting.queries.motion import (
     find_rights_year,
     find_units_that_voted,
     list_roll,
-    list_units_present_now,
+    list_units_in_room,
     motion_for,
 )
 from models.voting.queries.witnessing import NOTICE, find_unconfirmed_choices
@@ -100,7 +100,7 @@ def enter_hand(
         _keep_earlier_message(session, motion, vote, now)
     if wanted is None:
         session.delete(vote)
-    elif unit_id in _find_present(session, motion, now):
+    elif unit_id in list_units_in_room(session, motion.session_id, now):
         session.merge(_make_votes(session, me, motion, [elector], wanted, now)[0])
     else:
         raise HandOfAbsent
@@ -125,7 +125,7 @@ def enter_hands_in_all(
 ) -> int:
     """Do `enter_remaining_hands` in several votes of a session; return for how many units."""
     motions = [_lock_motion(session, me, motion_id, marks, now) for motion_id in sorted(motion_ids)]
-    present = _find_present(session, motions[0], now) if motions else frozenset()
+    present = list_units_in_room(session, motions[0].session_id, now) if motions else frozenset()
     entered = set[int]()
     for motion in motions:
         waiting = present - find_units_that_voted(session, [motion.id])[motion.id]
@@ -181,7 +181,11 @@ def _remove_hands_of_absent(
     changed = []
     for motion in session.exec(open_motions).all():
         vote = session.get(OpenVote, (motion.id, unit_id), populate_existing=True)
-        if vote and vote.hand and unit_id not in _find_present(session, motion, now):
+        if (
+            vote
+            and vote.hand
+            and unit_id not in list_units_in_room(session, motion.session_id, now)
+        ):
             _keep_earlier_message(session, motion, vote, now)
             session.delete(vote)
             elector = session.get_one(Elector, (motion.id, unit_id))
@@ -221,10 +225,6 @@ def _lock_motion(
     if marks is not None and not is_valid(method, list_choices(method, options), seats, marks):
         raise MarksInvalid
     return motion
-
-
-def _find_present(session: Session, motion: Motion, now: datetime) -> frozenset[int]:
-    return list_units_present_now(session, session.get_one(ReviewSession, motion.session_id), now)
 
 
 def _make_votes(

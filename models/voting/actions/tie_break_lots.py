@@ -11,7 +11,7 @@ from models.people.access import Actor, Right, list_own_unit_ids, load_actor, se
 from models.people.actions.audit_log import log_action
 from models.people.outbox import enqueue_group_letter, enqueue_letters
 from models.people.queries.consent import list_second_offices
-from models.people.queries.members import list_representatives, member_units
+from models.people.queries.members import list_reachable_people, member_units
 from models.people.refusals import NotForYou
 from models.people.tables import Office
 from models.record.actions import append_entry
@@ -104,16 +104,9 @@ def enter_drawn_number(
         return
     lot.drawn, lot.drawn_at, lot.by = drawn_number, now, me.person_id
     people = _confirmers(session, motion, me, now)
-    key = f"{motion_id}:{hash_drawn_text(drawn_number)}"
-    enqueue_letters(
-        session,
-        now,
-        "lot-confirm",
-        key,
-        people,
-        motion=motion_id,
-        mark=hash_drawn_text(drawn_number),
-    )
+    mark = hash_drawn_text(drawn_number)
+    key = f"{motion_id}:{mark}"
+    enqueue_letters(session, now, "lot-confirm", key, people, motion=motion_id, mark=mark)
     invalidate_motion_screens(session, [motion], by=me.chat)
 
 
@@ -152,8 +145,8 @@ def confirm_lot(session: Session, me: Actor, motion_id: int, mark: str, now: dat
     record_vote(session, motion, now, me)
     new = {"drawn": lot.drawn, "typed_by": lot.by}
     log_action(session, me, motion.cluster_id, f"motion:{motion_id}", "lot-drawn", now, new=new)
-    enqueue_letters(session, now, "lot-drawn", str(motion_id), result_readers(session, motion, now),
-        motion=motion_id)  # fmt: skip
+    readers = result_readers(session, motion, now)
+    enqueue_letters(session, now, "lot-drawn", str(motion_id), readers, motion=motion_id)
     enqueue_group_letter(
         session, now, "lot-result", str(motion_id), motion.cluster_id, motion=motion_id
     )
@@ -211,11 +204,8 @@ def _confirming_units(
 
 def _confirmers(session: Session, motion: Motion, me: Actor, now: datetime) -> list[int]:
     units = _confirming_units(session, motion.cluster_id, me.person_id, now)
-    people = list_representatives(session, motion.cluster_id, local_date(now))
-    person_ids = {
-        speaker.person_id for speaker in people if speaker.unit_id in units and speaker.reachable
-    }
-    return sorted(person_ids - {me.person_id})
+    people = list_reachable_people(session, motion.cluster_id, units, local_date(now), me.person_id)
+    return sorted(people)
 
 
 def _waiting(session: Session, me: Actor, motion_id: int) -> tuple[Motion, Count]:

@@ -4,7 +4,7 @@ from collections.abc import Collection, Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
-from sqlalchemy import update
+from sqlalchemy import ColumnElement, update
 from sqlmodel import Session, col, select
 
 from models.people.outbox import enqueue_letter_at, make_group_key
@@ -13,7 +13,7 @@ from models.record.rules import SHORT
 from models.shared.dates import end_of_day, local_date
 from models.shared.messaging_tables import Letter, LetterState
 from models.voting.queries.agenda import find_running_meeting
-from models.voting.queries.motion import list_session_motions
+from models.voting.queries.motion import list_opened_together
 from models.voting.queries.record import find_record_head
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import Motion, MotionState, ReviewSession
@@ -39,11 +39,6 @@ def _name_thread(session: Session, motion: Motion, **delays: timedelta) -> dict[
 
 def _count_seconds(**delays: timedelta) -> dict[str, int]:
     return {name: int(delay.total_seconds()) for name, delay in delays.items()}
-
-
-def _list_opened_together(session: Session, motion: Motion) -> list[Motion]:
-    motions = list_session_motions(session, motion.session_id)
-    return [other for other in motions if other.opening == motion.opening]
 
 
 def make_opening_params(
@@ -96,12 +91,7 @@ def has_voter_news(session: Session, motion: Motion) -> bool:
 def outdate_opening_letters(session: Session, motion: Motion, people: Sequence[int]) -> None:
     """Have these people's sent letters about a motion's opening rewritten."""
     keys = [f"ballot-open:{motion.session_id}:{motion.opening}:{person}" for person in people]
-    session.execute(
-        update(Letter)
-        .where(col(Letter.key).in_(keys), col(Letter.message_id).is_not(None))
-        .values(stale=True)
-        .execution_options(synchronize_session=False)
-    )
+    _outdate_sent(session, col(Letter.key).in_(keys))
 
 
 def make_hands_params(session: Session, motion: Motion, *, warns: bool) -> dict[str, Any]:
@@ -111,7 +101,7 @@ def make_hands_params(session: Session, motion: Motion, *, warns: bool) -> dict[
     """
     leads_to_ballot = any(
         other.state is MotionState.OPEN and other.form is VotingForm.SECRET
-        for other in _list_opened_together(session, motion)
+        for other in list_opened_together(session, motion.session_id, motion.opening)
     )
     edits_within = timedelta() if leads_to_ballot else _WARNING_EDITS_WITHIN
     thread = _name_thread(session, motion, edits_within=edits_within)
@@ -190,21 +180,19 @@ def make_term_params(session: Session, election: Motion, now: datetime) -> dict[
     thread = _name_thread(session, election, edits_within=_RESULT_EDITS_WITHIN)
     if not thread or now - (election.closed_at or now) > _RESULT_EDITS_WITHIN:
         return {}
-    if len(_list_opened_together(session, election)) > 1:  # that message is about other votes, too
-        return {}
+    if len(list_opened_together(session, election.session_id, election.opening)) > 1:
+        return {}  # that message is about other votes, too
     return {"agenda": election.session_id, "opening": election.opening, **thread}
 
 
 def outdate_witness_requests(session: Session, motion: Motion) -> None:
     """Have the sent requests for a witness in a motion's session rewritten."""
     members = select(Mandate.person_id).where(Mandate.cluster_id == motion.cluster_id)
-    session.execute(
-        update(Letter)
-        .where(col(Letter.person_id).in_(members), col(Letter.kind) == "witness-asked")
-        .where(col(Letter.message_id).is_not(None))
-        .where(col(Letter.params)["agenda"].as_integer() == motion.session_id)
-        .values(stale=True)
-        .execution_options(synchronize_session=False)
+    _outdate_sent(
+        session,
+        col(Letter.person_id).in_(members),
+        col(Letter.kind) == "witness-asked",
+        col(Letter.params)["agenda"].as_integer() == motion.session_id,
     )
 
 
@@ -212,12 +200,15 @@ def outdate_result_letters(session: Session, motions: Sequence[Motion]) -> None:
     """Have the sent results of these motions rewritten, once they are final or annulled."""
     members = select(Mandate.person_id).where(Mandate.cluster_id == motions[0].cluster_id)
     for session_id, opening in sorted({(motion.session_id, motion.opening) for motion in motions}):
-        session.execute(
-            update(Letter)
-            .where(col(Letter.person_id).in_(members), col(Letter.message_id).is_not(None))
-            .where(col(Letter.kind).in_(("ballot-results", "hands-counted")))
-            .where(col(Letter.params)["agenda"].as_integer() == session_id)
-            .where(col(Letter.params)["opening"].as_integer() == opening)
-            .values(stale=True)
-            .execution_options(synchronize_session=False)
+        _outdate_sent(
+            session,
+            col(Letter.person_id).in_(members),
+            col(Letter.kind).in_(("ballot-results", "hands-counted")),
+            col(Letter.params)["agenda"].as_integer() == session_id,
+            col(Letter.params)["opening"].as_integer() == opening,
         )
+
+
+def _outdate_sent(session: Session, *conditions: ColumnElement[bool]) -> None:
+    sent = update(Letter).where(*conditions, col(Letter.message_id).is_not(None))
+    session.execute(sent.values(stale=True).execution_options(synchronize_session=False))

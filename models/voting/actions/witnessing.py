@@ -22,7 +22,7 @@ from models.people.refusals import NotForYou
 from models.people.rules.consent import ANSWER_DAYS
 from models.record.actions import append_entry
 from models.shared.dates import end_of_working_day, local_date
-from models.voting.actions.corrections.denied_hands import annul_denied_vote, may_deny
+from models.voting.actions.corrections.denied_hands import add_dispute, annul_denied_vote, may_deny
 from models.voting.actions.counting import close_early
 from models.voting.actions.criteria_votes import adopt_passed_criteria
 from models.voting.actions.open_votes import invalidate_motion_screens
@@ -259,7 +259,7 @@ def object_to_hands(
         if not is_meant or unit_id is None or unit_id in hand_list.objectors:
             continue
         motion = session.get_one(Motion, hand_list.motion_id)
-        _add_dispute(session, me, motion.id, unit_id, hand_list.list_hash, now)
+        add_dispute(session, me, motion.id, unit_id, hand_list.list_hash, now)
         withdraw_request(session, motion.id)
         _log(session, me, motion, "hands-objected", now)
         invalidate_motion_screens(session, [motion], by=me.chat)
@@ -351,31 +351,15 @@ def dispute_hand(
         _log(session, me, motion, "hands-denied", now)
         annul_denied_vote(session, me, hand_list, unit_id, now)
         return
-    _add_dispute(session, me, motion_id, unit_id, OWN_HAND, now).answer = answer
+    add_dispute(session, me, motion_id, unit_id, OWN_HAND, now).answer = answer
     facts = {"ballot": motion.seal, "unit": map_unit_codes(session, [unit_id])[unit_id]}
     append_entry(session, motion.cluster_id, agenda.year, "hand-disputed", facts, now, me)
     _log(session, me, motion, "hand-disputed", now)
     check = session.get(HandCheck, motion_id)
     readers = {vote.person_id, motion.made_by, (check and check.asked_by) or vote.person_id}
-    enqueue_letters(
-        session,
-        now,
-        "hand-disputed",
-        f"{motion_id}:{unit_id}",
-        sorted(readers - {me.person_id}),
-        motion=motion_id,
-    )
+    key, others = f"{motion_id}:{unit_id}", sorted(readers - {me.person_id})
+    enqueue_letters(session, now, "hand-disputed", key, others, motion=motion_id)
     invalidate_motion_screens(session, [motion], by=me.chat)
-
-
-def _add_dispute(
-    session: Session, me: Actor, motion_id: int, unit_id: int, list_hash: str, now: datetime
-) -> HandDispute:
-    dispute = HandDispute(
-        motion_id=motion_id, unit_id=unit_id, list_hash=list_hash, person_id=me.person_id, at=now
-    )
-    session.add(dispute)
-    return dispute
 
 
 def _log(session: Session, me: Actor | None, motion: Motion, verb: str, now: datetime) -> None:

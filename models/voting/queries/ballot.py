@@ -18,7 +18,7 @@ from models.shared.dates import local_date
 from models.shared.tables import TODAY, fetch_prepared, select_columns
 from models.voting.ballot_sealing import fingerprint_envelope
 from models.voting.queries.criteria_changes import CriteriaChanges, find_voted_changes
-from models.voting.queries.motion import list_units_present_now, session_for
+from models.voting.queries.motion import list_units_in_room, session_for
 from models.voting.queries.standing_changes import drop_slips
 from models.voting.refusals import NotAnElector, NotOpenYet
 from models.voting.rules.conference import StepKind, classify_motion
@@ -307,9 +307,7 @@ def _load_states(
     terms = {motion.id: read_terms(motion.terms) for motion in motions}
     present: frozenset[int] = frozenset()
     if any(motion_terms.absent is not Absent.CAST for motion_terms in terms.values()):
-        present = list_units_present_now(
-            session, session.get_one(ReviewSession, motions[0].session_id), now
-        )
+        present = list_units_in_room(session, motions[0].session_id, now)
     units = sorted(list_own_unit_ids(me, motions[0].cluster_id))
     lines: dict[int, list[RollLine]] = {motion_id: [] for motion_id in terms}
     for row in fetch_prepared(

@@ -3,7 +3,6 @@
 from dataclasses import dataclass
 from datetime import datetime
 
-from sqlalchemy import exists
 from sqlmodel import Session, col, select
 
 from models.meetings.tables import Presence
@@ -13,10 +12,11 @@ from models.people.queries.seats import name_person
 from models.shared.dates import local_date
 from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.conferences.absent_voters import list_absent_voters
+from models.voting.queries.full_turnout import HAS_VOTED
 from models.voting.queries.motion import map_meeting_voters
 from models.voting.rules.motion import VotingForm, choose_method, read_options
 from models.voting.rules.voting_method import allows_hands
-from models.voting.tables import Elector, Envelope, Motion, MotionState, OpenVote, ReviewSession
+from models.voting.tables import Elector, Motion, MotionState, ReviewSession
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,17 +37,13 @@ def list_latecomers(session: Session, me: Actor, cluster_id: int, now: datetime)
     meeting = find_running_meeting(session, cluster_id, now)
     if meeting is None:
         return []
-    has_not_voted = (
-        ~exists().where(col(table.motion_id) == Motion.id, col(table.unit_id) == Elector.unit_id)
-        for table in (Envelope, OpenVote)
-    )
     in_room = select(Presence.unit_id).filter_by(meeting_id=meeting.id, left_at=None)
     uncast = session.exec(
         select(Motion, Elector)
         .join(Elector, col(Elector.motion_id) == Motion.id)
         .join(ReviewSession, col(ReviewSession.id) == Motion.session_id)
         .where(ReviewSession.meeting_id == meeting.id, Motion.state == MotionState.OPEN)
-        .where(Motion.form != VotingForm.PAPER, col(Motion.closes_at) > now, *has_not_voted)
+        .where(Motion.form != VotingForm.PAPER, col(Motion.closes_at) > now, ~HAS_VOTED)
         .where(col(Elector.excluded).is_(False), col(Elector.unit_id).in_(in_room))
         .order_by(col(Motion.place), col(Elector.unit_id))
     ).all()

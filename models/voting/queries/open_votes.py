@@ -18,8 +18,10 @@ from models.shared.tables import same_fields, select_columns
 from models.voting.queries.motion import (
     find_rights_year,
     find_units_that_voted,
+    list_opened_together,
     list_overdue_motions,
     list_session_motions,
+    list_units_in_room,
     list_units_present_at_close,
     list_units_present_now,
     motion_for,
@@ -341,10 +343,7 @@ def opened_together(
     session: Session, session_id: int, opening: int, now: datetime
 ) -> list[VoteProgress]:
     """Load the progress of the motions of one opening, in the order of the agenda."""
-    together = [
-        motion for motion in list_session_motions(session, session_id) if motion.opening == opening
-    ]
-    return load_vote_progress(session, together, now)
+    return load_vote_progress(session, list_opened_together(session, session_id, opening), now)
 
 
 def list_open_vote_progress(session: Session, cluster_id: int, now: datetime) -> list[VoteProgress]:
@@ -376,8 +375,7 @@ def list_reachable_pending_voters(
     """List the units that can vote in their chats now and have not."""
     if progress.form is VotingForm.PAPER or not progress.takes_votes(now):
         return ()
-    agenda = session.get_one(ReviewSession, progress.session_id)
-    return list_pending_voters(progress, list_units_present_now(session, agenda, now))
+    return list_pending_voters(progress, list_units_in_room(session, progress.session_id, now))
 
 
 # -- due votes ------------------------------------------------------------------------------------

@@ -10,15 +10,14 @@ from sqlmodel import Session, col, select
 from models.people.tables import Mandate, Person, valid_on
 from models.record.tables import RecordEntry
 from models.shared.dates import local_date
+from models.voting.queries.full_turnout import HAS_VOTED
 from models.voting.queries.motion import VotingUnit
 from models.voting.rules.motion import VotingForm
 from models.voting.rules.voters import VoterNote
 from models.voting.tables import (
     Elector,
-    Envelope,
     Motion,
     MotionState,
-    OpenVote,
     ReviewSession,
     Substitute,
 )
@@ -114,10 +113,6 @@ def find_missed_vote(
         col(Mandate.unit_id) == unit_id,
         valid_on(Mandate, local_date(now)),
     )
-    has_not_voted = (
-        ~exists().where(col(table.motion_id) == Motion.id, col(table.unit_id) == unit_id)
-        for table in (Envelope, OpenVote)
-    )
     return session.exec(
         select(Motion.id, Motion.title, col(Elector.person_id))
         .join(Elector, col(Elector.motion_id) == Motion.id)
@@ -125,6 +120,6 @@ def find_missed_vote(
         .where(Motion.form != VotingForm.PAPER, col(Motion.closes_at) > now)
         .where(Elector.unit_id == unit_id, col(Elector.excluded).is_(False))
         .where((col(Motion.form) == VotingForm.SECRET) | col(Elector.person_id).is_not(None))
-        .where(~is_seated, *has_not_voted)
+        .where(~is_seated, ~HAS_VOTED)
         .order_by(col(Motion.id))
     ).first()

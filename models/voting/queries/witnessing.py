@@ -23,7 +23,7 @@ from models.shared import audit_verbs
 from models.shared.audit import Audit
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Card
-from models.shared.tables import CLUSTERS, fetch_prepared, select_columns
+from models.shared.tables import CLUSTERS, fetch_prepared, same_fields, select_columns
 from models.voting.queries.conferences.presence import map_stays_of_others
 from models.voting.queries.decisions import replaces_result
 from models.voting.queries.motion import (
@@ -142,12 +142,9 @@ def load_hand_list(session: Session, motion: Motion, now: datetime) -> HandList 
     has_other_voters = any(codes[unit] not in entering_codes for unit in voters)
     to_witness = {*codes} if is_second and has_other_voters else {*voters}
     return HandList(
+        **same_fields(HandList, motion),
         year=session.get_one(ReviewSession, motion.session_id).year,
         motion_id=motion.id,
-        session_id=motion.session_id,
-        cluster_id=motion.cluster_id,
-        title=motion.title,
-        round=motion.round,
         method=method,
         options=options,
         hands={vote.unit_id: tuple(vote.marks) for vote, _ in hands},

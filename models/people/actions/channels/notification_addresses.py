@@ -60,7 +60,9 @@ def _lock_address(session: Session, person_id: int, kind: AddressKind) -> Notifi
 _BLANK = {"address": "", "asked": "", "code_hash": "", "wrong": 0}
 
 
-def _changed(session: Session, person_id: int, now: datetime, but: int | None = None) -> None:
+def invalidate_address_screens(
+    session: Session, person_id: int, now: datetime, but: int | None = None
+) -> None:
     """Redraw the person's notification settings and their clusters' lists of people.
 
     `but` is the chat whose own turn draws its card.
@@ -68,14 +70,7 @@ def _changed(session: Session, person_id: int, now: datetime, but: int | None = 
     invalidate_screens(session, addresses_topic(person_id), but=but)
     me = access.load_person_as_actor(session, person_id, local_date(now))
     clusters = {seat.cluster_id for seat in me.everywhere} if me else set()
-    mark_people = [cluster_topic(cluster_id) for cluster_id in sorted(clusters)]
-    if mark_people:
-        invalidate_screens(session, *mark_people)
-
-
-def invalidate_address_screens(session: Session, person_id: int, now: datetime) -> None:
-    """Redraw the screens that say whether a person is reached."""
-    _changed(session, person_id, now)
+    invalidate_screens(session, *map(cluster_topic, sorted(clusters)))
 
 
 # -- e-mail ---------------------------------------------------------------------------------------
@@ -142,7 +137,7 @@ def allow_sign_in(session: Session, me: Actor, now: datetime, *, allowed: bool) 
         session.execute(
             delete(Device).where(col(Device.user_id).in_(mine), col(Device.until).is_not(None))
         )
-    _changed(session, me.person_id, now, me.chat)
+    invalidate_address_screens(session, me.person_id, now, me.chat)
 
 
 def new_mail_code(row: NotificationAddress, now: datetime, rng: Random) -> str:
@@ -168,7 +163,7 @@ def confirm_mail(session: Session, me: Actor, typed: str, now: datetime) -> bool
     row.signs_in = row.signs_in and row.address == row.asked
     row.address = row.asked
     _works(row)
-    _changed(session, me.person_id, now, me.chat)
+    invalidate_address_screens(session, me.person_id, now, me.chat)
     record_traffic(session, AddressKind.MAIL.value, "heard_at", now)
     return True
 
@@ -242,7 +237,7 @@ def set_zalo_address(
         end_chat(session, person_id, kind, now)
     row.address = address
     _works(row)
-    _changed(session, person_id, now)
+    invalidate_address_screens(session, person_id, now)
 
 
 def unlink_zalo_address(session: Session, kind: AddressKind, address: str, now: datetime) -> None:
@@ -254,7 +249,7 @@ def unlink_zalo_address(session: Session, kind: AddressKind, address: str, now: 
         end_chat(session, row.person_id, kind, now)
         row.address = ""
         _works(row)
-        _changed(session, row.person_id, now)
+        invalidate_address_screens(session, row.person_id, now)
 
 
 # -- both -----------------------------------------------------------------------------------------
@@ -282,7 +277,7 @@ def remove_address(session: Session, me: Actor, kind: AddressKind, now: datetime
         end_chat(session, me.person_id, kind, now)
         row.address, row.rang_at, row.signs_in = "", None, False
         _works(row)
-        _changed(session, me.person_id, now, me.chat)
+        invalidate_address_screens(session, me.person_id, now, me.chat)
 
 
 def record_address_delivery(session: Session, row: NotificationAddress, now: datetime) -> None:
@@ -291,7 +286,7 @@ def record_address_delivery(session: Session, row: NotificationAddress, now: dat
     if row.trouble is not None or row.fault:
         row.trouble = row.again_at = row.fault_at = None
         row.fault = ""
-        _changed(session, row.person_id, now)
+        invalidate_address_screens(session, row.person_id, now)
 
 
 def note_fault(session: Session, row: NotificationAddress, fault: str, now: datetime) -> None:
@@ -301,7 +296,7 @@ def note_fault(session: Session, row: NotificationAddress, fault: str, now: date
     reached there.
     """
     if not row.fault:
-        _changed(session, row.person_id, now)
+        invalidate_address_screens(session, row.person_id, now)
     row.fault, row.fault_at = fault[:FAULT_LENGTH], now
 
 
@@ -317,7 +312,7 @@ def suspend_address(
     The reason is kept for its owner and the heads to see.
     """
     row.trouble, row.again_at, row.due_at, row.wants_in = trouble, again_at, None, False
-    _changed(session, row.person_id, now)
+    invalidate_address_screens(session, row.person_id, now)
 
 
 def resume_spent(session: Session, kind: AddressKind) -> None:

@@ -14,7 +14,15 @@ from models.people.actions.signing_in import devices
 from models.people.actions.signing_in.invitation_codes import CODE_LENGTH, CODE_LETTERS, hash_code
 from models.people.outbox import enqueue_letters, invalidate_screens
 from models.people.queries.members import office_people
-from models.people.tables import Account, Device, Invitation, Mandate, NotificationAddress, valid_on
+from models.people.tables import (
+    Account,
+    Device,
+    Invitation,
+    Mandate,
+    NotificationAddress,
+    is_usable_invitation,
+    valid_on,
+)
 from models.shared.dates import local_date
 from models.shared.messaging_tables import ZaloGroup
 from models.shared.topic_names import cluster_topic
@@ -82,10 +90,7 @@ def _revoke_invitations(session: Session, hashes: Collection[str], now: datetime
     if not hashes:
         return set()
     valid = update(Invitation).where(
-        col(Invitation.code_hash).in_(hashes),
-        col(Invitation.used_at).is_(None),
-        col(Invitation.revoked_at).is_(None),
-        col(Invitation.expires_at) > now,
+        col(Invitation.code_hash).in_(hashes), is_usable_invitation(now)
     )
     return set(session.scalars(valid.values(revoked_at=now).returning(col(Invitation.mandate_id))))
 

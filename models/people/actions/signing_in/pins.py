@@ -21,7 +21,7 @@ from models.people.actions.signing_in.logins import ensure_page_account
 from models.people.outbox import enqueue_letters, invalidate_screens
 from models.people.refusals import ConsentNeeded, PinLocked
 from models.people.rules.pin import MOST_TRIES, WARN_AFTER
-from models.people.tables import Account, Device, Invitation, Mandate, Pin
+from models.people.tables import Account, Device, Invitation, Mandate, Pin, is_usable_invitation
 from models.shared import audit_verbs
 from models.shared.audit import Audit, write_audit_entry
 from models.shared.dates import local_date
@@ -43,12 +43,7 @@ def list_former_holders_with_pin(session: Session, code: str, now: datetime) -> 
     mandate = session.exec(
         select(Mandate)
         .join(Invitation, col(Invitation.mandate_id) == Mandate.id)
-        .where(
-            Invitation.code_hash == hash_code(code),
-            col(Invitation.used_at).is_(None),
-            col(Invitation.revoked_at).is_(None),
-            col(Invitation.expires_at) > now,
-        )
+        .where(Invitation.code_hash == hash_code(code), is_usable_invitation(now))
     ).first()
     if mandate is None:
         return []

@@ -52,19 +52,23 @@ def annul_denied_vote(
         elif dependent.state is MotionState.CLOSED:
             _annul(session, me, dependent, DEPENDED + motion.seal, now)
     undo_score_motion(session, me, motion, now)
-    denial = HandDispute(
-        motion_id=motion.id,
-        unit_id=unit_id,
-        list_hash=hand_list.list_hash,
-        person_id=me.person_id,
-        at=now,
-    )
-    session.add(denial)
+    add_dispute(session, me, motion.id, unit_id, hand_list.list_hash, now)
     _drop_further_rounds(session, [motion, *dependents])
     outdate_witness_requests(session, motion)
     outdate_result_letters(session, [motion, *dependents])
     invalidate_motion_screens(session, [motion, *dependents], by=None)
     queue_results(session, motion, now, alone=True, but=me.person_id)
+
+
+def add_dispute(
+    session: Session, me: Actor, motion_id: int, unit_id: int, list_hash: str, now: datetime
+) -> HandDispute:
+    """Store that a unit calls a list of hands wrong. The caller checks the right."""
+    dispute = HandDispute(
+        motion_id=motion_id, unit_id=unit_id, list_hash=list_hash, person_id=me.person_id, at=now
+    )
+    session.add(dispute)
+    return dispute
 
 
 def _annul(session: Session, me: Actor, motion: Motion, why: str, now: datetime) -> None:

@@ -15,14 +15,14 @@ from models.scoring.visibility import build_reader
 from models.shared.dates import local_date
 from models.shared.topic_names import cluster_topic, group_topic, hall_topic
 from models.voting.queries.conferences.conference import Conference
-from models.voting.queries.motion import list_units_present_now
+from models.voting.queries.motion import list_units_in_room
 from models.voting.queries.open_votes import (
     VoteProgress,
     list_missing_hands,
     list_pending_voters,
     load_vote_progress,
 )
-from models.voting.tables import Motion, ReviewSession
+from models.voting.tables import Motion
 
 
 def find_meeting(session: Session, code: str, now: datetime) -> Meeting | None:
@@ -65,9 +65,7 @@ def find_shown_item(session: Session, meeting_id: int) -> tuple[int, int]:
 def choose_open_vote(session: Session, motions: list[Motion], now: datetime) -> VoteProgress:
     """Return the first of these open votes that still waits for a unit, else the first."""
     votes = load_vote_progress(session, motions, now)
-    there = list_units_present_now(
-        session, session.get_one(ReviewSession, motions[0].session_id), now
-    )
+    there = list_units_in_room(session, motions[0].session_id, now)
     return min(
         votes,
         key=lambda vote: not (list_pending_voters(vote, there) or list_missing_hands(vote, there)),
