@@ -258,15 +258,12 @@ _HUNDRED = 100
 def parse_share(text: str) -> Fraction | None:
     """Parse a share such as “2/3” or “70%”; None unless it is above 0 and at most 1."""
     typed_share = text.strip()
-    match = _FRACTION.fullmatch(typed_share)
-    percent = _PERCENT.fullmatch(typed_share)
-    part, whole = (
-        (int(match[1]), int(match[2]))
-        if match
-        else (int(percent[1]), _HUNDRED)
-        if percent
-        else (0, 0)
-    )
+    if match := _FRACTION.fullmatch(typed_share):
+        part, whole = int(match[1]), int(match[2])
+    elif match := _PERCENT.fullmatch(typed_share):
+        part, whole = int(match[1]), _HUNDRED
+    else:
+        return None
     return Fraction(part, whole) if 0 < part <= whole else None
 
 

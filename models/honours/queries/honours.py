@@ -126,20 +126,17 @@ def load_proposal_basis(
         raise NoAgreedTable
     period, kept = agreed_table
     content, listed = json.loads(kept.content), list_honours(session, cluster_id, year)
+    criteria = session.get_one(CriteriaSet, content["criteria"])
+    table = get_cached_table(session, criteria.id, criteria.content_hash).table
     return ProposalBasis(
         period.id,
-        replace(_table(session, content["criteria"]), honours=listed.honours),
+        replace(table, honours=listed.honours),
         tuple(_contender(unit) for unit in content["units"]),
         votes_of_year(session, cluster_id, year, as_of),
         load_quotas(session, cluster_id, year),
         listed.source,
         listed.stated,
     )
-
-
-def _table(session: Session, criteria_set_id: int) -> CriteriaTable:
-    row = session.get_one(CriteriaSet, criteria_set_id)
-    return get_cached_table(session, criteria_set_id, row.content_hash).table
 
 
 def _contender(stored: Mapping[str, Any]) -> Contender:

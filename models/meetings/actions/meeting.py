@@ -300,7 +300,8 @@ def create_draft(
     check_times(starts_at, None, None, now)
     # Locked, so that two simultaneous presses create one draft.
     session.get(Cluster, cluster_id, with_for_update={"key_share": True})
-    same = _same_draft(session, cluster_id, kind, starts_at)
+    drafts = select(Meeting.id).filter_by(cluster_id=cluster_id, called_at=None, cancelled_at=None)
+    same = session.exec(drafts.filter_by(kind=kind, starts_at=starts_at)).first()
     if same is not None:
         return same
     meeting = Meeting(
@@ -322,20 +323,6 @@ def create_draft(
         session, me, meeting, "prepared", now, new={"starts_at": starts_at.isoformat()}
     )
     return meeting.id
-
-
-def _same_draft(
-    session: Session, cluster_id: int, kind: MeetingKind, starts_at: datetime
-) -> int | None:
-    return session.exec(
-        select(Meeting.id).where(
-            Meeting.cluster_id == cluster_id,
-            Meeting.kind == kind,
-            Meeting.starts_at == starts_at,
-            col(Meeting.called_at).is_(None),
-            col(Meeting.cancelled_at).is_(None),
-        )
-    ).first()
 
 
 def _quorum(session: Session, cluster_id: int, year: int) -> str:

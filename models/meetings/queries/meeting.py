@@ -377,7 +377,17 @@ def list_invited_units(session: Session, meeting: Meeting, today: date) -> tuple
     speakers_of = list_representatives(session, meeting.cluster_id, today)
     joined = {speaker.unit_id for speaker in speakers_of if speaker.reachable}
     return tuple(
-        _invited(row, by or "", names[row.unit_id], meeting, joined=row.unit_id in joined)
+        InvitedUnit(
+            **same_fields(InvitedUnit, row),
+            name=names[row.unit_id][0],
+            short_name=names[row.unit_id][1],
+            proof=row.authorisation,
+            proof_name=row.authorisation_name,
+            by=by or "",
+            at=row.replied_at,
+            to_this_time=row.seen_version >= meeting.time_version,
+            joined=row.unit_id in joined,
+        )
         for row, by in rows
     )
 
@@ -391,22 +401,6 @@ def _is_member(meeting: Meeting, today: date) -> ColumnElement[bool]:
         valid_on(Membership, day),
     )
     return mine.exists()
-
-
-def _invited(
-    row: Invitee, by: str, names: tuple[str, str], meeting: Meeting, *, joined: bool
-) -> InvitedUnit:
-    return InvitedUnit(
-        **same_fields(InvitedUnit, row),
-        name=names[0],
-        short_name=names[1],
-        proof=row.authorisation,
-        proof_name=row.authorisation_name,
-        by=by,
-        at=row.replied_at,
-        to_this_time=row.seen_version >= meeting.time_version,
-        joined=joined,
-    )
 
 
 def own_invitation(

@@ -3,8 +3,9 @@
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
+from typing import Any
 
-from sqlalchemy import Integer, bindparam, func
+from sqlalchemy import Integer, Row, bindparam, func
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor, map_outgoing_heads
@@ -144,31 +145,17 @@ def list_representatives(
         rows = fetch_prepared(session, _SPEAKERS if outside else _SPEAKERS_OF_ALL, **asked)
     else:
         rows = fetch_prepared(session, _SPEAKERS_OF_ONE, unit_id=unit_id, **asked)
-    people = [_speaker(*tuple(row)) for row in rows]
+    people = [_read_speaker(row) for row in rows]
     order = list(Role)
     return tuple(
         sorted(people, key=lambda speaker: (order.index(speaker.role), sort_key(speaker.name)))
     )
 
 
-def _speaker(
-    mandate_id: int,
-    person_id: int,
-    name: str,
-    title: str,
-    role: Role,
-    unit_id: int | None,
-    accounts: int,
-    unreachable: int,
-    has_notifications: bool,
-) -> Speaker:
+def _read_speaker(row: Row[Any]) -> Speaker:
+    *seat, accounts, unreachable, has_notifications = row
     return Speaker(
-        mandate_id,
-        person_id,
-        name,
-        title,
-        role,
-        unit_id,
+        *seat,
         joined=accounts > 0,
         reachable=accounts > unreachable,
         has_notifications=bool(has_notifications),

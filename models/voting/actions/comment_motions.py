@@ -1,6 +1,6 @@
 """Turn comments on a draft document into motions, for the units to decide."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from datetime import datetime
 
 from sqlmodel import Session, col, select
@@ -50,12 +50,24 @@ def put_to_vote(
     review_session = find_session_in_preparation(session, row.cluster_id)
     if not wanted:
         return (review_session.id if review_session else 0), 0
-    session_id = review_session.id if review_session else None
-    if session_id is None:
+    if review_session:
+        session_id = review_session.id
+    else:
         session_id = agenda.create_session(
             session, me, row.cluster_id, None, title, idempotency_key, now
         )
-    _put(session, me, session_id, state, wanted, titled, source, now)
+    review_session = agenda.lock_agenda(session, me, session_id)
+    ballot = load_voting_rules(session, review_session.cluster_id, review_session.year)
+    kind = MotionKind.DOCUMENT
+    form, terms = get_default_voting_form(kind, ballot), usual_terms(kind, ballot, source)
+    for place, asked in enumerate(wanted, find_last_agenda_position(session, session_id) + 1):
+        draft = MotionDraft(kind, form, terms, subject={"comment": asked.comment_id})
+        motion = agenda.build_motion_row(me, review_session, draft, place, titled(state, asked))
+        session.add(motion)
+        session.flush()  # its id
+        comment = session.get_one(Comment, asked.comment_id, with_for_update=True)
+        comment.verdict, comment.answered_at = CommentVerdict.VOTE, now
+        comment.motion_id = motion.id
     log_consultation_change(
         session, me, row, "comments put to the vote", now, new=[e.comment_id for e in wanted]
     )
@@ -75,35 +87,3 @@ def find_session_in_preparation(session: Session, cluster_id: int) -> ReviewSess
         (col(ReviewSession.openings) == 0) | drafted,
     )
     return session.exec(query.order_by(col(ReviewSession.id).desc())).first()
-
-
-def _put(
-    session: Session,
-    me: Actor,
-    session_id: int,
-    state: ConsultationState,
-    wanted: Sequence[CommentState],
-    titled: Titled,
-    source: str,
-    now: datetime,
-) -> None:
-    review_session = agenda.lock_agenda(session, me, session_id)
-    ballot = load_voting_rules(session, review_session.cluster_id, review_session.year)
-    kind = MotionKind.DOCUMENT
-    for place, open_comment in enumerate(
-        wanted, find_last_agenda_position(session, session_id) + 1
-    ):
-        draft = MotionDraft(
-            kind,
-            get_default_voting_form(kind, ballot),
-            usual_terms(kind, ballot, source),
-            subject={"comment": open_comment.comment_id},
-        )
-        motion = agenda.build_motion_row(
-            me, review_session, draft, place, titled(state, open_comment)
-        )
-        session.add(motion)
-        session.flush()  # its id
-        comment = session.get_one(Comment, open_comment.comment_id, with_for_update=True)
-        comment.verdict, comment.answered_at = CommentVerdict.VOTE, now
-        comment.motion_id = motion.id

@@ -231,12 +231,8 @@ def void_vote(session: Session, me: Actor, motion_id: int, why: str, now: dateti
         raise NotOpenYet
     reason = checked_reason(" ".join(why.split()), WHY_AT_MOST)
     declare_void(session, motion, f"by_head:{reason}", now, me)
-    _tell_at_once(session, motion, now)
-
-
-def _tell_at_once(session: Session, motion: Motion, now: datetime) -> None:
-    """Send a void vote's reason now, without waiting for the other votes of its opening."""
-    if _others_open(session, motion):  # else all of them are being told
+    # The reason does not wait for the other votes of its opening; without any, it has been sent.
+    if _others_open(session, motion):
         queue_results(session, motion, now, alone=True)
 
 
@@ -283,11 +279,9 @@ def _list_people_counted_by_hand(session: Session, motion: Motion, now: datetime
         .where(Motion.session_id == motion.session_id, Motion.opening == motion.opening)
         .where(Motion.state == MotionState.CLOSED, IS_ENTERED)
     ).all()
-    return (
-        list_reachable_people(session, motion.cluster_id, frozenset(units), local_date(now))
-        if units
-        else []
-    )
+    if not units:
+        return []
+    return list_reachable_people(session, motion.cluster_id, frozenset(units), local_date(now))
 
 
 def declare_void(

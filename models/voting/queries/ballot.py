@@ -318,11 +318,7 @@ def _load_states(
         mine = row.person_id == me.person_id and not row.excluded and admitted
         lines[row.motion_id].append(_read_line(row, mine=mine))
     return tuple(
-        replace(
-            _read_state(session, motion, terms[motion.id], lines[motion.id]),
-            score_changes=_list_score_changes(session, motion, now),
-        )
-        for motion in motions
+        _read_state(session, motion, terms[motion.id], lines[motion.id], now) for motion in motions
     )
 
 
@@ -352,7 +348,7 @@ def _read_line(row: Row[Any], *, mine: bool) -> RollLine:
 
 
 def _read_state(
-    session: Session, motion: Row[Any], terms: MotionTerms, lines: Sequence[RollLine]
+    session: Session, motion: Row[Any], terms: MotionTerms, lines: Sequence[RollLine], now: datetime
 ) -> BallotState:
     options = read_options(motion.options)
     return BallotState(
@@ -384,6 +380,7 @@ def _read_state(
         replaced_title=motion.replaced_title or "",
         replaced_at=motion.replaced_at,
         score_motion=read_score_motion(motion.subject),
+        score_changes=_list_score_changes(session, motion, now),
         is_secret_honour=motion.form is VotingForm.SECRET
         and classify_motion(motion.kind, motion.subject) is StepKind.HONOURS,
     )

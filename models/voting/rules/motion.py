@@ -459,7 +459,6 @@ def get_default_voting_form(kind: MotionKind, ballot: BallotRules) -> VotingForm
 
 
 LEAST_TO_CHOOSE = 2
-_NAMED = frozenset({MotionKind.HEAD, MotionKind.DEPUTY})
 
 
 def check_motion(
@@ -501,7 +500,7 @@ def _check_options(options: Sequence[Option], least: int) -> None:
 def _check_shares(method: Method, terms: MotionTerms) -> None:
     if method in (Method.APPROVE, Method.CHOOSE) and not terms.thresholds:
         raise ShareNeeded
-    if not all(_is_share(threshold) for threshold in terms.thresholds):
+    if not all(0 < threshold.num <= threshold.den for threshold in terms.thresholds):
         raise ShareNeeded
 
 
@@ -518,15 +517,11 @@ def _check_ties(kind: MotionKind, terms: MotionTerms) -> None:
     """Check that the last tie step always decides, and that no office is shared."""
     if not terms.ties or terms.ties[-1] is TieStep.CRITERIA:
         raise TieRulesUndecisive
-    if kind in _NAMED and TieStep.SHARE in terms.ties:
+    if kind in _OFFICES and TieStep.SHARE in terms.ties:
         raise OfficeShared
 
 
 def _least(kind: MotionKind) -> int:
     if kind in (MotionKind.CHOICE, MotionKind.RANKING):
         return LEAST_TO_CHOOSE
-    return 1 if kind in _NAMED else 0
-
-
-def _is_share(threshold: Threshold) -> bool:
-    return 0 < threshold.num <= threshold.den
+    return 1 if kind in _OFFICES else 0

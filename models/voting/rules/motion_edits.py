@@ -1,7 +1,7 @@
 """Edit a draft motion one part at a time, from a button's value or typed text."""
 
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from fractions import Fraction
@@ -287,17 +287,14 @@ def with_lines(content: MotionContent, text: str) -> MotionContent:
 
     Raises OptionsNeeded, OptionTwice, NothingTyped, TextTooLong, HiddenCharacters.
     """
-    labels = [one_line(" ".join(line.split()), LABEL_LIMIT) for line in _lines(text)]
+    lines = [line for line in text.splitlines() if line.strip()]
+    labels = [one_line(" ".join(line.split()), LABEL_LIMIT) for line in lines]
     if not labels:
         raise NothingTyped
     taken = [int(option.key[1:]) for option in content.options if option.key.startswith("o")]
     first = max(taken, default=0) + 1
     new = [Option(f"o{number}", label) for number, label in enumerate(labels, first)]
     return _checked(content, (*content.options, *new))
-
-
-def _lines(text: str) -> Sequence[str]:
-    return [line for line in text.splitlines() if line.strip()]
 
 
 def drop_option(content: MotionContent, key: str) -> MotionContent:

@@ -72,21 +72,23 @@ def list_nominees(
     not a candidate for deputy.
     """
     others = tuple(member for member in members if not member.head) or tuple(members)
-    heads = _FOR_HEAD[way](members, others, ranked) or others
+    nominated = {
+        Nomination.FREE: others,
+        Nomination.ROTATION: _rotation(members, others),
+        Nomination.DEPUTY: tuple(member for member in others if member.deputy),
+        Nomination.LEADER: _leader(members, ranked),
+    }
+    heads = nominated[way] or others
     alone = heads if len(heads) == 1 else ()
     left = tuple(member for member in others if member not in alone)
     if way is Nomination.FREE or not alone:
         return heads, left
     if way is Nomination.LEADER:
-        return heads, _leader(left, left, ranked) or left
-    return heads, _rotation(members, left, ranked)
+        return heads, _leader(left, ranked) or left
+    return heads, _rotation(members, left)
 
 
-def _free(_members: Sequence[Member], others: Names, _ranked: Groups) -> Names:
-    return others
-
-
-def _rotation(members: Sequence[Member], others: Names, _ranked: Groups) -> Names:
+def _rotation(members: Sequence[Member], others: Names) -> Names:
     """Pick the unit that has waited longest; among equals, the first after the head."""
     at = next((place for place, member in enumerate(members) if member.head), -1)
     after = [*members[at + 1 :], *members[: at + 1]]
@@ -94,11 +96,7 @@ def _rotation(members: Sequence[Member], others: Names, _ranked: Groups) -> Name
     return tuple(sorted(waiting, key=lambda member: member.headed or date.min)[:1])
 
 
-def _deputy(_members: Sequence[Member], others: Names, _ranked: Groups) -> Names:
-    return tuple(member for member in others if member.deputy)
-
-
-def _leader(members: Sequence[Member], _others: Names, ranked: Groups) -> Names:
+def _leader(members: Sequence[Member], ranked: Groups) -> Names:
     """Pick the best-ranked unit, or all that share that rank, even the present head."""
     by_unit = {member.unit_id: member for member in members}
     for group in ranked:
@@ -106,14 +104,6 @@ def _leader(members: Sequence[Member], _others: Names, ranked: Groups) -> Names:
         if leading_units:
             return leading_units
     return ()
-
-
-_FOR_HEAD = {
-    Nomination.FREE: _free,
-    Nomination.ROTATION: _rotation,
-    Nomination.DEPUTY: _deputy,
-    Nomination.LEADER: _leader,
-}
 
 
 # -- templates ------------------------------------------------------------------------------------
@@ -290,28 +280,13 @@ def _choices(
             waiting.append(honour)
             continue
         asked |= ids
-        drafts.append(_choice(agreed, honour, equals, places, ballot, source))
+        options = tuple(unit_option(unit.unit_id, unit.name) for unit in equals)
+        merits = map_merits(agreed.table, agreed.units, options)
+        terms = replace(usual_terms(MotionKind.CHOICE, ballot, source), seats=places, merits=merits)
+        form = get_default_voting_form(MotionKind.CHOICE, ballot)
+        about = {"honour": honour.code, "period": agreed.period_id}
+        drafts.append(MotionDraft(MotionKind.CHOICE, form, terms, options, about, honour=honour))
     return drafts, waiting
-
-
-def _choice(
-    agreed: AgreedTable,
-    honour: Honour,
-    equals: Sequence[Ranked],
-    places: int,
-    ballot: BallotRules,
-    source: str,
-) -> MotionDraft:
-    options = tuple(unit_option(unit.unit_id, unit.name) for unit in equals)
-    terms = usual_terms(MotionKind.CHOICE, ballot, source)
-    return MotionDraft(
-        MotionKind.CHOICE,
-        get_default_voting_form(MotionKind.CHOICE, ballot),
-        replace(terms, seats=places, merits=map_merits(agreed.table, agreed.units, options)),
-        options,
-        {"honour": honour.code, "period": agreed.period_id},
-        honour=honour,
-    )
 
 
 def _equals(agreed: AgreedTable, honour: Honour) -> tuple[Ranked, ...]:
@@ -359,23 +334,11 @@ def draft_elections(
     source: str = "",
 ) -> list[MotionDraft]:
     """Draft the elections of head and deputy for the year after `year`."""
-    return [
-        _election(agreed, kind, units, ballot, year, source)
-        for kind, units in zip((MotionKind.HEAD, MotionKind.DEPUTY), standing, strict=True)
-    ]
-
-
-def _election(
-    agreed: AgreedTable | None,
-    kind: MotionKind,
-    units: Sequence[Member],
-    ballot: BallotRules,
-    year: int,
-    source: str,
-) -> MotionDraft:
-    options = tuple(unit_option(unit.unit_id, unit.name) for unit in units)
-    option_merits = map_merits(agreed.table, agreed.units, options) if agreed else {}
-    terms = replace(usual_terms(kind, ballot, source), merits=option_merits)
-    return MotionDraft(
-        kind, get_default_voting_form(kind, ballot), terms, options, {"year": year + 1}
-    )
+    drafts = []
+    for kind, units in zip((MotionKind.HEAD, MotionKind.DEPUTY), standing, strict=True):
+        options = tuple(unit_option(unit.unit_id, unit.name) for unit in units)
+        merits = map_merits(agreed.table, agreed.units, options) if agreed else {}
+        terms = replace(usual_terms(kind, ballot, source), merits=merits)
+        form = get_default_voting_form(kind, ballot)
+        drafts.append(MotionDraft(kind, form, terms, options, {"year": year + 1}))
+    return drafts
