@@ -183,10 +183,8 @@ def load_election(
     today, cluster_id = local_date(now), motion.cluster_id
     days = days or usual_term(agenda.year, today)
     rows = list_conflicting_terms(session, cluster_id, office, unit_id, days)
-    given, present = (
-        find_term_of_vote(session, motion_id),
-        find_office_holder(session, cluster_id, office, today),
-    )
+    given = find_term_of_vote(session, motion_id)
+    present = find_office_holder(session, cluster_id, office, today)
     states = _states(session, [*rows, *filter(None, (given, present))], today)
     secretary = (
         find_secretary_for_head(session, cluster_id, unit_id, today)

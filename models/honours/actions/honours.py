@@ -221,11 +221,9 @@ def _fill(
     now: datetime,
 ) -> HonourProposal:
     row.period_id, row.rank = _find_place(session, row)
-    row.code, row.vi, row.en = (
-        honour.code,
-        strip_honour_prefix(honour.vi)[:300],
-        strip_honour_prefix(honour.en)[:300],
-    )
+    row.code = honour.code
+    row.vi = strip_honour_prefix(honour.vi)[:300]
+    row.en = strip_honour_prefix(honour.en)[:300]
     row.state, row.motion_id, row.by, row.at = HonourState.PROPOSED, motion_id, person_id, now
     row.decision_no, row.decided_on, row.decided_by, row.why = "", None, "", ""
     session.add(row)
@@ -252,10 +250,8 @@ def _announce(
     """Write new proposals of one year into the record, and tell their units."""
     if not made:
         return
-    codes, key = (
-        map_unit_codes(session, [x.unit_id for x in made]),
-        (made[0].cluster_id, made[0].year),
-    )
+    codes = map_unit_codes(session, [x.unit_id for x in made])
+    key = (made[0].cluster_id, made[0].year)
     proposals = [
         {"unit": codes[x.unit_id], "code": x.code, "rank": x.rank, "ballot": _seal(session, x)}
         for x in made

@@ -348,10 +348,8 @@ def list_honour_drafts(
 
 def draft_plan(session: Session, plan: HonourPlan, source: str) -> list[MotionDraft]:
     """Draft a motion for each planned honour that is voted on, and a choice for each tie."""
-    ballot, period_id = (
-        load_voting_rules(session, plan.cluster_id, plan.year),
-        plan.ground.period_id,
-    )
+    ballot = load_voting_rules(session, plan.cluster_id, plan.year)
+    period_id = plan.ground.period_id
     names = {row.unit_id: row.name for row in plan.rows}
     form = get_default_voting_form(MotionKind.HONOUR, ballot)
     drafts = [

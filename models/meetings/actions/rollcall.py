@@ -258,10 +258,8 @@ def _since(session: Session, me: Actor, meeting: Meeting, now: datetime) -> date
 def _tell(session: Session, me: Actor, meeting: Meeting, until: datetime, now: datetime) -> None:
     """Tell the people of the absent units, except the actor, that the roll call is open."""
     invited = session.exec(select(Invitee).where(Invitee.meeting_id == meeting.id)).all()
-    units, today = (
-        frozenset(row.unit_id for row in invited) - _there(session, meeting),
-        local_date(now),
-    )
+    units = frozenset(row.unit_id for row in invited) - _there(session, meeting)
+    today = local_date(now)
     people = list_reachable_people(session, meeting.cluster_id, units, today, me.person_id)
     # A leader who has sent somebody would check the unit in from her office.
     if sending := {row.unit_id for row in invited if row.proxy_id in people}:

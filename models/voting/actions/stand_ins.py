@@ -44,10 +44,8 @@ def invite_stand_in(
     somebody of that name. The code needs consent like any other of the head's. Refuses: NotForYou,
     and as `mark_unit_present` and `name_guest`.
     """
-    cluster_id, today = (
-        lock_ongoing_meeting(session, me, meeting_id, Right.RUN).cluster_id,
-        local_date(now),
-    )
+    cluster_id = lock_ongoing_meeting(session, me, meeting_id, Right.RUN).cluster_id
+    today = local_date(now)
     name = read_name(typed)
     earlier = sum(stay.unit_id == unit_id for stay in list_stays(session, meeting_id))
     mark_unit_present(session, me, meeting_id, unit_id, earlier, now)

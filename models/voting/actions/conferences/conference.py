@@ -107,10 +107,8 @@ def draft_votes(
     Who: the head or the secretary; the head alone repeats a vote. Refuses: NotForYou,
     NotYourCluster, SessionDropped.
     """
-    agenda, drafts = (
-        lock_agenda(session, me, session_id),
-        {draft.id: draft for draft in votes.drafts},
-    )
+    agenda = lock_agenda(session, me, session_id)
+    drafts = {draft.id: draft for draft in votes.drafts}
     for ended in votes.again:
         if ended.state is MotionState.VOID:
             motion_id = repeat_motion(session, me, ended.id, now)

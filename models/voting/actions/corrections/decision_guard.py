@@ -154,10 +154,8 @@ def _guard_proposed_rule(
 ) -> None:
     """Demand a second office before a vote on criteria that would lower the voting rule."""
     key = session, agenda.cluster_id, year
-    proposed, current = (
-        newest_version(*key),
-        find_current(*key) or find_previous_adopted_table(*key),
-    )
+    proposed = newest_version(*key)
+    current = find_current(*key) or find_previous_adopted_table(*key)
     if proposed is None or current is None:
         return
     session.refresh(proposed, with_for_update=True)  # so that it is not edited before the opening

@@ -79,10 +79,8 @@ def draft_revote(
         session_id = agenda.ensure_session(session, me, meeting, meeting.title, now)
     else:
         session_id = _ensure_remote_session(session, me, earlier, attempts, session_title, now)
-        form, terms = (
-            VotingForm.SECRET if form is VotingForm.PAPER else form,
-            replace(terms, absent=Absent.CAST),
-        )
+        form = VotingForm.SECRET if form is VotingForm.PAPER else form
+        terms = replace(terms, absent=Absent.CAST)
     agenda.lock_agenda(session, me, session_id, Right.RUN)
     revote = draft_like(
         earlier,

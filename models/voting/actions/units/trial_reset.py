@@ -74,10 +74,8 @@ def restart_cluster(
         raise TrialIsVoting
     asked = SeatChange(ConsentKind.RESTART, cluster_id, me.person_id, [*work.consenting_units])
     require_consent(session, asked, now, consent)
-    year, told = (
-        find_working_year(session, cluster_id, today),
-        list_other_people(session, me, cluster_id, today),
-    )
+    year = find_working_year(session, cluster_id, today)
+    told = list_other_people(session, me, cluster_id, today)
 
     successor = _found_successor(session, trial)
     facts = {

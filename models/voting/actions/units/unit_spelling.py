@@ -129,10 +129,8 @@ def _announce(
     log_action(session, me, cluster_id, f"unit:{unit_id}", RESPELLED, now, unit_id=unit_id, **names)
     year = find_working_year(session, cluster_id, today)
     entry = record_name_change(session, me, cluster_id, unit_id, RESPELLED, names, now)
-    people, key = (
-        list_other_people(session, me, cluster_id, today),
-        f"{cluster_id}:{year}:{entry.seq}",
-    )
+    people = list_other_people(session, me, cluster_id, today)
+    key = f"{cluster_id}:{year}:{entry.seq}"
     enqueue_daytime_letters(
         session, now, "unit-respelled", key, people, cluster=cluster_id, **names
     )

@@ -69,10 +69,8 @@ def correct_delegate_name(
     meeting, row = invitation_reply.lock_invitation(session, me, meeting_id, unit_id, now)
     if not is_unit_leader(me, meeting.cluster_id, unit_id):
         raise NotForYou
-    name, seat = (
-        clean_substitute_name(typed),
-        find_renamable_delegate(session, meeting, unit_id, row.delegate, now),
-    )
+    name = clean_substitute_name(typed)
+    seat = find_renamable_delegate(session, meeting, unit_id, row.delegate, now)
     people = list_representatives(session, meeting.cluster_id, local_date(now), unit_id=unit_id)
     if seat is None or find_namesake((person for person in people if person != seat), name):
         return False
@@ -168,11 +166,9 @@ def _end_dropped_seat(
 def _assign_vote(
     session: Session, me: Actor, meeting: Meeting, row: Invitee, now: datetime
 ) -> None:
-    proxy, cluster_id, today = (
-        _choose_proxy(session, me, meeting, row, now),
-        meeting.cluster_id,
-        local_date(now),
-    )
+    proxy = _choose_proxy(session, me, meeting, row, now)
+    cluster_id = meeting.cluster_id
+    today = local_date(now)
     if proxy == row.proxy_id:
         return
     log_meeting_change(
