@@ -422,9 +422,8 @@ def _tell_change(session: Session, meeting: Meeting, old: Changes, now: datetime
         "changed": told,
         "was": before.isoformat() if isinstance(before, datetime) else "",
     }
-    kind = (
-        "meeting-changed-soon" if is_soon([before, meeting.starts_at], now) else "meeting-changed"
-    )
+    soon = is_soon([before, meeting.starts_at], now)
+    kind = "meeting-changed-soon" if soon else "meeting-changed"
     for unit_id, people in iterate_recipients(session, meeting, invited_ids(session, meeting), now):
         key = f"{meeting.id}:{unit_id}:{meeting.version}"
         enqueue_letters(session, now, kind, key, people, unit=unit_id, **about)

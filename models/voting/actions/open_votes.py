@@ -231,8 +231,8 @@ def void_vote(session: Session, me: Actor, motion_id: int, why: str, now: dateti
         raise NotOpenYet
     reason = checked_reason(" ".join(why.split()), WHY_AT_MOST)
     declare_void(session, motion, f"by_head:{reason}", now, me)
-    # The reason does not wait for the other votes of its opening; without any, it has been sent.
-    if _others_open(session, motion):
+    # Send the reason now, without waiting for the other votes of its opening.
+    if _others_open(session, motion):  # else all of them are being told
         queue_results(session, motion, now, alone=True)
 
 

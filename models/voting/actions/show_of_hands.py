@@ -181,11 +181,9 @@ def _remove_hands_of_absent(
     changed = []
     for motion in session.exec(open_motions).all():
         vote = session.get(OpenVote, (motion.id, unit_id), populate_existing=True)
-        if (
-            vote
-            and vote.hand
-            and unit_id not in list_units_in_room(session, motion.session_id, now)
-        ):
+        if vote is None or not vote.hand:
+            continue
+        if unit_id not in list_units_in_room(session, motion.session_id, now):
             _keep_earlier_message(session, motion, vote, now)
             session.delete(vote)
             elector = session.get_one(Elector, (motion.id, unit_id))
