@@ -79,9 +79,9 @@ _SPEAKERS = (
         Mandate.title,
         Mandate.role,
         Mandate.unit_id,
-        func.count(col(Account.id)),
-        func.count(col(Account.unreachable_at)),
-        can_be_notified(Person.id),
+        func.count(col(Account.id)).label("accounts"),
+        func.count(col(Account.unreachable_at)).label("unreachable"),
+        can_be_notified(Person.id).label("has_notifications"),
     )
     .join(Person, col(Person.id) == Mandate.person_id)
     .outerjoin(Account, col(Account.person_id) == Mandate.person_id)
@@ -153,12 +153,16 @@ def list_representatives(
 
 
 def _read_speaker(row: Row[Any]) -> Speaker:
-    *seat, accounts, unreachable, has_notifications = row
     return Speaker(
-        *seat,
-        joined=accounts > 0,
-        reachable=accounts > unreachable,
-        has_notifications=bool(has_notifications),
+        row.id,
+        row.person_id,
+        row.name,
+        row.title,
+        row.role,
+        row.unit_id,
+        joined=row.accounts > 0,
+        reachable=row.accounts > row.unreachable,
+        has_notifications=bool(row.has_notifications),
     )
 
 

@@ -58,7 +58,7 @@ def link_group(session: Session, address: str, text: str, now: datetime) -> bool
 
     The cluster's former group gets nothing more. Raises GroupTaken.
     """
-    hashes = [hash_code(code) for code in _CODE.findall(text.upper())[:5]]
+    hashes = _hash_codes(text)
     valid = (col(ZaloGroup.code_hash).in_(hashes), col(ZaloGroup.code_until) > now)
     group = session.exec(select(ZaloGroup).where(*valid).with_for_update()).first()
     if group is None:
@@ -74,6 +74,10 @@ def link_group(session: Session, address: str, text: str, now: datetime) -> bool
     _redraw(session, cluster_id)
     recheck_reminders(session, cluster_id, now)
     return True
+
+
+def _hash_codes(text: str) -> list[str]:
+    return [hash_code(code) for code in _CODE.findall(text.upper())[:5]]
 
 
 def unlink_group(session: Session, me: Actor, cluster_id: int, now: datetime) -> None:
