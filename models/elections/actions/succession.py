@@ -43,7 +43,6 @@ from models.people.queries.members import list_other_people, map_unit_codes
 from models.people.refusals import NotForYou
 from models.people.tables import Cluster, Office, OfficeTerm, Role
 from models.record.actions import append_entry
-from models.record.tables import RecordEntry
 from models.shared.dates import local_date
 from models.shared.refusals import StaleCard
 from models.shared.topic_names import cluster_topic
@@ -92,7 +91,12 @@ def name_successor(
         "ballot": "",
     }
     entry = append_entry(session, cluster_id, year, "elected", facts, now, me)
-    _announce(session, me, entry, "head-named", now, unit=unit_id, after_vote=bool(elections))
+    people = list_other_people(session, me, cluster_id, today)
+    key = f"{cluster_id}:{year}:{entry.seq}"
+    params = {"cluster": cluster_id, "year": year, "unit": unit_id, "after_vote": bool(elections)}
+    enqueue_daytime_letters(session, now, "head-named", key, people, **params)
+    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
+    recheck_reminders(session, cluster_id, now)
 
 
 def withdraw_naming(session: Session, me: Actor, cluster_id: int, year: int, now: datetime) -> None:
@@ -123,17 +127,10 @@ def withdraw_naming(session: Session, me: Actor, cluster_id: int, year: int, now
         "unit": map_unit_codes(session, [naming.unit_id])[naming.unit_id],
     }
     entry = append_entry(session, cluster_id, year, "term-withdrawn", facts, now, me)
-    _announce(session, me, entry, "head-unnamed", now, unit=naming.unit_id)
-
-
-def _announce(
-    session: Session, me: Actor, entry: RecordEntry, kind: str, now: datetime, **facts: object
-) -> None:
-    """Tell everybody else of a naming or its withdrawal, once for its entry in the record."""
-    cluster_id, year = entry.cluster_id, entry.year
-    people = list_other_people(session, me, cluster_id, local_date(now))
+    people = list_other_people(session, me, cluster_id, today)
     key = f"{cluster_id}:{year}:{entry.seq}"
-    enqueue_daytime_letters(session, now, kind, key, people, cluster=cluster_id, year=year, **facts)
+    params = {"cluster": cluster_id, "year": year, "unit": naming.unit_id}
+    enqueue_daytime_letters(session, now, "head-unnamed", key, people, **params)
     invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
     recheck_reminders(session, cluster_id, now)
 

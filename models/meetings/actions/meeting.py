@@ -122,17 +122,13 @@ def compute_answer_deadline(meeting: Meeting, now: datetime) -> datetime:
 
 
 def _invite(session: Session, meeting: Meeting, units: Sequence[int], now: datetime) -> None:
-    # Waiting for the end of quiet hours may be too late.
-    kind = "invitation-soon" if is_soon([meeting.starts_at], now) else "invitation"
-    _tell_units(session, meeting, units, kind, now)
-
-
-def _tell_units(
-    session: Session, meeting: Meeting, units: Sequence[int], kind: str, now: datetime
-) -> None:
+    soon = is_soon([meeting.starts_at], now)
     for unit_id, people in iterate_recipients(session, meeting, units, now):
-        key = f"{meeting.id}:{unit_id}"
-        enqueue_letters(session, now, kind, key, people, meeting=meeting.id, unit=unit_id)
+        key, about = f"{meeting.id}:{unit_id}", {"meeting": meeting.id, "unit": unit_id}
+        if soon:  # waiting for the end of quiet hours may be too late
+            enqueue_letters(session, now, "invitation-soon", key, people, **about)
+        else:
+            enqueue_letters(session, now, "invitation", key, people, **about)
 
 
 def _tell_group(session: Session, meeting: Meeting, news: str, now: datetime) -> None:
@@ -151,8 +147,10 @@ def _tell_observers(
         if speaker.role == Role.OBSERVER and speaker.reachable
     ]
     key = f"{meeting.id}:{meeting.version}"
-    kind = "meeting-observed-soon" if is_soon(moments, now) else "meeting-observed"
-    enqueue_letters(session, now, kind, key, people, meeting=meeting.id)
+    if is_soon(moments, now):
+        enqueue_letters(session, now, "meeting-observed-soon", key, people, meeting=meeting.id)
+    else:
+        enqueue_letters(session, now, "meeting-observed", key, people, meeting=meeting.id)
 
 
 def iterate_recipients(
@@ -225,8 +223,12 @@ def cancel_meeting(session: Session, me: Actor, meeting_id: int, why: str, now: 
     meeting.cancelled_at, meeting.cancelled_why = now, clean_reason(why)
     meeting.version += 1
     log_meeting_change(session, me, meeting, "cancelled", now, why=meeting.cancelled_why)
-    kind = "meeting-cancelled-soon" if is_soon([meeting.starts_at], now) else "meeting-cancelled"
-    _tell_units(session, meeting, invited_ids(session, meeting), kind, now)
+    for unit_id, people in iterate_recipients(session, meeting, invited_ids(session, meeting), now):
+        key, about = f"{meeting_id}:{unit_id}", {"meeting": meeting_id, "unit": unit_id}
+        if is_soon([meeting.starts_at], now):
+            enqueue_letters(session, now, "meeting-cancelled-soon", key, people, **about)
+        else:
+            enqueue_letters(session, now, "meeting-cancelled", key, people, **about)
     _tell_group(session, meeting, "changed", now)
     _tell_observers(session, meeting, [meeting.starts_at], now)
     invalidate_meeting_screens(session, me, meeting)
@@ -423,10 +425,14 @@ def _tell_change(session: Session, meeting: Meeting, old: Changes, now: datetime
         "was": before.isoformat() if isinstance(before, datetime) else "",
     }
     soon = is_soon([before, meeting.starts_at], now)
-    kind = "meeting-changed-soon" if soon else "meeting-changed"
     for unit_id, people in iterate_recipients(session, meeting, invited_ids(session, meeting), now):
         key = f"{meeting.id}:{unit_id}:{meeting.version}"
-        enqueue_letters(session, now, kind, key, people, unit=unit_id, **about)
+        if soon:
+            enqueue_letters(
+                session, now, "meeting-changed-soon", key, people, unit=unit_id, **about
+            )
+        else:
+            enqueue_letters(session, now, "meeting-changed", key, people, unit=unit_id, **about)
     _tell_group(session, meeting, "changed", now)
     _tell_observers(session, meeting, [before, meeting.starts_at], now)
 

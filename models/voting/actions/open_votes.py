@@ -432,9 +432,10 @@ def remind_voters(session: Session, me: Actor, motion_id: int, now: datetime) ->
         raise RemindedLately(last + PAUSE)
     key = f"{motion.session_id}:{motion.opening}:{now:%Y%m%dT%H%M%S}"
     params = {"agenda": motion.session_id, "opening": motion.opening}
-    is_urgent = motion.closes_at is not None and motion.closes_at <= now + SOON
-    enqueue = enqueue_letters if is_urgent else enqueue_daytime_letters
-    enqueue(session, now, "ballot-remind", key, people, **params)
+    if motion.closes_at is not None and motion.closes_at <= now + SOON:
+        enqueue_letters(session, now, "ballot-remind", key, people, **params)
+    else:
+        enqueue_daytime_letters(session, now, "ballot-remind", key, people, **params)
     facts = {"person_id": me.person_id, "cluster_id": motion.cluster_id, "new": len(people)}
     write_audit_entry(session, now, audit_verbs.VOTERS_REMINDED, thing, part=part, **facts)
     invalidate_screens(session, turnout_topic(motion_id), but=me.chat)
