@@ -9,7 +9,6 @@ from sqlmodel import Session, col, select
 
 from models.elections.refusals import VoteReplaced
 from models.elections.rules.terms_of_office import usual_term
-from models.honours.queries.honours import read_votes
 from models.people.access import Actor, Right, may
 from models.people.queries.members import unit_names
 from models.people.tables import RIVALS, Cluster, ClusterKind, Office, OfficeTerm, holds_office_on
@@ -19,8 +18,10 @@ from models.shared.text import fold_text
 from models.voting.queries.motion import motion_for
 from models.voting.refusals import NotClosed, NotOpenYet, StillOpen, VoteVoid
 from models.voting.rules.motion import (
+    SHOWN_FROM,
     Method,
     MotionKind,
+    VotingForm,
     choose_method,
     read_options,
 )
@@ -204,7 +205,7 @@ def load_election(
         office=office,
         unit_id=unit_id,
         unit_name=names[unit_id][0],
-        votes=read_votes(motion)[unit_id].votes,
+        votes=_votes(motion, unit_id),
         cast=count.valid,
         present=states[present.id] if present else None,
         recorded=states[given.id] if given else None,
@@ -214,6 +215,16 @@ def load_election(
         secretary=names[secretary][0] if secretary is not None else "",
         may_run=may(me, cluster_id, Right.RUN),
     )
+
+
+def _votes(motion: Motion, unit_id: int) -> int | None:
+    count, options = read_count(motion.result), read_options(motion.options)
+    if motion.form is VotingForm.SECRET and count.valid < SHOWN_FROM:
+        return None
+    votes = count.votes
+    if choose_method(motion.kind, options) is Method.APPROVE:
+        return votes["yes"]
+    return next(votes[option.key] for option in options if option.unit_id == unit_id)
 
 
 def _states(session: Session, terms: Sequence[OfficeTerm], today: date) -> dict[int, TermState]:
