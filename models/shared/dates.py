@@ -12,7 +12,7 @@ from unicodedata import normalize
 from zoneinfo import ZoneInfo
 
 from models.shared.number_words import SMALL_NUMBER, read_small_number
-from models.shared.refusals import DateInPast, DateTooFar, NoSuchDay, NotADate
+from models.shared.refusals import DateInFuture, DateInPast, DateTooFar, NoSuchDay, NotADate
 from models.shared.text import fold_text
 from models.shared.time_parsing import LAST_SECOND, Hour, split_off_hour
 
@@ -447,3 +447,17 @@ def working_days_after(day: date, count: int) -> date:
 def end_of_working_day(moment: datetime, days: int) -> datetime:
     """Return the end of the `days`-th working day after the local day of `moment`."""
     return end_of_day(working_days_after(local_date(moment), days))
+
+
+def resolve_past_day(match: re.Match[str], shown: str, today: date) -> date:
+    """Return the day of a match of day, month and optional year. Raises NoSuchDay, DateInFuture."""
+    day, month, year = int(match[1]), int(match[2]), int(match[3] or today.year)
+    try:
+        given = date(year, month, day)
+        if given > today and not match[3]:
+            given = date(year - 1, month, day)
+    except ValueError:
+        raise NoSuchDay(shown) from None
+    if given > today:
+        raise DateInFuture(given)
+    return given

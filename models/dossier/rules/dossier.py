@@ -8,7 +8,7 @@ from datetime import date
 from enum import StrEnum
 
 from models.dossier.refusals import ReceiptUnread
-from models.honours.rules.honours import resolve_past_day
+from models.shared.dates import resolve_past_day
 from models.shared.text import one_line
 
 NUMBER_AT_MOST = 60

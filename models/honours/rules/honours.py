@@ -16,7 +16,8 @@ from models.criteria.rules.settings import Honour
 from models.criteria.rules.table import CriteriaTable
 from models.honours.refusals import BallotNeeded, QuotaFull, UnitIneligible
 from models.scoring.rules.ties_and_honours import find_barred_honours
-from models.shared.refusals import DateInFuture, NoSuchDay, NotADate
+from models.shared.dates import resolve_past_day
+from models.shared.refusals import NotADate
 
 QUOTA_AT_MOST = 99
 _PROPOSE = re.compile(r"^\s*(?:đề nghị tặng(?: thưởng)?|propose)\s+", re.IGNORECASE)
@@ -78,20 +79,6 @@ def parse_past_day(text: str, today: date) -> date:
     if match is None:
         raise NotADate(typed_day[:SHOWN])
     return resolve_past_day(match, typed_day[:SHOWN], today)
-
-
-def resolve_past_day(match: re.Match[str], shown: str, today: date) -> date:
-    """Return the day of a match of day, month and optional year. Raises NoSuchDay, DateInFuture."""
-    day, month, year = int(match[1]), int(match[2]), int(match[3] or today.year)
-    try:
-        given = date(year, month, day)
-        if given > today and not match[3]:
-            given = date(year - 1, month, day)
-    except ValueError:
-        raise NoSuchDay(shown) from None
-    if given > today:
-        raise DateInFuture(given)
-    return given
 
 
 def strip_honour_prefix(name: str) -> str:
