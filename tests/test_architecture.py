@@ -222,6 +222,7 @@ def test_every_letter_that_is_owed_can_be_worded():
         "enqueue_letter_at": 3,
         "_letter": 0,
         "_enqueue_promised": 2,
+        "tell_others": 3,
     }
     owed = {
         node.args[place].value
