@@ -30,7 +30,12 @@ from models.voting.queries.secret_ballot_access import must_use_paper
 from models.voting.refusals import HeadOpensVotes, NothingToVoteOn
 from models.voting.rules.motion import VotingForm
 from models.voting.rules.motion_edits import MotionContent, MotionPart, edit_content
-from models.voting.rules.quick_vote import add_alternatives, amend_question, split_off_deadline
+from models.voting.rules.quick_vote import (
+    add_alternatives,
+    amend_question,
+    split_off_deadline,
+    split_off_duration,
+)
 from models.year.rules.steps import review_year
 
 
@@ -103,9 +108,12 @@ def preview_question(
 ) -> Screen:
     """Read back a question under a new stamp; a deadline at its end is taken out of it."""
     access.require(turn.me, question.cluster_id, Right.RUN, review_year(turn.today))
-    text, deadline = split_off_deadline(question.text, turn.now)
+    text, duration = split_off_duration(question.text)
+    text, deadline = split_off_deadline(text, turn.now)
     question = question._replace(text=add_alternatives(text), stamp=f"{turn.rng.getrandbits(48):x}")
-    if until := deadline or until:
+    if duration:
+        minutes = duration
+    elif until := deadline or until:
         question, minutes = question._replace(until=encode_moment(until)), 0
     return _render_preview(turn, question, minutes)
 

@@ -40,6 +40,8 @@ _DEADLINE = re.compile(
     re.IGNORECASE,
 )
 """“Hạn nộp …” says when something is due, and so belongs to the question."""
+_DURATION = re.compile(r"[ :]+(?:trong )?(\d{1,4}) ?(phut|tieng)(?: nua)?\W*")
+"""Without diacritics. “2 giờ” is a time of day, and days are read as dates."""
 _MAJORITY = PRESETS["more_than_half"]
 
 
@@ -95,6 +97,15 @@ def split_off_deadline(text: str, now: datetime) -> tuple[str, datetime | None]:
         with suppress(Refusal):
             return text[: clause.start()].rstrip(",;\n"), parse_moment(f"hạn{clause['words']}", now)
     return text, None
+
+
+def split_off_duration(text: str) -> tuple[str, int]:
+    """Split “Góp 2 triệu, hạn 10 phút” into question and minutes; 0 if it names none."""
+    clause = _DEADLINE.search(text.rstrip())
+    if clause and (span := _DURATION.fullmatch(" " + fold_text(clause["words"]))):
+        minutes = int(span[1]) * (1 if span[2] == "phut" else 60)
+        return text[: clause.start()].rstrip(",;\n"), minutes
+    return text, 0
 
 
 def add_alternatives(text: str) -> str:

@@ -9,7 +9,12 @@ from models.shared.dates import ZONE
 from models.shared.refusals import NothingTyped, Refusal, TextTooLong
 from models.voting.refusals import OptionsNeeded, OptionTwice, SingleOption
 from models.voting.rules.motion import USUAL_BALLOT, MotionKind, VotingForm, check_motion
-from models.voting.rules.quick_vote import amend_question, parse_question, split_off_deadline
+from models.voting.rules.quick_vote import (
+    amend_question,
+    parse_question,
+    split_off_deadline,
+    split_off_duration,
+)
 from models.voting.tables import Motion, MotionState, ReviewSession
 from tests.documents.minutes.count_minutes_helpers import numbered, said_in
 from tests.meetings.meetings import living
@@ -297,6 +302,23 @@ async def test_a_time_sets_the_deadline_and_is_no_part_of_the_question(stage, te
 )
 def test_a_deadline_that_is_voted_on_stays_in_the_question(question):
     assert split_off_deadline(question, FRIDAY) == (question, None)
+
+
+@pytest.mark.parametrize("request_words", ["/bieuquyet", "biểu quyết"])
+@pytest.mark.parametrize(("words", "minutes"), [("10 phút", 10), ("2 tiếng", 120), ("1 phút", 5)])
+async def test_a_duration_is_no_part_of_the_question(stage, request_words, words, minutes):
+    head, _ = await stage.head(), SessionDriver(stage)
+    await head.send(f"{request_words} Góp quỹ 2 triệu, hạn {words}")
+    await head.tap("công khai")
+    (motion,) = stage.rows(Motion)
+
+    assert motion.title == "Góp quỹ 2 triệu"
+    assert (motion.closes_at - motion.opened_at).seconds // 60 == minutes
+
+
+@pytest.mark.parametrize("question", ["Phát biểu 10 phút", "Họp, hạn 2 giờ", "Nói, hạn 5 phút?"])
+def test_a_duration_that_is_no_deadline_stays_in_the_question(question):
+    assert split_off_duration(question) == (question, 0)
 
 
 async def test_a_choice_states_its_seat_and_the_votes_that_it_needs(stage):
