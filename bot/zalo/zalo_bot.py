@@ -48,8 +48,8 @@ from bot.zalo.incoming_messages import (
 )
 from bot.zalo.ordered_worker import Submit, work_in_order
 from bot.zalo.photo_download import fetch_photo
-from bot.zalo.storage_failures import StorageFailure
 from bot.zalo.trial import ZaloTrial
+from bot.zalo.unsaved_chats import UnsavedChats
 from models.people.tables import AddressKind
 from models.shared.channel_status import CallError, Direction
 from models.shared.connection_trial import PAUSE_SECONDS
@@ -116,7 +116,7 @@ class ZaloBot:
         self._wire = make_client(ANSWERED_WITHIN, transport, f"{api}/bot{token}/")
         self.contact = self.name = ""
         self.calls, self.queue = CallLog(), PacedQueue()
-        self._failure = StorageFailure(self, self.queue)
+        self._unsaved = UnsavedChats(self, self.queue)
         self._pause = FIRST_PAUSE
         self.group_invitation = ""
         """The link by which a group's leader adds the bot; empty if it may not join groups."""
@@ -230,8 +230,7 @@ class ZaloBot:
                 messages = self._read_messages(update)
                 must_pause = any(map(trial.claim_pause, messages))
                 for message in messages:
-                    if self._failure.is_current:  # it waits behind a message that is being retried
-                        await reply_later(partial(self._failure.tell_writer, message))
+                    self._unsaved.add(message)
                     await store_later(partial(self._take_polled, message, trial, reply_later))
                 if must_pause:
                     await sleep_unless_stopped(stop, PAUSE_SECONDS)
@@ -279,27 +278,21 @@ class ZaloBot:
         self, message: ZaloMessage, trial: ZaloTrial, reply_later: Submit
     ) -> None:
         """Store a message, retrying while the database is down: Zalo delivers it only once."""
-        while True:
-            try:
-                reply = await self._store(message, trial)
-                break
-            except TRANSIENT as error:
-                log_error("zalo-bot", error)
-                await reply_later(partial(self._failure.tell_writer, message))
-                await asyncio.sleep(STORE_AGAIN_AFTER)
+        try:
+            while True:
+                try:
+                    reply = await trial.pass_on(message)
+                    break
+                except TRANSIENT as error:
+                    log_error("zalo-bot", error)
+                    self._unsaved.add(message)
+                    await reply_later(self._unsaved.tell_all)
+                    await asyncio.sleep(STORE_AGAIN_AFTER)
+        finally:
+            self._unsaved.remove(message)
         if reply:
             await reply_later(partial(trial.send_reply, message, reply))
         await asyncio.sleep(CLOCK_TICK)  # the inbox orders by time, which is coarse on Windows
-
-    async def _store(self, message: ZaloMessage, trial: ZaloTrial) -> str:
-        """Pass a message on and return its direct reply, noting whether storing works."""
-        try:
-            reply = await trial.pass_on(message)
-        except TRANSIENT:
-            self._failure.is_current = True
-            raise
-        self._failure.end()
-        return reply
 
     async def receive(self, body: bytes, headers: Mapping[str, str], door: Doorway) -> int:
         """Handle a webhook call, and return its status: 200 once the message is stored."""
@@ -313,12 +306,14 @@ class ZaloBot:
         trial = ZaloTrial(AddressKind.ZALO_BOT, self, door)
         for message in self._read_messages(update):
             try:
-                if reply := await self._store(message, trial):
+                if reply := await trial.pass_on(message):
                     await trial.send_reply(message, reply)
             except TRANSIENT as error:
                 log_error("zalo-bot", error)
-                await self._failure.tell_writer(message)
+                self._unsaved.add(message)
+                await self._unsaved.tell_all()
                 return 503
+            self._unsaved.remove(message)
         return 200
 
     def _read_messages(self, update: object) -> list[ZaloMessage]:

@@ -54,6 +54,21 @@ def test_each_writer_is_told_once_while_nothing_can_be_stored(failures):
     assert door.stored == ["P1"] * 6
 
 
+def test_who_wrote_before_storing_failed_is_told_too():
+    door = SlowDoorway(20)
+    door.errors = [OperationalError("", {}, OSError())]
+
+    async def write_while_storing_hangs():
+        async with poll_without_queue(door) as (platform, _):
+            for person in ("lan", "minh"):
+                platform.write(person, "P1")
+                await asyncio.sleep(1)
+            await asyncio.sleep(70)
+            return [len(platform.arrivals.of(person)) for person in ("lan", "minh")]
+
+    assert run_in_simulated_time(write_while_storing_hangs()) == [2, 2]
+
+
 @pytest.mark.parametrize("empty_poll", [None, {"json": {"ok": False}}, {"text": "timeout"}])
 def test_an_empty_poll_is_followed_by_the_next_at_once(empty_poll, caplog):
     async def count_polls():

@@ -1,0 +1,35 @@
+"""Tells those who write to the Zalo bot that nothing can be stored just now."""
+
+from bot.channel import ChannelError, Messenger
+from bot.logs import log_error
+from bot.sending.paced_queue import PacedQueue, Urgency
+from bot.zalo.incoming_messages import ZaloMessage
+from handlers.formatting import say_not_saved_yet
+from handlers.i18n import translator
+
+
+class UnsavedChats:
+    """The private chats whose messages wait to be stored. Its replies need no database."""
+
+    def __init__(self, messenger: Messenger, queue: PacedQueue) -> None:
+        self._messenger, self._queue = messenger, queue
+        self._is_told = dict[str, bool]()
+
+    def add(self, message: ZaloMessage) -> None:
+        """Note that a message has arrived."""
+        if not message.group:
+            self._is_told.setdefault(message.address, False)
+
+    def remove(self, message: ZaloMessage) -> None:
+        """Note that a message has been stored."""
+        self._is_told.pop(message.address, None)
+
+    async def tell_all(self) -> None:
+        """Say “not saved yet” in each chat that has not been told, and still waits."""
+        while untold := [address for address, is_told in self._is_told.items() if not is_told]:
+            self._is_told[untold[0]] = True
+            try:
+                await self._queue.wait_for_turn(Urgency.REPLY, self._messenger.pause)
+                await self._messenger.write(untold[0], say_not_saved_yet(translator("vi")))
+            except ChannelError as error:
+                log_error("zalo-bot", error)
