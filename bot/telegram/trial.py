@@ -18,6 +18,8 @@ from handlers.i18n import translator
 from models.shared.connection_trial import BUTTON, TrialMessage, TrialStep
 
 STEPS = (TrialStep.LONG_TEXT, TrialStep.BURST, TrialStep.PHOTO, TrialStep.BUTTON, TrialStep.GROUP)
+SLOW_STORING = 8.0
+"""Seconds. A locked database fails later than Telegram takes an answer to a press."""
 
 
 class TelegramTrial(TrialRunner):
@@ -29,11 +31,18 @@ class TelegramTrial(TrialRunner):
 
     async def accept(self, raws: list[Mapping[str, Any]]) -> None:
         """Answer the trial's updates, and store all others in the inbox."""
+        warning = asyncio.create_task(self._warn_of_presses(raws, after=SLOW_STORING))
         try:
             await self._app.accept([raw for raw in raws if not await self._take_update(raw)])
         except TRANSIENT:
-            await asyncio.gather(*map(self._say_not_saved, raws), return_exceptions=True)
+            await self._warn_of_presses(raws)
             raise
+        finally:
+            warning.cancel()
+
+    async def _warn_of_presses(self, raws: list[Mapping[str, Any]], after: float = 0) -> None:
+        await asyncio.sleep(after)
+        await asyncio.gather(*map(self._say_not_saved, raws), return_exceptions=True)
 
     async def _say_not_saved(self, raw: Mapping[str, Any]) -> None:
         """Answer a press without the database. Telegram shows only the first answer."""
