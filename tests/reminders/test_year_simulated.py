@@ -10,6 +10,7 @@ from models.reminders import queries as source
 from models.reminders.actions import due_reminders as engine
 from models.reminders.rules import plan
 from models.reminders.rules import schedule as rules
+from models.reminders.rules.plan import Recipient
 from models.reminders.rules.schedule import ReminderSchedule
 from models.shared import tables as shared_tables
 from models.shared.duties import DutyKind
@@ -63,7 +64,7 @@ def _again_and_again(monkeypatch):
 
 
 def _at_night(monkeypatch):
-    monkeypatch.setattr(engine, "skip_quiet_hours", lambda at, *_: at)
+    monkeypatch.setattr(Recipient, "skip_quiet_hours", lambda _, at: at)
     monkeypatch.setattr(outbox, "skip_quiet_hours", lambda at, *_: at)
 
 
