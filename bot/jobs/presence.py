@@ -29,6 +29,10 @@ OUTAGE = timedelta(seconds=150)
 """After this long Telegram has discarded waiting presses, and people are warned of losses."""
 AFTER_OUTAGE = timedelta(days=3)
 """Only cards drawn within this time before an outage get that warning."""
+_DRAFT_ROUTES = ("ask.reminder", "ask.command")
+"""These hold a typed request that its writer has yet to complete or confirm."""
+_DUTY_ROUTES = ("ballot.", "rollcall.", "hands.")
+"""These, like any dialog, are an open question only while their reader has a duty."""
 
 
 class Presence:
@@ -103,7 +107,7 @@ def _warn_zalo_chats(session: Session, since: datetime, now: datetime) -> None:
     chats = select(Account.person_id, Card).join(Card, col(Card.chat_id) == Account.user_id)
     recent = chats.where(Account.channel == "zalo", col(Card.drawn_at) > since - AFTER_OUTAGE)
     for person_id, card in session.exec(recent).all() if now - since > OUTAGE else ():
-        is_asked = card.route.startswith(("ballot.", "rollcall.", "hands."))
-        if is_asked or card.asks or card.screen.get("dialog"):
+        awaits_reply = bool(card.asks) or card.route.startswith(_DRAFT_ROUTES)
+        if awaits_reply or card.route.startswith(_DUTY_ROUTES) or card.screen.get("dialog"):
             key = f"zalo:{card.screen.get('zalo', {}).get('heard')}"
-            tell_of_absence(session, since, now, key, [person_id])
+            tell_of_absence(session, since, now, key, [person_id], awaits_reply=awaits_reply)

@@ -43,7 +43,7 @@ def write_absence_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
         if missed == period.due_at:  # moving it for a later end would forgive those who were late
             body = join_lines(body, f"{t('New deadline')}: {t.moment(due_at)}")
             main = button(main.label, "period.extend", period.id, due_at, style="primary")
-    elif own_duties(turn.session, turn.me, turn.now):
+    elif params.get("awaits_reply") or own_duties(turn.session, turn.me, turn.now):
         title, body = body, warn_of_lost_input(t)
     else:
         return None

@@ -208,6 +208,6 @@ def write_units_receipt(turn: Turn, params: Mapping[str, Any]) -> Screen:
     title = _name_reminder(turn, datetime.fromisoformat(params["promised"]))
     body = describe_outcome(turn, params["text"] or duties, units)
     if units is None and "is_late" in params:
-        reason = t("Not sent: the system was interrupted. Check its dates, and send it again.")
+        reason = t("Not sent: the system was interrupted. Check its dates, and write it anew.")
         body = join_lines(reason, quote(params["text"]))
     return compose(Layout(title, body=body), ((home_button(t),),), silent=units is not None)

@@ -119,7 +119,7 @@ def list_delivered_words(
         .order_by(col(Letter.sent_at).desc())
         .limit(MOST_SHOWN)
     )
-    return [(datetime.fromisoformat(row.params["promised"]), row.params["text"]) for row in letters]
+    return [(row.sent_at or now, row.params["text"]) for row in letters]
 
 
 def find_text_just_reminded(session: Session, person_id: int, now: datetime) -> str:

@@ -14,6 +14,7 @@ from bot.playground.telegram.user_actions import send_user_text
 from bot.telegram.trial import TelegramTrial
 from handlers.i18n import translator
 from handlers.voting.papers.resolution import list_vote_notes
+from models.people.tables import AddressKind
 from models.scoring.tables import Period
 from models.shared.dates import end_of_day, local_date
 from models.shared.messaging_tables import HEARTBEAT, Lease, Letter
@@ -26,6 +27,8 @@ from tests.record.record_helpers import checked
 from tests.record.record_votes_helpers import kinds
 from tests.voting.room import Room
 from tests.voting.sessions import SessionDriver
+from tests.zalo.platforms import Zalo
+from tests.zalo.zalo_bot_helpers import sees
 from tests.zalo.zalo_chat_helpers import at_first_item, notified
 
 MINUTE, HOUR = timedelta(minutes=1), timedelta(hours=1)
@@ -222,6 +225,44 @@ async def test_an_open_question_in_zalo_gets_one_warning(stage):
 
     assert chat.transcript().count("có thể đã mất") == 1
     assert "có thể đã mất" not in idle.transcript()
+
+
+@pytest.mark.parametrize(("texts", "is_open"), [([], True), (["3h chiều mai", "ký tên"], False)])
+async def test_a_question_in_zalo_is_open_without_any_duty(stage, texts, is_open):
+    zalo = Zalo(stage, AddressKind.ZALO_BOT)
+    await zalo.restart()
+    chat = await zalo.join("Hải quan")
+    for text in ("nhắc tôi", *texts):
+        await chat.send(text)
+    await switch_off(stage, HOUR)
+    await notified(stage)
+
+    assert ("có thể đã mất" in chat.transcript()) is is_open
+
+
+async def test_a_late_reminder_is_listed_with_the_time_at_which_it_came(stage):
+    member = await stage.joins("Kho bạc")
+    await member.send("10h sáng nay nhắc tôi gửi báo cáo")
+    await switch_off(stage, 24 * HOUR)
+    await member.tap_data("reminders.pending")
+
+    assert "Đã nhắc lúc 08:30 thứ Ba 10/11" in member.card
+
+
+async def test_a_press_is_answered_while_storing_hangs(stage, monkeypatch):
+    head = await stage.head()
+    await head.tap(head.buttons[0], settle=False)
+    raws, accept = await stage.pull(), stage.app.accept
+
+    async def accept_once_answered(updates):
+        await sees(lambda: "Chưa lưu được" in head.toast)
+        await accept(updates)
+
+    monkeypatch.setattr("bot.telegram.trial.SLOW_STORING", 0.01)
+    monkeypatch.setattr(stage.app, "accept", accept_once_answered)
+    await TelegramTrial(stage.app).accept(raws)
+
+    assert "Chưa lưu được" in head.toast
 
 
 async def test_a_press_that_cannot_be_stored_is_answered(stage):

@@ -47,7 +47,7 @@ async def test_own_words_come_back_once_after_a_restart_even_at_night(either_sta
 
     await member.send("lời nhắc của tôi")
 
-    assert "đang hẹn.\n✅ Đã nhắc lúc 22:00 thứ Sáu 13/11" in member.card
+    assert "đang hẹn.\n✅ Đã nhắc lúc 22:01 thứ Sáu 13/11" in member.card
 
     await member.send("sáng mai nhắc lại")
 
