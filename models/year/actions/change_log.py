@@ -6,9 +6,9 @@ from typing import Any
 from sqlmodel import Session
 
 from models.people.access import Actor
+from models.people.actions.audit_log import log_action
 from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import list_other_people
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.topic_names import cluster_topic
 
@@ -17,8 +17,7 @@ def log_change(
     session: Session, me: Actor, cluster_id: int, thing: str, verb: str, now: datetime, **facts: Any
 ) -> None:
     """Log what the actor did to `thing`, and invalidate the cluster's screens."""
-    author = {"cluster_id": cluster_id, "person_id": me.person_id}
-    write_audit_entry(session, now, verb, thing, **author, **facts)
+    log_action(session, me, cluster_id, thing, verb, now, **facts)
     invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
 
 
