@@ -10,10 +10,11 @@ from sqlmodel import Session, select
 from models.announcements.actions import ToSend, send_announcement
 from models.people import access
 from models.people.access import Actor, Right
+from models.people.actions.audit_log import log_action
 from models.people.outbox import enqueue_letter_at
 from models.people.queries.members import member_units
 from models.people.tables import Office
-from models.reminders.actions.schedules import enqueue_manual_reminder, log_action
+from models.reminders.actions.schedules import enqueue_manual_reminder
 from models.reminders.queries import load_snapshot
 from models.reminders.refusals import ReminderNotPending, TooManyReminders
 from models.reminders.requested import (
@@ -135,7 +136,8 @@ def remind_units(
                 enqueue_manual_reminder(
                     session, person, cluster_id, addressees.things, stamp, now, by
                 )
-    log_action(session, me, cluster_id, "reminded", now, new={"units": sorted(units)})
+    facts = {"units": sorted(units)}
+    log_action(session, me, cluster_id, f"cluster:{cluster_id}", "reminded", now, new=facts)
     if units and text:
         draft = ToSend(stamp, text, units=frozenset(units))
         send_announcement(session, me, cluster_id, draft, now)

@@ -9,6 +9,7 @@ from sqlmodel import Session, select
 
 from models.people import access
 from models.people.access import Actor, Right
+from models.people.actions.audit_log import log_action
 from models.people.outbox import enqueue_letter_at, invalidate_screens, recheck_reminders
 from models.people.rules.quiet_hours import skip_quiet_hours
 from models.people.tables import Office, Person
@@ -30,7 +31,6 @@ from models.reminders.rules.schedule import (
     parse_reminder_schedule,
 )
 from models.reminders.tables import ReminderHold, ScheduleSetting
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.duties import DutyKind
 from models.shared.messaging_tables import Letter
@@ -117,19 +117,11 @@ def _describe_change(
     return {"part": kind.value, "old": old, "new": new}
 
 
-def log_action(
-    session: Session, me: Actor, cluster_id: int, verb: str, now: datetime, **facts: Any
-) -> None:
-    """Add a line about a cluster's reminders to the audit log."""
-    who = {"cluster_id": cluster_id, "person_id": me.person_id}
-    write_audit_entry(session, now, verb, f"cluster:{cluster_id}", **who, **facts)
-
-
 def note_change(
     session: Session, me: Actor, cluster_id: int, verb: str, now: datetime, **facts: Any
 ) -> None:
     """Log a change to what a cluster is reminded of, and update its screens and reminders."""
-    log_action(session, me, cluster_id, verb, now, **facts)
+    log_action(session, me, cluster_id, f"cluster:{cluster_id}", verb, now, **facts)
     invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
     recheck_reminders(session, cluster_id, now)
 
@@ -198,7 +190,7 @@ def remind_now(
     if not told:
         raise RemindedToday
     facts = {"thing": owing[0].thing, "people": len(told)}
-    log_action(session, me, cluster_id, "reminded now", now, new=facts)
+    log_action(session, me, cluster_id, f"cluster:{cluster_id}", "reminded now", now, new=facts)
     later = sum(person.skip_quiet_hours(now) > now for person in told)
     return Sent(len(told), len({person.unit_id for person in told}), later)
 
