@@ -15,11 +15,13 @@ from models.people.refusals import NotForYou
 from models.reminders.duties import head_duties
 from models.scoring.actions import stage_changes as steps
 from models.scoring.actions.score_table import review as agreeing
+from models.scoring.actions.sheets import proxy
 from models.scoring.actions.time_limits import end_timer
 from models.scoring.queries.time_limits import Timer
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Exchange, Period
 from models.shared.dates import local_date
+from models.shared.messaging_tables import Letter
 from models.voting.actions import counting
 from models.voting.rules.motion import MotionKind
 from models.voting.tables import Motion, MotionState
@@ -28,6 +30,7 @@ from tests.elections.handover_helpers import Handing
 from tests.elections.outgoing_head_helpers import YEAR_END, hand_over
 from tests.honours.honours_helpers import FLAG
 from tests.meetings.meetings import STARTS, Gathering
+from tests.scoring.sheets.proxy_helpers import UNIT, Absent
 from tests.scoring.way import PeriodDriver
 from tests.voting.conference.chairing import Hall
 from tests.voting.corrections.repair_helpers import begin_election, close, elect
@@ -87,6 +90,32 @@ async def test_she_locks_proposes_downloads_and_sends(either_stage):
     await head.tap_data(f"honours.show:{review.cluster_id}:2027")
     await head.tap("Năm 2026")
     assert "Hải quan" in head.card
+
+
+async def test_she_hears_that_a_unit_replaced_what_her_successor_entered(stage):
+    head, sitting, way = await stage.head(), SessionDriver(stage), Absent(stage)
+    hand_over(sitting)
+    sitting.by(proxy.enter_sheet, way.sheet_id, way.paper(), 0, who="Thống kê")
+    unit = await stage.joins(UNIT)
+    await unit.tap_data(f"sheet.show:{way.sheet_id}")
+    await unit.tap("Tự chấm và nộp lại")
+    await unit.send("I.1.1=95")
+    await unit.tap_data(f"sheet.check:{way.sheet_id}")
+    await unit.tap("📤")
+
+    assert any("thay cho bản nhập thay" in text for text in head.texts)
+
+
+def test_she_hears_that_her_successor_withdrew_a_request_to_reopen(stage):
+    review = Review(stage)
+    review.lock()
+    hand_over(review)
+    review.by(steps.ask_reopening, review.period_id, WHY, who="Thống kê")
+
+    review.by(steps.drop_reopening, review.period_id, who="Thống kê")
+
+    told = [letter.person_id for letter in stage.rows(Letter, kind="reopening-declined")]
+    assert told == [stage.do(lambda s: review.actor(s, "Cục Thuế")).person_id]
 
 
 def test_a_term_that_ran_into_january_gives_no_right_over_that_year(stage):

@@ -6,11 +6,10 @@ from sqlmodel import Session
 
 from models.people.access import Actor
 from models.people.outbox import enqueue_letters
-from models.people.queries.members import office_people
-from models.people.tables import Office
 from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions.period_helpers import (
+    list_period_heads,
     list_recipients,
     log_change,
     refresh_period,
@@ -58,9 +57,7 @@ def ask_for_time(session: Session, me: Actor, sheet_id: int, why: str, now: date
         return
     sheet.time_asked_why = checked_reason(why)
     log_change(session, me, period, "asked-time", now, sheet, why=sheet.time_asked_why)
-    heads = office_people(
-        session, period.cluster_id, local_date(now), Office.HEAD, year=period.year
-    )
+    heads = list_period_heads(session, period, now)
     enqueue_letters(
         session, now, "time-asked", f"{sheet_id}:{now.isoformat()}", heads, sheet=sheet_id
     )

@@ -18,7 +18,7 @@ from models.scoring.actions.appraisal import (
     parse_recognition,
     store_appraisal,
 )
-from models.scoring.actions.period_helpers import list_sheet_people
+from models.scoring.actions.period_helpers import list_period_heads, list_sheet_people
 from models.scoring.actions.sheets.evidence import NewEvidence, add_evidence
 from models.scoring.queries.appraisal import (
     ACCEPTED,
@@ -112,7 +112,7 @@ def _appraisers(desk: AppraisalDesk, unit_id: int) -> list[int]:
     """
     period, today = desk.found.period, local_date(desk.now)
     people = joined_people(desk.session, period.cluster_id, today, unit_id=unit_id)
-    heads = office_people(desk.session, period.cluster_id, today, Office.HEAD, year=period.year)
+    heads = list_period_heads(desk.session, period, desk.now)
     deputies = office_people(desk.session, period.cluster_id, today, Office.DEPUTY)
     offices = list(dict.fromkeys([*heads, *deputies]))
     named = desk.session.get(Appointment, (period.id, unit_id)) or desk.session.get(

@@ -7,13 +7,13 @@ from typing import Any
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor
+from models.people.actions.audit_log import log_action
 from models.people.outbox import invalidate_screens, recheck_reminders
-from models.people.queries.members import joined_people, list_representatives
+from models.people.queries.members import joined_people, list_representatives, office_people
 from models.scoring.access import OpenSheet
 from models.scoring.queries.progress_board import sheets_in
 from models.scoring.refusals import WrongStage
 from models.scoring.tables import Period, Sheet
-from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.topic_names import board_topic, cluster_topic, group_topic, sheet_topic
 
@@ -62,16 +62,14 @@ def log_change(
     **facts: Any,
 ) -> None:
     """Add a line about the period, one of its sheets or one of its units to the audit log."""
-    write_audit_entry(
-        session,
-        now,
-        verb,
-        f"sheet:{sheet.id}" if sheet else f"period:{period.id}",
-        person_id=me.person_id if me else None,
-        unit_id=sheet.unit_id if sheet else unit_id,
-        cluster_id=period.cluster_id,
-        **facts,
-    )
+    thing = f"sheet:{sheet.id}" if sheet else f"period:{period.id}"
+    unit_id = sheet.unit_id if sheet else unit_id
+    log_action(session, me, period.cluster_id, thing, verb, now, unit_id=unit_id, **facts)
+
+
+def list_period_heads(session: Session, period: Period, now: datetime) -> list[int]:
+    """List the ids of the head's people, and of an outgoing head who still finishes that year."""
+    return office_people(session, period.cluster_id, local_date(now), year=period.year)
 
 
 def list_period_topics(period: Period) -> list[str]:

@@ -19,7 +19,6 @@ from models.people.queries.members import (
     joined_people,
     list_other_people,
     map_unit_codes,
-    office_people,
 )
 from models.people.rules.consent import ConsentState
 from models.record.actions import append_entry
@@ -27,7 +26,7 @@ from models.record.rules import hash_value
 from models.record.tables import RecordEntry
 from models.scoring import access
 from models.scoring.actions.outside_bodies import notify_outside_bodies
-from models.scoring.actions.period_helpers import list_period_topics, log_change
+from models.scoring.actions.period_helpers import list_period_heads, list_period_topics, log_change
 from models.scoring.actions.score_table.versions import begin_version, freeze_targets
 from models.scoring.actions.sheets.submission import compute_leaders
 from models.scoring.queries.score_table.ranking import serialize_score_table
@@ -405,7 +404,7 @@ def drop_reopening(session: Session, me: Actor, period_id: int, now: datetime) -
     if asked is None:
         raise NoReopening
     drop_request(session, me, period, asked, now)
-    people = {asked.by, *office_people(session, period.cluster_id, local_date(now))}
+    people = {asked.by, *list_period_heads(session, period, now)}
     enqueue_letters(
         session,
         now,

@@ -19,7 +19,7 @@ from models.people.refusals import NotYourCluster
 from models.people.tables import Office, Role
 from models.scoring import access
 from models.scoring.access import OpenSheet
-from models.scoring.actions.period_helpers import list_sheet_people, log_change
+from models.scoring.actions.period_helpers import list_period_heads, list_sheet_people, log_change
 from models.scoring.actions.score_table.versions import begin_version
 from models.scoring.queries.progress_board import table_for
 from models.scoring.queries.score_table.changes import favours_units, is_item_voted
@@ -456,9 +456,7 @@ def object_to(
     session.add(objection)
     session.flush()  # the letter's key needs the id
     note_item(session, me, open_sheet, audit_verbs.OBJECTED, code, now, why=reason)
-    heads = office_people(
-        session, period.cluster_id, local_date(now), Office.HEAD, year=period.year
-    )
+    heads = list_period_heads(session, period, now)
     deputies = office_people(session, period.cluster_id, local_date(now), Office.DEPUTY)
     # The unit whose points are in question is notified, so that it can be heard first.
     theirs = (

@@ -12,10 +12,13 @@ from models.criteria.rules.items import check_answer
 from models.criteria.rules.kinds.rule import Compared
 from models.people.access import Actor
 from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
-from models.people.queries.members import joined_people, office_people
 from models.scoring import access
 from models.scoring.access import OpenSheet
-from models.scoring.actions.period_helpers import list_period_topics
+from models.scoring.actions.period_helpers import (
+    list_period_heads,
+    list_period_topics,
+    list_sheet_people,
+)
 from models.scoring.actions.score_table.review import find_represented_unit, note_item
 from models.scoring.actions.score_table.versions import begin_version
 from models.scoring.actions.sheets.approval import require_approval
@@ -342,9 +345,8 @@ def _lock_own_entry(
 
 def _list_concerned(session: Session, me: Actor, open_sheet: OpenSheet, now: datetime) -> list[int]:
     """List the unit's people, and the head's if somebody else acts."""
-    where = (open_sheet.period.cluster_id, local_date(now))
-    heads = office_people(session, *where, year=open_sheet.period.year)
-    people = joined_people(session, *where, unit_id=open_sheet.sheet.unit_id)
+    heads = list_period_heads(session, open_sheet.period, now)
+    people = list_sheet_people(session, open_sheet, now)
     return sorted({*people, *(() if me.person_id in heads else heads)})
 
 

@@ -13,10 +13,14 @@ from models.criteria.rules.table import Item
 from models.criteria.tables import CriteriaSet, SetState
 from models.people.access import Actor
 from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
-from models.people.queries.members import office_people
 from models.scoring import access
 from models.scoring.access import OpenSheet
-from models.scoring.actions.period_helpers import list_period_topics, list_sheet_people, log_change
+from models.scoring.actions.period_helpers import (
+    list_period_heads,
+    list_period_topics,
+    list_sheet_people,
+    log_change,
+)
 from models.scoring.actions.sheets.approval import require_approval
 from models.scoring.actions.sheets.evidence import include_late_evidence
 from models.scoring.actions.sheets.sheet import LockedSheet, require_editable_sheet, sum_up
@@ -107,10 +111,7 @@ def submit_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) -> s
     entries = _handed_in(desk, totals)
     if open_sheet.entry:
         retire_entry(session, me, open_sheet, entries, desk.loaded.items, now)
-        people = {
-            open_sheet.entry.proxy.person_id,
-            *office_people(session, period.cluster_id, local_date(now)),
-        }
+        people = {open_sheet.entry.proxy.person_id, *list_period_heads(session, period, now)}
         key = f"{sheet_id}:{open_sheet.entry_number}"
         enqueue_letters(
             session, now, "proxy-replaced", key, sorted(people - {me.person_id}), sheet=sheet_id
