@@ -3,7 +3,7 @@
 import re
 import sqlite3
 from collections import ChainMap
-from contextlib import closing
+from contextlib import closing, suppress
 from copy import deepcopy
 from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime, timedelta
@@ -30,6 +30,7 @@ from models.shared.refusals import Refusal
 from models.voting.actions.counting import close_due
 from models.voting.queries.conferences.conference import list_due_elections
 from models.voting.queries.open_votes import due_motions
+from models.voting.refusals import ResultProvisional
 from tests.databases import share_statements
 from tests.documents.sample_files import pdf
 
@@ -162,7 +163,8 @@ class LoneHead:
 
         def record(session):
             for motion_id in list_due_elections(session, local_date(now)):
-                record_due_term(session, motion_id, now)
+                with suppress(ResultProvisional):  # the job, too, goes on to the next election
+                    record_due_term(session, motion_id, now)
             units = member_units(session, 1, date(2027, 6, 1))
             return [unit.unit_id for unit in units if Office.HEAD in unit.offices]
 
