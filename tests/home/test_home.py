@@ -261,7 +261,7 @@ async def test_every_way_of_every_menu_leads_somewhere(stage, unit, role):
         ways |= {(button["text"], button["callback_data"]) for row in rows(phone) for button in row}
         await home(stage, phone)
 
-    assert len(ways) >= 12
+    assert len(ways) >= (11 if stage.by_page else 12)  # the page has the help in its own menu
 
     for label, data in sorted(ways):
         toasts = len(phone.person.toasts)

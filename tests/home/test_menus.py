@@ -72,7 +72,8 @@ async def test_the_menus_have_few_entries_on_two_levels_and_each_screen_once(sta
             assert len(set(names)) == len(names), moment
             assert [name for name in names[len(sections) :] if name.startswith("menu.")] == []
 
-    assert most == {HEAD_LIMIT: 23, REPRESENTATIVE_LIMIT: 15}
+    help_entry = 0 if stage.by_page else 1  # the page has the help in its own menu
+    assert most == {HEAD_LIMIT: 22 + help_entry, REPRESENTATIVE_LIMIT: 14 + help_entry}
 
 
 async def test_what_no_menu_lists_is_offered_by_the_screen_that_it_belongs_to(stage):

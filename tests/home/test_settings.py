@@ -168,6 +168,7 @@ async def test_a_stranger_has_no_settings(stage):
     assert "nhập mã tham gia" in phone.card
 
 
+@pytest.mark.telegram
 async def test_the_help_names_what_a_head_may_only_to_a_head(stage):
     for unit, shown in (("Cục Thuế", True), ("Cục Hải quan", False)):
         phone = await stage.joins(unit)

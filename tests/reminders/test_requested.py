@@ -182,6 +182,7 @@ async def test_the_head_in_zalo_is_asked_for_the_time_and_confirms_by_a_verb(sta
     assert "Đã hủy" in await head.choose("Hủy 08:00")
 
 
+@pytest.mark.telegram
 async def test_a_snooze_rests_the_schedule_unless_the_deadline_would_pass(stage):
     await stage.head()
     early, late = await stage.joins("Kho bạc"), await stage.joins("Cục Hải quan")

@@ -225,6 +225,7 @@ async def test_all_remaining_hands_take_as_many_statements_for_thirty_units_as_f
     ("text", "places"),
     [("2, 3 và 5 ạ", [2, 3, 5]), ("4", [4]), ("TẤT CẢ", [*range(1, 9)]), ("khong ai", [])],
 )
+@pytest.mark.telegram
 async def test_typed_units_are_read_back_and_become_the_only_hands(stage, text, places):
     head, _, room, motion = await open_named(stage)
     units = sorted(room.unit(name) for _, name in room.units())
@@ -240,6 +241,7 @@ async def test_typed_units_are_read_back_and_become_the_only_hands(stage, text, 
     assert room.list_marks(motion) == {units[place - 1]: ["no"] for place in places}
 
 
+@pytest.mark.telegram
 async def test_typed_hands_leave_out_the_absent_and_those_who_voted_themselves(stage):
     head, _, room, motion = await open_named(stage, "Hải quan")
     units = sorted(room.unit(name) for _, name in room.units())
@@ -259,6 +261,7 @@ async def test_typed_hands_leave_out_the_absent_and_those_who_voted_themselves(s
     assert room.list_marks(motion) == {units[own - 1]: ["yes"], units[7]: ["no"]}
 
 
+@pytest.mark.telegram
 async def test_all_who_have_a_seat_left_raise_their_hands_for_a_further_candidate(stage):
     options = [Option(f"o{number}", f"Nơi {number}") for number in (1, 2, 3)]
     head, _, room, motion = await open_named(
