@@ -39,6 +39,8 @@ class Button:
     """Shown at the end of a menu's line, on the page only."""
     full_label: str = ""
     """The uncut label, where a chat's is cut: the page wraps it."""
+    number: int = 0
+    """Names the act's object where like acts follow each other: in Zalo, the 3 of DUYỆT 3."""
 
 
 Rows = tuple[tuple[Button, ...], ...]
@@ -256,12 +258,13 @@ def button(
     role: Role = "",
     selected: bool = False,
     badge: Status | None = None,
+    number: int = 0,
 ) -> Button:
     """Return a button that calls the route `name` with `args`."""
     uncut = to_plain_text(label, len(label))
     short = to_plain_text(uncut)
     full_label = uncut if uncut != short else ""
-    return Button(short, pack(name, *args), "", style, role, selected, badge, full_label)
+    return Button(short, pack(name, *args), "", style, role, selected, badge, full_label, number)
 
 
 def to_plain_text(words: str | Markup, limit: int = LABEL_LIMIT) -> str:

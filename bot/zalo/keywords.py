@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from enum import StrEnum
 
 from bot.zalo.allowed_routes import is_binding
-from handlers.home.zalo_view import Word
 from handlers.i18n import Translator
+from handlers.reply_words import Word
 from handlers.route import get_route_name
 from handlers.screen import Button, Screen, to_plain_text
 from models.shared.text import COURTESIES, fold_text, strip_courtesies

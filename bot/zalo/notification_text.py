@@ -30,9 +30,9 @@ from bot.zalo.question_codes import is_code, release_codes
 from bot.zalo.stored_prompt import Prompt
 from bot.zalo.text_menu import compose_prompt, strip_tags, write_unkeyed_text
 from handlers.home import zalo_view as view
-from handlers.home.zalo_view import Word
 from handlers.reminders.letters import find_letter_link, rewrite_sent_letter
 from handlers.reminders.public_duties_view import format_link
+from handlers.reply_words import Word
 from handlers.screen import Rows, Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
 from models.shared.messaging_tables import Card, Letter

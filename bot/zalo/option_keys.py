@@ -12,8 +12,8 @@ from dataclasses import dataclass
 from bot.zalo.allowed_routes import HOME, is_binding
 from bot.zalo.keywords import choose_verb, find_word
 from handlers.home import zalo_view as view
-from handlers.home.zalo_view import Word
 from handlers.i18n import Translator
+from handlers.reply_words import Word
 from handlers.route import get_route_name
 from handlers.routing_tables import NEEDS
 from handlers.screen import Button, Screen

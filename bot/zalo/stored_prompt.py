@@ -13,7 +13,7 @@ from bot.zalo.keywords import (
     read_answer,
 )
 from bot.zalo.question_codes import Question
-from handlers.home.zalo_view import Word
+from handlers.reply_words import Word
 from models.shared.stored_screen import StoredScreen
 from models.shared.text import fold_text, strip_courtesies
 

@@ -18,9 +18,9 @@ from bot.zalo.option_keys import FIELD_ANSWERS, MORE, Menu, build_menu
 from bot.zalo.question_codes import Question, choose_code_letter
 from bot.zalo.stored_prompt import Prompt
 from handlers.home import zalo_view as view
-from handlers.home.zalo_view import Word
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
+from handlers.reply_words import Word
 from handlers.route import get_route_name
 from handlers.routing_tables import ROUTES
 from handlers.screen import Button, Screen, join_lines, join_paragraphs, to_plain_text

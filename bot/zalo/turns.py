@@ -32,8 +32,8 @@ from bot.zalo.stored_prompt import Prompt
 from bot.zalo.text_menu import compose_prompt
 from handlers.formatting import bold
 from handlers.home import zalo_view as view
-from handlers.home.zalo_view import Word
 from handlers.layout import Entry, Layout
+from handlers.reply_words import Word
 from handlers.route import get_route_name, pack
 from handlers.routing_tables import ROUTES
 from handlers.scoring.sheets.attachments import unassigned_files

@@ -3,13 +3,13 @@
 import re
 from collections.abc import Sequence
 from dataclasses import replace
-from enum import StrEnum
 
 from markupsafe import Markup
 
 from handlers.formatting import bold
 from handlers.home.help_view import explain_main_jobs, link_guides
 from handlers.i18n import Translator
+from handlers.reply_words import Word
 from handlers.route import pack, url_of
 from handlers.screen import Button, Screen, join_lines, join_paragraphs, to_plain_text
 from handlers.voting.words import format_title
@@ -21,26 +21,6 @@ TRIAL_WORDS = "kiểm tra kết nối"
 FEW = 4
 """So many of the buttons that need the page are named."""
 _TITLES_SHOWN, _TITLE = 3, 120
-
-
-class Word(StrEnum):
-    """An action that is asked for by the same word in every message."""
-
-    CHANGE = "change"
-    SKIP = "skip"
-    NEXT = "next"
-    SUBMIT = "submit"
-    EVIDENCE = "evidence"
-    NOTE = "note"
-    MORE = "more"
-    BACK = "back"
-    AGREE = "agree"
-    """Only messages of 0.6.0 or older offer it."""
-    OPEN = "open"
-    SEND = "send"
-    CONFIRM = "confirm"
-    ALL_MET = "all met"
-    SCORE = "score"
 
 
 def name_act(verb: Word, t: Translator) -> str:

@@ -8,9 +8,9 @@ from markupsafe import Markup
 from bot.zalo.keywords import PlainAnswer, choose_verb
 from bot.zalo.stored_prompt import Prompt
 from bot.zalo.text_menu import compose_prompt
-from handlers.home.zalo_view import Word
 from handlers.i18n import translator
 from handlers.layout import Details, Entry, Layout
+from handlers.reply_words import Word
 from handlers.screen import Button, compose
 
 OPEN = Button("✅ Mở biểu quyết", "quick.open:1", style="primary")

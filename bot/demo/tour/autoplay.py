@@ -8,7 +8,7 @@ from bot.demo.personas import Persona
 from bot.demo.tour.installation import Installation
 from bot.demo.tour.people import NoWayOnError, PageUser, TelegramUser, ZaloUser, choose_route
 from bot.demo.tour.progress import Progress, TourStep, read_progress
-from handlers.home.zalo_view import Word
+from handlers.reply_words import Word
 from handlers.route import pack
 
 QUESTION = {

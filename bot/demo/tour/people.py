@@ -17,7 +17,7 @@ from bot.playground.telegram import user_actions
 from bot.zalo.keywords import VERBS
 from bot.zalo.stored_prompt import Prompt
 from bot.zalo.turns import READINGS
-from handlers.home.zalo_view import Word
+from handlers.reply_words import Word
 from handlers.route import get_route_name, url_of
 from models.people.queries.zalo_consent import number_chat
 from models.people.tables import AddressKind

@@ -13,8 +13,8 @@ from bot.zalo.option_keys import MORE, MOST_LETTERS
 from bot.zalo.question_codes import is_code
 from bot.zalo.stored_prompt import Prompt
 from bot.zalo.text_menu import compose_prompt
-from handlers.home.zalo_view import Word
 from handlers.home.zalo_wording import load_zalo_translator
+from handlers.reply_words import Word
 from models.people.queries.zalo_consent import number_chat
 from models.people.tables import AddressKind
 from models.shared.messaging_tables import Card
