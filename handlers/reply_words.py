@@ -25,6 +25,8 @@ class Word(StrEnum):
     ACCEPT = "accept"
     REMIND = "remind"
     ROLL_CALL = "roll call"
+    ALL_HERE = "all here"
+    ALL_AGREE = "all agree"
     RECORD = "record"
     PRESENT = "present"
     ADJOURN = "adjourn"
