@@ -2,9 +2,11 @@
 
 import os
 import ssl
+from collections.abc import Mapping
 from contextlib import suppress
 from datetime import timedelta
 from email.utils import parsedate_to_datetime
+from pathlib import Path
 from urllib.parse import urlsplit
 from urllib.request import getproxies, proxy_bypass
 
@@ -40,18 +42,30 @@ def make_ssl_context() -> ssl.SSLContext:
     Left to themselves, httpx and OpenSSL would trust `SSL_CERT_FILE` instead of the others.
     """
     context = httpx.create_ssl_context(trust_env=False)
+    # Python 3.13 turned on these checks of form, which many inspecting proxies' certificates fail.
+    # The chain, its dates and the host name are verified without them.
+    context.verify_flags &= ~ssl.VERIFY_X509_STRICT
+
     context.load_default_certs()
     if "SSL_CERT_FILE" in os.environ:
         with suppress(OSError):  # not every system has this file
             context.load_verify_locations(ssl.get_default_verify_paths().openssl_cafile)
-    file = os.environ.get("SSL_CERT_FILE") or _read_authority_from_env_file()
-    folder = os.environ.get("SSL_CERT_DIR")
-    if file or folder:
+    if folder := os.environ.get("SSL_CERT_DIR"):
+        context.load_verify_locations(capath=folder)
+    if file := os.environ.get("SSL_CERT_FILE") or _read_authority_from_env_file():
         try:
-            context.load_verify_locations(file or None, folder or None)
-        except OSError:
+            _trust_authority(context, Path(file))
+        except (OSError, ValueError):  # the second: an empty file
             LOG.error("SSL_CERT_FILE cannot be read: only public authorities are trusted.")
     return context
+
+
+def _trust_authority(context: ssl.SSLContext, file: Path) -> None:
+    """Load certificates as PEM, or else as DER, in which Windows exports them by default."""
+    try:
+        context.load_verify_locations(file)
+    except ssl.SSLError:
+        context.load_verify_locations(cadata=file.read_bytes())
 
 
 def _read_authority_from_env_file() -> str:
@@ -88,6 +102,11 @@ def make_client(
     return httpx.AsyncClient(
         base_url=base_url, timeout=timeout, transport=transport or _Network(), trust_env=False
     )
+
+
+def is_web_page(headers: Mapping[str, str]) -> bool:
+    """Say whether an answer is declared as a page for people, such as a firewall's notice."""
+    return headers.get("Content-Type", "").lower().startswith("text/html")
 
 
 def measure_clock_skew(answer: httpx.Response) -> timedelta | None:
