@@ -2,8 +2,11 @@
 
 # ruff: noqa: N818 - the errors are named after the condition, like the Refusal classes
 
+import errno
+import re
+import socket
 import ssl
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Literal, NamedTuple, Protocol, runtime_checkable
@@ -26,12 +29,20 @@ BoldRuns = tuple[tuple[int, int], ...]
 class ChannelError(Exception):
     """A call to a channel failed. Raised directly when no subclass fits."""
 
+    code = "refused"
+    """For the operator: the step that failed and its code, without any secret or address."""
+
+    def __init__(self, *args: object, code: str = "") -> None:
+        super().__init__(*args)
+        if code:
+            self.code = code
+
 
 class RateLimited(ChannelError):
     """The channel accepts nothing for this chat during the next `seconds`."""
 
-    def __init__(self, seconds: float) -> None:
-        super().__init__(str(seconds))
+    def __init__(self, seconds: float, code: str = "asked to wait") -> None:
+        super().__init__(str(seconds), code=code)
         self.seconds = seconds
 
 
@@ -47,12 +58,54 @@ class CertificateUntrusted(ChannelUnavailable):
     code = "certificate not trusted"
 
 
+class GatewayAnswered(ChannelUnavailable):
+    """A firewall, proxy or login portal has answered in place of the service.
+
+    Whatever its status, such an answer says nothing about the token, the person or the message.
+    """
+
+    def __init__(self, status: int) -> None:
+        super().__init__(code=f"gateway: HTTP {status}")
+
+
 def convert_network_error(error: BaseException) -> ChannelUnavailable:
-    """Convert an HTTP client's error, without its text, which may hold a token."""
-    cause: BaseException | None = error
-    while cause is not None and not isinstance(cause, ssl.SSLCertVerificationError):
-        cause = cause.__cause__ or cause.__context__
-    return ChannelUnavailable() if cause is None else CertificateUntrusted()
+    """Convert a client's error to the failed step and its code. Its text may hold a token."""
+    for cause in _walk_causes(error):
+        if isinstance(cause, ChannelUnavailable):
+            return ChannelUnavailable(code=cause.code)
+        if isinstance(cause, ssl.SSLCertVerificationError):
+            # aiohttp wraps the error in a subclass that lacks OpenSSL's reason.
+            reason = getattr(getattr(cause, "certificate_error", cause), "verify_message", "")
+            return CertificateUntrusted(code=reason and f"TLS: {reason}")
+        if code := _name_failed_step(cause):
+            return ChannelUnavailable(code=code)
+    return ChannelUnavailable()
+
+
+def _walk_causes(error: BaseException | None) -> Iterator[BaseException]:
+    while error is not None:
+        yield error
+        if isinstance(error, BaseExceptionGroup):  # one error for each address of the host
+            error = error.exceptions[0]
+        else:
+            error = error.__cause__ or error.__context__
+
+
+def _name_failed_step(error: BaseException) -> str:
+    """Name the step of a connection that raises this error, with its code; empty if unknown."""
+    # Matched by name, because httpx and aiohttp are imported only if a channel needs them.
+    is_from_proxy = type(error).__name__ in ("ProxyError", "ClientHttpProxyError")
+    if is_from_proxy and (status := re.match(r"\d{3}\b", str(error))):
+        return f"proxy: HTTP {status[0]}"
+    if isinstance(error, socket.gaierror):
+        return f"DNS: error {error.errno}"
+    if isinstance(error, ssl.SSLError):
+        reason = getattr(error, "reason", None)
+        return f"TLS: {reason}" if reason else ""
+    is_from_system = type(error).__module__ == "builtins"  # a wrapper copies any cause's number
+    if is_from_system and isinstance(error, OSError) and error.errno:
+        return f"connection: {errno.errorcode.get(error.errno, error.errno)}"
+    return ""
 
 
 class ChatUnreachable(ChannelError):

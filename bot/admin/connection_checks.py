@@ -5,6 +5,8 @@ The HTTP clients are imported on first use, so that a server with only the page 
 
 from dataclasses import dataclass
 
+from markupsafe import Markup
+
 from bot.admin.admin_request import Services
 from bot.admin.channel_status import send_trial_mail
 from bot.channel import CertificateUntrusted, ChannelError, ChatUnreachable, NotConfigured
@@ -27,8 +29,6 @@ async def try_group(services: Services, config: Config, group: str, t: Translato
     """Try a group that is set up in `config`. Nothing is sent to anybody."""
     import httpx
 
-    from bot.page.public_address import describe_untrusted_certificate
-
     try:
         if group == "address":
             return await _try_address(config, t)
@@ -40,12 +40,9 @@ async def try_group(services: Services, config: Config, group: str, t: Translato
             answer = await _try_notifier(services, config, AddressKind(group))
     except TokenUnknownError:
         return SettingsTrial(good=False, said=t("Telegram does not know this token"))
-    except NotConfigured as error:
-        message = t("The service refuses these settings (%(why)s).", why=error.words)
-    except CertificateUntrusted:
-        what, fix = describe_untrusted_certificate(t)
-        message = t("The service cannot be reached: %(what)s; %(fix)s.", what=what, fix=fix)
-    except (ChannelError, TimeoutError, httpx.HTTPError, httpx.InvalidURL, UnicodeError):
+    except ChannelError as error:
+        message = _describe_failure(error, t)
+    except (TimeoutError, httpx.HTTPError, httpx.InvalidURL, UnicodeError):
         message = t("There is no answer. Please check what was entered, and the server's network.")
     else:
         return SettingsTrial(
@@ -60,17 +57,30 @@ async def try_mail_delivery(
     """Send a trial mail, and say how the mail server has answered."""
     try:
         await send_trial_mail(services, config, address, t)
-    except NotConfigured as error:
-        message = t("The service refuses these settings (%(why)s).", why=error.words)
     except ChatUnreachable:
         message = t("The mail server does not know this address.")
-    except ChannelError:
-        message = t("There is no answer. Please check what was entered, and the server's network.")
+    except ChannelError as error:
+        message = _describe_failure(error, t)
     else:
         return SettingsTrial(
             good=True, said=t("The trial mail is on its way. Please type its code.")
         )
     return SettingsTrial(good=False, said=message)
+
+
+def _describe_failure(error: ChannelError, t: Translator) -> Markup:
+    from bot.page.public_address import describe_untrusted_certificate
+
+    if isinstance(error, NotConfigured):
+        return t("The service refuses these settings (%(why)s).", why=error.words)
+    if isinstance(error, CertificateUntrusted):
+        what, fix = describe_untrusted_certificate(t)
+        what = f"{what} ({error.code})"
+        return t("The service cannot be reached: %(what)s; %(fix)s.", what=what, fix=fix)
+    return t(
+        "The connection failed (%(why)s). Please check what was entered, and the server's network.",
+        why=error.code,
+    )
 
 
 async def _try_address(config: Config, t: Translator) -> SettingsTrial:

@@ -14,7 +14,13 @@ from sqlmodel import Session
 
 from bot.admin.channel_status import describe_proof
 from bot.backups.schedule import OVERDUE_AFTER, find_newest_backup
-from bot.channel import CertificateUntrusted, ChannelError, NotConfigured, Notifier
+from bot.channel import (
+    CertificateUntrusted,
+    ChannelError,
+    NotConfigured,
+    Notifier,
+    convert_network_error,
+)
 from bot.clock import system_clock
 from bot.commands.multi_process_checks import check_folders, check_pooling
 from bot.commands.startup_checks import require_free_port
@@ -252,10 +258,11 @@ async def _telegram(config: Config) -> list[Finding]:
     except TokenUnknownError:
         mend = t("copy it again from @BotFather; it looks like 123456:ABC…")
         return [fault(said=t("Telegram does not know this token"), mend=mend)]
-    except CertificateUntrusted:
-        return [_describe_certificate("Telegram")]
+    except CertificateUntrusted as error:
+        return [_describe_certificate("Telegram", error)]
     except (ChannelError, TimeoutError) as error:
-        said = t("no answer (%(kind)s)", kind=type(error.__cause__ or error).__name__)
+        failure = error if isinstance(error, ChannelError) else convert_network_error(error)
+        said = t("the connection failed (%(why)s)", why=failure.code)
         mend = t("check that %(url)s can be reached from here", url=config.telegram_api_url)
         return [fault(said=said, mend=mend)]
     finally:
@@ -264,9 +271,9 @@ async def _telegram(config: Config) -> list[Finding]:
     return [token, *_describe_telegram_webhook(webhook), await _clock(config)]
 
 
-def _describe_certificate(what: str) -> Finding:
+def _describe_certificate(what: str, error: CertificateUntrusted) -> Finding:
     said, mend = describe_untrusted_certificate(get_translator())
-    return Finding(what, good=False, said=said, mend=mend)
+    return Finding(what, good=False, said=f"{said} ({error.code})", mend=mend)
 
 
 def _describe_telegram_webhook(state: WebhookState) -> list[Finding]:
@@ -327,11 +334,12 @@ async def check_notifiers(notifiers: Mapping[AddressKind, Notifier]) -> list[Fin
             good, message = True, await notifier.check_connection()
         except NotConfigured as error:
             good, message = False, error.words
-        except CertificateUntrusted:
-            findings.append(_describe_certificate(what))
+        except CertificateUntrusted as error:
+            findings.append(_describe_certificate(what, error))
             continue
-        except ChannelError:
-            good, message = False, t("no answer")
+        except ChannelError as error:
+            good = False
+            message = t("the connection failed (%(why)s)", why=error.code)
             mend = t("check that it can be reached from here")
         except SQLAlchemyError as error:
             kind_of = type(error).__name__

@@ -5,8 +5,8 @@ import re
 import smtplib
 import socket
 import ssl
-from collections.abc import Callable
-from contextlib import suppress
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 from email.header import Header
 from email.mime.base import MIMEBase
@@ -17,11 +17,11 @@ from typing import Literal, TypeVar
 
 from bot.channel import (
     ChannelError,
-    ChannelUnavailable,
     ChatUnreachable,
     NotConfigured,
     Notification,
     RateLimited,
+    convert_network_error,
 )
 from bot.config import split_sender
 
@@ -41,12 +41,18 @@ _UNKNOWN_STATUSES = ("5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10", "5.2.1")
 _UNKNOWN_WORDS = re.compile(r"user unknown|unknown user|no such (user|mailbox|recipient)")
 _NO_ROUTE = re.compile(r"unrouteable address|domain not found|null ?mx")
 
-OPERATORS = {
-    smtplib.SMTPAuthenticationError: "the server does not know SMTP_USER with SMTP_PASSWORD",
+OPERATORS: dict[type[smtplib.SMTPException], str] = {
+    smtplib.SMTPAuthenticationError: "the server refuses the login of SMTP_USER",
+    smtplib.SMTPConnectError: "the server refuses the connection",
+    smtplib.SMTPHeloError: "the server refuses the greeting",
+    smtplib.SMTPDataError: "the server refuses the message",
     smtplib.SMTPSenderRefused: "the server takes no mail from SMTP_SENDER",
-    smtplib.SMTPNotSupportedError: "the server has no such login or encryption: SMTP_SECURITY",
 }
-"""What to tell the operator about errors that the settings cause."""
+"""What to tell the operator about the step that has failed."""
+_NO_STARTTLS = "the server does not start encryption: SMTP_SECURITY"
+_NO_LOGIN = "the server offers no login by password: SMTP_USER, SMTP_SECURITY"
+_WRONG_PASSWORD_STATUS = "5.7.8"  # noqa: S105 - a status code
+"""Other refusals of a login may mean that the server takes no password at all."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -134,14 +140,15 @@ class Mail:
                     wire.quit()
         except smtplib.SMTPException as error:
             raise _convert_error(error) from None
-        except ssl.SSLEOFError:
-            raise ChannelUnavailable from None
-        except ssl.SSLError:
-            raise NotConfigured(
-                "no safe connection: SMTP_SECURITY, SMTP_PORT, certificate"
-            ) from None
-        except OSError:
-            raise ChannelUnavailable from None
+        except OSError as error:
+            failure = convert_network_error(error)
+            is_mismatch = isinstance(error, ssl.SSLError) and not isinstance(
+                error, ssl.SSLEOFError | ssl.SSLCertVerificationError
+            )
+            if is_mismatch:
+                words = f"no safe connection: SMTP_SECURITY, SMTP_PORT ({failure.code})"
+                raise NotConfigured(words) from None
+            raise failure from None
 
     def _connected(self) -> smtplib.SMTP:
         from bot.outbound_proxy import make_ssl_context
@@ -160,29 +167,46 @@ class Mail:
             wire = smtplib.SMTP(server.host, server.port, own_name, timeout=TIMEOUT)
         try:
             if server.security == "starttls":
-                wire.starttls(context=make_ssl_context())
+                with _report_failure_as(_NO_STARTTLS):
+                    wire.starttls(context=make_ssl_context())
             if server.user:
-                wire.login(server.user, server.password)
+                with _report_failure_as(_NO_LOGIN):
+                    wire.login(server.user, server.password)
         except BaseException:
             wire.close()
             raise
         return wire
 
 
-def _convert_error(error: smtplib.SMTPException) -> ChannelError:
+@contextmanager
+def _report_failure_as(words: str) -> Iterator[None]:
+    """Name a step for whose failure smtplib has no class of its own."""
+    try:
+        yield
+    except smtplib.SMTPException as error:
+        raise _convert_error(error, words) from None
+
+
+def _convert_error(
+    error: smtplib.SMTPException, fallback: str = "the server cannot take the message"
+) -> ChannelError:
     """Convert an SMTP error to a ChannelError, without its text, which may hold the address."""
     if isinstance(error, smtplib.SMTPRecipientsRefused):
         return _of_address(*next(iter(error.recipients.values())))
     if isinstance(error, smtplib.SMTPServerDisconnected):
-        return ChannelUnavailable()
-    if isinstance(error, smtplib.SMTPResponseException) and error.smtp_code in LATER:
-        return RateLimited(BUSY_SECONDS)
-    explanations = (words for kind, words in OPERATORS.items() if isinstance(error, kind))
-    message = next(explanations, "the server has refused a text")
-    if getattr(error, "smtp_code", 0) == LOGIN_NEEDED:
-        message = "the server wants a login or encryption first: SMTP_USER, SMTP_SECURITY"
-    if isinstance(error, smtplib.SMTPResponseException):
-        message += f" ({_name_codes(error.smtp_code, error.smtp_error)})"
+        return convert_network_error(error)
+
+    step = OPERATORS.get(type(error), fallback)
+    if not isinstance(error, smtplib.SMTPResponseException):
+        return NotConfigured(step)
+
+    if error.smtp_code == LOGIN_NEEDED:
+        step = "the server wants a login or encryption first: SMTP_USER, SMTP_SECURITY"
+    elif _find_status(error.smtp_error) == _WRONG_PASSWORD_STATUS:
+        step = "the server does not know SMTP_USER with SMTP_PASSWORD"
+    message = f"{step} ({_name_codes(error.smtp_code, error.smtp_error)})"
+    if error.smtp_code in LATER:
+        return RateLimited(BUSY_SECONDS, message)
     return NotConfigured(message)
 
 
@@ -192,7 +216,7 @@ def _of_address(code: int, words: bytes) -> ChannelError:
     Servers report their own faults at RCPT too, so only an unknown recipient is unreachable.
     """
     if code in LATER:
-        return RateLimited(BUSY_SECONDS)
+        return RateLimited(BUSY_SECONDS, f"recipient: {_name_codes(code, words)}")
     if _is_unknown_recipient(code, words):
         return ChatUnreachable()
     return NotConfigured(_describe_refusal(code, words))

@@ -12,6 +12,7 @@ from urllib.parse import urlsplit
 
 from bot.channel import (
     ChatUnreachable,
+    GatewayAnswered,
     NotConfigured,
     PushMessage,
     RateLimited,
@@ -30,6 +31,8 @@ KEPT_SECONDS = 4 * 24 * 3600
 BUSY_SECONDS = 60.0
 TOKEN_SECONDS = 6 * 3600
 """A token lasts twice as long. Apple asks for at most one new token an hour."""
+_OWN_STATUSES = (HTTPStatus.CREATED, HTTPStatus.GONE)
+"""Web Push has no envelope. A firewall has no use for these, so they count even on a web page."""
 _REASON = re.compile(r'"reason"\s*:\s*"([A-Za-z]{1,40})"')
 
 
@@ -64,6 +67,8 @@ class WebPusher:
         """Hand a message to its push service. May raise ChannelError."""
         import httpx
 
+        from bot.outbound_proxy import is_web_page
+
         if not is_known_endpoint(message.endpoint):
             raise ChatUnreachable
         body, headers = self._seal(message, key)
@@ -72,6 +77,8 @@ class WebPusher:
         except httpx.HTTPError as error:
             raise convert_network_error(error) from None
         status = answer.status_code
+        if answer.content and is_web_page(answer.headers) and status not in _OWN_STATUSES:
+            raise GatewayAnswered(status)
         if status in (HTTPStatus.NOT_FOUND, HTTPStatus.GONE):
             raise ChatUnreachable
         if status == HTTPStatus.TOO_MANY_REQUESTS or answer.is_server_error:

@@ -167,8 +167,8 @@ class NotificationSender:
         except NotConfigured as error:
             LOG.error("bells kind=%s: %s; see `thidua doctor`", kind.value, error.words)
             fault = error.words
-        except ChannelUnavailable:
-            pass
+        except ChannelUnavailable as error:
+            fault = error.code
         except Exception as error:  # noqa: BLE001 - one text must not hold up the others
             log_error("bells", error)
         else:

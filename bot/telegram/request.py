@@ -2,15 +2,16 @@
 
 import json
 from functools import lru_cache
+from http import HTTPStatus
 from typing import Any, cast
 
 import aiohttp
 from telegram.error import NetworkError, TimedOut
 from telegram.request import BaseRequest, RequestData
 
-from bot.channel import LARGEST_FILE, convert_network_error
+from bot.channel import LARGEST_FILE, GatewayAnswered, convert_network_error
 from bot.notifications.channel_traffic import CallLog
-from bot.outbound_proxy import find_proxy, make_ssl_context
+from bot.outbound_proxy import find_proxy, is_web_page, make_ssl_context
 from bot.telegram.error_reports import DIRECTIONS, name_call, note_answer
 from bot.telegram.payloads import reduce_result
 from models.shared.channel_status import CallError
@@ -87,7 +88,8 @@ class AiohttpRequest(BaseRequest):
         try:
             async with self._session.request(method, url, **options) as answer:
                 body = await _read(answer)
-        except (TimeoutError, aiohttp.ClientError, AnswerTooLargeError) as error:
+            _require_own_answer(method, answer, body)
+        except (TimeoutError, aiohttp.ClientError, AnswerTooLargeError, GatewayAnswered) as error:
             failure = CallError(call, convert_network_error(error).code)
             self._calls.note_error(failure, DIRECTIONS.get(call))
             if isinstance(error, TimeoutError):
@@ -96,6 +98,24 @@ class AiohttpRequest(BaseRequest):
             raise NetworkError(type(error).__name__) from error
         note_answer(self._calls, call, answer.status, body)
         return answer.status, body
+
+
+def _require_own_answer(method: str, answer: aiohttp.ClientResponse, body: bytes) -> None:
+    """Raise GatewayAnswered unless an answer is a file or has the Bot API's envelope.
+
+    The library goes by the status alone: to it, any 403 is a person who has blocked the bot.
+    """
+    is_ok = answer.status == HTTPStatus.OK
+    if method == "GET" and is_ok and not is_web_page(answer.headers):
+        return
+
+    try:
+        reply = json.loads(body.decode(errors="replace"))
+    except (ValueError, RecursionError):
+        reply = None
+    fields = {"ok", "result" if is_ok else "error_code"}
+    if not isinstance(reply, dict) or not fields <= reply.keys():
+        raise GatewayAnswered(answer.status)
 
 
 async def _read(answer: aiohttp.ClientResponse) -> bytes:

@@ -13,11 +13,17 @@ import httpx
 from sqlalchemy import delete
 from sqlmodel import Session, col
 
-from bot.channel import ChannelError, ChannelUnavailable, NotConfigured, convert_network_error
+from bot.channel import (
+    ChannelError,
+    ChannelUnavailable,
+    GatewayAnswered,
+    NotConfigured,
+    convert_network_error,
+)
 from bot.clock import Clock
 from bot.database import Database
 from bot.sending.outbox import LEASE, take_lease
-from bot.zalo.incoming_messages import get_json_path
+from bot.zalo.incoming_messages import get_json_path, read_json
 from models.shared.messaging_tables import Lease, ZaloToken
 
 RENEWING = "zalo-oa"
@@ -117,9 +123,12 @@ class Tokens:
         try:
             async with asyncio.timeout(ANSWERED_WITHIN):
                 answer = await self._wire.post(self._url, data=form, headers=headers)
-            reply = answer.json()
         except (httpx.HTTPError, TimeoutError, ValueError) as error:
             raise convert_network_error(error) from None
+
+        reply = read_json(answer.content)
+        if not isinstance(reply, dict):
+            raise GatewayAnswered(answer.status_code)
         if not (get_json_path(reply, "access_token") and get_json_path(reply, "refresh_token")):
             raise _explain_failure(answer.status_code, get_json_path(reply, "error"))
         until = self._clock() + timedelta(seconds=int(reply.get("expires_in", "90000")))
@@ -147,7 +156,8 @@ def _explain_failure(status: int, code: object) -> ChannelError:
     """Tell a renewal that the operator must repair from one that is worth another try."""
     is_passing = httpx.codes.is_server_error(status) or status == httpx.codes.TOO_MANY_REQUESTS
     if is_passing or code not in REFUSALS:
-        return ChannelUnavailable()
+        reason = code if isinstance(code, int) else f"HTTP {status}"
+        return ChannelUnavailable(code=f"token renewal: {reason}")
     if code in LOST_TOKEN:
         return NotConfigured(LOST)
     return NotConfigured(f"Zalo does not take ZALO_OA_APP_ID and ZALO_OA_SECRET (error {code})")

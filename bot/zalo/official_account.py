@@ -17,6 +17,7 @@ from bot.channel import (
     ChannelError,
     ChannelUnavailable,
     ConversationClosed,
+    GatewayAnswered,
     NotConfigured,
     Notification,
     QuotaExhausted,
@@ -164,13 +165,14 @@ class OfficialAccount:
         except httpx.HTTPError as error:
             raise convert_network_error(error) from None
         reply, self.clock_skew = read_json(answer.content), measure_clock_skew(answer)
-        if isinstance(reply, dict) and not reply.get("error"):
+        if not isinstance(reply, dict) or not isinstance(reply.get("error"), int):
+            raise GatewayAnswered(answer.status_code)
+
+        if not reply["error"]:
             self.calls.note_success(DIRECTIONS.get(path))
         else:
-            stops = None if get_json_path(reply, "error") in CLOSED else DIRECTIONS.get(path)
+            stops = None if reply["error"] in CLOSED else DIRECTIONS.get(path)
             self.calls.note_error(describe_reply(path, reply, answer.status_code), stops)
-        if not isinstance(reply, dict):
-            raise ChannelUnavailable
         return reply
 
     # -- incoming events ----------------------------------------------------------------------
@@ -278,7 +280,7 @@ def read_event(event: object) -> ZaloMessage | None:
 def _convert_error(reply: dict[str, Any]) -> ChannelError:
     """Convert an API error to a ChannelError, keeping only its code: its text may hold anything."""
     code = reply["error"]
-    known = ERRORS.get(code) if isinstance(code, int) else None
+    known = ERRORS.get(code)
     return known() if known else NotConfigured(f"Zalo answers with error {code!r:.10}")
 
 

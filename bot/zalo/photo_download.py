@@ -4,13 +4,21 @@ import re
 
 import httpx
 
-from bot.channel import LARGEST_FILE, ChannelUnavailable, MessageRejected, convert_network_error
+from bot.channel import (
+    LARGEST_FILE,
+    ChannelUnavailable,
+    GatewayAnswered,
+    MessageRejected,
+    convert_network_error,
+)
 from bot.notifications.channel_traffic import CallLog
+from bot.outbound_proxy import is_web_page
 from models.shared.channel_status import CallError
 from models.shared.refusals import FileTooLarge
 
-PICTURE_HOSTS = (".zdn.vn", ".zadn.vn", ".dlfl.vn")
+PICTURE_HOSTS = (".zdn.vn", ".zadn.vn", ".dlfl.vn", ".flchat.vn", ".dlmd.me")
 """Zalo's hosts of photos and documents."""
+MOST_REDIRECTS = 3
 _DOMAIN = re.compile(r"(https?)://(?:[\w-]+\.)*([a-z0-9-]{1,30}\.[a-z]{2,10})(?:[:/]|$)")
 
 
@@ -26,33 +34,47 @@ def is_picture_url(address: str) -> bool:
 
 
 async def fetch_photo(wire: httpx.AsyncClient, address: str, calls: CallLog | None = None) -> bytes:
-    """Download a photo from one of Zalo's picture hosts, following no redirect.
+    """Download a photo or a document from Zalo's hosts, which no redirect may leave.
 
     Raises ChannelUnavailable, MessageRejected, FileTooLarge.
     """
-    calls = calls or CallLog()
-    if not is_picture_url(address):
-        calls.note_error(CallError("download", f"unlisted host {_name_domain(address)}"))
-        raise MessageRejected
-    content, uncompressed = bytearray(), {"Accept-Encoding": "identity"}
     try:
-        async with wire.stream(
-            "GET", address, headers=uncompressed, follow_redirects=False
-        ) as response:
-            if response.status_code != httpx.codes.OK:
-                code = f"HTTP {response.status_code}"
-                if response.has_redirect_location:
-                    code += f" to {_name_domain(response.headers['location'])}"
-                calls.note_error(CallError("download", code))
-                raise ChannelUnavailable if response.is_server_error else MessageRejected
-            async for chunk in response.aiter_raw():
-                content += chunk
-                if len(content) > LARGEST_FILE:
-                    raise FileTooLarge(LARGEST_FILE >> 20)
-    except httpx.HTTPError as error:
-        failure = convert_network_error(error)
-        calls.note_error(CallError("download", failure.code))
-        raise failure from None
+        return await _follow_redirects(wire, address)
+    except (ChannelUnavailable, MessageRejected) as error:
+        if calls is not None:
+            calls.note_error(CallError("download", error.code))
+        raise
+
+
+async def _follow_redirects(wire: httpx.AsyncClient, address: str) -> bytes:
+    uncompressed = {"Accept-Encoding": "identity"}
+    for _ in range(MOST_REDIRECTS + 1):
+        if not is_picture_url(address):
+            raise MessageRejected(code=f"unlisted host {_name_domain(address)}")
+        try:
+            async with wire.stream(
+                "GET", address, headers=uncompressed, follow_redirects=False
+            ) as response:
+                if response.next_request is None:
+                    return await _read_file(response)
+                address = str(response.next_request.url)
+        except httpx.HTTPError as error:
+            raise convert_network_error(error) from None
+    raise MessageRejected(code="too many redirects")
+
+
+async def _read_file(response: httpx.Response) -> bytes:
+    if is_web_page(response.headers):
+        raise GatewayAnswered(response.status_code)
+    if response.status_code != httpx.codes.OK:
+        failure = ChannelUnavailable if response.is_server_error else MessageRejected
+        raise failure(code=f"HTTP {response.status_code}")
+
+    content = bytearray()
+    async for chunk in response.aiter_raw():
+        content += chunk
+        if len(content) > LARGEST_FILE:
+            raise FileTooLarge(LARGEST_FILE >> 20)
     return bytes(content)
 
 

@@ -47,6 +47,13 @@ class Quota:
         return pause
 
 
+def pause_sending(session: Session, kind: AddressKind, now: datetime, seconds: float) -> None:
+    """Pause sending without counting a refusal, so that it never ends as a spent quota."""
+    usage = lock_usage(session, kind, now)
+    if find_pause(session, kind, now) is None:
+        usage.paused_until = now + timedelta(seconds=seconds)
+
+
 def find_pause(session: Session, kind: AddressKind, now: datetime) -> timedelta | None:
     """Return how long sending is still paused; None if it is not, or the clock has stepped back."""
     usage = session.get(ZaloUsage, (kind.value, _name_month(now)))

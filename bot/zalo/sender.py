@@ -9,7 +9,7 @@ from bot.database import TRANSIENT, Database
 from bot.logs import log_error
 from bot.sending.paced_queue import PacedQueue, Urgency
 from bot.sending.styled_text import split_message
-from bot.zalo.quota import Quota, find_pause, record_accepted
+from bot.zalo.quota import Quota, find_pause, pause_sending, record_accepted
 from bot.zalo.text_menu import LONGEST
 from models.people.actions.channels.zalo_plan import report_refused_reply
 from models.people.tables import AddressKind
@@ -51,6 +51,12 @@ class ZaloSender:
         write, run = partial(self.messenger.write, address, text), self.database.run
         try:
             taken_at = await (write(bold) if bold else write())  # a script's may take no styles
+        except RateLimited as error:
+            if self.kind is AddressKind.ZALO_BOT:
+                await run(
+                    partial(pause_sending, kind=self.kind, now=self.clock(), seconds=error.seconds)
+                )
+            raise
         except QuotaExhausted:
             # An Official Account's code names the quota, which concerns only some recipients.
             back_off = partial(self.quota.back_off, kind=self.kind, now=self.clock())

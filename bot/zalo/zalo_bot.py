@@ -24,10 +24,12 @@ from bot.channel import (
     ChannelUnavailable,
     ChatUnreachable,
     ConversationClosed,
+    GatewayAnswered,
     MessageRejected,
     NotConfigured,
     Notification,
     QuotaExhausted,
+    RateLimited,
     convert_network_error,
 )
 from bot.database import TRANSIENT
@@ -73,6 +75,8 @@ NOTHING_NEW, NO_MORE_TESTS = 408, 426
 WEBHOOK_OK = "webhook.ok"
 REFUSED, NO_ANSWER = "Zalo refuses the address", "Zalo does not answer"
 TRIES = 4
+BUSY_SECONDS = 5.0
+"""How long sending rests after a web page with status 429, which tells nothing of the quota."""
 STORE_AGAIN_AFTER = 1.0
 NOTHING_TO_RETURN = (
     ("getUpdates", NOTHING_NEW),
@@ -178,11 +182,20 @@ class ZaloBot:
             raise failure from None
         reply, self.clock_skew = read_json(answer.content), measure_clock_skew(answer)
         code = _read_error_code(reply) or answer.status_code
+        # Zalo itself may end an empty poll with a bare status.
+        if not _has_envelope(reply) and (method, code) != ("getUpdates", NOTHING_NEW):
+            gateway = GatewayAnswered(answer.status_code)
+            self.calls.note_error(CallError(method, gateway.code), direction)
+            if answer.status_code == httpx.codes.TOO_MANY_REQUESTS:
+                raise RateLimited(BUSY_SECONDS, gateway.code)
+            raise gateway
+
         if get_json_path(reply, "ok") or (method, code) in NOTHING_TO_RETURN:
             self.calls.note_success(direction)
             return get_json_path(reply, "result")
-        # Without JSON the status is a proxy's, and says nothing about the token or the chat.
-        error = ERRORS.get(code if isinstance(reply, dict) else None, ChannelUnavailable)()
+
+        error = ERRORS.get(code, ChannelUnavailable)()
+        error.code = f"{method}: {code}"
         stops = None if isinstance(error, ChatUnreachable | ConversationClosed) else direction
         self.calls.note_error(describe_reply(method, reply, answer.status_code), stops)
         raise error
@@ -250,6 +263,8 @@ class ZaloBot:
                     "getUpdates", POLL_SECONDS + 10, timeout=f"{POLL_SECONDS}"
                 )
             except ChannelError as error:
+                # Zalo rejects polls once another program has set a webhook.
+                may_have_webhook |= isinstance(error, MessageRejected)
                 await self._rest(error, stop, waited=now() - began)
                 continue
             self._pause = FIRST_PAUSE
@@ -326,6 +341,11 @@ class ZaloBot:
             if name not in IGNORED and not (message and name in DOCUMENTED):
                 self.calls.note_error(describe_reply("update", event))
         return messages
+
+
+def _has_envelope(reply: object) -> bool:
+    """Say whether a reply has the form of Zalo's own."""
+    return get_json_path(reply, "ok") is not None or bool(_read_error_code(reply))
 
 
 def _read_error_code(reply: object) -> int:

@@ -490,7 +490,7 @@ def test_the_doctor_says_what_is_wrong_and_how_to_mend_it(place, monkeypatch):
     result = run("doctor")
 
     assert "✓ database: newest schema" in result.stdout
-    assert "✗ token: no answer" in result.stdout
+    assert "✗ token: the connection failed (connection: ECONNREFUSED)" in result.stdout
     assert DEFAULT_TOKEN not in result.output
 
     monkeypatch.setenv("DATABASE_URL", "mysql://x")

@@ -2,7 +2,6 @@
 
 import asyncio
 import json
-import ssl
 from datetime import timedelta
 from functools import partial
 
@@ -13,7 +12,7 @@ from hypothesis import strategies as st
 from starlette.responses import JSONResponse
 
 from bot.channel import ChannelError, MessageRejected
-from bot.commands.doctor import check_notifiers, examine_zalo_webhook, run_checks
+from bot.commands.doctor import examine_zalo_webhook, run_checks
 from bot.jobs.webhook_watch import store_receiving
 from bot.notifications.channel_traffic import CallLog
 from bot.outbound_proxy import measure_clock_skew
@@ -292,7 +291,7 @@ def test_telegrams_errors_are_told_apart_without_their_quotes(status, descriptio
 
 
 @pytest.mark.parametrize(
-    ("status", "code"), [(403, "HTTP 403"), (302, "HTTP 302 to https://*.cdn.example")]
+    ("status", "code"), [(403, "HTTP 403"), (302, "unlisted host https://*.cdn.example")]
 )
 async def test_a_photo_that_is_refused_or_has_moved_is_counted(status, code):
     response = httpx.Response(status, headers={"Location": "https://f1.cdn.example/lan.jpg?key=1"})
@@ -318,16 +317,15 @@ async def test_an_accounts_first_errors_are_explained_and_make_it_fail(
     assert read_proof(stage, "zalo-oa").send_failure.endswith(f": {code}")
 
 
-async def test_the_doctor_names_an_untrusted_certificate():
-    def refuse(_request):
-        raise httpx.ConnectError(TOKEN) from ssl.SSLCertVerificationError()
+async def test_a_gateways_json_is_no_delivery_by_an_account(stage, monkeypatch):
+    account = (await start(stage, AddressKind.ZALO_OA)).ours
+    firewall = httpx.MockTransport(lambda _: httpx.Response(403, json={"message": "blocked"}))
+    monkeypatch.setattr(account._wire, "_transport", firewall)
+    with pytest.raises(ChannelError):
+        await account.write("lan", "chào")
+    await stage.later(seconds=5)
 
-    bot = ZaloBot(TOKEN, "http://zalo", httpx.MockTransport(refuse))
-    (finding,) = await check_notifiers({AddressKind.ZALO_BOT: bot})
-    await bot.stop()
-
-    assert (finding.good, finding.said) == (False, "its certificate is not trusted here")
-    assert "office's root certificate in SSL_CERT_FILE" in finding.mend
+    assert read_proof(stage, "zalo-oa").send_failure.endswith(": gateway: HTTP 403")
 
 
 async def test_errors_are_counted_by_call_and_code_and_the_oldest_gives_way(either_stage):

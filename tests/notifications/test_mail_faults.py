@@ -5,7 +5,7 @@ import contextlib
 from datetime import UTC, datetime
 
 import pytest
-from aiosmtpd.smtp import SMTP
+from aiosmtpd.smtp import SMTP, AuthResult
 
 from bot.channel import ChatUnreachable, NotConfigured, Notification, RateLimited
 from bot.commands.status import status_lines
@@ -53,13 +53,13 @@ class Handler:
 
 
 @contextlib.asynccontextmanager
-async def mailing(handler, security="none", **options):
+async def mailing(handler, security="none", user="", **options):
     loop = asyncio.get_running_loop()
     server = await loop.create_server(lambda: SMTP(handler, hostname="mx", **options), "127.0.0.1")
     async with server:
         port = server.sockets[0].getsockname()[1]
         mail = Mail(
-            MailServer("127.0.0.1", port, "Thi đua <thidua@tinh.gov.vn>", security=security)
+            MailServer("127.0.0.1", port, "Thi đua <thidua@tinh.gov.vn>", user, "secret", security)
         )
         mail.pause = 0.0
         yield mail
@@ -96,6 +96,35 @@ async def test_only_an_unknown_recipient_ends_an_address(reply, trouble):
 async def test_the_check_finds_a_server_that_would_take_no_mail(handler, options, named):
     async with mailing(handler, **options) as mail:
         with pytest.raises(NotConfigured, match=named):
+            await mail.check_connection()
+
+
+@pytest.mark.parametrize(
+    ("codes", "said"),
+    [
+        ("535 5.7.8", "the server does not know SMTP_USER with SMTP_PASSWORD"),
+        ("535 5.7.139", "the server refuses the login of SMTP_USER"),
+        ("550 5.7.30", "the server refuses the login of SMTP_USER"),
+        ("534 5.7.9", "the server refuses the login of SMTP_USER"),
+    ],
+)
+async def test_a_refused_login_blames_the_password_only_if_the_server_does(codes, said):
+    def refuse(*_login):
+        return AuthResult(success=False, handled=False, message=f"{codes} not for {ADDRESS}")
+
+    async with mailing(Handler(), user="lan", authenticator=refuse, auth_require_tls=False) as mail:
+        with pytest.raises(NotConfigured) as raised:
+            await mail.check_connection()
+
+    assert raised.value.words == f"{said} ({codes})"
+
+
+@pytest.mark.parametrize(
+    "options", [{}, {"auth_require_tls": False, "auth_exclude_mechanism": ["LOGIN", "PLAIN"]}]
+)
+async def test_a_server_without_a_known_way_to_log_in_is_named(options):
+    async with mailing(Handler(), user="lan", **options) as mail:
+        with pytest.raises(NotConfigured, match="offers no login by password"):
             await mail.check_connection()
 
 

@@ -102,6 +102,8 @@ async def test_the_board_counts_a_browser_only_while_it_reports_what_it_shows(st
     [
         (Response(status_code=429, headers={"Retry-After": "120"}), "later"),
         (Response(status_code=503), "later"),
+        (Response("Blocked", 404, media_type="text/html"), "gateway: HTTP 404"),
+        (Response("Sign in", 200, media_type="text/html"), "gateway: HTTP 200"),
         (Response(status_code=403), "answers 403"),
         (Response(status_code=307, headers={"Location": "/fcm/send/other"}), "answers 307"),
     ],

@@ -4,12 +4,15 @@ import asyncio
 from datetime import timedelta
 from functools import partial
 
+import httpx
 import pytest
 
 from bot.channel import RateLimited
 from bot.sending.cards import HOLD
 from bot.sending.paced_queue import PacedQueue, Urgency
-from bot.zalo.quota import Quota, count_sent, find_pause, record_accepted
+from bot.zalo.quota import PAUSES, Quota, count_sent, find_pause, record_accepted
+from bot.zalo.sender import ZaloSender
+from bot.zalo.zalo_bot import ZaloBot
 from models.people.tables import AddressKind
 from tests.notifications.mail_helpers import opens_a_period
 from tests.voting.room import SparseSitting
@@ -114,3 +117,18 @@ async def test_every_message_takes_its_turn_with_the_urgency_of_its_kind(stage, 
     assert "đã ghi phiếu" in chat.last
     assert turns[-1] is Urgency.RECEIPT
     assert len(turns) == sum(not arrival.mine for arrival in zalo.platform.arrivals)
+
+
+async def test_a_429_as_html_pauses_the_queue_but_never_spends_the_quota(stage):
+    busy = httpx.MockTransport(lambda _: httpx.Response(429, html="Too many requests"))
+    bot = ZaloBot("1:a", "http://zalo", busy)
+    sender = ZaloSender(BOT, bot, stage.database, stage.clock, Quota())
+    pauses = []
+    for _ in range(len(PAUSES) + 1):
+        with pytest.raises(RateLimited):
+            await sender.write("lan", "Chào", ())
+        pauses.append(stage.do(partial(find_pause, kind=BOT, now=stage.clock())))
+        stage.clock.advance(max(PAUSES))
+    await bot.stop()
+
+    assert set(pauses) == {timedelta(seconds=5)}

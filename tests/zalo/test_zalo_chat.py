@@ -291,7 +291,7 @@ async def test_only_photos_are_fetched_and_only_from_zalos_picture_hosts(stage, 
     host.origin, host.redirects = origin, True
 
     assert (await chat.send("", picture())).startswith("⚠️")
-    assert len(host.requests) == 1
+    assert len(host.requests) == 4  # it redirects for ever
     assert not proven(stage)
 
 

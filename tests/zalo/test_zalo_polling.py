@@ -96,3 +96,13 @@ def test_the_bot_listens_again_ten_seconds_after_a_long_outage():
     run_in_simulated_time(write_after_outage())
 
     assert door.stored == ["A"]
+
+
+def test_a_webhook_that_another_program_sets_is_deleted_again():
+    async def set_foreign_webhook():
+        async with poll_without_queue(SlowDoorway(0)) as (platform, _):
+            platform.webhook = "https://other.example/hook"
+            await asyncio.sleep(45)
+            return platform.webhook, platform.open_polls
+
+    assert run_in_simulated_time(set_foreign_webhook()) == ("", 1)
