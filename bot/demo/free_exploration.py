@@ -104,9 +104,8 @@ def prepare_demo(
     database.do(lambda session: play_first_week(session, store, cast, now, rng))
     database.do(lambda session: play_year(session, store, cast))
     database.do(lambda session: queue_due_reminders(session, now))
-    # Mark the story's past messages as sent; only this Monday's digest is still to go out.
-    read = update(Letter).where(col(Letter.kind) != "week")
-    read = read.values(state=LetterState.SENT, sent_at=col(Letter.made_at))
+    # Mark the story's past messages as sent.
+    read = update(Letter).values(state=LetterState.SENT, sent_at=col(Letter.made_at))
     database.do(lambda session: session.execute(read))
     return cast
 

@@ -1,4 +1,4 @@
-"""Warns the operator and the heads when a channel sends and nothing comes back, or it is full."""
+"""Warns the operator when a channel sends and nothing comes back, or it is full."""
 
 from collections.abc import Collection
 from datetime import datetime, timedelta
@@ -13,7 +13,6 @@ from bot.logs import LOG, log_error
 from bot.sending.outbox import take_lease
 from handlers.home.silent_channel_view import describe_limit, describe_silence, write_operator_mail
 from handlers.i18n import Translator
-from models.people.actions.channels.silent_channels import warn_heads
 from models.people.actions.channels.zalo_plan import list_reported_limits
 from models.shared.channel_status import TrafficProof, list_silent_channels, record_warning
 
@@ -22,7 +21,7 @@ RUNS_EVERY = timedelta(hours=1)
 
 
 class SilenceAlarm:
-    """Each silence is told once: to heads by a letter, and to the operator by mail.
+    """Each silence is told once, to the operator by mail.
 
     `channels` are those that are set up. Without `mail` or the `operator`'s address, only the log,
     the administrator's pages and the commands say it.
@@ -44,7 +43,8 @@ class SilenceAlarm:
     async def warn(self) -> None:
         """Tell of every silent channel, again if the mail fails, and of the last hour's limits."""
         now = self._clock()
-        for channel, proof in (await self._database.run(partial(self._warn_heads, now))).items():
+        silent = await self._database.run(partial(self._claim_silent, now))
+        for channel, proof in silent.items():
             LOG.warning("channel=%s sends, but nothing comes back; see `thidua doctor`", channel)
             warning = describe_silence(channel, proof, self._t)
             key = f"silence-{channel}-{proof.unanswered_since:%Y%m%d%H%M%S}"
@@ -59,12 +59,10 @@ class SilenceAlarm:
         limits = list_reported_limits(session, now - RUNS_EVERY)
         return limits if limits and take_lease(session, LEASE_NAME, self._holder, now) else []
 
-    def _warn_heads(self, now: datetime, session: Session) -> dict[str, TrafficProof]:
+    def _claim_silent(self, now: datetime, session: Session) -> dict[str, TrafficProof]:
         silent = list_silent_channels(session, self._channels)
         if not silent or not take_lease(session, LEASE_NAME, self._holder, now):
             return {}
-        for channel, proof in silent.items():
-            warn_heads(session, channel, proof, now)
         return silent
 
     async def _mail_operator(self, warning: str, key: str, now: datetime) -> bool:

@@ -1,10 +1,9 @@
 """The warnings that a channel sends and nothing comes back, or that it has too many people."""
 
-from handlers.home.zalo_view import TRIAL_WORDS
 from handlers.i18n import N_, Translator
 from handlers.layout import Layout
 from handlers.navigation import home_button
-from handlers.screen import Screen, compose, join_lines
+from handlers.screen import Screen, compose
 from models.shared.channel_status import NEARLY_FULL, PLAN_PEOPLE, REPLY_REFUSED, TrafficProof
 
 CHANNEL_NAMES = {
@@ -26,22 +25,6 @@ def describe_silence(channel: str, proof: TrafficProof, t: Translator) -> str:
         channel=t(CHANNEL_NAMES[channel]),
         day=t.date(proof.unanswered_since) if proof.unanswered_since else "",
     ).unescape()
-
-
-def render_head_warning(channel: str, proof: TrafficProof, t: Translator) -> Screen:
-    """Ask the head to try the channel, and say what to do if it fails."""
-    layout = Layout(
-        t("Messages to the bot may not be arriving"),
-        body=join_lines(
-            describe_silence(channel, proof, t),
-            t(
-                "Perhaps nobody has written. To find out, send “%(words)s” to the bot there.",
-                words="/start" if channel == "telegram" else TRIAL_WORDS,
-            ),
-            t("If it does not answer, tell the administrator, and ask the units to use the page."),
-        ),
-    )
-    return compose(layout, ((home_button(t),),))
 
 
 def describe_limit(limit: str, t: Translator) -> str:

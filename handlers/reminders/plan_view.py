@@ -1,9 +1,8 @@
-"""Screens of the planned reminders, and the head's weekly summary."""
+"""Screens of the planned reminders."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from datetime import datetime
-from itertools import groupby
 
 from markupsafe import Markup
 
@@ -28,13 +27,11 @@ from handlers.screen import (
     join_lines,
     to_plain_text,
 )
-from handlers.year.calendar_words import describe_step_task, name_calendar_step
-from handlers.year.layout_parts import group, join_parts, make_rows
+from handlers.year.layout_parts import join_parts
 from models.people.tables import Office
-from models.reminders.plan import DutyGroup, PlanState, ReminderScope, SlotState, WeekState
+from models.reminders.plan import PlanState, ReminderScope, SlotState
 from models.reminders.rules.plan import Planned, hash_duty_subject
-from models.shared.duties import Duty, DutyKind
-from models.year.queries.calendar import MEETING_OF
+from models.shared.duties import Duty
 
 # -- reminder plan --------------------------------------------------------------------------------
 
@@ -201,100 +198,3 @@ def format_held_notice(t: Translator) -> Markup:
 def format_released_notice(t: Translator) -> Markup:
     """Say that the reminder will be sent after all."""
     return t("▶️ This reminder will go out as planned.")
-
-
-# -- week -----------------------------------------------------------------------------------------
-
-
-MAX_SECTION_LINES = 6
-"""How many lines a section of the summary shows; the others are counted."""
-
-
-def render_week_letter(
-    state: WeekState, late: datetime | None, now: datetime, t: Translator
-) -> Screen:
-    """Render the head's weekly summary: what is due, who is behind, what will be sent."""
-    due = [
-        *(_make_due_entry(pending, now, t) for pending in state.due),
-        *(
-            Entry(
-                name_calendar_step(step.step, t),
-                note=Markup("{} · {}").format(
-                    t.day(step.at, now),
-                    t("That is the day of the meeting; please send the invitation beforehand.")
-                    if step.step in MEETING_OF
-                    else describe_step_task(step.step, t),
-                ),
-            )
-            for step in state.steps
-        ),
-    ]
-    layout = Layout(
-        t("The cluster's work this week"),
-        context=state.desk.cluster_name,
-        due=t("From now until %(day)s", day=t.day(state.until, now)),
-        entries=(
-            *_group(t("Due this week"), due, t),
-            *_group(t("Behind"), [_make_behind_entry(pending, t) for pending in state.behind], t),
-            *_group(t("Reminders of this week"), [*_list_planned(state.planned, now, t)], t),
-        ),
-        footnote=t("Late reminder: it was to come at %(when)s.", when=t.moment(late))
-        if late
-        else "",
-    )
-    cluster_id = state.desk.cluster_id
-    rows = make_rows(
-        button(t("📨 The cluster's reminders"), "reminders.plan", cluster_id, style="primary"),
-        state.period_id is not None
-        and button(t("📊 Progress board"), "board.show", state.period_id, role="link"),
-    )
-    return compose(layout, rows)
-
-
-def _group(heading: str, entries: Sequence[Entry], t: Translator) -> Iterable[Entry]:
-    """Put the first entries under a heading, and count the others."""
-    yield from group(heading, entries[:MAX_SECTION_LINES])
-    if hidden := len(entries[MAX_SECTION_LINES:]):
-        yield Entry(t.n("And %(count)s more thing.", "And %(count)s more things.", hidden))
-
-
-def _make_due_entry(pending: DutyGroup, now: datetime, t: Translator) -> Entry:
-    note = format_moment(pending.duty.due_at, now, t)
-    if pending.duty.kind is not DutyKind.MEETING:
-        note = t.n(
-            "%(when)s · %(count)s unit has not finished",
-            "%(when)s · %(count)s units have not finished",
-            len(pending.units),
-            when=note,
-        )
-        note = Markup("{} · {}").format(note, _name_next_action(pending.duty, t))
-    return Entry(name_shared_duty(pending.duty, t), note=note)
-
-
-def _make_behind_entry(pending: DutyGroup, t: Translator) -> Entry:
-    units = join_unit_names(pending.units, t)
-    since = t("Overdue since %(when)s", when=t.moment(pending.duty.due_at))
-    note = Markup(" · ").join((units, since, _name_next_action(pending.duty, t)))
-    return Entry(name_shared_duty(pending.duty, t), note=note)
-
-
-def _name_next_action(duty: Duty, t: Translator) -> Markup:
-    return (
-        t("please urge them")
-        if duty.is_members
-        else t("please finish it, or remind whoever has it")
-    )
-
-
-def _list_planned(planned: Iterable[Planned], now: datetime, t: Translator) -> Iterable[Entry]:
-    """Yield an entry for each moment, since a person gets one message for several duties."""
-    for at, together in groupby(planned, key=lambda reminder: reminder.at):
-        reminders = list(together)
-        unheld = [reminder for reminder in reminders if not reminder.held]
-        names = dict.fromkeys(
-            name_shared_duty(reminder.duties[0], t) for reminder in unheld or reminders
-        )
-        people = frozenset[int]().union(*(reminder.own | reminder.desk for reminder in unheld))
-        reach = Status(t.n("%(count)s recipient", "%(count)s recipients", len(people)))
-        status = reach if unheld else _describe_hold(reminders[0], t)
-        yield Entry(format_moment(at, now, t), status=status, note=t.joined(names))

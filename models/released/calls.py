@@ -17,6 +17,7 @@ from models.honours.rules.honours import judge_unit
 from models.meetings.queries.meeting import ROLL_AFTER, ROLL_BEFORE
 from models.meetings.tables import Meeting
 from models.people.access import Actor
+from models.people.actions.channels.silent_channels import enqueue_channel_warning
 from models.people.actions.channels.zalo_group import _hash_codes
 from models.people.rules.unit_change import SHORT_NAME_LIMIT
 from models.people.tables import NotificationAddress
@@ -24,6 +25,7 @@ from models.scoring.actions.sheets.sheet import Saved, _answer, lock_sheet_for_e
 from models.scoring.queries.sheets.evidence import count_evidence, find_items_lacking_evidence
 from models.scoring.rules.score_column import list_columns
 from models.scoring.tables import Exchange, ExchangeKind
+from models.shared.channel_status import TrafficProof
 from models.shared.tables import select_columns
 from models.shared.topic_names import cluster_topic
 from models.voting.queries.minutes import NOBODY, Signatory
@@ -252,3 +254,8 @@ def list_unnamed_columns(rows: Sequence[FileRow]) -> Iterator[tuple[str, str]]:
     return (
         key for column in list_columns(rows) if not column.is_self_score for key in column.choice
     )
+
+
+def warn_heads(session: Session, channel: str, proof: TrafficProof, now: datetime) -> None:
+    """Write to each head whose people answer in a silent channel, once for each silence."""
+    enqueue_channel_warning(session, channel, f"{channel}:{proof.unanswered_since:%y%m%d%H%M}", now)

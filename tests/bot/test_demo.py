@@ -22,7 +22,6 @@ from tests.documents.sample_files import picture
 from tests.playground.judge import judge_calls
 from tests.stage import Phone, Stage
 
-DIGEST = "Công việc trong tuần"
 D_3 = "Kính nhắc: %s chưa nộp bảng tự chấm điểm Tổng kết năm 2026"
 BY_HAND = "📣 3 đơn vị cần được nhắc trực tiếp"
 """One unit has not joined. Two officers have a page alone, and here no mailbox or Zalo rings."""
@@ -107,8 +106,7 @@ async def the_right_four_of_eight_are_reminded(played):
         "Cần đôn đốc các đơn vị: Bảng tự chấm điểm Tổng kết năm 2026"
     ]
 
-    assert await to_next_reminder(played) == "16/11 09:00", "no digest: nothing falls due"
-    assert DIGEST not in {line for _, line in written_to(played)}
+    assert await to_next_reminder(played) == "16/11 09:00"
 
 
 async def the_heads_home_card_leads_to_the_whole_year(played):
@@ -129,7 +127,7 @@ async def the_heads_home_card_leads_to_the_whole_year(played):
 
 async def test_forwarded_to_three_days_before_the_deadline_the_right_four_are_reminded(played):
     """One start for both: the time is moved on last."""
-    assert {line for _, line in written_to(played)} == {DIGEST}, "nothing of the past rings"
+    assert written_to(played) == [], "nothing of the past rings"
 
     await the_heads_home_card_leads_to_the_whole_year(played)
     await the_provinces_wait_for_three_votes(played)

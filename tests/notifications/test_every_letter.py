@@ -3,7 +3,6 @@
 import re
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from datetime import timedelta
 
 import pytest
 from sqlmodel import col, select
@@ -18,7 +17,8 @@ from models.dossier.tables import Dossier
 from models.people.queries.members import unit_names
 from models.people.tables import Account, Person, Pin
 from models.shared.audit import Audit
-from models.shared.messaging_tables import ChannelProof, Letter
+from models.shared.channel_status import NEARLY_FULL
+from models.shared.messaging_tables import Letter
 from models.shared.refusals import Refusal
 from tests.authorization.play import WORDS
 from tests.authorization.scenarios import SCENARIOS
@@ -33,7 +33,7 @@ DATED = """
     invitation-soon meeting-cancelled meeting-cancelled-soon meeting-changed meeting-changed-soon
     meeting-observed meeting-observed-soon meeting-papers moved movement objected opened pass-on
     period-restored plan-made plan-moved registration remind reminder returned roll-open schedule
-    stage:opened-table stage:reopened time-asked time-declined time-granted timer-set week withdrawn
+    stage:opened-table stage:reopened time-asked time-declined time-granted timer-set withdrawn
     own-reminder units-reminder absence
 """
 """The letters that tell of a deadline or a meeting."""
@@ -53,6 +53,8 @@ UNDATED = """
     year-to-begin meeting-checkpoint consent-overdue
 """
 """The letters that need not name a date."""
+RETIRED = {"week"}
+"""Only earlier versions queue these, and they are dropped."""
 
 TOLD = r"Địa điểm: .+|Đơn vị mình đạt [\d,.]+ điểm"
 NOON = "2026-11-09T05:00:00+00:00"
@@ -73,9 +75,9 @@ UNQUEUED = {
         (1, "year-to-begin", {"cluster": 1, "year": 2027}),
     ],
     "troubles": [
-        (1, "barred channel-silent", {"cluster": 1, "chat": -1, "doubts": "telegram"}),
+        (1, "barred channel-silent", {"cluster": 1, "chat": -1, "limit": NEARLY_FULL}),
         (1, "missing unreachable wrong-pins", {"cluster": 1, "mandate": 3}),
-        (1, "pass-on week", {"cluster": 1, "people": [], "meant": "2026-11-17T01:00+00:00"}),
+        (1, "pass-on", {"cluster": 1, "people": [], "meant": "2026-11-17T01:00+00:00"}),
         (1, "dossier-answered", {"cluster": 1, "year": 2026, "why": WORDS, "number": ""}),
     ],
     "period": [
@@ -108,8 +110,6 @@ def play_troubles(play):
     def spoil(session):
         now = play.now
         session.exec(select(Account).filter_by(person_id=3)).one().unreachable_at = now
-        silence = {"unanswered_since": now - timedelta(days=60), "unanswered_days": 60}
-        session.add(ChannelProof(channel="telegram", sent_at=now, **silence))
         session.add(Audit(at=now, verb="barred", thing="chat:-1", new="write"))
         session.add(Pin(person_id=1, hashed="", made_at=now, browser_tries=5))
         session.add(
@@ -213,7 +213,7 @@ def wordings(tmp_path_factory):
 
 
 def test_every_kind_of_letter_is_worded(wordings):
-    assert {name.partition(":")[0] for name in wordings} == routing_tables.LETTERS.keys()
+    assert {name.partition(":")[0] for name in wordings} == routing_tables.LETTERS.keys() - RETIRED
 
 
 def test_every_kind_of_letter_is_declared_dated_or_undated(wordings):

@@ -20,12 +20,11 @@ from models.shared.channel_status import load_proof, record_traffic
 from models.shared.messaging_tables import Letter
 from tests.admin.clerk import Clerk, served
 from tests.notifications.mail_helpers import opens_a_period
-from tests.zalo.platforms import TOKEN, Chat, Group
+from tests.zalo.platforms import TOKEN, Chat
 from tests.zalo.zalo_chat_helpers import notified, start
 
 pytestmark = pytest.mark.telegram
 OPERATOR, HEAD = "it@tinh.gov.vn", "head@tinh.gov.vn"
-WARNING = "có thể không đến nơi"
 REFUSED = "không cho bot trả lời"
 SETTINGS = {"zalo_bot_token": TOKEN, "telegram_token": "1:a", "push_contact": OPERATOR}
 
@@ -91,7 +90,7 @@ async def warn(stage):
     await stage.later(seconds=GATHERED.seconds)
 
 
-async def test_when_zalo_falls_silent_head_and_operator_hear_of_it_by_mail(either_stage, tmp_path):
+async def test_when_zalo_falls_silent_only_the_operator_hears_of_it(either_stage, tmp_path):
     stage, server = either_stage, mail_server.LocalMailServer(either_stage.clock)
     chat = await (await start(stage)).join("Cục Thuế")
     head = stage.rows(Account)[0].person_id
@@ -102,11 +101,10 @@ async def test_when_zalo_falls_silent_head_and_operator_hear_of_it_by_mail(eithe
         await stage.later(hours=1)
         await warn(stage)
 
-    (to_head,), (to_operator,) = server.arrivals.of(HEAD), server.arrivals.of(OPERATOR)
-    assert WARNING in to_head.text
+    (to_operator,) = server.arrivals.of(OPERATOR)
     assert "Bot Zalo" in to_operator.text
     assert "12/11/2026" in to_operator.text
-    assert not any(WARNING in text for text in chat.received)
+    assert stage.rows(Letter, kind="channel-silent") == []
 
     config = Config(_env_file=None, **SETTINGS).placed(tmp_path)
     monitor = httpx.AsyncClient(transport=httpx.ASGITransport(monitor_app(stage.app, config)))
@@ -186,19 +184,6 @@ async def test_the_head_is_warned_once_near_the_plans_people(either_stage, month
     assert sum("sắp hết chỗ" in text for text in head.received) == warnings
 
 
-async def test_when_telegram_falls_silent_its_head_is_told_there_and_by_mail(stage):
-    server, head = mail_server.LocalMailServer(stage.clock), await stage.head()
-    person_id = stage.rows(Account)[0].person_id
-    await remind_in_vain(stage, person_id)
-    async with server.listening() as port:
-        await add_mail(stage, port, person_id)
-        await warn(stage)
-
-    assert WARNING in head.text
-    assert "/start" in head.text
-    assert WARNING in server.arrivals.of(HEAD)[0].text
-
-
 async def test_the_operators_mail_is_tried_again_until_it_has_left(stage):
     server = mail_server.LocalMailServer(stage.clock)
     send_on(stage, "zalo-bot", (-9, -6, -3, 0))
@@ -212,23 +197,3 @@ async def test_the_operators_mail_is_tried_again_until_it_has_left(stage):
         await warn(stage)
 
     assert len(server.arrivals.of(OPERATOR)) == 1
-
-
-async def test_only_a_head_whose_cluster_answers_there_is_told_of_a_channel_in_use(stage):
-    zalo, head = await start(stage), await stage.head()
-    await zalo.join("Kho bạc", agrees=False)
-    await stage.later(days=1)
-    send_on(stage, "zalo-bot", (0, 3, 6, 9))
-    send_on(stage, "zalo-oa", (0, 3, 6, 9))  # not set up any more
-    await warn(stage)
-
-    assert stage.rows(Letter, kind="channel-silent") == []
-
-    await Group(zalo).link(head)
-    send_on(stage, "zalo-bot", (12, 15, 18, 21))
-    await warn(stage)
-
-    assert [row.params["doubts"] for row in stage.rows(Letter, kind="channel-silent")] == [
-        "zalo-bot"
-    ]
-    assert "kiểm tra kết nối" in head.text

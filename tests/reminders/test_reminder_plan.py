@@ -1,20 +1,12 @@
 """Talks about what is to come: read it, hold it back, send it now; and the head's Monday."""
 
-from datetime import date
-
-from sqlalchemy import update
-from sqlmodel import select
-
-from models.people import access
 from models.people.outbox import enqueue_letters
-from models.people.tables import Account, OfficeTerm, Role
+from models.people.tables import Account, Role
 from models.reminders.rules.plan import hash_duty_subject
 from models.reminders.tables import ReminderHold
 from models.scoring.tables import PeriodCode
 from models.shared.audit import Audit
-from models.shared.dates import local_date
 from models.shared.messaging_tables import Letter, LetterState
-from models.year.actions.calendar import put_in_force
 from tests.remembered import remembered_conversation
 from tests.reminders.reminding_helpers import DUE_IN, reminded, until
 from tests.reminders.schedules_helpers import at_secretary, cluster_id
@@ -210,94 +202,10 @@ async def test_the_words_of_an_example_never_say_who_scores_whom(stage):
     assert "Chấm chéo (tên đơn vị)" in head.card
 
 
-# -- the head's week ----------------------------------------------------------------------------
-
-
-def weeks(phone):
-    return [text for text in phone.texts if "Công việc trong tuần" in text]
-
-
-async def test_on_monday_the_head_and_the_secretary_are_told_of_the_week(either_stage):
-    stage = either_stage
-    await at_secretary(stage)
-    head, officers = await begun(stage, days=DUE_IN - 3)
-    await until(stage, 13, 12)
-    await until(stage, 16, 8)
-
-    (text,) = weeks(head)
-    assert "Từ nay đến thứ Hai 23/11" in text
-    assert "Đến hạn trong tuần\nBảng tự chấm điểm" in text
-    assert "23:59 thứ Sáu 20/11 · 8 đơn vị chưa hoàn thành · đề nghị đôn đốc" in text
-    assert "Sẽ nhắc trong tuần\n09:00 thứ Ba 17/11 · " in text
-    assert "người nhận · Bảng tự chấm điểm" in text
-    assert "Nhắc muộn" not in text
-    assert len(weeks(officers[1])) == 1, "the secretary's unit"
-    assert weeks(officers[0]) == []
-
-    await until(stage, 23, 8)
-
-    assert len(weeks(head)) == 1, "who is behind is told by the reminders"
-
-    await head.tap("Lịch nhắc của cụm")
-
-    assert "Quá hạn 3 ngày" in head.card
-
-
-async def test_a_monday_that_was_slept_through_is_told_late(stage):
+async def test_no_weekly_digest_is_queued_and_one_from_an_earlier_version_is_dropped(stage):
     head, _ = await begun(stage, days=DUE_IN - 3)
-    await until(stage, 13, 12)
-    await until(stage, 16, 10, 1)
-
-    (text,) = weeks(head)
-    assert "Nhắc muộn: lời nhắc này lẽ ra gửi lúc 08:00 ngày 16/11/2026" in text
-
-
-async def test_a_week_with_nothing_in_it_is_not_told(stage):
-    head = await stage.head()
+    reader = stage.rows(Account, user_id=head.user_id)[0].person_id
+    stage.do(lambda session: enqueue_letters(session, stage.clock(), "week", "x", [reader]))
     await until(stage, 16, 8)
 
-    assert weeks(head) == []
-    assert stage.rows(Letter, kind="week", state=LetterState.DROPPED)
-
-
-async def test_a_person_who_is_no_longer_head_when_it_leaves_is_not_told(stage):
-    head, _ = await begun(stage, days=DUE_IN - 3)
-    me = person_id(stage, head)
-    await until(stage, 13, 12)
-    stage.do(_offices_end)
-    stage.do(
-        lambda session: enqueue_letters(session, stage.clock(), "week", "x", [me], **week_of(stage))
-    )
-    await until(stage, 16, 8)
-
-    assert weeks(head) == []
-    assert stage.rows(Letter, kind="week", state=LetterState.DROPPED)
-
-
-def person_id(stage, phone):
-    return stage.rows(Account, user_id=phone.user_id)[0].person_id
-
-
-def week_of(stage):
-    moment = stage.clock().isoformat()
-    return {"slot": moment, "meant": moment, "cluster": cluster_id(stage)}
-
-
-def _offices_end(session):
-    session.execute(update(OfficeTerm).values(to_on=date(2026, 4, 30)))
-
-
-async def test_the_calendars_steps_of_the_week_are_told_too(stage):
-    head, _ = await begun(stage)
-    await until(stage, 4, 9, month=12)
-    stage.do(lambda session: _in_force(stage, session))
-    await until(stage, 7, 8, month=12)
-
-    assert "Họp trù bị · thứ Năm 10/12 · Đây là ngày họp" in weeks(head)[-1]
-
-
-def _in_force(stage, session):
-    now = stage.clock()
-    account = session.exec(select(Account).where(Account.id == 1)).one()  # who joined first
-    me = access.load_person_as_actor(session, account.person_id, local_date(now))
-    put_in_force(session, me, me.seats[0].cluster_id, 2026, now)
+    assert [letter.state for letter in stage.rows(Letter, kind="week")] == [LetterState.DROPPED]

@@ -12,7 +12,7 @@ from models.shared.dates import local_date
 from tests.notifications.letters_helpers import DAY, make_template
 from tests.reminders.year_messages_helpers import Year, play_first_half, play_second_half
 
-ROUTINE = {"remind", "week", "pass-on"}
+ROUTINE = {"remind", "pass-on"}
 on_each_channel = pytest.mark.parametrize("channel", ["mail", "zalo", "telegram"])
 
 

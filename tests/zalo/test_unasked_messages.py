@@ -7,7 +7,6 @@ from models.meetings.actions.invitation_reply import InvitationAnswer
 from models.meetings.tables import Reply
 from models.people.actions.mandates import create_invitation
 from models.people.queries.members import list_representatives
-from models.shared.messaging_tables import Letter, LetterState
 from models.voting.actions.show_of_hands import enter_remaining_hands
 from models.voting.rules.motion import VotingForm
 from tests.meetings.meetings import TITLE, Gathering
@@ -154,14 +153,3 @@ async def test_the_head_hears_of_several_joinings_at_once(stage):
     (notice,) = head.received[before:]
     assert notice.startswith("2 người đã tham gia bằng lời mời của đồng chí")
     assert (notice.count("Kho bạc"), notice.count("Cục Thống kê")) == (1, 1)
-
-
-async def test_the_weekly_summary_stays_out_of_zalo_if_reminders_cover_it(stage):
-    (head,) = await join_without_page(stage, "Cục Thuế")
-    stage.open_period(DUE_IN - 3)
-    await until(stage, 13, 12)
-    await until(stage, 16, 8)
-    await notified(stage)
-
-    assert [letter.state for letter in stage.rows(Letter, kind="week")][-1] is LetterState.SENT
-    assert [text for text in head.received if "trong tuần" in text] == []

@@ -21,14 +21,11 @@ from models.reminders.actions.notifications import list_office_recipients
 from models.reminders.queries import is_due, load_snapshots
 from models.reminders.rules.group_reminders import plan_posts
 from models.reminders.rules.plan import (
-    DIGEST_OVER,
     Recipient,
     ReminderSnapshot,
-    digest_before,
     find_latest_reminders,
     find_next_check_time,
     find_step_to_pass_on,
-    list_digest_readers,
 )
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Alarm, Letter, LetterState
@@ -74,7 +71,7 @@ def queue_due_reminders(
     """Queue the due reminders of clusters whose alarm is due, and return how many clusters.
 
     Each person gets one letter, keyed by step and person, for the latest step since the cluster was
-    last checked. The head gets the weekly digest, and whom to tell by hand; a linked group
+    last checked. The head is told whom to remind by hand; a linked group
     gets its posts. Sent letters about finished duties are marked stale, and the next alarm is set.
     Several processes may run this at once, as each locks its own clusters. `but` excludes clusters,
     and `only` selects one.
@@ -96,7 +93,7 @@ def queue_due_reminders(
         if alarm.at <= now:  # skip the steps from before a duty arose by the passing of time
             since = max(since, alarm.at - timedelta.resolution)
         step = find_latest_reminders(book, since, now)
-        others += [*_digests(book, since, now), *_to_pass_on(book, since, now, step)]
+        others += _to_pass_on(book, since, now, step)
         for person, slot in step.items():
             due[person] = max(slot, due.get(person, slot))
         for post in plan_posts(book, since, now) if alarm.cluster_id in linked else ():
@@ -123,7 +120,7 @@ def _reminders(due: Mapping[Recipient, datetime], now: datetime) -> Iterable[dic
 def _merge_letters(
     reminders: Iterable[dict[str, Any]], others: Iterable[dict[str, Any]]
 ) -> list[dict[str, Any]]:
-    """Let a person's reminder replace her digest, and carry the list of whom to tell by hand.
+    """Let a person's reminder carry the list of whom to tell by hand.
 
     The carrier is a copy under the list's key, so the list is queued once, whether or not the
     reminder's own key is taken.
@@ -134,7 +131,7 @@ def _merge_letters(
         reminder = by_person.get(letter["person_id"])
         if reminder is None:
             letters.append(letter)
-        elif letter["kind"] == "pass-on":
+        else:
             params = {**reminder["params"], "pass_on": letter["params"]["cluster"]}
             letters.append(reminder | {"key": letter["key"], "params": params})
     return letters
@@ -147,15 +144,6 @@ def _rank_for_queue(letter: Mapping[str, Any]) -> tuple[bool, str]:
     """
     key = letter["key"]
     return not key.startswith("pass-on:"), key
-
-
-def _digests(book: ReminderSnapshot, since: datetime, now: datetime) -> Iterable[dict[str, Any]]:
-    slot = digest_before(now)
-    if not since < slot or now - slot > DIGEST_OVER:
-        return
-    for person in list_digest_readers(book, slot):
-        key = f"{book.cluster_id}:{slot.strftime(STAMP)}"
-        yield _letter("week", key, person, slot, now, cluster=book.cluster_id)
 
 
 def _to_pass_on(

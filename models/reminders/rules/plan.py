@@ -25,7 +25,7 @@ from models.reminders.rules.schedule import (
     list_reminder_times,
     next_after,
 )
-from models.shared.dates import ZONE, days_between, to_local_time, working_day_from
+from models.shared.dates import ZONE, days_between
 from models.shared.duties import Duty, DutyKind
 
 LATE = timedelta(hours=1)
@@ -34,9 +34,6 @@ JUST_TOLD = timedelta(hours=12)
 """No reminder is sent this soon after a duty arose, because everybody was just told."""
 JUST_TOLD_IF_CALM = timedelta(days=2)
 """The same for a calm step, whose deadline is far off."""
-DIGEST_HOUR = 8
-DIGEST_OVER = timedelta(days=2)
-"""A weekly digest that is delayed for longer than this is dropped."""
 FOREWARNED_FOR = timedelta(days=2)
 """How long after its step a forewarning is included in reminders of real duties."""
 AT_LEAST = timedelta(days=7)
@@ -298,56 +295,16 @@ def list_unreached(
 
 
 def find_next_check_time(book: ReminderSnapshot, now: datetime) -> datetime:
-    """Return when to check the cluster again: at its next slot, duty or digest, or in a week."""
+    """Return when to check the cluster again: at its next slot or duty, or in a week."""
     steps = [next_after(book.steps(duty, zone), now) for duty in book.duties for zone in book.zones]
     ahead = (at for at in (book.more_at, *steps) if at is not None and at > now)
-    return min([now + AT_LEAST, digest_after(now), *ahead])
+    return min([now + AT_LEAST, *ahead])
 
 
 def find_most_urgent_tone(items: Iterable[ReminderItem]) -> Tone:
     """Return the most urgent tone of these items, for a message about all of them."""
     order = list(Tone)
     return max((item.slot.tone for item in items), key=order.index, default=Tone.CALM)
-
-
-# -- the head's week --------------------------------------------------------------------------
-
-
-def digest_of_week(moment: datetime) -> datetime:
-    """Return the digest's time in the week of `moment`: 8:00 local on its first working day."""
-    today = to_local_time(moment).date()
-    monday = today - timedelta(days=today.weekday())
-    first = working_day_from(monday)
-    day = to_local_time(moment).replace(hour=DIGEST_HOUR, minute=0, second=0, microsecond=0)
-    return (day + (first - today)).astimezone(moment.tzinfo)
-
-
-def digest_before(now: datetime) -> datetime:
-    """Return the time of the latest weekly digest at or before `now`."""
-    this = digest_of_week(now)
-    return this if this <= now else digest_of_week(now - timedelta(days=7))
-
-
-def digest_after(now: datetime) -> datetime:
-    """Return the time of the next weekly digest after `now`."""
-    this = digest_of_week(now)
-    return this if this > now else digest_of_week(now + timedelta(days=7))
-
-
-def list_digest_readers(book: ReminderSnapshot, digest: datetime) -> list[Recipient]:
-    """List the head's and secretary's people who get no other routine message on a digest's day."""
-    reminded = set[int]()
-    for duty in book.duties:
-        for slot in (slot for zone in book.zones for slot in book.steps(duty, zone)):
-            if days_between(digest, slot.at) or _is_over(duty, slot.at):
-                continue
-            if find_step_to_pass_on(
-                replace(book, duties=(duty,)), slot.at - timedelta.resolution, slot.at
-            ):
-                return []
-            reminded |= {person.person_id for person, _own in book.addressed(duty, slot)}
-    desk = (person for person in book.people if person.unit_id in book.desk)
-    return [person for person in desk if person.person_id not in reminded]
 
 
 def sort_by_urgency(items: Iterable[ReminderItem], now: datetime) -> list[ReminderItem]:

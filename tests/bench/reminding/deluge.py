@@ -12,7 +12,6 @@ from bot.clock import system_clock
 from bot.database import Database
 from models.people.tables import Account
 from models.reminders.actions.due_reminders import set_alarms
-from models.reminders.rules.plan import digest_before
 from models.shared.messaging_tables import Alarm
 from tests.bench import programs
 from tests.bench.clients.wire import Wire
@@ -48,8 +47,7 @@ def fill(database, people):
         due = day_end(now.date() + timedelta(days=3))
         open_everywhere(country, session, now - timedelta(days=20), due)
         set_alarms(session, now)
-        # Steps since then ring; the week's digest does not.
-        since = max(digest_before(now), now - timedelta(days=14)) + timedelta(seconds=1)
+        since = now - timedelta(days=14)
         session.execute(update(Alarm).values(ran_until=since, at=since))
 
     database.do(work)

@@ -1,4 +1,4 @@
-"""A person's reminders and digests in a year: `python -m tests.bench.reminding.messages`."""
+"""A person's reminders in a year: `python -m tests.bench.reminding.messages`."""
 
 import tempfile
 from collections import Counter, defaultdict

@@ -25,7 +25,7 @@ CLUSTERS = 3000
 OPENED = datetime(2026, 10, 19, 3, tzinfo=UTC)
 DUE = day_end(datetime(2026, 11, 20, tzinfo=UTC).date())
 NINE = datetime(2026, 11, 17, 2, tzinfo=UTC)
-"""9:00 in Vietnam on the third day before the deadline: a Tuesday, no digest."""
+"""9:00 in Vietnam on the third day before the deadline: a Tuesday."""
 
 
 def open_everywhere(country, session, opened=OPENED, due=DUE):

@@ -22,7 +22,6 @@ from bot.sending.outbox import (
     release_held_letters,
 )
 from models.people.actions.channels.reachability import mark_unreachable
-from models.reminders.actions import due_reminders
 from models.reminders.actions.due_reminders import queue_due_reminders, set_alarms
 from models.shared.messaging_tables import Alarm, Letter, LetterState
 from tests.bench.reminding.year_events import Year
@@ -287,7 +286,7 @@ WHOLE = (datetime(2026, 1, 5, tzinfo=UTC), datetime(2027, 1, 5, tzinfo=UTC))
 
 
 def measure(template, folder, provinces=63, clusters=20):
-    """The whole year for everybody; heads' weekly digests and edits are left to the small one."""
+    """The whole year for everybody; edits are left to the small one."""
     url = template.copy(folder)
     outages = moments_off(
         Random(2),  # noqa: S311 - the same each time
@@ -298,7 +297,6 @@ def measure(template, folder, provinces=63, clusters=20):
             *[timedelta(hours=hours) for hours in (3, 7, 14, 30)],
         ],
     )
-    real, due_reminders._digests = due_reminders._digests, lambda *_: ()
     try:
         run = Run(
             url, provinces, clusters, *WHOLE, outages=outages, habits=(0.95, 0.004), mends=False
@@ -308,5 +306,4 @@ def measure(template, folder, provinces=63, clusters=20):
             raise RuntimeError(f"the reminders that were due were not sent: {findings}")
         return findings
     finally:
-        due_reminders._digests = real
         template.drop(url)

@@ -6,7 +6,6 @@ import pytest
 
 from models.reminders.rules.plan import (
     ReminderItem,
-    list_digest_readers,
     list_reminder_items,
     sort_by_urgency,
 )
@@ -65,8 +64,3 @@ def test_a_right_leads_only_if_it_ends_on_an_earlier_day_than_a_required_task(da
     items = [ReminderItem(duty, slot, own=True) for duty in duties]
 
     assert sort_by_urgency(items, at(13, 9))[0].duty.thing == first
-
-
-def test_the_weekly_summary_gives_way_to_a_reminder_of_the_same_day():
-    assert list_digest_readers(book(sheet(UNIT)), at(9, 8)) == [HEAD_OFFICER]
-    assert list_digest_readers(book(sheet(UNIT, at(9, 17))), at(9, 8)) == []

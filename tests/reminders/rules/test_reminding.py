@@ -1,7 +1,7 @@
 """Who is reminded of what, with plain values: no database, no words."""
 
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
 import pytest
 from hypothesis import given
@@ -9,8 +9,6 @@ from hypothesis import strategies as st
 
 from models.reminders.rules.plan import (
     ReminderSnapshot,
-    digest_after,
-    digest_before,
     find_latest_reminders,
     find_most_urgent_tone,
     find_next_check_time,
@@ -186,12 +184,6 @@ def test_the_next_look_is_never_after_the_next_step(minutes):
     assert (
         now < find_next_check_time(cluster_book, now) <= min([now + timedelta(days=7), *following])
     )
-
-
-def test_the_week_is_summed_up_on_its_first_working_day():
-    assert digest_after(at(9, 7)) == at(9, 8)
-    assert digest_before(at(9, 9)) == at(9, 8)
-    assert digest_after(datetime(2027, 2, 8, tzinfo=UTC)) == datetime(2027, 2, 11, 1, tzinfo=UTC)
 
 
 def test_a_weekly_sheet_has_one_reminder():

@@ -1,4 +1,4 @@
-"""Tell the heads that a channel which their clusters work in has fallen silent or is full."""
+"""Tell the heads that a channel which their clusters work in is full."""
 
 from datetime import date, datetime
 
@@ -8,20 +8,14 @@ from models.people.outbox import enqueue_daytime_letters
 from models.people.queries.members import office_people
 from models.people.queries.zalo_consent import ZALO_KINDS
 from models.people.tables import Account, AddressKind, Mandate, NotificationAddress, valid_on
-from models.shared.channel_status import TrafficProof
 from models.shared.dates import local_date
 from models.shared.messaging_tables import ZaloGroup
-
-
-def warn_heads(session: Session, channel: str, proof: TrafficProof, now: datetime) -> None:
-    """Write to each head whose people answer in a silent channel, once for each silence."""
-    enqueue_channel_warning(session, channel, f"{channel}:{proof.unanswered_since:%y%m%d%H%M}", now)
 
 
 def enqueue_channel_warning(
     session: Session, channel: str, key: str, now: datetime, limit: str = ""
 ) -> None:
-    """Warn each head whose people answer in a channel of its silence, or else of a `limit`.
+    """Warn each head whose people answer in a channel that it has reached a `limit`.
 
     A cluster that is only reminded there loses nothing, so its head is left alone.
     """
