@@ -1,7 +1,7 @@
 """Replies to a named vote.
 
 A code casts it at any time. A choice's own words cast a first vote if they can mean nothing else,
-and “đổi sang …” changes one. Any other text is told what stands, and which code to send.
+and “đổi sang …” changes one. Any other text is told what stands, and gets the question again.
 """
 
 import re
@@ -17,15 +17,16 @@ from bot.zalo.meeting_questions import ask_next_question
 from bot.zalo.question_codes import find_codes, is_code, read_vote
 from bot.zalo.stored_prompt import Prompt
 from handlers.route import pack
-from handlers.screen import Screen, join_paragraphs
+from handlers.screen import Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
 from handlers.voting.casting.ballot import resume_ballot, show_ballot
 from handlers.voting.casting.coded_ballot import Choices, CodedBallot
-from models.people.refusals import LateReply
+from models.people.refusals import LateReply, NoSuchChoice
 from models.shared.messaging_tables import Card
 from models.voting.queries.asked_votes import list_asked_votes
 from models.voting.queries.ballot import BallotState, ballot_state
 from models.voting.rules import typed_choice
+from models.voting.rules.coded_choice import find_named_title, only_states_codes
 from models.voting.rules.motion import Method, VotingForm
 
 _LONGEST = 120
@@ -39,6 +40,10 @@ class BallotReply:
         self._turn, self._text = replace(turn, text=event.text), event.text
         self._sent_at, self._card = event.sent_at, card
         self._prompt = Prompt.from_stored(card.screen)
+        questions = self._prompt.questions
+        self._codes = [
+            code for code in find_codes(event.text, questions) if questions[code[1].upper()].vote
+        ]
         asked = list_asked_votes(turn.session, turn.me, turn.now)
         self._asked = [ballot_state(turn.session, turn.me, number, turn.now) for number in asked]
         running = [state for state in self._asked if state.takes(turn.now)]
@@ -60,29 +65,64 @@ class BallotReply:
 
     def explain_no_vote(self, reply: Screen | None) -> Screen | None:
         """Add what stands to the reply that a text at a ballot has got, or give it as the reply."""
-        ballot = self._shown
-        if ballot is None or not self._card.route.startswith("ballot."):
+        is_at_ballot = self._shown and self._card.route.startswith("ballot.")
+        if not (is_at_ballot or (self._codes and not self._card.asks)):
             return reply
+        ballot = self._find_named_ballot() or self._shown
+        if ballot is None:
+            return reply
+
         if reply is None or (reply.route == self._card.route and not reply.notice):
-            return self._advise(ballot, ())
-        is_open = ballot.letter and not ballot.line.voted
-        return reply.with_notice(ballot.point_to_codes()) if is_open else reply
+            return self._ask_again(ballot)
+        may_be_vote = ballot.letter and (self._codes or not ballot.line.voted)
+        return reply.with_notice(ballot.point_to_codes()) if may_be_vote else reply
+
+    def answer_group_message(self) -> Screen | None:
+        """Put the ballot to somebody who has sent its code in the group; None without a code."""
+        if not self._codes or self._is_other_matter():
+            return None
+
+        ballot = self._load_coded_ballot(self._codes[0][1].upper())
+        warning = self._turn.t("A code that is sent in the group does not count. Please vote here.")
+        numbers = [int(code[2]) for code in self._codes]
+        mentioned = [key for number, key in enumerate(ballot.labels, 1) if number in numbers]
+        return self._reply(ballot, join_lines(warning, ballot.ask_again(mentioned)))
 
     def _serve_codes(self) -> Screen | None:
-        text, questions = self._text, self._prompt.questions
-        codes = [code for code in find_codes(text, questions) if questions[code[1].upper()].vote]
-        if not codes or len(text) > _LONGEST or ":" in text[: codes[0].start()]:
+        if not self._codes:
             return None
-        chosen = []
-        for letter in dict.fromkeys(code[1].upper() for code in codes):
-            ballot = self._load_ballot(questions[letter].answers[0])
-            numbers = [int(code[2]) for code in codes if code[1].upper() == letter]
+
+        try:
+            chosen = self._read_codes()
+        except NoSuchChoice:
+            if self._is_other_matter():
+                return None
+            raise
+
+        spans = [code.span() for code in self._codes]
+        if all(
+            only_states_codes(self._text, spans, ballot.labels, choices, ballot.load_unit_names())
+            for ballot, choices in chosen
+        ):
+            return self._cast(chosen)
+        if self._card.asks or self._is_other_matter():
+            return None
+        questions = join_paragraphs(*(ballot.ask_again() for ballot, _ in chosen))
+        return self._reply(chosen[0][0], questions)
+
+    def _read_codes(self) -> list[tuple[CodedBallot, Choices]]:
+        """Return each ballot whose codes the text has, with their choices. Raises NoSuchChoice."""
+        chosen: list[tuple[CodedBallot, Choices]] = []
+        for letter in dict.fromkeys(code[1].upper() for code in self._codes):
+            ballot = self._load_coded_ballot(letter)
+            numbers = [int(code[2]) for code in self._codes if code[1].upper() == letter]
             chosen.append((ballot, ballot.read_numbers(numbers)))
-        ballot, choices = chosen[-1]
-        spans = [code.span() for code in codes]
-        if not typed_choice.only_states_codes(text, spans, ballot.labels, choices):
-            return None if self._card.asks else self._advise(ballot, choices[-ballot.state.seats :])
-        return self._cast(chosen)
+        return chosen
+
+    def _is_other_matter(self) -> bool:
+        """Say whether a text may hold a code by chance, as “thông báo: họp ở P2” does."""
+        lead_in = self._text[: self._codes[0].start()]
+        return bool(lead_in) and (len(self._text) > _LONGEST or ":" in lead_in)
 
     def _serve_held_letters(self) -> Screen | None:
         """Cast `B` or `A C D` on a ballot of 0.6.0 or older, which gave its options letters."""
@@ -97,7 +137,7 @@ class BallotReply:
         names = [label.removeprefix("☑️ ").rstrip("…") for _, label in options]
         keys = [typed_choice.read_whole_choice(name, ballot.labels) for name in names]
         choices = [key for key in dict.fromkeys(keys) if key is not None]
-        return self._advise(ballot, ()) if None in keys else self._cast([(ballot, choices)])
+        return self._ask_again(ballot) if None in keys else self._cast([(ballot, choices)])
 
     def _serve_words(self, was_read: bool) -> Screen | None:
         text, answer = self._text, read_answer(self._text)
@@ -115,13 +155,23 @@ class BallotReply:
         named.sort(key=lambda x: not (x[0].line.voted if is_change else x[0].is_shown))
         for ballot, choices in named:
             if ballot.is_shown or not (answer and ballot.line.voted):
-                return self._advise(ballot, choices)
+                return self._ask_again(ballot, choices)
         if self._shown is None or not self._card.route.startswith("ballot."):
             return None
-        guess = typed_choice.guess_choices(text, self._shown.labels)
-        if guess or answer or typed_choice.is_retraction(text):
-            return self._advise(self._shown, guess)
+        ballot = self._find_named_ballot() or self._shown
+        mentioned = typed_choice.guess_choices(text, ballot.labels)
+        if mentioned or answer or typed_choice.is_retraction(text):
+            return self._ask_again(ballot, mentioned)
         return None
+
+    def _find_named_ballot(self) -> CodedBallot | None:
+        """Find the ballot that the text names by a code, or by words of its question."""
+        letters = {code[1].upper() for code in self._codes}
+        for ballot in self._ballots:
+            if ballot.letter in letters:
+                return ballot
+        index = find_named_title(self._text, [ballot.state.title for ballot in self._ballots])
+        return None if index is None else self._ballots[index]
 
     def _is_certain(self, ballot: CodedBallot, choices: Choices, *, is_change: bool) -> bool:
         """Say whether words that name a choice of only this vote can mean nothing else."""
@@ -132,6 +182,9 @@ class BallotReply:
         others = (x for x in self._asked if x.motion_id != ballot.state.motion_id)
         is_only_question = all(line.voted for state in others for line in state.mine)
         return ballot.is_shown and is_only_question and not is_change
+
+    def _load_coded_ballot(self, letter: str) -> CodedBallot:
+        return self._load_ballot(self._prompt.questions[letter].answers[0])
 
     def _load_ballot(self, route: str) -> CodedBallot:
         turn, (motion_id, unit_id) = self._turn, read_vote(route) or (0, 0)
@@ -166,14 +219,15 @@ class BallotReply:
         screen = replace(place.with_notice(receipts), is_redrawn=True)
         return ask_next_question(turn, pack("ballot.show", *vote), screen, self._prompt.waiting)
 
-    def _advise(self, ballot: CodedBallot, guess: Choices) -> Screen:
-        shown_guess = () if self._is_beside_secret else guess  # it may be the secret choice
-        return self._reply(ballot, ballot.advise(shown_guess))
+    def _ask_again(self, ballot: CodedBallot, mentioned: Choices = ()) -> Screen:
+        if self._is_beside_secret:  # the reply must not depend on what may be a secret choice
+            mentioned = ()
+        return self._reply(ballot, ballot.ask_again(mentioned))
 
-    def _reply(self, ballot: CodedBallot, advice: Markup) -> Screen:
-        """Put advice on the screen that she is at, or on the ballot if she lacks its codes."""
+    def _reply(self, ballot: CodedBallot, notice: Markup) -> Screen:
+        """Put a notice on the screen that she is at, or on the ballot if she lacks its codes."""
         if ballot.letter:
             place = render_card_route(self._turn, self._card)
-            return replace(place.with_notice(advice), is_redrawn=True)
+            return replace(place.with_notice(notice), is_redrawn=True)
         vote = (ballot.state.motion_id, ballot.line.unit_id)
-        return resume_ballot(replace(self._turn, kept={}), *vote).with_notice(advice)
+        return resume_ballot(replace(self._turn, kept={}), *vote).with_notice(notice)

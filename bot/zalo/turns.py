@@ -99,6 +99,9 @@ def handle_message(
         return _press_button(turn, event, card, route, "")
     elif event.kind == "text" and not event.from_group:
         return _serve_text(turn, event, card, prompt, reading * READINGS)
+    elif event.kind == "text" and turn.person:
+        ballot = BallotReply(turn, event, card).answer_group_message()
+        return ballot or handle_event(turn, event, card).screen
     return handle_event(turn, event, card).screen
 
 

@@ -25,6 +25,7 @@ from tests.zalo.vote_helpers import (
 from tests.zalo.zalo_chat_helpers import answered, at_first_item, notified
 
 LATE, NOT_COUNTED = "câu hỏi trước", "Chưa tính là phiếu"
+CODES = ["P1. Đồng ý", "P2. Không đồng ý", "P3. Không có ý kiến"]
 
 
 async def count_with_the_others(sitting, motion):
@@ -52,9 +53,12 @@ async def test_a_code_casts_and_changes_a_vote_and_the_receipt_begins_with_the_c
 
     await voter.send("à mà 1 triệu thì đồng ý")
 
-    assert voter.last == (
-        "Phiếu vẫn là Không đồng ý. Phiếu không ghi được điều kiện. Nhắn P1 để chọn Đồng ý."
-    )
+    assert voter.last.splitlines() == [
+        "Phiếu vẫn là Không đồng ý. Phiếu không ghi được điều kiện.",
+        PLAN,
+        *CODES,
+        "Muốn đổi, nhắn mã khác.",
+    ]
     assert (list_votes(either_stage), list_doubted(either_stage)) == ({motion: ["no"]}, [motion])
 
     await voter.send("nhầm, P1 ạ")
@@ -70,6 +74,33 @@ async def test_a_code_with_a_doubt_or_without_a_choice_casts_nothing(stage):
         assert NOT_COUNTED in await voter.send(text), text
     for text in ("P4", "P0", "A"):
         assert "P3. Không có ý kiến" in await voter.send(text), text
+    assert list_votes(stage) == {}
+
+
+async def test_a_code_is_cast_beside_the_units_name_and_before_a_long_reason(stage):
+    voter, sitting = await seat_voter(stage)
+    motion = await call_vote(sitting)
+    for text, mark in (
+        ("Thống nhất", "yes"),
+        ("Kho bạc: P3 ạ", "abstain"),
+        ("Dạ bên em chọn P2 vì " + "kinh phí năm nay đã phân bổ hết, " * 5, "no"),
+    ):
+        assert (await voter.send(text)).startswith("✅")
+        assert list_votes(stage) == {motion: [mark]}
+
+
+async def test_a_doubt_gets_the_question_that_it_names_with_all_codes_and_no_advice(stage):
+    voter, sitting = await seat_voter(stage)
+    await call_vote(sitting, "Tổ chức hội thao?")
+    await call_vote(sitting)
+
+    for text in ("P1 không đồng ý", "hội thao thì đồng ý", "Hải quan chọn P1"):
+        assert (await voter.send(text)).splitlines() == [
+            f"{NOT_COUNTED}.",
+            "Tổ chức hội thao?",
+            *CODES,
+            "Để biểu quyết, đồng chí chỉ nhắn mã mình chọn.",
+        ]
     assert list_votes(stage) == {}
 
 
@@ -192,7 +223,7 @@ async def test_several_seats_take_their_codes_in_one_message(stage):
     assert NOT_COUNTED in await voter.send("P1 P2 P3")
     assert NOT_COUNTED in await voter.send("P1 P5")
     assert "Mới chọn 1" in await voter.send("P1")
-    assert "Nhắn P1 P3 để chọn" in await voter.send("P3")
+    assert "nhắn “đổi sang”" in await voter.send("P3")
     assert (list_votes(stage), list_doubted(stage)) == ({motion: ["o1"]}, [motion])
 
     await voter.send("đổi sang P3")
@@ -226,14 +257,14 @@ async def test_own_words_cast_a_first_vote_and_only_a_plain_change_changes_it(st
     voter, sitting = await seat_voter(stage)
     motion = await call_vote(sitting, **choose_among(PLACES))
 
-    assert "Nhắn P2 để chọn Sầm Sơn" in await voter.send("2")
+    assert "P2. Sầm Sơn\nP3. Cửa Lò" in await voter.send("2")
     assert NOT_COUNTED in await voter.send("Sầm Sơn thì tôi bận")
     assert NOT_COUNTED in await voter.send("khoan, để tôi xem lại đã")
     assert list_votes(stage) == {}
 
     await voter.send("Dạ, sầm sơn ạ")
 
-    assert "Nhắn P3 để chọn Cửa Lò" in await voter.send("Cửa Lò")
+    assert "Phiếu vẫn là Sầm Sơn" in await voter.send("Cửa Lò")
     assert list_votes(stage) == {motion: ["o2"]}
 
     await voter.send("đổi sang Hạ Long")

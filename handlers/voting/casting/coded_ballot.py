@@ -5,14 +5,16 @@ from dataclasses import dataclass
 
 from markupsafe import Markup
 
-from handlers.screen import join_lines
+from handlers.screen import join_lines, shorten_names
 from handlers.turn import Turn
 from handlers.voting.casting.choice import map_choice_labels
 from handlers.voting.casting.choice_view import NONE
 from handlers.voting.casting.vote_list_and_receipt_view import describe_motion, format_ballot_choice
+from models.people.queries.members import unit_names
 from models.people.refusals import NoSuchChoice
 from models.voting.actions.casting import cast_vote, flag_doubted_vote
 from models.voting.queries.ballot import BallotState, RollLine
+from models.voting.queries.motion import check_casting
 from models.voting.rules.motion import Method, is_valid
 from models.voting.rules.typed_choice import is_acknowledgement, is_retraction, states_condition
 
@@ -37,6 +39,11 @@ class CodedBallot:
         """The words of each choice by its key, in the order of the codes."""
         return map_choice_labels(self.state, self.turn.t)
 
+    def load_unit_names(self) -> tuple[str, str]:
+        """Load the name and the short name of the voter's unit."""
+        unit_id = self.line.unit_id
+        return unit_names(self.turn.session, [unit_id], self.turn.today)[unit_id]
+
     def read_numbers(self, numbers: Sequence[int]) -> list[str]:
         """Return the choices that have these numbers. Raises NoSuchChoice."""
         keys = [*self.labels]
@@ -53,16 +60,15 @@ class CodedBallot:
 
         Codes that come one at a time may be meant to add up, but would replace each other.
         """
-        state, marks, standing = self.state, _to_marks(choices), self.line.marks or ()
+        state = self.state
+        marks = _to_marks(choices)
         if not is_valid(state.method, state.keys, state.seats, marks):
-            return self.advise(())
+            return self.ask_again()
+
+        standing = self.line.marks or ()
         may_add = 0 < len(standing) < state.seats and 0 < len(marks) < state.seats
         if may_add and not is_change and not {*standing} <= {*marks}:
-            both = [*dict.fromkeys((*standing, *marks))][-state.seats :]
-            replacing = self.turn.t(
-                "For that one alone, send: change to %(codes)s", codes=self._write_codes(marks)
-            )
-            return join_lines(self.advise(both), replacing)
+            return self.ask_again(choices)
         return Markup()
 
     def cast(self, choices: Choices) -> Markup:
@@ -76,7 +82,7 @@ class CodedBallot:
             choice=self._name_marks(marks),
             unit=self.line.name,
         )
-        hint = t("To change it, send another code.")
+        hint = self._say_how_to_change()
         if state.method is Method.CHOOSE and 0 < len(marks) < state.seats:
             hint = t(
                 "That is %(count)s of %(most)s. To choose more, send all codes in one message.",
@@ -85,42 +91,73 @@ class CodedBallot:
             )
         return join_lines(recorded, describe_motion(state, t).title, hint)
 
-    def advise(self, guess: Choices) -> Markup:
-        """Say what stands, and which code casts the `guess`. The head learns of any doubt."""
-        turn, line, t = self.turn, self.line, self.turn.t
-        has_condition = states_condition(turn.text)
-        is_doubt = bool(guess) or not is_acknowledgement(turn.text)
-        if guess and self.is_standing(guess):
-            guess, is_doubt = (), has_condition or is_retraction(turn.text)
-        if is_doubt and line.has_own_vote:
-            flag_doubted_vote(turn.session, turn.me, self.state.motion_id, line.unit_id, turn.now)
-        sentences = [t("Not counted yet.")]
-        if line.voted:
-            sentences = [
-                t("The vote is still %(choice)s.", choice=self._name_marks(line.marks or ()))
-            ]
-        if has_condition:
-            sentences.append(t("A vote cannot carry a condition."))
-        if guess and self.letter:
-            codes, names = self._write_codes(guess), self._name_marks(_to_marks(guess))
-            sentences.append(
-                t("Send <b>%(codes)s</b> to choose %(names)s.", codes=codes, names=names)
+    def ask_again(self, mentioned: Choices = ()) -> Markup:
+        """Say what stands, and repeat the question if the voter's message leaves any doubt.
+
+        No code is advised: the message may have `mentioned` a choice in order to reject it. The
+        head learns of a doubt about a vote that is cast.
+        """
+        turn = self.turn
+        t = turn.t
+        check_casting(turn.session, turn.me, self.state.motion_id, self.line.unit_id, turn.now)
+
+        is_doubt = self._leaves_doubt(mentioned)
+        if is_doubt and self.line.has_own_vote:
+            flag_doubted_vote(
+                turn.session, turn.me, self.state.motion_id, self.line.unit_id, turn.now
             )
-        elif line.voted:
-            sentences.append(t("To change it, send another code."))
-        is_elsewhere = self.letter and not self.is_shown
-        return join_lines(
-            Markup(" ").join(sentences), is_elsewhere and describe_motion(self.state, t).title
-        )
+
+        standing = self.describe_standing()
+        if states_condition(turn.text):
+            standing += " " + t("A vote cannot carry a condition.")
+        if self.line.voted and self.is_shown and not is_doubt:
+            return standing + " " + self._say_how_to_change()
+        return join_lines(standing, self.repeat_question())
+
+    def describe_standing(self) -> Markup:
+        """Say which vote is recorded, or that none is."""
+        t = self.turn.t
+        if not self.line.voted:
+            return t("Not counted yet.")
+        return t("The vote is still %(choice)s.", choice=self._name_marks(self.line.marks or ()))
+
+    def repeat_question(self) -> Markup:
+        """Give the question with all its codes; nothing if the chat has not been sent any."""
+        if not self.letter:
+            return Markup()
+
+        codes = [
+            Markup("<b>{}{}.</b> {}").format(self.letter, number, name)
+            for number, name in enumerate(shorten_names([*self.labels.values()]), start=1)
+        ]
+        hint = self._say_how_to_change() if self.line.voted else self._say_how_to_vote()
+        return join_lines(describe_motion(self.state, self.turn.t).title, *codes, hint)
 
     def point_to_codes(self) -> Markup:
         """Say that the vote is still to be cast, above the reply to another request."""
-        t = self.turn.t
-        hint = t("Please send a code, such as %(code)s.", code=f"{self.letter}1")
-        return Markup("{} {}").format(t("Not counted yet."), hint)
+        return self.describe_standing() + " " + self._say_how_to_vote()
 
-    def _write_codes(self, choices: Choices) -> str:
-        return " ".join(f"{self.letter}{[*self.labels].index(key) + 1}" for key in choices)
+    def _leaves_doubt(self, mentioned: Choices) -> bool:
+        text = self.turn.text
+        if mentioned and self.is_standing(mentioned):
+            return states_condition(text) or is_retraction(text)
+        return bool(mentioned) or not is_acknowledgement(text)
+
+    def _say_how_to_vote(self) -> Markup:
+        t = self.turn.t
+        if self.state.method is Method.RANK:
+            return t("Send all codes in one message, the best first.")
+        if self.state.is_one_tap:
+            return t("To vote, send just the code of your choice.")
+        return t(
+            "To vote, send just the codes in one message, at most %(most)s.", most=self.state.seats
+        )
+
+    def _say_how_to_change(self) -> Markup:
+        t = self.turn.t
+        if self.state.is_one_tap:
+            return t("To change it, send another code.")
+        return t("To change it, send “change to” and all the codes that you want, in one message.")
 
     def _name_marks(self, marks: Sequence[str]) -> Markup:
         return Markup(", ").join(format_ballot_choice(self.state, marks, self.turn.t).split("\n"))

@@ -2,29 +2,29 @@
 
 import re
 import unicodedata
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping
 from itertools import combinations
 
 from models.shared.text import fold_text, strip_courtesies
 from models.voting.rules.motion import ABSTAIN, NO, YES
 
 _CHANGE_OF_MIND = re.compile(
-    r"^(?:(?:a|thoi|xin loi|xin|cho|toi|em|muon)[ ,]+)*"
-    r"(?:chon|nham(?: roi)?|(?:doi|sua)(?: y| lai)?)"
+    r"^(?:(?:a|thoi|xin loi|xin|cho|toi|em|anh|chi|muon)[ ,]+)*"
+    r"(?:chon|nham(?: roi)?|(?:doi|sua)(?: y| lai)?|change to)"
     r"(?: sang| thanh| la)?[ ,:]+(?:toi )?"
 )
-_CHANGE = re.compile(r"\b(?:nham|doi|sua)\b")
-_CONDITION = re.compile(r"\b(?:neu|nhung|mien la|dieu kien|thi|if|but)\b")
-_AGREE = "(?:dong y|nhat tri|tan thanh)"
+_CHANGE = re.compile(r"\b(?:nham|doi|sua|change)\b")
+_CONDITION = r"nếu|nhưng|miễn là|với điều kiện|[0-9]\w*(?: \w+)? thì|if|but"
+AGREE = "(?:dong y|nhat tri|thong nhat|tan thanh)"
 _OPINIONS = {
-    YES: f"{_AGREE}|agree",
-    NO: f"(?:khong|ko) {_AGREE}|disagree",
+    YES: f"{AGREE}|agree",
+    NO: f"(?:khong|ko) {AGREE}|disagree",
     ABSTAIN: "(?:khong|ko)(?: co)? y kien|no opinion",
 }
 _NO_STATEMENT = re.compile(r"[?:=]|\b(?:bao nhieu|don vi nao|the nao|la gi|(?:tai|vi) sao)\b|^ai ")
 _DOUBT = re.compile(r"\b(?:khong|ko|k|hong|chua|chang|cha|neu|huy|rut|not|don.t|if)\b")
 _FAVOUR = (
-    "đồng ý|nhất trí|tán thành|chọn|bầu|bỏ phiếu|ủng hộ|đề nghị|thích|nên|theo|được"
+    "đồng ý|nhất trí|thống nhất|tán thành|chọn|bầu|bỏ phiếu|ủng hộ|đề nghị|thích|nên|theo|được"
     "|hợp lý|phù hợp|tốt|hơn|sang|thành|cơ|mới đúng|choose|prefer|vote for"
 )
 _FILLER = (
@@ -35,11 +35,8 @@ _FILLER = (
 """With `_FAVOUR`, all that may stand beside a chosen option; objections cannot be listed."""
 _ACKNOWLEDGING = (
     "vâng|dạ|ừ|ok|oke|được|đúng|rồi|đã rõ|đã nhận|đồng ý|nhất trí|cảm ơn|cám ơn|thanks"
-    "|đồng chí|em|e|cháu|bot|ạ|nhé"
+    "|thống nhất|đồng chí|em|e|cháu|bot|ạ|nhé"
 )
-_CODE_LEAD_IN = "vâng|ok|biểu quyết|mã|và|chỉ"
-_CODE_ENDING = "ạ|nhé|nha|em|cháu|cảm ơn|mới đúng|cơ"
-"""All that may follow a code: “P1 nhầm” or “P1 thì thôi” would take it back."""
 _NUMBERS = re.compile(r"(?:so |phuong an )?[0-9]{1,2}(?:(?:[ ,]|va)+[0-9]{1,2})*")
 _BEFORE_ONLY = "^(?:dạ )?vâng|muốn"
 """Elsewhere, and without accents, these are rather “vắng” (absent) and “muộn” (late)."""
@@ -50,11 +47,11 @@ _WEEKDAYS = {"2": "hai", "3": "ba", "4": "tư", "5": "năm", "6": "sáu", "7": "
 
 def find_named_choice(text: str, labels: Mapping[str, str]) -> str | None:
     """Return the key of the only choice whose own words a whole message is, courtesies aside."""
-    typed = _normalize(text)
+    typed = normalize_answer(text)
     if not any(map(str.isalpha, typed)):
         return None
     for strip in (str, strip_courtesies):  # a label, too, may end like a courtesy: “Trẻ em”
-        names = {key: _normalize(label) for key, label in labels.items()}
+        names = {key: normalize_answer(label) for key, label in labels.items()}
         keys = [key for key, x in names.items() if strip(typed) in (strip(x), strip(fold_text(x)))]
         if keys:
             return keys[0] if len(keys) == 1 else None
@@ -84,53 +81,28 @@ def read_whole_choice(text: str, labels: Mapping[str, str]) -> str | None:
     words = _strip_lead_in(text)
     names = {key: fold_text(label) for key, label in labels.items()}
     keys = [key for key, name in names.items() if name == words]
-    if not keys and " " in words:  # a part of “Không tổ chức” may say the opposite
+    if not keys and " " in words and read_opinion(text) != YES:
         keys = _list_names_containing(words, names)
+        # A part of “Không tổ chức” may say the opposite.
         keys = [] if any(_DOUBT.search(names[key]) for key in keys) else keys
     return keys[0] if len(keys) == 1 else None
 
 
 def announces_change(text: str) -> bool:
     """Say whether a message begins with “đổi sang”, “nhầm” or the like."""
-    lead_in = _CHANGE_OF_MIND.match(fold_text(strip_courtesies(_normalize(text))))
+    lead_in = _CHANGE_OF_MIND.match(fold_text(strip_courtesies(normalize_answer(text))))
     return lead_in is not None and _CHANGE.search(lead_in[0]) is not None
 
 
 def is_acknowledgement(text: str) -> bool:
     """Say whether a message only thanks or agrees, as one does after a receipt."""
-    return not any(map(str.isalnum, _drop_words(_ACKNOWLEDGING, _normalize(text))))
+    return not any(map(str.isalnum, drop_words(_ACKNOWLEDGING, normalize_answer(text))))
 
 
 def states_condition(text: str) -> bool:
     """Say whether a message has an “if” or a “but”."""
-    return _CONDITION.search(fold_text(text)) is not None
-
-
-def only_states_codes(
-    text: str, spans: Sequence[tuple[int, int]], labels: Mapping[str, str], choices: Sequence[str]
-) -> bool:
-    """Say whether a message adds nothing to the codes at `spans`, which stand for `choices`.
-
-    It may introduce them, and repeat the choices' own words.
-    """
-    ends = [0, *(end for _, end in spans)]
-    gaps = [
-        text[start:end] for start, end in zip(ends, (*(x for x, _ in spans), None), strict=True)
-    ]
-    *before, after = (
-        "" if read_whole_choice(gap.strip(" .,:;-()"), labels) in choices else _normalize(gap)
-        for gap in gaps
-    )
-    lead_in = " ".join(before)
-    if labels.keys() == _OPINIONS.keys() and find_mentioned_opinion(lead_in) not in (
-        None,
-        *choices,
-    ):
-        return False
-    rest = _drop_words(f"{_CODE_LEAD_IN}|{_FAVOUR}|{_FILLER}", lead_in) + _drop_words(
-        _CODE_ENDING, after
-    )
-    return not any(sign.isalnum() or sign == "?" for sign in rest)
+    typed = normalize_answer(text)
+    return drop_words(_CONDITION, typed) != typed
 
 
 def guess_choices(text: str, labels: Mapping[str, str]) -> list[str]:
@@ -148,14 +120,15 @@ def guess_choices(text: str, labels: Mapping[str, str]) -> list[str]:
 
 def find_mentioned_opinion(text: str) -> str | None:
     """Return yes, no or abstain for a statement that holds exactly one of them."""
-    return _find_only_mention(text, _OPINIONS, _is_free_of_doubt)
+    without_name = text.replace("Thống Nhất", "")  # many communes and schools are called so
+    return _find_only_mention(without_name, _OPINIONS, _is_free_of_doubt)
 
 
 def find_mentioned_option(text: str, labels: Mapping[str, str]) -> str | None:
     """Return the key of the only option that a statement favours, by its name or a part of it."""
     text = _normalize_days(text)
-    names = {key: _fold_letters(_normalize_days(label)) for key, label in labels.items()}
-    phrases = _list_phrases(_fold_letters(text))
+    names = {key: fold_letters(_normalize_days(label)) for key, label in labels.items()}
+    phrases = _list_phrases(fold_letters(text))
     patterns = {}
     for key, name in names.items():
         own = (phrase for phrase in phrases if _list_names_containing(phrase, names) == [key])
@@ -168,13 +141,13 @@ def find_mentioned_option(text: str, labels: Mapping[str, str]) -> str | None:
 
 def is_retraction(text: str) -> bool:
     """Say whether a statement takes back the choice that was just made."""
-    typed = _normalize(text)
-    return "?" not in typed and _drop_words(_RETRACTION, typed) != typed
+    typed = normalize_answer(text)
+    return "?" not in typed and drop_words(_RETRACTION, typed) != typed
 
 
 def _normalize_days(text: str) -> str:
     """Spell days in one way: “thứ 6 ngày 15/1” becomes “thứ sáu 15/1”."""
-    text = re.sub(r"\bng[àa]y (?=\d+/\d)", "", _normalize(text))
+    text = re.sub(r"\bng[àa]y (?=\d+/\d)", "", normalize_answer(text))
     return re.sub(r"\bth[ứu] ?([2-7])\b", lambda match: f"thứ {_WEEKDAYS[match[1]]}", text)
 
 
@@ -200,9 +173,9 @@ def _is_free_of_doubt(before: str, after: str) -> bool:
 def _states_preference(before: str, after: str) -> bool:
     """Say whether the words around an option favour it. A bare option takes its sense from all."""
     clause = _cut_to_clause(before, after)
-    if any(_drop_words(_FAVOUR, part) != part for part in clause):
+    if any(drop_words(_FAVOUR, part) != part for part in clause):
         before, after = clause
-    rest = _drop_words(f"{_FAVOUR}|{_FILLER}", f"{_drop_words(_BEFORE_ONLY, before)} {after}")
+    rest = drop_words(f"{_FAVOUR}|{_FILLER}", f"{drop_words(_BEFORE_ONLY, before)} {after}")
     return not any(map(str.isalnum, rest))
 
 
@@ -210,7 +183,7 @@ def _cut_to_clause(before: str, after: str) -> tuple[str, str]:
     return _CLAUSE_END.split(before)[-1], _CLAUSE_END.split(after)[0]
 
 
-def _drop_words(words: str, text: str) -> str:
+def drop_words(words: str, text: str) -> str:
     """Remove these words, written with their own accents or with none."""
     return re.sub(rf"\b(?:{words}|{fold_text(words)})\b", "", text)
 
@@ -219,8 +192,8 @@ def _find_only_mention(
     text: str, patterns: Mapping[str, str], affirms: Callable[[str, str], bool]
 ) -> str | None:
     """Return the key of the only pattern in a statement, if the text around it affirms it."""
-    typed = _normalize(text)
-    words = _fold_letters(typed)
+    typed = normalize_answer(text)
+    words = fold_letters(typed)
     mentions = [
         (key, match)
         for key, pattern in patterns.items()
@@ -238,14 +211,15 @@ def _find_only_mention(
     return key if affirms(typed[:start], typed[end:]) else None
 
 
-def _fold_letters(text: str) -> str:
+def fold_letters(text: str) -> str:
     """Remove accents, and keep every character's position."""
     return "".join(fold_text(letter)[:1] or " " for letter in text)
 
 
 def _strip_lead_in(text: str) -> str:
-    return _CHANGE_OF_MIND.sub("", fold_text(strip_courtesies(_normalize(text))))
+    return _CHANGE_OF_MIND.sub("", fold_text(strip_courtesies(normalize_answer(text))))
 
 
-def _normalize(text: str) -> str:
+def normalize_answer(text: str) -> str:
+    """Return a text in small letters, with single spaces and without a closing full stop."""
     return " ".join(unicodedata.normalize("NFC", text).casefold().split()).rstrip(".! ")

@@ -1,0 +1,92 @@
+"""Which words may stand around a ballot's codes."""
+
+import re
+from random import Random
+
+import pytest
+
+from models.shared.text import fold_text
+from models.voting.rules.coded_choice import find_named_title, only_states_codes
+from models.voting.rules.typed_choice import find_mentioned_opinion, read_whole_choice
+
+YES_NO = {"yes": "Đồng ý", "no": "Không đồng ý", "abstain": "Không có ý kiến"}
+PLACES = {"o1": "Thành phố Hạ Long", "o2": "Sầm Sơn", "o3": "Không tổ chức", "": "Không có ý kiến"}
+UNITS = {"o1": "Xã An Bình", "o2": "Xã Hòa Bình", "o3": "Xã Thống Nhất", "": "Không có ý kiến"}
+DAYS = {"o1": "Thứ Hai", "o2": "Tối thứ Hai", "o3": "Thứ Ba", "": "Không chọn mục nào"}
+
+
+def is_cast(text, labels):
+    codes = [*re.finditer("[Pp]([1-4])", text)]
+    choices = [[*labels][int(code[1]) - 1] for code in codes]
+    spans = [code.span() for code in codes]
+    return only_states_codes(text, spans, labels, choices, ("UBND xã An Bình", "An Bình"))
+
+
+@pytest.mark.parametrize(
+    ("labels", "plain", "doubtful"),
+    [
+        (YES_NO, "Dạ xã em chọn P2 ạ", "Xã em chọn P2 à"),
+        (YES_NO, "Xã An Bình: P1", "Xã Hòa Bình: P1"),
+        (YES_NO, "P1 - xa an binh", "P1 xa em a"),
+        (YES_NO, "Thống nhất P1", "Thống nhất P2"),
+        (YES_NO, "P2 không đồng ý", "P1 không đồng ý"),
+        (YES_NO, "P2 vì không có kinh phí", "P1 vì chúng tôi không nhất trí"),
+        (YES_NO, "P1 vì phù hợp điều kiện thi đua", "P1 vì cần, nhưng chỉ 1 triệu"),
+        (YES_NO, "P2, lý do: cao quá", "P2 vì lý do gì vậy em"),
+        (YES_NO, "p2 vi cao qua", "p2 vi pham quy che"),
+        (YES_NO, "à nhầm P2", "bấm nhầm P2"),
+        (YES_NO, "Phòng tôi P2", "phòng P2"),
+        (YES_NO, "Thưa cụm trưởng, tôi chọn P1", "Cụm trưởng chọn P1"),
+        (PLACES, "P1 Hạ Long 👍", "P1 Hạ Long 👎"),
+        (PLACES, "P2 vì Sầm Sơn gần", "P1 vì Sầm Sơn gần"),
+        (PLACES, "P2 vì gần", "P2 vì xa nên tôi không chọn"),
+        (PLACES, "P3 không tổ chức", "P3 tổ chức"),
+        (UNITS, "Xã An Bình xin bầu P2", "Xin bầu xã An Bình P2"),
+        (UNITS, "P3 Thống Nhất", "Thống Nhất P2"),
+        (DAYS, "P2 tối thứ hai", "P2 thứ hai"),
+        (DAYS, "đổi sang P1 và P3", "cho đổi từ P1 sang P3"),
+        (DAYS, "P1 với P3", "P1 sang P3"),
+        (DAYS, "P1, P3", "P1-P3"),
+        (DAYS, "vâng P1", "vang P1"),
+    ],
+)
+def test_a_plain_vote_is_cast_and_its_doubtful_neighbour_is_not(labels, plain, doubtful):
+    assert is_cast(plain, labels)
+    assert not is_cast(doubtful, labels)
+
+
+def test_courtesies_never_hinder_a_code_and_never_hide_an_objection():
+    rng = Random(7)  # noqa: S311 - seeded
+    for _ in range(300):
+        parts = [
+            rng.choice(["", "Dạ", "Kính gửi đ/c cụm trưởng,", "Báo cáo các đồng chí:"]),
+            rng.choice(["", "xã em", "UBND xã An Bình", "đơn vị chúng tôi"]),
+            rng.choice(["", "chọn", "xin biểu quyết"]),
+            rng.choice(["P1", "P2", "P3"]),
+            rng.choice(["", "ạ.", "nhé em", ". Trân trọng cảm ơn!"]),
+        ]
+        reason = rng.choice(["", " vì hợp lý", ", bởi vì đã họp"])
+        spell = rng.choice([str, str.upper, fold_text])
+        labels = rng.choice([YES_NO, PLACES, DAYS])
+
+        assert is_cast(spell(" ".join(parts) + reason), labels), parts
+
+        objection = rng.choice(["không", "chưa", "trừ", "nếu", "bỏ", "bận", "?", "đừng", "hủy"])
+        parts.insert(rng.randrange(len(parts) + 1), objection)
+
+        assert not is_cast(spell(" ".join(parts) + reason), labels), parts
+
+
+def test_the_word_for_yes_is_kept_apart_from_a_commune_of_that_name():
+    assert read_whole_choice("Dạ thống nhất ạ", YES_NO) == "yes"
+    assert read_whole_choice("không thống nhất", YES_NO) == "no"
+    assert read_whole_choice("thống nhất", UNITS) is None
+    assert find_mentioned_opinion("nhắc xã Thống Nhất") is None
+
+
+def test_a_question_is_named_only_by_words_that_no_other_has():
+    titles = ["Có đồng ý tổ chức tham quan?", "Tổ chức hội thao?"]
+
+    assert find_named_title("hội thao thì đồng ý", titles) == 1
+    assert find_named_title("đồng ý tổ chức tham quan và hội thao", titles) is None
+    assert find_named_title("nên tổ chức", titles) is None
