@@ -139,7 +139,7 @@ class SessionDriver:
         """Units as options, by their ids."""
         return [Option(f"u{self.unit(name)}", name, self.unit(name)) for name in names]
 
-    def open(self, *motion_ids, minutes=60, keys=None):
+    def open(self, *motion_ids, minutes=60, keys=None, by_hands=False):
         """The head opens motions together (all drafts, if none is named)."""
         stage = self.stage
 
@@ -155,7 +155,15 @@ class SessionDriver:
             me, now = self.actor(session, self.head), stage.clock()
             closes_at = now + timedelta(minutes=minutes)
             return opening.open_motions(
-                session, keys or stage.keys, me, self.id, chosen, closes_at, now, stage.rng
+                session,
+                keys or stage.keys,
+                me,
+                self.id,
+                chosen,
+                closes_at,
+                now,
+                stage.rng,
+                by_hands=by_hands,
             )
 
         return stage.do(work)

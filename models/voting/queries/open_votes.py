@@ -94,6 +94,8 @@ class VoteProgress:
     """It is a question put on the spot, so its screens lead to no list of motions."""
     group_title: str = ""
     """What a chat group reads, if the title is not for it."""
+    is_by_hands: bool = False
+    """It is a show of hands. In any other vote, a unit's silence says nothing."""
 
     @property
     def is_open(self) -> bool:
