@@ -34,6 +34,14 @@ class Who(StrEnum):
     UNITS = "units"
 
 
+class DateSource(StrEnum):
+    """Where a step's date comes from. Only one chosen for this year binds; others are expected."""
+
+    CALENDAR = "calendar"
+    LAST_YEAR = "last_year"
+    USUAL = "usual"
+
+
 class YearStep(StrEnum):
     """Codes of the steps, in the order of the year."""
 
