@@ -32,10 +32,10 @@ from models.people.rules.quiet_hours import skip_quiet_hours
 from models.people.tables import PAGE_NUMBERS, Account, Cluster, Person, identify_channel
 from models.reminders.actions.due_reminders import find_finished_duties, mark_reminders_stale
 from models.reminders.actions.notifications import defer_notifications, enqueue_notifications
-from models.reminders.actions.requested import carry_out_units_reminder
+from models.reminders.actions.standing import carry_out_reminder
 from models.reminders.queries import HELD_AT_MOST as HOLD
 from models.reminders.queries import list_checked_since
-from models.reminders.requested import UNITS_REMINDER, is_promised_now
+from models.reminders.requested import REQUESTED_KINDS, is_promised_now
 from models.shared.dates import local_date
 from models.shared.messaging_tables import (
     IS_WAITING,
@@ -138,7 +138,7 @@ def claim_due_letters(
     )
     rows = _lock_unheld_letters(session, waiting.order_by(col(Letter.not_before)), now, most)
     blank = Turn(session, now, translator("vi"), rng, bot_name, 0, page=page)
-    letters = [_prepare_letter(blank, letter) for letter in rows if _carry_out(blank, letter)]
+    letters = [_prepare_letter(blank, due) for row in rows if (due := _carry_out(blank, row))]
     return [outgoing for outgoing in letters if outgoing]
 
 
@@ -156,20 +156,19 @@ def _lock_unheld_letters(
     ).all()
 
 
-def _carry_out(blank: Turn, letter: Letter) -> bool:
-    """Remind the units if the letter schedules that; False if a bug has ended the letter."""
-    if letter.kind != UNITS_REMINDER:
-        return True
+def _carry_out(blank: Turn, letter: Letter) -> Letter | None:
+    """Carry out a requested reminder, and return the letter to send; None if there is none."""
+    if letter.kind not in REQUESTED_KINDS:
+        return letter
     try:
         with blank.session.begin_nested():
-            carry_out_units_reminder(blank.session, letter, blank.now)
+            return carry_out_reminder(blank.session, letter, blank.now)
     except TRANSIENT:
         raise
     except Exception as error:  # noqa: BLE001 - one bad letter must not hold up the others
         log_error("letter", error)
         letter.state, letter.error = LetterState.DEAD, type(error).__name__
-        return False
-    return True
+        return None
 
 
 def waits_for_daytime(letter: Letter, now: datetime) -> bool:

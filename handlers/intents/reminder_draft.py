@@ -4,7 +4,7 @@ import json
 from contextlib import suppress
 from dataclasses import asdict, dataclass, field, replace
 from datetime import datetime, timedelta
-from typing import Any
+from typing import Any, Self
 
 from markupsafe import Markup
 
@@ -21,17 +21,28 @@ from handlers.layout import Layout
 from handlers.reminders import requested
 from handlers.reminders.duty_view import name_shared_duty
 from handlers.reminders.requested import format_reminder_time
+from handlers.reminders.timing_view import ask_day_of_rhythm, say_how_to_stop
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines
 from handlers.turn import Turn
 from models.reminders.actions import requested as act
 from models.reminders.actions.schedules import Snooze, find_snooze_end, snooze_duties_until
 from models.reminders.queries import own_duties
+from models.reminders.refusals import OtherRhythm
 from models.reminders.requested import (
     Addressees,
+    Matter,
     list_duties_to_snooze,
     list_pending_reminders,
 )
+from models.reminders.rules.timing import (
+    ReviewOffset,
+    Rhythm,
+    Timing,
+    restore_timing,
+    serialize_timing,
+)
 from models.shared.refusals import Refusal, StaleCard
+from models.year.queries.named_reviews import load_review_date
 
 QUESTION_ROUTE = "ask.reminder"
 
@@ -58,9 +69,23 @@ class Draft:
     is_immediate: bool = False
     """The units are reminded at the press; `at` is when it was asked for."""
     is_repeated: bool = False
-    """She asked for a series, so `at` is only offered."""
+    """She asked for a rhythm that there is not, so `at` is only offered."""
     text_if_now: str = ""
     """If given, she may instead send these words at once."""
+    stored_timing: dict[str, Any] = field(default_factory=dict)
+    matter: str = ""
+    """The `Matter` of the `things`, by which a standing reminder finds them anew when it is due."""
+
+    def with_time(self, at: datetime | None, timing: Timing | None = None) -> Self:
+        """Return the draft with its first or only time, and the rule that gave it."""
+        return replace(
+            self, at=at.isoformat() if at else "", stored_timing=serialize_timing(timing)
+        )
+
+    @property
+    def timing(self) -> Timing | None:
+        """The rhythm, or the distance from a review, that was named."""
+        return restore_timing(self.stored_timing)
 
     @property
     def moment(self) -> datetime | None:
@@ -70,32 +95,60 @@ class Draft:
     @property
     def addressees(self) -> Addressees:
         """The units to remind."""
+        if self.matter and (self.timing or not self.things):
+            return Addressees(self.cluster, tuple(self.units), matter=Matter(self.matter))
         return Addressees(self.cluster, tuple(self.units), tuple(self.things))
 
     @property
     def digest(self) -> str:
         """The short name that ties the confirming button to what was read back."""
-        return hash_typed_text(json.dumps(asdict(self), sort_keys=True))
+        fields = asdict(self)
+        if not (self.stored_timing or self.matter):  # as in the buttons that 0.7.0 has sent
+            del fields["stored_timing"], fields["matter"]
+        return hash_typed_text(json.dumps(fields, sort_keys=True))
+
+
+def _compute_first_time(turn: Turn, draft: Draft) -> Draft:
+    """Give a standing reminder's draft the time that its rule yields now; leave any other."""
+    timing = draft.timing
+    if isinstance(timing, ReviewOffset):
+        review = load_review_date(turn.session, timing.cluster, timing.year, timing.step, turn.now)
+        return draft.with_time(timing.count_from(review.at), timing)
+    if timing and timing.day:
+        at = timing.find_next(turn.now, on_working_days=bool(draft.cluster))
+        return draft.with_time(at, timing)
+    return draft
 
 
 def advance_draft(turn: Turn, draft: Draft) -> Screen:
     """Set the writer's own reminder if it is complete; otherwise ask what is still open."""
+    draft = _compute_first_time(turn, draft)
     session, at = turn.session, draft.moment
     if at is None or at <= turn.now or draft.cluster or draft.is_repeated:
         return ask_about_draft(turn, draft)
-    duties = [] if draft.text else list_duties_to_snooze(session, turn.me, at, turn.now)
+    is_snooze = not (draft.text or draft.timing)
+    duties = list_duties_to_snooze(session, turn.me, at, turn.now) if is_snooze else []
     if not (draft.text or duties):
         return ask_about_draft(turn, draft)
     replaced = _cancel_replaced(turn, draft)
     if draft.text:
-        letter_id = act.schedule_own_reminder(session, turn.me, draft.text, at, turn.written)
+        letter_id = act.schedule_own_reminder(
+            session, turn.me, draft.text, at, turn.written, draft.timing
+        )
     else:
         letter_id = snooze_duties_until(session, turn.me, at, turn.now)
     promise, links = requested.promise_reminder(turn, at)
     receipt = Markup("{} “{}”").format(promise, draft.text) if draft.text else promise
     caveat = requested.say_where_words_are(turn) if draft.text else _warn_of_deadline(turn, at)
-    sentence = join_lines(receipt, caveat, replaced)
+    sentence = join_lines(receipt, _say_how_it_goes_on(turn, draft, at), caveat, replaced)
     return reply_at_origin(turn, replace(draft, letter_id=letter_id), sentence, links)
+
+
+def _say_how_it_goes_on(turn: Turn, draft: Draft, at: datetime) -> Markup:
+    return join_lines(
+        requested.explain_timing(turn, draft.timing, at, is_for_units=bool(draft.cluster)),
+        isinstance(draft.timing, Rhythm) and say_how_to_stop(turn.t),
+    )
 
 
 def _cancel_replaced(turn: Turn, draft: Draft) -> str:
@@ -103,7 +156,8 @@ def _cancel_replaced(turn: Turn, draft: Draft) -> str:
     is_snooze = not (draft.text or draft.cluster)
     for reminder in list_pending_reminders(turn.session, turn.me.person_id, turn.now):
         is_replaced = reminder.letter_id == draft.letter_id or (is_snooze and reminder.is_snooze)
-        if is_replaced and (reminder.at, reminder.text) != (draft.moment, draft.text):
+        is_same_time = reminder.at == draft.moment and reminder.timing == draft.timing
+        if is_replaced and not (is_same_time and reminder.text == draft.text):
             act.cancel_reminder(turn.session, turn.me, reminder.letter_id, turn.now)
             when = format_reminder_time(turn, reminder.at)
             return turn.t("It replaces the one at %(when)s.", when=when)
@@ -158,10 +212,13 @@ def ask_about_draft(turn: Turn, draft: Draft) -> Screen:
         warnings = requested.warn_of_delivery(turn, draft.addressees, turn.now)
         layout = Layout(t("Remind them now?"), body=join_lines(body, warnings))
         rows = ((button(t("Send the reminder"), "ask.schedule", draft.digest, style="primary"),),)
+    elif at is None and isinstance(draft.timing, Rhythm):
+        question = ask_day_of_rhythm(draft.timing, t)
+        layout = Layout(t("When shall the reminder come?"), body=body, question=question)
     elif at is None or at <= turn.now or draft.is_repeated:
         reason = t("⚠️ %(when)s has passed.", when=when) if at else ""
         if draft.is_repeated:
-            reason = t("A reminder comes only once; it cannot be repeated.")
+            reason = OtherRhythm().said(t)
         layout = Layout(
             t("When shall the reminder come?"),
             body=join_lines(reason, body),
@@ -173,14 +230,18 @@ def ask_about_draft(turn: Turn, draft: Draft) -> Screen:
         )
     elif draft.cluster:
         warnings = requested.warn_of_delivery(turn, draft.addressees, at)
-        layout = Layout(t("Remind at %(when)s?", when=when), body=join_lines(body, warnings))
+        timing = requested.explain_timing(turn, draft.timing, at, is_for_units=True)
+        layout = Layout(
+            t("Remind at %(when)s?", when=when), body=join_lines(timing, body, warnings)
+        )
         rows = (
             (button(t("Schedule the reminder"), "ask.schedule", draft.digest, style="primary"),),
         )
     else:
+        question = t("Your unit has no open task for then. Type the words to send you.")
         layout = Layout(
             t("What shall I remind you of at %(when)s?", when=when),
-            question=t("Your unit has no open task for then. Type the words to send you."),
+            question=t("Type the words to send you.") if draft.timing else question,
         )
     if draft.cluster and draft.text_if_now and not (draft.is_immediate or draft.letter_id):
         rows = (*rows, (button(t("Send it now instead"), "ask.now", role="link"),))
@@ -210,7 +271,7 @@ def confirm_sending_now(turn: Turn) -> Screen:
     if not (draft.cluster and draft.text_if_now):
         raise StaleCard
     at_once = replace(draft, text=draft.text_if_now, text_if_now="", is_immediate=True)
-    return ask_about_draft(turn, replace(at_once, at=turn.now.isoformat()))
+    return ask_about_draft(turn, at_once.with_time(turn.now))
 
 
 @on.show("ask.resume")
@@ -223,7 +284,7 @@ def leave_reminder(turn: Turn) -> Screen:
 @on.act("ask.when", light=True)
 def choose_reminder_time(turn: Turn, at: datetime) -> Screen:
     """Go on with one of the offered times."""
-    return advance_draft(turn, replace(load_draft(turn), at=at.isoformat(), is_repeated=False))
+    return advance_draft(turn, replace(load_draft(turn).with_time(at), is_repeated=False))
 
 
 @on.act("ask.schedule")
@@ -237,15 +298,17 @@ def schedule_for_units(turn: Turn, digest: str) -> Screen:
             turn.session, turn.me, draft.addressees, draft.text, digest, turn.now
         )
         return reply_at_origin(turn, draft, requested.describe_outcome(turn, draft.text, units), [])
+    if (present := _compute_first_time(turn, draft)).moment != draft.moment:
+        return ask_about_draft(turn, present)
+
     replaced = _cancel_replaced(turn, draft)
     letter_id = act.schedule_units_reminder(
-        turn.session, turn.me, draft.addressees, draft.text, draft.moment, turn.now
+        turn.session, turn.me, draft.addressees, draft.text, draft.moment, turn.now, draft.timing
     )
     when = format_reminder_time(turn, draft.moment)
     receipt = turn.t("⏰ The reminder will go out at <b>%(when)s</b>.", when=when)
-    return reply_at_origin(
-        turn, replace(draft, letter_id=letter_id), join_lines(receipt, replaced), []
-    )
+    sentence = join_lines(receipt, _say_how_it_goes_on(turn, draft, draft.moment), replaced)
+    return reply_at_origin(turn, replace(draft, letter_id=letter_id), sentence, [])
 
 
 @on.act("ask.unremind", idempotent=True, light=True)

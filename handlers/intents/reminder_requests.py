@@ -16,7 +16,8 @@ from handlers.intents.fields.unconfirmed_text import is_readable
 from handlers.intents.parsing import dates_and_times as times
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing import reminders as parsing
-from handlers.intents.parsing.reminders import Matter, ReminderRequest
+from handlers.intents.parsing.reminders import ReminderRequest
+from handlers.intents.parsing.rhythms import read_rhythm
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.reminder_draft import (
     QUESTION_ROUTE,
@@ -27,6 +28,7 @@ from handlers.intents.reminder_draft import (
     load_draft,
     reply_at_origin,
 )
+from handlers.intents.reminder_times import apply_time
 from handlers.intents.replies import point_to_screen
 from handlers.intents.reply_view import add_reply
 from handlers.intents.request import extract_meaningful_words, match_text_to_intent
@@ -37,18 +39,19 @@ from handlers.screen import Screen, button, join_lines
 from handlers.turn import Turn
 from models.people import access
 from models.reminders.actions import requested as act
-from models.reminders.queries import list_all_duties, own_duties
 from models.reminders.requested import (
     Addressees,
     PendingReminder,
     find_text_just_reminded,
+    get_needed_right,
     list_duties_to_snooze,
+    list_owed_things,
     list_pending_reminders,
 )
+from models.reminders.rules.timing import Frequency, ReviewOffset, Rhythm
 from models.scoring.rules.clauses import decides_points, read_clauses
-from models.shared.duties import Duty, DutyKind
 from models.shared.leftovers import refuse_leftovers
-from models.shared.refusals import DateInPast, Refusal
+from models.shared.refusals import Refusal
 from models.shared.text import fold_text
 from models.voting.queries.secrecy import has_open_secret, is_open_secret
 from models.year.refusals import NothingPending
@@ -98,7 +101,7 @@ def _begin_reminder(turn: Turn, place: TypingPlace, request: ReminderRequest) ->
     refuse_leftovers((), request.leftovers or (x for x in request.asides if _is_request(turn, x)))
     if request.is_immediate:
         return ask_about_draft(turn, replace(draft, at=turn.now.isoformat(), is_immediate=True))
-    return _apply_time(turn, draft, request.when)
+    return apply_time(turn, draft, request.when)
 
 
 def _is_request(turn: Turn, words: str) -> bool:
@@ -170,12 +173,23 @@ def _is_named(reminder: PendingReminder, name: Sentence, now: datetime) -> bool:
     words = set(fold_text(name.drop("|".join(times.REMINDER_TIMES)).line).split())
     known = words.intersection(fold_text(Sentence.read(reminder.text).line).split())
     try:
-        at = times.read_reminder_time(name, now, reminder.at)
+        return 4 * len(known) >= 3 * len(words) and _has_named_time(reminder, name, now)
     except Refusal:
         return False
+
+
+def _has_named_time(reminder: PendingReminder, name: Sentence, now: datetime) -> bool:
+    timing = reminder.timing
+    if name.find(times.REPEATED):
+        return isinstance(timing, Rhythm) and read_rhythm(name, now, timing) == timing
+    if distances := name.list_values(times.REVIEW):
+        if not isinstance(timing, ReviewOffset):
+            return False
+        return all(named.step is timing.step and named.days == timing.days for named in distances)
+
+    at = times.read_reminder_time(name, now, reminder.at)
     tolerance = timedelta(hours=0 if name.find(times.HOUR) else 3)  # “sáng mai”
-    is_then = at is not None and abs(at - reminder.at) <= tolerance
-    return is_then and 4 * len(known) >= 3 * len(words)
+    return at is not None and abs(at - reminder.at) <= tolerance
 
 
 def _move_reminder(
@@ -183,15 +197,15 @@ def _move_reminder(
 ) -> Screen:
     whom = reminder.addressees or Addressees(0)
     draft = replace(
-        _note_origin(turn, place),
+        _note_origin(turn, place).with_time(reminder.at, reminder.timing),
         text=reminder.text,
-        at=reminder.at.isoformat(),
         cluster=whom.cluster,
         units=[*whom.units],
         things=[*whom.things],
+        matter=whom.matter or "",
         letter_id=reminder.letter_id,
     )
-    return _apply_time(turn, draft, when)
+    return apply_time(turn, draft, when)
 
 
 def _offer_list(turn: Turn, place: TypingPlace, *, is_unclear: bool) -> Screen:
@@ -208,6 +222,8 @@ def _offer_list(turn: Turn, place: TypingPlace, *, is_unclear: bool) -> Screen:
 
 def _begin_draft(turn: Turn, place: TypingPlace, request: ReminderRequest) -> Draft:
     draft = _note_origin(turn, place)
+    if request.text or request.is_for_units:  # a new request takes no rhythm from the open one
+        draft = draft.with_time(None)
     if not request.is_for_units:
         text = request.text or ("" if draft.cluster else draft.text)
         text = text or find_text_just_reminded(turn.session, turn.me.person_id, turn.now)
@@ -217,13 +233,13 @@ def _begin_draft(turn: Turn, place: TypingPlace, request: ReminderRequest) -> Dr
                 return replace(earlier, text=text or earlier.text)
         return replace(draft, text=text, cluster=0)
     cluster_id = turn.seat.cluster_id
-    access.require(turn.me, cluster_id, act.get_needed_right(request.text))
-    things = _list_things(turn, request.matter) if request.matter else []
+    access.require(turn.me, cluster_id, get_needed_right(request.text))
+    things = _list_things(turn, request)
     text, text_if_now = (
         words and turn.t("Reminder: %(what)s", what=words).unescape()
         for words in (request.text, request.text_if_now)
     )
-    draft = replace(draft, text_if_now=text_if_now)
+    draft = replace(draft, text_if_now=text_if_now, matter=request.matter or "")
     return replace(draft, text=text, cluster=cluster_id, units=[*request.units], things=things)
 
 
@@ -240,26 +256,17 @@ def _note_origin(turn: Turn, place: TypingPlace) -> Draft:
     return Draft(origin=place.route, conversation={key: turn.kept[key] for key in keys})
 
 
-def _list_things(turn: Turn, matter: Matter) -> list[str]:
-    """Return the `Duty.thing`s that the members owe in a matter. Raises NothingPending."""
-    duties = list_all_duties(turn.session, [turn.seat.cluster_id], turn.now)
-    # People also call the sheet a report.
-    fallbacks = {Matter.ANY: [Matter.SHEET, *Matter], Matter.REPORT: [matter, Matter.SHEET]}
-    for wanted in fallbacks.get(matter, [matter]):
-        things = {
-            duty.thing
-            for duty in duties
-            if duty.is_members
-            and _is_about(duty, wanted)
-            and turn.now <= (duty.quiet_after or turn.now)
-        }
-        if things:
-            return sorted(things)
-    raise NothingPending
+def _list_things(turn: Turn, request: ReminderRequest) -> list[str]:
+    """Return the `Duty.thing`s that a request is about.
 
-
-def _is_about(duty: Duty, matter: Matter) -> bool:
-    return matter in duty.about if duty.kind is DutyKind.DOCUMENT else duty.kind.value == matter
+    Raises NothingPending, except for a standing reminder, whose duties may arise later.
+    """
+    if request.matter is None:
+        return []
+    things = list_owed_things(turn.session, turn.seat.cluster_id, request.matter, turn.now)
+    if not (things or request.when.find(f"{times.REPEATED}|{times.REVIEW}")):
+        raise NothingPending
+    return things
 
 
 def _amend_draft(turn: Turn, place: TypingPlace, sentence: Sentence) -> Screen | None:
@@ -272,9 +279,9 @@ def _amend_draft(turn: Turn, place: TypingPlace, sentence: Sentence) -> Screen |
         is_pending = any(reminder.letter_id == draft.letter_id for reminder in pending)
         if not is_pending or (draft.origin and not sentence.find("nhầm|đổi|dời|lùi")):
             return None
-    is_hour = is_asked and turn.text.strip().isdecimal()
-    if when := parsing.read_time_alone(f"{turn.text.strip()}h" if is_hour else turn.text):
-        return _apply_time(turn, draft, when)
+    text = _spell_out_number(turn.text.strip(), draft) if is_asked else turn.text
+    if when := parsing.read_time_alone(text):
+        return apply_time(turn, draft, when)
     control = grammar.match_control_phrase(extract_meaningful_words(turn.text))
     if not is_asked or control or grammar.is_question(sentence):
         return None
@@ -284,35 +291,10 @@ def _amend_draft(turn: Turn, place: TypingPlace, sentence: Sentence) -> Screen |
     return advance_draft(turn, replace(draft, text=turn.text.strip()))
 
 
-def _apply_time(turn: Turn, draft: Draft, when: Sentence) -> Screen:
-    """Go on with the time that some words name, or ask for one."""
-    draft = replace(draft, is_immediate=False, is_repeated=bool(when.find(times.REPEATED)))
-    when = when.drop(times.REPEATED)
-    if draft.is_next_week:
-        when = times.place_in_next_week(when)
-    vague = Sentence.read(" ".join(when.list_typed(times.VAGUE)))
-    draft = replace(draft, is_next_week=bool(vague.find("tuần (?:sau|tới)")))
-    try:
-        event = _find_event(turn, draft, when)
-        at = times.read_reminder_time(when, turn.written, draft.moment, event)
-    except DateInPast as refusal:
-        at = refusal.moment
-    except Refusal as refusal:
-        return ask_about_draft(turn, replace(draft, at="")).with_notice(refusal.said(turn.t))
-    screen = advance_draft(turn, replace(draft, at=at.isoformat() if at else ""))
-    unclear = turn.t("I need an exact day for “%(words)s”.", words=" ".join(when.list_runs()))
-    return screen.with_notice(unclear) if at is None and when.tokens else screen
-
-
-def _find_event(turn: Turn, draft: Draft, when: Sentence) -> datetime | None:
-    """Return the deadline or the meeting that “trước hạn 2 ngày” counts back from."""
-    words = Sentence.read(" ".join(when.list_typed(times.AHEAD)))
-    if not words.find("hạn|họp|hội nghị"):
-        return None
-    kind = DutyKind.SHEET if words.find("hạn") else DutyKind.MEETING
-    if draft.cluster:
-        duties = list_all_duties(turn.session, [draft.cluster], turn.now)
-    else:
-        duties = own_duties(turn.session, turn.me, turn.now)
-    dates = (duty.due_at for duty in duties if duty.kind is kind and duty.due_at > turn.now)
-    return min(dates, default=None)
+def _spell_out_number(text: str, draft: Draft) -> str:
+    """Take a bare number for the day that a series lacks, or else for an hour."""
+    if not text.isdecimal():
+        return text
+    if isinstance(draft.timing, Rhythm) and not draft.at:
+        return f"thứ {text}" if draft.timing.frequency is Frequency.WEEKLY else f"ngày {text}"
+    return f"{text}h"

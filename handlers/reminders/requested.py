@@ -18,6 +18,7 @@ from handlers.reminders.duty_view import (
     name_shared_duty,
 )
 from handlers.reminders.reminders_view import format_snoozed
+from handlers.reminders.timing_view import name_offset, name_rhythm, say_how_to_stop
 from handlers.screen import Button, Screen, button, compose, join_lines, to_plain_text
 from handlers.turn import Turn
 from handlers.year.layout_parts import join_parts
@@ -27,13 +28,16 @@ from models.reminders.actions import requested as act
 from models.reminders.queries import list_all_duties, load_snapshots, own_duties
 from models.reminders.requested import (
     Addressees,
+    Matter,
     PendingReminder,
     list_delivered_words,
     list_pending_reminders,
 )
+from models.reminders.rules.timing import Rhythm, Timing, restore_timing
 from models.shared.dates import days_between
 from models.shared.duties import DutyKind
 from models.shared.text import fold_text
+from models.year.queries.named_reviews import load_review_date
 
 _ABOUT_SHEET = re.compile(r"\b(?:tu cham|cham (?:diem|tiep)|bang diem|nop bang|so lieu)\b")
 
@@ -57,6 +61,28 @@ def promise_reminder(turn: Turn, at: datetime) -> tuple[Markup, list[Button]]:
     return warning, [set_up] if turn.notifier_contacts else []
 
 
+def _name_timing(turn: Turn, timing: Timing) -> Markup:
+    if isinstance(timing, Rhythm):
+        return name_rhythm(timing, turn.t)
+    review = load_review_date(turn.session, timing.cluster, timing.year, timing.step, turn.now)
+    return name_offset(timing, review, turn.now, turn.t)
+
+
+def explain_timing(turn: Turn, timing: Timing | None, at: datetime, *, is_for_units: bool) -> str:
+    """Say how a standing reminder that is first due `at` goes on; nothing for any other."""
+    if timing is None:
+        return ""
+    t = turn.t
+    name = _name_timing(turn, timing)
+    if not isinstance(timing, Rhythm):
+        return t("%(distance)s. If that date moves, so does the reminder.", distance=name)
+
+    second = t.day(timing.find_next(at, on_working_days=is_for_units), turn.now)
+    if is_for_units:
+        name = t("%(rhythm)s, moved off days off", rhythm=name)
+    return t("%(rhythm)s. The one after it: %(day)s.", rhythm=name, day=second)
+
+
 def say_where_words_are(turn: Turn) -> str:
     """Tell a user of the page that mail and push will not carry her words."""
     if not (turn.by_page and is_reached(turn.session, turn.me.person_id)):
@@ -78,14 +104,30 @@ def join_unit_names(turn: Turn, unit_ids: Iterable[int]) -> str:
 def describe_addressees(turn: Turn, addressees: Addressees) -> Markup:
     """Say which units a scheduled reminder is for, and of which duties it reminds them."""
     t, names = turn.t, join_unit_names(turn, addressees.units)
-    if not addressees.things:
+    if not (addressees.things or addressees.matter):
         return t("To: %(names)s", names=names or t("all units"))
-    what = _name_duties(turn, addressees.cluster, addressees.things)
+    if addressees.matter:
+        what = _name_owed_matter(turn, addressees.matter)
+    else:
+        what = _name_duties(turn, addressees.cluster, addressees.things)
     if not what:
         return t("No unit is left to remind.")
     if names:
         return t("To %(names)s, if by then not finished: %(what)s", names=names, what=what)
     return t("To the units that by then have not finished: %(what)s", what=what)
+
+
+def _name_owed_matter(turn: Turn, matter: Matter) -> Markup:
+    t = turn.t
+    return {
+        Matter.BALLOT: t("casting their vote"),
+        Matter.INVITATION: t("answering the invitation"),
+        Matter.CROSS: t("their cross-scoring"),
+        Matter.AGREEMENT: t("signing the agreement"),
+        Matter.REPORT: t("their report or sheet"),
+        Matter.SHEET: t("their sheet"),
+        Matter.ANY: t("their sheet, or another open task"),
+    }[matter]
 
 
 def _name_duties(turn: Turn, cluster_id: int, things: Sequence[str]) -> Markup:
@@ -129,7 +171,8 @@ def _describe_matter(turn: Turn, reminder: PendingReminder) -> str:
     if reminder.is_snooze:
         return turn.t("What is to be done")
     whom = describe_addressees(turn, reminder.addressees) if reminder.addressees else ""
-    return join_parts(to_plain_text(reminder.text, 100), whom)
+    timing = _name_timing(turn, reminder.timing) if reminder.timing else ""
+    return join_parts(to_plain_text(reminder.text, 100), timing, whom)
 
 
 @on.show("reminders.pending")
@@ -171,12 +214,23 @@ def cancel_reminder(turn: Turn, letter_id: int) -> Screen:
         when=format_reminder_time(turn, reminder.at),
         what=_describe_matter(turn, reminder),
     )
+    if isinstance(reminder.timing, Rhythm):
+        notice = join_lines(notice, turn.t("It will not come again."))
     rows = ((make_list_button(turn),), make_home_row(turn.t))
     return Screen(notice, rows, notice=notice, route="reminders.pending")
 
 
 def _name_reminder(turn: Turn, at: datetime) -> Markup:
     return turn.t("⏰ Your reminder for %(when)s", when=format_reminder_time(turn, at))
+
+
+def _describe_standing(turn: Turn, params: Mapping[str, Any]) -> str:
+    """Say below a delivered reminder when its series comes next, or which review it is for."""
+    if "next" in params:
+        day = turn.t.day(datetime.fromisoformat(params["next"]), turn.now)
+        return join_lines(turn.t("It comes again on %(day)s.", day=day), say_how_to_stop(turn.t))
+    timing = restore_timing(params.get("timing", {}))
+    return turn.t("As asked: %(timing)s.", timing=_name_timing(turn, timing)) if timing else ""
 
 
 @on.letter("own-reminder", daytime=True)
@@ -193,7 +247,7 @@ def write_own_reminder(turn: Turn, params: Mapping[str, Any]) -> Screen:
             lines += [name_shared_duty(sheet, t), format_duty_deadline(sheet, turn.now, t)]
             rows.insert(0, (make_duty_button(sheet, NO_NAMES, t, first=True),))
     return compose(
-        Layout(title, body=join_lines(*lines)),
+        Layout(title, body=join_lines(*lines, _describe_standing(turn, params))),
         tuple(rows),
         matter=t("%(reminder)s. Open the bot's page to read it", reminder=title),
         link=button(t("Read the reminder"), "reminders.pending", style="primary"),
@@ -202,7 +256,7 @@ def write_own_reminder(turn: Turn, params: Mapping[str, Any]) -> Screen:
 
 @on.letter("units-reminder")
 def write_units_receipt(turn: Turn, params: Mapping[str, Any]) -> Screen:
-    """Tell who scheduled a reminder which units it went to; only a failure alerts."""
+    """Tell who scheduled a reminder which units it went to; a failure or a new owner alerts."""
     t, units = turn.t, params["reminded"]
     duties = _name_duties(turn, params["cluster"], params["things"]).striptags() if units else ""
     title = _name_reminder(turn, datetime.fromisoformat(params["promised"]))
@@ -210,4 +264,11 @@ def write_units_receipt(turn: Turn, params: Mapping[str, Any]) -> Screen:
     if units is None and "is_late" in params:
         reason = t("Not sent: the system was interrupted. Check its dates, and write it anew.")
         body = join_lines(reason, quote(params["text"]))
-    return compose(Layout(title, body=body), ((home_button(t),),), silent=units is not None)
+    if "is_overtaken" in params:
+        reason = t("Not sent: the date that it was to precede has passed.")
+        body = join_lines(reason, params["text"] and quote(params["text"]))
+
+    is_inherited = "is_inherited" in params
+    origin = is_inherited and t("An earlier office holder set this reminder. It is yours now.")
+    layout = Layout(title, body=join_lines(origin, body, _describe_standing(turn, params)))
+    return compose(layout, ((home_button(t),),), silent=units is not None and not is_inherited)

@@ -45,6 +45,12 @@ class TooManyReminders(Refusal):
     words = "You can have up to %(most)s reminders waiting. To cancel one, write “my reminders”."
 
 
+class OtherRhythm(Refusal):
+    words = (
+        "A reminder can repeat only once a week, once a month or once a quarter, on a fixed day."
+    )
+
+
 class ReminderNotPending(Refusal):
     words = "This reminder has already been sent or cancelled."
 

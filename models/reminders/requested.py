@@ -3,13 +3,17 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from enum import StrEnum
 
 from sqlmodel import Session, col, select
 
-from models.people.access import Actor
-from models.reminders.queries import own_duties
+from models.people.access import Actor, Right, load_actor, may
+from models.people.tables import Mandate
+from models.reminders.queries import list_all_duties, own_duties
 from models.reminders.rules.plan import LATE
-from models.shared.duties import Duty
+from models.reminders.rules.timing import Timing, restore_timing
+from models.shared.dates import local_date
+from models.shared.duties import Duty, DutyKind
 from models.shared.messaging_tables import IS_WAITING, Letter, LetterState
 
 PUT_OFF = "remind:put-off:"
@@ -17,9 +21,22 @@ PUT_OFF = "remind:put-off:"
 OWN_REMINDER = "own-reminder"
 UNITS_REMINDER = "units-reminder"
 """When a letter of this kind is due, the units are reminded, and it becomes the receipt."""
+REQUESTED_KINDS = (OWN_REMINDER, UNITS_REMINDER)
 SHOWN_FOR = timedelta(days=7)
 """How long the words of a delivered reminder stay in the list."""
 MOST_SHOWN = 5
+
+
+class Matter(StrEnum):
+    """What the units that are to be reminded have not done."""
+
+    BALLOT = "ballot"
+    INVITATION = "invitation"
+    CROSS = "cross"
+    AGREEMENT = "agreement"
+    REPORT = "report"
+    SHEET = "sheet"
+    ANY = "any"
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,6 +48,8 @@ class Addressees:
     """Empty for all units."""
     things: tuple[str, ...] = ()
     """If given, only the units that still owe one of these `Duty.thing`s are reminded."""
+    matter: Matter | None = None
+    """If given, the `things` are whatever is owed in this matter when the reminder is due."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,6 +60,7 @@ class PendingReminder:
     at: datetime
     text: str
     addressees: Addressees | None
+    timing: Timing | None = None
 
     @property
     def is_snooze(self) -> bool:
@@ -51,30 +71,74 @@ class PendingReminder:
 def read_addressees(letter: Letter) -> Addressees:
     """Return the addressees that a letter of the kind `UNITS_REMINDER` stores."""
     params = letter.params
-    return Addressees(params["cluster"], tuple(params["units"]), tuple(params["things"]))
+    matter = Matter(params["matter"]) if "matter" in params else None
+    return Addressees(params["cluster"], tuple(params["units"]), tuple(params["things"]), matter)
+
+
+def read_timing(letter: Letter) -> Timing | None:
+    """Return the rule by which a standing reminder comes; None for one at a fixed time."""
+    return restore_timing(letter.params.get("timing", {}))
+
+
+def get_needed_right(text: str) -> Right:
+    """Return the right that it takes to remind units, with or without a text."""
+    return Right.RUN if text else Right.REMIND
 
 
 def list_pending_reminders(
     session: Session, person_id: int, now: datetime
 ) -> list[PendingReminder]:
-    """List the reminders that a person has asked for and can still cancel, the nearest first."""
-    is_requested = col(Letter.kind).in_((OWN_REMINDER, UNITS_REMINDER))
+    """List the reminders that a person can still cancel, the nearest first.
+
+    These are the ones she has asked for, but a standing one for units belongs to the office.
+    """
+    is_requested = col(Letter.kind).in_(REQUESTED_KINDS) | col(Letter.key).startswith(PUT_OFF)
+    clusters = select(Mandate.cluster_id).where(Mandate.person_id == person_id)
+    is_of_cluster = col(Letter.params)["cluster"].as_integer().in_(clusters)
     letters = session.exec(
         select(Letter)
-        .where(Letter.person_id == person_id, IS_WAITING, col(Letter.not_before) > now)
-        .where(is_requested | col(Letter.key).startswith(PUT_OFF))
+        .where(IS_WAITING, col(Letter.not_before) > now, is_requested)
+        .where((col(Letter.person_id) == person_id) | is_of_cluster)
         .order_by(col(Letter.not_before), col(Letter.id))
-    )
+    ).all()
     return [
         PendingReminder(
             letter.id,
             letter.not_before,
             letter.params.get("text", ""),
             read_addressees(letter) if letter.kind == UNITS_REMINDER else None,
+            read_timing(letter),
         )
         for letter in letters
-        if "reminded" not in letter.params
+        if "reminded" not in letter.params and _may_cancel(session, person_id, letter, now)
     ]
+
+
+def _may_cancel(session: Session, person_id: int, letter: Letter, now: datetime) -> bool:
+    is_own = letter.person_id == person_id
+    if letter.kind != UNITS_REMINDER or read_timing(letter) is None:
+        return is_own
+    right = get_needed_right(letter.params["text"]) if is_own else Right.RUN
+    return may(load_actor(session, person_id, local_date(now)), letter.params["cluster"], right)
+
+
+def list_owed_things(session: Session, cluster_id: int, matter: Matter, now: datetime) -> list[str]:
+    """List the `Duty.thing`s that members owe in a matter, and can still be reminded of."""
+    duties = [
+        duty
+        for duty in list_all_duties(session, [cluster_id], now)
+        if duty.is_members and now <= (duty.quiet_after or now)
+    ]
+    # People also call the sheet a report.
+    fallbacks = {Matter.ANY: [Matter.SHEET, *Matter], Matter.REPORT: [matter, Matter.SHEET]}
+    for wanted in fallbacks.get(matter, [matter]):
+        if things := {duty.thing for duty in duties if _is_about(duty, wanted)}:
+            return sorted(things)
+    return []
+
+
+def _is_about(duty: Duty, matter: Matter) -> bool:
+    return matter in duty.about if duty.kind is DutyKind.DOCUMENT else duty.kind.value == matter
 
 
 def list_duties_to_snooze(

@@ -14,34 +14,36 @@ DAY, HOUR, SPAN, MINUTES, VAGUE = "xday", "xhour", "xspan", "xminutes", "xvague"
 TIMES = (DAY, HOUR, SPAN, MINUTES, VAGUE)
 """The words that stand for a day, an hour, some days, some minutes, and “next week”."""
 
-_NUMBER = rf"[0-9]{{1,3}}|{SMALL_NUMBER}"
+NUMBER = rf"[0-9]{{1,3}}|{SMALL_NUMBER}"
 _PART = "sáng|trưa|chiều|tối|đêm"
-_WEEKDAY = r"thứ (?:hai|ba|tư|năm|sáu|bảy|[2-7])|t[2-7]|chủ nhật|cn"
+WEEKDAY = r"thứ (?:hai|ba|tư|năm|sáu|bảy|[2-7])|t[2-7]|chủ nhật|cn"
+ENGLISH_WEEKDAY = r"(?:mon|tues|wednes|thurs|fri|satur|sun)day"
 _WEEK = r"tuần (?:này|sau|tới)"
 _DATE = r"[0-9]{1,2}[/-][0-9]{1,2}(?:[/-][0-9]{2,4})?"
 _DAYS = (
-    rf"(?:(?:{_WEEKDAY})(?: {_WEEK})?(?: ,)? )?(?:ngày )?{_DATE}"
-    rf"|(?:ngày )?(?:mùng |mồng )?(?:{_NUMBER}) tháng (?:{_NUMBER}|tư|này|sau|tới)"
+    rf"(?:(?:{WEEKDAY})(?: {_WEEK})?(?: ,)? )?(?:ngày )?{_DATE}"
+    rf"|(?:ngày )?(?:mùng |mồng )?(?:{NUMBER}) tháng (?:{NUMBER}|tư|này|sau|tới)"
     r"(?! đầu| cuối)(?: năm 20[0-9]{2})?"
-    rf"|(?:{_WEEK} )?(?:{_WEEKDAY})(?: (?:{_WEEK}|này|tới))?"
-    rf"|(?:(?:ngày|mùng|mồng|hôm) |(?=(?:{_NUMBER}) tây))(?P<bare>{_NUMBER})(?: tây)?"
+    rf"|(?:{_WEEK} )?(?:{WEEKDAY})(?: (?:{_WEEK}|này|tới))?"
+    rf"|(?:(?:ngày|mùng|mồng|hôm) |(?=(?:{NUMBER}) tây))(?P<bare>{NUMBER})(?: tây)?"
     r"(?! ngày| xhour)"
     r"|(?:(?<=đến )|(?<=sang )|(?<=hết )|(?<=tới )|(?<=thành ))(?P<number>[0-9]{1,2})"
     r"(?=$| (?:cơ|nhé|đi|thôi|chứ|được|có|ạ|vì|,|;))"
     r"|(?:cuối|hết|đầu) tuần(?: (?:này|sau|tới))?"
     r"|hôm nay|(?:ngày )?mai|ngày (?:kia|mốt)|(?:(?<=sáng )|(?<=chiều ))(?:(?P<today>nay)|mốt)"
-    r"|(?:cuối|hết) tháng(?: (?:này|sau|[0-9]{1,2}))?|tomorrow|(?:mon|tues|wednes|thurs|fri)day"
+    r"|(?:cuối|hết) tháng(?: (?:này|sau|[0-9]{1,2}))?|tomorrow"
+    rf"|{ENGLISH_WEEKDAY}"
 )
 _HOURS = (
     r"(?:[0-9]{1,2}[hg:](?:[0-9]{2})?"
-    rf"|(?:{_NUMBER})(?: giờ(?: [0-5][05](?: phút)?(?! tháng))?"
+    rf"|(?:{NUMBER})(?: giờ(?: [0-5][05](?: phút)?(?! tháng))?"
     r"|(?= rưỡi(?! tỷ| triệu| ph| tiếng))))"
     r"(?: rưỡi)?"
     r"(?: (?:sáng|trưa|chiều|đêm|tối(?! (?:không|sẽ|muốn|bận))))?"
 )
 _LUNAR = "âm lịch|lịch (?:âm|ta)|rằm|(?:tháng|ra) giêng|tháng chạp(?! hành| nhận)"
 _OF_OTHER_CALENDAR = (
-    rf"(?:(?:{DAY}(?: ,| theo)?|ngày|{_NUMBER}) )*(?:{_LUNAR})(?: (?:{_LUNAR}|{DAY}|tháng [0-9]+))*"
+    rf"(?:(?:{DAY}(?: ,| theo)?|ngày|{NUMBER}) )*(?:{_LUNAR})(?: (?:{_LUNAR}|{DAY}|tháng [0-9]+))*"
     rf"|{DAY} (?:âm|âl|al|tết|giêng|chạp|năm (?:sau|tới))|[0-9]{{1,2}} tết|{SPAN} làm việc"
 )
 """These look like a day, but are counted otherwise."""
@@ -51,16 +53,16 @@ _WEEK_DAYS = 7
 def mark_times(sentence: Sentence) -> Sentence:
     """Put slots in place of the days, hours and durations."""
     timed = sentence.mark(_HOURS, HOUR, lambda match: read_hour(match[0]))
-    timed = timed.mark(rf"(?:(?:{_WEEKDAY}) )?tuần (?:sau|tới) nữa", VAGUE, str)
+    timed = timed.mark(rf"(?:(?:{WEEKDAY}) )?tuần (?:sau|tới) nữa", VAGUE, str)
     named = timed.mark(_DAYS, DAY, lambda match: _quote_day(timed, match))
     return (
         named.mark(
-            rf"(?P<count>{_NUMBER}|nửa) (?P<unit>ngày|hôm|tuần|days?|weeks?"
+            rf"(?P<count>{NUMBER}|nửa) (?P<unit>ngày|hôm|tuần|days?|weeks?"
             r"|nguoi(?=$| nua| nhé| vì| đi| ,| duoc))",
             SPAN,
             _count_days,
         )
-        .mark(rf"(?P<count>{_NUMBER}|nửa) (?P<unit>phút|tiếng)", MINUTES, _count_minutes)
+        .mark(rf"(?P<count>{NUMBER}|nửa) (?P<unit>phút|tiếng)", MINUTES, _count_minutes)
         .mark(r"(?:tuần|tháng) (?:sau|tới)|(?:vài|ít|dăm) (?:ba )?(?:ngày|hôm)", VAGUE, str)
         .mark(_OF_OTHER_CALENDAR, VAGUE, lambda _: _OF_OTHER_CALENDAR)
     )
@@ -144,15 +146,18 @@ def _read_day_at(wording: str, hour: time | None, now: datetime) -> datetime:
 def _refuse_passed_date(wording: str, moment: datetime, now: datetime) -> None:
     """Read a date without a year that has just passed as this year's, which raises DateInPast."""
     has_no_year = not re.search(r"20[0-9]{2}|[/-].*[/-]|^(?:cuoi|het) ", fold_text(wording))
-    if has_no_year and moment - now > timedelta(days=270):
+    # In January, “1/11” is still to come, though “28/12” has just passed.
+    is_this_year = local_date(moment).year == local_date(now).year
+    if has_no_year and moment - now > timedelta(days=335 if is_this_year else 270):
         parse_moment(f"{local_date(moment):%d/%m}/{local_date(moment).year - 1}", now)
 
 
 # -- the time of a reminder -----------------------------------------------------------------------
 
 PART, AHEAD, REPEATED = "xpart", "xahead", "xrepeated"
-REMINDER_TIMES = (*TIMES, PART, AHEAD, REPEATED)
-"""The further words stand for a part of the day, “two days before”, and “every Monday”."""
+REVIEW = "xreview"
+REMINDER_TIMES = (*TIMES, PART, AHEAD, REPEATED, REVIEW)
+"""The further words: a part of the day, “two days before”, “every”, “a week before the review”."""
 
 _USUAL_HOURS = {
     "sang": Hour(9, 0, "sang"),
@@ -174,7 +179,7 @@ _PARTS = (
     r"(?: sớm)?(?! kiến| tạo| đa| thiểu)"
     r"|(?P<alone>đầu|cuối|hết(?= giờ)) (?:giờ(?: làm việc| làm)?|ngày)"
 )
-_COUNT = rf"(?P<count>{_NUMBER}|nửa|an?)"
+_COUNT = rf"(?P<count>{NUMBER}|nửa|an?)"
 _HALF = r"(?P<half> rưỡi| ?30(?: phút| p)?)?"
 _CLOCK_HOURS = rf"{_COUNT} ?(?:giờ|h|g){_HALF}"
 _AFTER = r"(?<=sau )(?<!thứ sau )(?<!tuần sau )(?<!tháng sau )"
@@ -195,11 +200,9 @@ def mark_reminder_times(sentence: Sentence) -> Sentence:
     sentence = (
         sentence.mark(r"[0-9:]{1,5} [ap]m", HOUR, _read_english_hour)
         .mark(
-            rf"(?:mỗi|hằng|hàng|every)(?: ngày| tuần| tháng| day|(?= (?:{_PART}|{_WEEKDAY})))"
-            r"|(?:ngày |tuần |tháng )?(?<!vị )nào cũng(?! được)|định kỳ(?=$| [0-9])"
-            r"|các ngày từ (?:hôm )?nay",
-            REPEATED,
-            str,
+            r"day ([0-9]{1,2})|(?:the )?([0-9]{1,2}) (?:st|nd|rd|th)(?=$| xrepeated| at| to)",
+            DAY,
+            lambda match: f"ngày {match[1] or match[2]}",
         )
         .mark(
             "(?:ngày|hôm) (?:hết hạn|đến hạn|hạn chót|hạn cuối)(?: nộp)?(?! là)",
@@ -222,7 +225,7 @@ def mark_reminder_times(sentence: Sentence) -> Sentence:
             r"(?<=lúc )[0-9]{1,2}(?= (?:sáng|chiều|tối))", HOUR, lambda match: Hour(int(match[0]))
         )
         .mark(
-            rf"({_NUMBER}) giờ (mười(?: lăm)?|(?:hai|ba) mươi(?: lăm)?)(?: phút)?",
+            rf"({NUMBER}) giờ (mười(?: lăm)?|(?:hai|ba) mươi(?: lăm)?)(?: phút)?",
             HOUR,
             _read_spoken_hour,
         )
@@ -256,10 +259,11 @@ def mark_reminder_times(sentence: Sentence) -> Sentence:
         .mark(_PARTS, PART, _read_part)
     )
     exact = timed.mark(
-        rf"{HOUR} kém (?P<count>{_NUMBER}|{MINUTES})", HOUR, lambda match: _read_to(timed, match)
+        rf"{HOUR} kém (?P<count>{NUMBER}|{MINUTES})", HOUR, lambda match: _read_to(timed, match)
     )
     return exact.mark(
-        rf"trước (?:{_EVENT}(?: \S+){{0,4}}? |đó )?{_AMOUNT}|{_AMOUNT} trước {_EVENT}",
+        rf"trước (?:{_EVENT}(?: \S+){{0,4}}? |đó )?{_AMOUNT}|{_AMOUNT} trước {_EVENT}"
+        rf"|{SPAN} trước(?= {DAY})",
         AHEAD,
         lambda match: _sum_durations(exact.extract(match)),
     )
@@ -310,7 +314,7 @@ def adds_to_time(time_so_far: Sentence, phrase: Sentence) -> bool:
         return False
     if time_so_far.find(PART) and any(hour.part for hour in phrase.list_values(HOUR)):
         return False  # “sáng mai nhắc tôi 2h chiều đi họp”
-    kinds = (f"{DAY}|{SPAN}", HOUR, PART)
+    kinds = (f"{DAY}|{SPAN}|{REVIEW}", HOUR, PART)
     repeats = any(time_so_far.find(kind) and phrase.find(kind) for kind in kinds)
     has_part = any(hour.part for hour in time_so_far.list_values(HOUR))
     return not repeats and not (has_part and phrase.find(PART))
@@ -320,7 +324,7 @@ def place_in_next_week(when: Sentence) -> Sentence:
     """Take a bare weekday for next week's."""
     tokens = (
         token._replace(value=f"{token.value} tuần sau")
-        if token.word == DAY and compile_pattern(_WEEKDAY).fullmatch(str(token.value))
+        if token.word == DAY and compile_pattern(WEEKDAY).fullmatch(str(token.value))
         else token
         for token in when.tokens
     )
@@ -335,14 +339,14 @@ def read_reminder_time(
     A missing day or hour is that of the `earlier` time which they correct, or else today and 9:00.
     “Two days before” counts back from `event`, or from the named time. Raises as `read_moment`.
     """
-    if when.find(VAGUE) or not when.tokens or when.list_values(HOUR)[1:]:
+    if when.find(f"{VAGUE}|{REVIEW}") or not when.tokens or when.list_values(HOUR)[1:]:
         return None
     if ahead := when.list_values(AHEAD):
         return _count_back(when.drop(AHEAD), ahead[0], now, event)
     if when.find(MINUTES):
         is_delay = not when.find(f"{DAY}|{HOUR}|{PART}")
         return (now + _sum_durations(when)).replace(second=0, microsecond=0) if is_delay else None
-    hour = _choose_hour(when, earlier)
+    hour = choose_hour(when, get_default_hour(earlier))
     if hour is None:
         return None
     day = local_date(now + _sum_durations(when) if when.find(SPAN) else max(earlier or now, now))
@@ -360,15 +364,22 @@ def _count_back(
         return named - ahead if named else None
     if ahead and not ahead.days:
         return event - ahead
-    return _read_day_at(f"{local_date(event - ahead):%d/%m/%Y}", _choose_hour(when, None), now)
+    hour = choose_hour(when, get_default_hour(None))
+    return _read_day_at(f"{local_date(event - ahead):%d/%m/%Y}", hour, now)
 
 
-def _choose_hour(when: Sentence, earlier: datetime | None) -> time | None:
+def get_default_hour(earlier: datetime | None) -> time:
+    """Return the hour of a reminder that names none: that of the time it corrects, or 9:00."""
+    return to_local_time(earlier).time() if earlier else time(_USUAL_HOURS["sang"].hour)
+
+
+def choose_hour(when: Sentence, default: time) -> time | None:
+    """Return the hour that marked words name, or the default; None for one that no day has."""
     parts: list[Hour] = when.list_values(PART)
     hours: list[Hour] = when.list_values(HOUR) or parts
     if hours:
         return hours[0].to_time(next((hour.part for hour in parts if hour.part), ""))
-    return to_local_time(earlier).time() if earlier else _USUAL_HOURS["sang"].to_time()
+    return default
 
 
 def _read_next_day_at(wording: str, hour: time, now: datetime) -> datetime:
@@ -378,6 +389,6 @@ def _read_next_day_at(wording: str, hour: time, now: datetime) -> datetime:
     except (NotADate, NoSuchDay):
         raise NoSuchDay(wording) from None
     except DateInPast as passed:
-        if not compile_pattern(_WEEKDAY).fullmatch(wording):
+        if not compile_pattern(WEEKDAY).fullmatch(wording):
             raise DateInPast(datetime.combine(local_date(passed.moment), hour, ZONE)) from None
     return _read_day_at(f"{wording} tới", hour, now)

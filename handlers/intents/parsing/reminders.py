@@ -6,27 +6,17 @@ Rules read it instead of the classifier: it has one verb, and its words may be a
 import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
-from enum import StrEnum
 
 from handlers.intents.definitions import UNIT
 from handlers.intents.parsing import dates_and_times as times
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.names import mark_units
+from handlers.intents.parsing.review_distances import mark_other_distances, mark_review_distances
+from handlers.intents.parsing.rhythms import mark_rhythms
 from handlers.intents.parsing.sentence import Sentence, compile_pattern
 from models.people.queries.members import MemberUnit
+from models.reminders.requested import Matter
 from models.shared.leftovers import find_leftovers
-
-
-class Matter(StrEnum):
-    """What the units that are to be reminded have not done."""
-
-    BALLOT = "ballot"
-    INVITATION = "invitation"
-    CROSS = "cross"
-    AGREEMENT = "agreement"
-    REPORT = "report"
-    SHEET = "sheet"
-    ANY = "any"
 
 
 @dataclass(frozen=True, slots=True)
@@ -137,10 +127,11 @@ _CALENDAR_DATE = re.compile(r"[0-9]/[0-9]|ng[aà]y [0-9]", re.IGNORECASE)
 _MINUTES_MARK = re.compile(r"(?<=[0-9])['’](?= n[ữu]a)")
 _REFUSAL_BEFORE_REQUEST = r"^.*(?:đừng|khỏi|không cần) nhắc .*?[,;](?= .*nhắc)"
 _OF_OTHER_TIME = "trước|hạn|hạn là|chậm nhất|từ|của|cho|số"
+_LIMIT_OF_SERIES = rf"^(?:(?:bắt đầu|kể|từ|cho|đến|tới|hết|trong) )+{_TIME_PHRASE}$"
 _MISSPELT_VERB = re.compile(r"nh(?:[aăâáấặằ]c|ắ[tk]|ắcc|aw?cs|awsc)")
 _AT_ONCE = r"(?:(?:ngay|luôn|gấp) )?(?:ngay|luôn|gấp|bây giờ)"
 _GOING_ON = r"(?:mới |sẽ )?(?:làm|chấm|nhập|điền|khai|tính)(?: tiếp| nốt| sau)?|tiếp tục"
-_CANCEL = r"hủy|xóa|bỏ|cancel|delete"
+_CANCEL = r"hủy|xóa|bỏ|cancel|delete|(?:dừng|ngừng|tắt)(?= lời nhắc)"
 _MOVE = r"đổi|dời|lùi|chuyển|hoãn|sửa"
 
 
@@ -167,6 +158,12 @@ def _read_sentence(text: str) -> Sentence:
         elif token.word in ("toi", "tôii", "tooi") and tokens[index - 1].word == "nhắc" and index:
             tokens[index] = token._replace(word="tôi")
     return replace(sentence, tokens=tuple(tokens))
+
+
+def _mark_times(sentence: Sentence) -> Sentence:
+    """Mark rhythms and distances first, whose “2 tuần” would otherwise be counted from today."""
+    marked = mark_rhythms(mark_review_distances(sentence))
+    return mark_other_distances(times.mark_reminder_times(marked))
 
 
 def _read_parts(
@@ -220,7 +217,7 @@ def _split_at_verb(sentence: Sentence) -> tuple[Sentence, Sentence, Sentence] | 
             return None
         stop -= 1  # “nhắc chị Lan”
     after = sentence.cut(stop).drop(rf"(?<!sau )(?<!trước )một tiếng(?=(?: (?:{_CLOSING}))*$)")
-    before, after = map(times.mark_reminder_times, (sentence.cut(0, start), after))
+    before, after = map(_mark_times, (sentence.cut(0, start), after))
     return before, sentence.cut(start, stop), after
 
 
@@ -243,7 +240,7 @@ def _read_own(
     elif verb.find(_CALL_ME) and not verb.find("tôi|mình") and words:
         is_request = is_timed and is_direct and not (is_question or after.find("họp|vắng|bận"))
     elif not is_for_me:
-        is_about_schedule = verb.find("cài") or when.find(times.REPEATED)
+        is_about_schedule = verb.find("cài") or (when.find(times.REPEATED) and not words)
         is_direct_clause = is_direct or bool(before.find("[,;] (?:hãy|hẵng|nhớ)$"))
         is_plain = (
             is_timed
@@ -288,12 +285,15 @@ def _list_leftovers(when: Sentence, before: Sentence, words: Sentence) -> tuple[
     parts = (words,) if when.find(times.AHEAD) else (before, words)
     clauses = [x for part in parts for x in part.split("[,;]|à|nhầm|rồi") if x.find(_TIME)]
     doubts = [x.typed for x in clauses if x.find(f"nhắc (?:{_ME}|lại)") or _is_time_alone(x)]
-    has_day = when.find(f"{times.DAY}|{times.SPAN}|{times.AHEAD}")
+    has_day = when.find(f"{times.DAY}|{times.SPAN}|{times.AHEAD}|{times.REVIEW}")
+    if when.find(f"{times.REPEATED}|{times.REVIEW}"):  # “từ tháng sau, …”, “…, đến hết 30/6”
+        limits = [x for x in words.split("[,;]") if x.find(_LIMIT_OF_SERIES)]
+        doubts += [x.typed for x in (before, *limits) if x.find(_TIME)]
     if when.find(times.HOUR) and not (has_day or words.find("họp|hội nghị")):
         doubts += words.drop(f"(?:{_OF_OTHER_TIME}) {_TIME_PHRASE}").list_typed(times.DAY)
     other_days = times.list_other_days(words) if when.tokens else []
     doubts += [x for x in other_days if not has_day or x.lower() in ("âm lịch", "am lich")]
-    return tuple(doubts)
+    return tuple(dict.fromkeys(doubts))
 
 
 def _is_direct(before: Sentence) -> bool:
@@ -310,7 +310,7 @@ def read_pause(sentence: Sentence) -> Sentence | None:
     """Return the time in “thôi để mai làm tiếp”; None for a text that puts no work off."""
     if not sentence.find(_GOING_ON) or grammar.is_question(sentence):
         return None
-    timed = times.mark_reminder_times(sentence)
+    timed = _mark_times(sentence)
     match = timed.find(_TIME_PHRASE)
     return timed.extract(match) if match and _is_pause(timed) else None
 
@@ -341,6 +341,7 @@ def _take_time(before: Sentence, after: Sentence) -> tuple[Sentence, Sentence, S
         names_event = side and when.tokens and part.find("họp|hội nghị")
         is_of_event = names_event and (start or when.find(times.HOUR))
         is_loose = side and when.tokens and phrase.find(f"^(?!vào|lúc).*{times.DAY}")
+        is_loose = is_loose and (start or not when.find(times.REPEATED))
         is_other = is_of_event or (is_loose and _quote_words(part.drop(_TIME_PHRASE)))
         is_other = (is_other and not when.find(times.AHEAD)) or lead.find(f"(?:{_OF_OTHER_TIME})$")
         if is_other or not times.adds_to_time(when, phrase):
@@ -373,7 +374,10 @@ def _read_for_units(before: Sentence, verb: Sentence, after: Sentence) -> Remind
         is_marked = is_marked or rest.find(f"^{_TIME_PHRASE} : .*(?:{_TIME})")
         is_alone = when.tokens and not before.find(_TIME) and not _drop_matter(words).tokens
         if not (is_marked or (is_alone and not rest.find(f"(?:trong|đến) (?:{_TIME})"))):
-            is_dated = not before.find(_TIME) and _begins_with_date(rest)
+            is_standing = when.find(times.REVIEW) or (
+                when.find(times.REPEATED) and when.find(times.DAY)
+            )
+            is_dated = not before.find(_TIME) and bool(is_standing or _begins_with_date(rest))
             if not is_dated:  # the standard reminder could not tell the time in her words
                 is_told = may_be_now and rest.find(_TIME) and not rest.find(UNIT)
                 return _read_immediate(after) if is_told else None
@@ -436,7 +440,7 @@ def _quote_words(words: Sentence) -> str:
 
 def read_time_alone(text: str) -> Sentence | None:
     """Read a text that only gives or corrects a time: “à nhầm, 10h”; None for any other."""
-    sentence = times.mark_reminder_times(Sentence.read(text).drop("(?:đổi|chuyển|dời|lùi) sang"))
+    sentence = _mark_times(Sentence.read(text).drop("(?:đổi|chuyển|dời|lùi) sang"))
     return sentence if _is_time_alone(sentence) else None
 
 
@@ -460,7 +464,7 @@ def read_reminder_name(sentence: Sentence) -> Sentence:
     """Return the times and words by which a request to cancel or move a reminder names it."""
     frame = rf"{_NOUN}|(?:giờ )?nhắc(?: (?:{_ME}))?|{_CANCEL}|{_MOVE}"
     fillers = r"khỏi|không|đừng|phải|vụ|việc|chuyện|về|vừa|nãy|đã|xong|đặt|của|này|đó"
-    named = times.mark_reminder_times(sentence.drop(frame))
+    named = _mark_times(sentence.drop(frame))
     return named.drop(f"{_OPENING}|{_NO_MATTER}|{_LINK}|{fillers}")
 
 

@@ -7,7 +7,7 @@ from sqlmodel import Session, col, select
 
 from models.people.outbox import enqueue_daytime_letters
 from models.people.queries.members import office_people
-from models.reminders.requested import UNITS_REMINDER, is_promised_now
+from models.reminders.requested import UNITS_REMINDER, is_promised_now, read_timing
 from models.scoring.queries.sheet_deadlines import sheet_closes_at, sheet_due
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet, SheetState
@@ -51,6 +51,8 @@ def _return_late_announcements(session: Session, since: datetime, now: datetime)
     """Keep back words whose “mai” or “chiều nay” may have become wrong; their receipt says so."""
     due = select(Letter).where(IS_WAITING, col(Letter.not_before).between(since, now))
     for letter in session.exec(due.filter_by(kind=UNITS_REMINDER).with_for_update()).all():
+        if read_timing(letter):  # its words were not written for one particular day
+            continue
         is_same_day = local_date(letter.not_before) == local_date(now)
         if letter.params["text"] and not (is_same_day and is_promised_now(letter, now)):
             letter.params = {"reminded": None, "is_late": True, **letter.params}

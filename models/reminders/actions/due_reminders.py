@@ -18,6 +18,7 @@ from models.announcements.queries import find_missing_confirmations
 from models.people.outbox import enqueue_group_news, list_clusters_with_group
 from models.people.tables import Cluster, Mandate
 from models.reminders.actions.notifications import list_office_recipients
+from models.reminders.actions.standing import follow_reviews
 from models.reminders.queries import is_due, load_snapshots
 from models.reminders.rules.group_reminders import plan_posts
 from models.reminders.rules.plan import (
@@ -104,6 +105,7 @@ def queue_due_reminders(
     letters = _merge_letters(_reminders(due, now), others)
     insert_all_new(session, Letter, sorted(letters, key=_rank_for_queue))
     _mark_done(session, cluster_books)
+    follow_reviews(session, list(cluster_books), now)
     return len(alarms)
 
 

@@ -1,6 +1,7 @@
 """Schedule, cancel and carry out the reminders that people ask for."""
 
 import json
+from dataclasses import replace
 from datetime import datetime
 from hashlib import sha256
 from typing import Any
@@ -20,9 +21,12 @@ from models.reminders.refusals import ReminderNotPending, TooManyReminders
 from models.reminders.requested import (
     Addressees,
     PendingReminder,
+    get_needed_right,
+    list_owed_things,
     list_pending_reminders,
     read_addressees,
 )
+from models.reminders.rules.timing import ReviewOffset, Timing, serialize_timing
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Letter, LetterState
 from models.shared.refusals import DateInPast
@@ -34,47 +38,90 @@ LONGEST_TEXT = 300
 
 
 def schedule_own_reminder(
-    session: Session, me: Actor, text: str, at: datetime, now: datetime
+    session: Session,
+    me: Actor,
+    text: str,
+    at: datetime,
+    now: datetime,
+    timing: Timing | None = None,
 ) -> int:
     """Have the actor's own words sent back at a time, and return the letter's id.
 
-    Who: anybody. Repeating it changes nothing. Refuses: NothingTyped, TextTooLong, DateInPast,
-    TooManyReminders.
+    With a `timing`, it repeats from then on, or moves with a review. Who: anybody. Repeating it
+    changes nothing. Refuses: NothingTyped, TextTooLong, DateInPast, TooManyReminders,
+    NotYourCluster.
     """
-    return _enqueue_promised(
-        session, me, "own-reminder", at, now, {"text": many_lines(text, LONGEST_TEXT)}
-    )
+    text = many_lines(text, LONGEST_TEXT)
+    if standing := _find_standing(session, me, text, None, timing, now):
+        return standing
+    return _enqueue_promised(session, me, "own-reminder", at, now, {"text": text}, timing)
 
 
 def schedule_units_reminder(
-    session: Session, me: Actor, addressees: Addressees, text: str, at: datetime, now: datetime
+    session: Session,
+    me: Actor,
+    addressees: Addressees,
+    text: str,
+    at: datetime,
+    now: datetime,
+    timing: Timing | None = None,
 ) -> int:
     """Have units reminded at a time, and return the letter's id. A text goes as an announcement.
 
+    With a `timing`, it repeats from then on, or moves with a review, and passes to the next head.
     Who: the cluster's head; without a text also its secretary. Repeating it changes nothing.
     Refuses: NotForYou, NotYourCluster, NothingTyped, TextTooLong, DateInPast, TooManyReminders.
     """
     access.require(me, addressees.cluster, get_needed_right(text))
+    if text or not (addressees.things or addressees.matter):
+        text = many_lines(text, LONGEST_TEXT)
+    addressees = replace(addressees, units=tuple(sorted(addressees.units)))
+    if standing := _find_standing(session, me, text, addressees, timing, now):
+        return standing
+
     params = {
-        "text": many_lines(text, LONGEST_TEXT) if text or not addressees.things else "",
+        "text": text,
         "cluster": addressees.cluster,
-        "units": sorted(addressees.units),
+        "units": list(addressees.units),
         "things": sorted(addressees.things),
     }
-    return _enqueue_promised(session, me, "units-reminder", at, now, params)
+    if addressees.matter:
+        params["matter"] = addressees.matter.value
+    return _enqueue_promised(session, me, "units-reminder", at, now, params, timing)
 
 
-def get_needed_right(text: str) -> Right:
-    """Return the right that it takes to remind units, with or without a text."""
-    return Right.RUN if text else Right.REMIND
+def _find_standing(
+    session: Session,
+    me: Actor,
+    text: str,
+    addressees: Addressees | None,
+    timing: Timing | None,
+    now: datetime,
+) -> int | None:
+    """Return the id of the same standing reminder, which no key finds once its time has moved."""
+    for other in list_pending_reminders(session, me.person_id, now) if timing else ():
+        if other.timing == timing and other.text == text and other.addressees == addressees:
+            return other.letter_id
+    return None
 
 
 def _enqueue_promised(
-    session: Session, me: Actor, kind: str, at: datetime, now: datetime, params: dict[str, Any]
+    session: Session,
+    me: Actor,
+    kind: str,
+    at: datetime,
+    now: datetime,
+    params: dict[str, Any],
+    timing: Timing | None,
 ) -> int:
     if at <= now:
         raise DateInPast(at)
+    if isinstance(timing, ReviewOffset):
+        access.seat_in(me, timing.cluster)
+
     params = {**params, "promised": at.isoformat()}
+    if timing:
+        params |= {"timing": serialize_timing(timing), "written": now.isoformat()}
     key = sha256(json.dumps(params).encode()).hexdigest()[:32]
     enqueue_letter_at(
         session, now, at, kind, key, me.person_id, params | {"written": now.isoformat()}
@@ -88,10 +135,10 @@ def _enqueue_promised(
 def cancel_reminder(session: Session, me: Actor, letter_id: int, now: datetime) -> PendingReminder:
     """Cancel a requested reminder, forget its words, and return what it was.
 
-    Who: whoever asked for it. When: before its time. Refuses: ReminderNotPending.
+    Who: whoever asked for it; a standing one for units, the head of the day. When: before its
+    time. Refuses: ReminderNotPending.
     """
-    own = select(Letter).where(Letter.id == letter_id, Letter.person_id == me.person_id)
-    letter = session.exec(own.with_for_update()).first()
+    letter = session.get(Letter, letter_id, with_for_update=True)
     pending = list_pending_reminders(session, me.person_id, now)
     reminder = next((entry for entry in pending if entry.letter_id == letter_id), None)
     if letter is None or reminder is None or letter.held_until:
@@ -109,6 +156,10 @@ def carry_out_units_reminder(session: Session, letter: Letter, now: datetime) ->
     """
     if "reminded" in letter.params:
         return
+    if matter := read_addressees(letter).matter:
+        things = list_owed_things(session, letter.params["cluster"], matter, now)
+        letter.params = {**letter.params, "things": things}
+
     me = access.load_actor(session, letter.person_id or 0, local_date(now))
     addressees, text, units = read_addressees(letter), letter.params["text"], None
     if access.may(me, addressees.cluster, get_needed_right(text)):
@@ -127,7 +178,7 @@ def remind_units(
     access.require(me, cluster_id, get_needed_right(text))
     members = {unit.unit_id for unit in member_units(session, cluster_id, local_date(now))}
     units = members.intersection(addressees.units or members)
-    if addressees.things:
+    if addressees.things or addressees.matter:
         book = load_snapshot(session, cluster_id, now)
         units &= {duty.unit_id for duty in book.duties if duty.thing in addressees.things}
         by = Office.HEAD if access.may(me, cluster_id, Right.RUN) else Office.SECRETARY

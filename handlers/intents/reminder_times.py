@@ -1,0 +1,112 @@
+"""Give the draft of a reminder the time, rhythm or distance from a review that words name."""
+
+from contextlib import suppress
+from dataclasses import replace
+from datetime import datetime
+
+from handlers.intents.parsing import dates_and_times as times
+from handlers.intents.parsing.review_distances import ReviewDistance
+from handlers.intents.parsing.rhythms import read_rhythm
+from handlers.intents.parsing.sentence import Sentence
+from handlers.intents.reminder_draft import Draft, advance_draft, ask_about_draft
+from handlers.screen import Screen
+from handlers.turn import Turn
+from models.reminders.queries import list_all_duties, own_duties
+from models.reminders.refusals import OtherRhythm
+from models.reminders.rules.timing import ReviewOffset, Rhythm
+from models.shared.duties import DutyKind
+from models.shared.refusals import DateInPast, Refusal
+from models.year.queries.named_reviews import find_coming_review
+
+_OTHER_DAY = f"{times.DAY}|{times.SPAN}|{times.MINUTES}|{times.VAGUE}|{times.AHEAD}"
+
+
+def apply_time(turn: Turn, draft: Draft, when: Sentence) -> Screen:
+    """Go on with the time that some words name, or ask for one."""
+    if (draft.is_immediate or draft.is_repeated) and when.find(times.REPEATED):
+        draft = draft.with_time(None)  # she has not chosen that day, so no series begins on it
+    if draft.is_next_week and not when.find(times.REPEATED):
+        when = times.place_in_next_week(when)
+    vague = Sentence.read(" ".join(when.list_typed(times.VAGUE)))
+    is_next_week = bool(vague.find("tuần (?:sau|tới)")) and not when.find(times.REPEATED)
+    draft = replace(draft, is_immediate=False, is_repeated=False, is_next_week=is_next_week)
+
+    try:
+        draft = (
+            _set_rhythm(turn, draft, when)
+            or _set_review_offset(turn, draft, when)
+            or _set_single_time(turn, draft, when)
+        )
+    except OtherRhythm:
+        return _decline_rhythm(turn, draft, when)
+    except Refusal as refusal:
+        return ask_about_draft(turn, replace(draft, at="")).with_notice(refusal.said(turn.t))
+
+    screen = advance_draft(turn, draft)
+    if draft.at or draft.timing or not when.tokens:
+        return screen
+    words = " ".join(when.list_runs())
+    return screen.with_notice(turn.t("I need an exact day for “%(words)s”.", words=words))
+
+
+def _set_rhythm(turn: Turn, draft: Draft, when: Sentence) -> Draft | None:
+    earlier = draft.timing if isinstance(draft.timing, Rhythm) else draft.moment
+    rhythm = read_rhythm(when, turn.written, earlier)
+    return draft.with_time(None, rhythm) if rhythm else None
+
+
+def _decline_rhythm(turn: Turn, draft: Draft, when: Sentence) -> Screen:
+    """Say which rhythms there are, and offer a single reminder at the hour that was named."""
+    draft = draft.with_time(None)
+    with suppress(Refusal):
+        draft = _set_single_time(turn, draft, when.drop(times.REPEATED))
+    return ask_about_draft(turn, replace(draft, is_repeated=True))
+
+
+def _set_review_offset(turn: Turn, draft: Draft, when: Sentence) -> Draft | None:
+    """Count from the named review. An hour alone keeps the review that the draft has."""
+    distances = when.list_values(times.REVIEW)
+    hour = times.choose_hour(when, times.get_default_hour(draft.moment))
+    if hour is None or when.find(_OTHER_DAY) or distances[1:] or when.list_values(times.HOUR)[1:]:
+        return None
+
+    if distances and (year := _choose_year(turn, distances[0])):
+        named = distances[0]
+        cluster_id = turn.seat.cluster_id
+        offset = ReviewOffset(cluster_id, year, named.step, named.days, hour, named.minutes)
+    elif not distances and isinstance(draft.timing, ReviewOffset):
+        offset = replace(draft.timing, hour=hour, minutes=0)
+    else:
+        return None
+    return draft.with_time(None, offset)
+
+
+def _choose_year(turn: Turn, distance: ReviewDistance) -> int | None:
+    """Return the year of the review that is meant; None if the calendar does not reach it."""
+    if distance.year:
+        return distance.year if abs(distance.year - turn.today.year) <= 1 else None
+    days_back = max(0, -distance.days)
+    cluster_id = turn.seat.cluster_id
+    return find_coming_review(turn.session, cluster_id, distance.step, turn.now, days_back).year
+
+
+def _set_single_time(turn: Turn, draft: Draft, when: Sentence) -> Draft:
+    event = _find_event(turn, draft, when)
+    try:
+        return draft.with_time(times.read_reminder_time(when, turn.written, draft.moment, event))
+    except DateInPast as refusal:
+        return draft.with_time(refusal.moment)
+
+
+def _find_event(turn: Turn, draft: Draft, when: Sentence) -> datetime | None:
+    """Return the deadline or the meeting that “trước hạn 2 ngày” counts back from."""
+    words = Sentence.read(" ".join(when.list_typed(times.AHEAD)))
+    if not words.find("hạn|họp|hội nghị"):
+        return None
+    kind = DutyKind.SHEET if words.find("hạn") else DutyKind.MEETING
+    if draft.cluster:
+        duties = list_all_duties(turn.session, [draft.cluster], turn.now)
+    else:
+        duties = own_duties(turn.session, turn.me, turn.now)
+    dates = (duty.due_at for duty in duties if duty.kind is kind and duty.due_at > turn.now)
+    return min(dates, default=None)

@@ -1,0 +1,45 @@
+"""Find the date that people mean by the name of a review, such as “tổng kết”."""
+
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from sqlmodel import Session
+
+from models.shared.dates import local_date
+from models.year.queries.calendar import MEETING_OF, find_working_year, year_calendar
+from models.year.rules.steps import YearStep
+
+
+@dataclass(frozen=True, slots=True)
+class ReviewDate:
+    """When a year's conference begins, or its sheets are due."""
+
+    year: int
+    at: datetime
+    is_expected: bool
+    """Nobody has chosen the date for that year."""
+
+
+def load_review_date(
+    session: Session, cluster_id: int, year: int, step: YearStep, now: datetime
+) -> ReviewDate:
+    """Load a step's date from the year's calendar."""
+    calendar = year_calendar(session, cluster_id, year, now)
+    state = calendar.state(step)
+    at = state.starts_at if step in MEETING_OF else state.at
+    return ReviewDate(year, at, is_expected=not calendar.is_dated(state))
+
+
+def find_coming_review(
+    session: Session, cluster_id: int, step: YearStep, now: datetime, days_back: int = 0
+) -> ReviewDate:
+    """Return the first date of a step that lies ahead, or at most `days_back` days behind."""
+    today = local_date(now)
+    working_year = find_working_year(session, cluster_id, today)
+    for year in (today.year - 1, today.year):
+        review = load_review_date(session, cluster_id, year, step, now)
+        # The calendar also has usual dates for a year that the cluster never worked on.
+        is_real = year >= working_year or not review.is_expected
+        if is_real and local_date(review.at) >= today - timedelta(days=days_back):
+            return review
+    return load_review_date(session, cluster_id, today.year + 1, step, now)
