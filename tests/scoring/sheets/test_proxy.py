@@ -160,6 +160,23 @@ async def test_the_day_received_decides_lateness(stage, typed, day, late):
     assert way.sheet.points == way.standing.final == 20 - late * stage.period().late_per_day
 
 
+@pytest.mark.parametrize("typed", ["20", "III.3.2=20"])
+async def test_an_extension_clears_a_sheet_that_was_received_late(stage, typed):
+    way = Absent(stage)
+    await stage.later(days=16)
+    head = await way.type_in(typed)
+    await head.tap("Lưu")
+    assert (way.sheet.late_days, way.sheet.points) == (2, 17)
+
+    await head.send("gia hạn nộp đến 30/11")
+    await head.tap("Tất cả đơn vị")
+    await head.tap(head.buttons[0])
+
+    (receipt,) = stage.rows(Submission, sheet_id=way.sheet.id)
+    assert way.sheet.late_days == 0
+    assert way.sheet.points == way.standing.final == receipt.points == 20
+
+
 async def test_our_workbook_gives_results_and_needs_no_uploaded_evidence(stage):
     way, head = Absent(stage), await stage.head()
     way.do(way.unit, sheet_act.record_answer, "I.1.3", "77", None)

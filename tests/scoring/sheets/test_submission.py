@@ -9,6 +9,7 @@ from bot.files.import_export import SAMPLES, import_criteria, read_criteria
 from handlers.i18n import translator
 from models.criteria.tables import CriteriaSet, SetState
 from models.people.tables import Role
+from models.scoring.queries.progress_board import table_for
 from models.scoring.tables import Sheet, SheetState
 from models.shared.messaging_tables import Letter
 from tests.databases import CLUSTER
@@ -249,6 +250,36 @@ async def test_a_late_sheet_is_marked_with_days_and_points(stage):
 
     assert (row.late_days, str(row.late_points)) == (3, "4.50")
     assert "Rút lại để chỉnh sửa" not in phone.buttons
+
+
+def get_lateness_item(stage):
+    period = stage.period()
+    return [*stage.do(lambda session: table_for(session, period)).items].index("III.3.2") + 1
+
+
+async def test_an_extension_clears_the_unit_that_handed_in_before_it(either_stage):
+    stage = either_stage
+    phone = await at_item(stage, 1)
+    await phone.tap("95%")
+    await stage.later(days=17)
+    await go_to(phone, get_lateness_item(stage))
+    await phone.tap(phone.buttons[0])
+    await to_check(phone)
+    await phone.tap(SUBMIT)
+    (late,) = submissions(stage, phone)
+    assert (late.late_days, late.points) == (3, 110.5)
+
+    head = await stage.head()
+    await head.send("gia hạn nộp đến 30/11")
+    await head.tap("Tất cả đơn vị")
+    await head.tap(head.buttons[0])
+    await go_to_submitted(phone)
+
+    (timely,) = submissions(stage, phone)
+    (sheet,) = stage.rows(Sheet, id=sheet_of(phone))
+    assert (timely.receipt, timely.late_days, timely.late_points) == (late.receipt, 0, 0)
+    assert (sheet.late_days, sheet.points, timely.points) == (0, 115, 115)
+    assert "chậm" not in phone.card.lower()
 
 
 async def test_a_table_without_a_lateness_rule_takes_no_points(stage):
