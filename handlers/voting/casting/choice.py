@@ -130,7 +130,7 @@ class BallotPaper:
     def _earlier_choices(self) -> Choices:
         person_id, _, unit_id = self._stored.get("of", (0, 0, 0))
         is_own = (person_id, unit_id) == (self.turn.me.person_id, self.line.unit_id)
-        return dict(self._stored["chosen"] if is_own and self._votes[1:] else ())
+        return dict(self._stored.get("chosen", ()) if is_own and self._votes[1:] else ())
 
     @property
     def _present_vote(self) -> str:
@@ -156,9 +156,11 @@ class BallotPaper:
         if not self.state.secret:
             return dict(kept.get("uncast") or {})
         if "veiled" in kept and kept.get("device", self._device) == self._device:
-            with _require_keys(), suppress(ValueError):  # another paper's
-                encrypted = base64.b64decode(kept["veiled"])
-                return dict(json.loads(self.turn.keys.decrypt_choice(self._seal, encrypted)))
+            encrypted = base64.b64decode(kept["veiled"])
+            # Up to 0.6.0, each honour was a paper of its own, under its own seal.
+            for seal in dict.fromkeys((self._seal, self.state.seal)):
+                with _require_keys(), suppress(ValueError):  # another paper's
+                    return dict(json.loads(self.turn.keys.decrypt_choice(seal, encrypted)))
         return {}
 
     def _encode_uncast(self, uncast: Uncast, chosen: Choices) -> dict[str, Any]:

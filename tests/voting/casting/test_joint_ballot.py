@@ -7,6 +7,7 @@ from datetime import timedelta
 import pytest
 
 from bot.sending.screen_json import decrypt_screen
+from handlers.voting.casting import choice
 from models.shared.messaging_tables import Card
 from models.voting.actions import casting
 from models.voting.actions.open_votes import void_vote
@@ -200,3 +201,25 @@ async def test_what_one_message_cannot_read_back_goes_on_a_further_paper(stage):
     assert len(stage.rows(Envelope)) == MOST_JOINT_VOTES
     await tap(phone, "Nội dung tiếp theo", "Đồng ý", "Xác nhận")
     assert len(stage.rows(Envelope)) == MOST_JOINT_VOTES + 1
+
+
+async def test_a_confirmation_held_from_0_6_0_casts_its_one_honour(stage, monkeypatch):
+    phone, sitting, motions = await open_honours(stage)
+    with monkeypatch.context() as earlier:
+        earlier.setattr(choice, "list_joint_votes", lambda _votes, state, line: [(state, line)])
+        await phone.tap("Không đồng ý")
+    seal = sitting.motion(motions[0]).seal
+
+    def store_as_in_0_6_0(session):
+        card = session.get_one(Card, phone.user_id)
+        plain = json.loads(stage.keys.decrypt_choice(seal, base64.b64decode(card.kept["veiled"])))
+        del plain["chosen"]
+        encrypted = stage.keys.encrypt_choice(seal, json.dumps(plain).encode())
+        card.kept = {"veiled": base64.b64encode(encrypted).decode()}
+
+    stage.do(store_as_in_0_6_0)
+    await stage.restart()
+    await phone.tap("Xác nhận")
+
+    assert read_cast(stage, sitting, motions[:1]) == (["no"],)
+    assert len(stage.rows(Envelope)) == 1
