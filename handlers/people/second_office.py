@@ -89,6 +89,14 @@ def give_consent(session: Session, me: Actor | None, request_id: int, now: datet
         _repeat(session, request, now)
 
 
+def _find_plain_handler(table: str, route: str) -> on.Handler:
+    """Find a stored request's handler, which a later release may declare as another kind of act."""
+    for name in (table, "act", "idempotent act"):
+        if route in _TABLES[name]:
+            return _PLAIN.get((name, route), _TABLES[name][route])
+    raise RequestOutdated
+
+
 def _repeat(session: Session, request: ConsentRequest, now: datetime) -> None:
     """Serve the asker's request again. It must change exactly what the second office was shown."""
     asked, differences = request.details["repeat"], request.details["differences"]
@@ -106,7 +114,7 @@ def _repeat(session: Session, request: ConsentRequest, now: datetime) -> None:
         filled=asked["filled"],
         kept=asked["kept"],
     )
-    serve = partial(_PLAIN[asked["table"], asked["route"]], turn)
+    serve = partial(_find_plain_handler(asked["table"], asked["route"]), turn)
     try:
         keep_decisions(session, asker, [request.cluster_id], now, serve, differences)
     except Refusal:

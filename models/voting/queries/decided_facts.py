@@ -1,6 +1,7 @@
 """What stands in a cluster on the matters that its units decide, and how two readings differ.
 
 A difference is plain JSON, because a request for a second office stores it.
+`models.voting.rules.differences` lists the keys that must keep their form.
 """
 
 from collections.abc import Collection, Iterator, Mapping, Sequence

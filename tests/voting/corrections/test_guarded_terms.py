@@ -2,6 +2,7 @@
 
 from contextlib import nullcontext
 from datetime import date, timedelta
+from functools import partial
 
 import pytest
 
@@ -14,6 +15,8 @@ from models.people.refusals import ConsentNeeded, RequestOutdated
 from models.people.tables import ConsentRequest, OfficeTerm
 from models.released.guarded_changes import guard_term
 from models.shared.audit import Audit
+from models.voting.actions.corrections import comparison
+from models.voting.queries.decided_facts import list_differences
 from models.voting.rules.motion import MotionKind
 from tests.elections.election_helpers import USUAL, Elections
 from tests.people.consents import answer, sees
@@ -55,6 +58,48 @@ async def test_a_term_of_one_day_waits_for_a_second_office(stage):
     assert sees(deputy, "chỉ đảm nhiệm từ ngày 01/01/2027 đến hết ngày 01/01/2027")
 
     await answer(deputy)
+
+    assert [term.to_on for term in stage.rows(OfficeTerm, motion_id=motion)] == [USUAL[0]]
+
+
+async def test_a_request_of_0_7_0_is_confirmed_when_the_comparison_says_more(stage, monkeypatch):
+    _, deputy, sitting, motion = await ask_for_one_day(stage)
+    released = {
+        "kind": "term",
+        "motion": motion,
+        "office": "head",
+        "unit": sitting.unit("Kho bạc"),
+        "days": ["2027-01-01", "2027-01-01"],
+        "rivals": [],
+        "leaves": False,
+    }
+
+    def store_as_in_0_7_0(session):
+        request = session.get_one(ConsentRequest, 1)
+        request.details = {**request.details, "differences": [released]}
+
+    def list_with_new_key(*args):
+        return [{**difference, "note": "new"} for difference in list_differences(*args)]
+
+    stage.do(store_as_in_0_7_0)
+    monkeypatch.setattr(comparison, "list_differences", list_with_new_key)
+    await answer(deputy)
+
+    assert [term.to_on for term in stage.rows(OfficeTerm, motion_id=motion)] == [USUAL[0]]
+
+
+@pytest.mark.parametrize("table", ["act", "idempotent act"])
+async def test_a_request_finds_its_act_however_that_was_declared(stage, table):
+    _, _, sitting, motion = await ask_for_one_day(stage)
+
+    def confirm_as(session, me, now, **stored):
+        request = session.get_one(ConsentRequest, 1)
+        request.details = {**request.details, "repeat": request.details["repeat"] | stored}
+        give_consent(session, me, request.id, now)
+
+    with pytest.raises(RequestOutdated):
+        sitting.by(partial(confirm_as, route="election.gone"), who="Quản lý thị trường")
+    sitting.by(partial(confirm_as, table=table), who="Quản lý thị trường")
 
     assert [term.to_on for term in stage.rows(OfficeTerm, motion_id=motion)] == [USUAL[0]]
 

@@ -19,6 +19,7 @@ from models.voting.queries.decided_facts import (
     read_decided_facts,
 )
 from models.voting.refusals import DecisionDiffers
+from models.voting.rules.differences import have_same_effect
 
 T = TypeVar("T")
 _ATTEMPTS = 3
@@ -50,7 +51,7 @@ def keep_decisions(
             result = work()
             after = _read(session, me, cluster_ids, now) if savepoint.has_written() else before
             refusal = _compare(session, me, before, after, now)
-            if refusal.differences == list(confirmed):
+            if have_same_effect(refusal.differences, confirmed):
                 for old, new in zip(before, after, strict=True):
                     drop_overtaken_requests(
                         session, old.cluster_id, old.list_changed_kinds(new), now
