@@ -1,7 +1,7 @@
 """Sends screens and files through the Bot API, and translates its errors into ChannelErrors."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from datetime import timedelta
 from typing import Any, Literal
 
@@ -173,13 +173,21 @@ class Telegram:
     ) -> int:
         """Send a screen as a new message, and return its id."""
         del letter  # it is a message like any other
+        if topic := shown.get("thread"):
+            with suppress(MessageRejected, PermissionDenied):  # the topic may be deleted or closed
+                return await self._send_message(chat, shown, topic, silent=silent)
+        return await self._send_message(chat, shown, None, silent=silent)
+
+    async def _send_message(
+        self, chat: int, shown: StoredScreen, topic: int | None, *, silent: bool
+    ) -> int:
         with translate_errors():
             message = await self.bot.send_message(
                 chat,
                 shown["text"],
                 parse_mode=ParseMode.HTML,
                 disable_notification=silent,
-                message_thread_id=shown.get("thread"),
+                message_thread_id=topic,
                 reply_markup=_build_keyboard(shown),
                 link_preview_options=_NO_PREVIEW,
             )

@@ -11,6 +11,7 @@ from bot.telegram.service import set_commands
 from bot.turns.group_requests import read_question, read_request
 from models.people.rules.zalo_posts import GroupQuestion
 from tests.bot.group_helpers import Group, linked
+from tests.voting.sessions import SessionDriver
 
 BOT = "@thidua_playground_bot"
 IN_TOPIC = {"message_thread_id": 7, "is_topic_message": True}
@@ -112,6 +113,34 @@ async def test_each_topic_of_a_forum_gets_its_own_answer(stage):
     await stage.later(seconds=2)
 
     assert [post.data.get("message_thread_id") for post in group.posts[1:]] == [7, None]
+
+
+async def test_only_the_vote_that_was_requested_in_a_topic_is_posted_there(stage):
+    head, group = await linked(stage)
+    SessionDriver(stage)  # all units join
+    await group.gets(head, "/bieuquyet Góp quỹ cụm?", **IN_TOPIC)
+    await head.tap("Mở biểu quyết")
+    await stage.later(minutes=1)
+    await head.send("/bieuquyet Đi tham quan?")
+    await head.tap("Mở biểu quyết")
+    await stage.later(minutes=1)
+
+    requested, unrelated = (post.data for post in group.posts if "group.vote" in str(post.data))
+    assert "Góp quỹ cụm" in requested["text"]
+    assert requested["message_thread_id"] == 7
+    assert "message_thread_id" not in unrelated
+
+
+@pytest.mark.parametrize("refusal", ["message thread not found", "TOPIC_CLOSED"])
+async def test_a_post_for_a_topic_that_is_gone_still_reaches_the_group(stage, refusal):
+    head, group = await linked(stage)
+    stage.world.faults.order(
+        {"method": "sendMessage", "times": 1, "error_code": 400, "description": refusal}
+    )
+    await group.gets(head, "/ketqua", **IN_TOPIC)
+
+    assert "Chưa có kết quả" in group.last
+    assert "message_thread_id" not in group.posts[-1].data
 
 
 async def test_an_anonymous_admin_gets_public_answers_and_is_taken_for_nobody(stage):

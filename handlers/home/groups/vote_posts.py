@@ -19,6 +19,7 @@ from handlers.voting.voters_view import list_voter_lines
 from models.record.queries import ChainHead
 from models.shared.refusals import PrivateOnly, UnknownButton
 from models.voting.actions.casting import cast_vote
+from models.voting.queries.forum_topics import find_forum_topic
 from models.voting.queries.group_votes import (
     find_last_counted_motion,
     find_pressing_unit,
@@ -66,7 +67,14 @@ def write_call(turn: Turn, params: Params) -> Screen | None:
         ending,
     )
     choices = view.list_choice_buttons(votes[0], t) if is_card and len(opened) == 1 else ()
-    return Screen(text, choices or view.link_to_ballot(votes, turn.bot_name, t))
+    rows = choices or view.link_to_ballot(votes, turn.bot_name, t)
+    return Screen(text, rows, thread=_find_topic(turn, params))
+
+
+def _find_topic(turn: Turn, params: Params) -> int:
+    if not is_in_telegram(turn):
+        return 0
+    return find_forum_topic(turn.session, params["agenda"], params["opening"])
 
 
 def _say_where_to_vote(turn: Turn, votes: Sequence[VoteProgress]) -> Markup:
@@ -119,7 +127,7 @@ def write_results(turn: Turn, params: Params) -> Screen | None:
     if not results:
         return None
     text = join_paragraphs(results, _format_checkpoint(turn, params))
-    return Screen(text, ((bot_button(turn.bot_name, turn.t),),))
+    return Screen(text, ((bot_button(turn.bot_name, turn.t),),), thread=_find_topic(turn, params))
 
 
 def _describe_results(turn: Turn, params: Params) -> Markup:
