@@ -40,7 +40,9 @@ def _find_plan(turn: Turn, cluster_id: int, year: int, meeting_id: int = 0) -> H
     key = (turn.session, cluster_id, year)
     is_due = meeting_id or find_due_review(*key, turn.now)
     is_decided = not is_due and (list_proposals(*key) or votes_of_year(*key))
-    return load_plan(*key, suggests=not (is_decided or find_dossier_sent_day(*key)))
+    return load_plan(
+        *key, suggests=not (is_decided or find_dossier_sent_day(*key)), asks_level=True
+    )
 
 
 def _require_plan(turn: Turn, cluster_id: int, year: int, meeting_id: int = 0) -> HonourPlan:
@@ -168,6 +170,9 @@ def prepare_votes(turn: Turn, cluster_id: int, year: int) -> Screen:
     plan = _require_plan(turn, cluster_id, year)
     if meeting_id := find_due_review(turn.session, cluster_id, year, turn.now):
         return show_step(turn, meeting_id, StepKind.HONOURS)
+    if plan.lacks_level:
+        return view.ask_level(plan, 0, turn.t)
+
     words, source = make_motion_wording(cluster.locale, cluster.kind, year)
     t = translator(cluster.locale)
     title = t("Proposals for honours in %(year)s", year=year).unescape()

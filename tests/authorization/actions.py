@@ -9,6 +9,7 @@ import sys
 from contextlib import contextmanager
 
 STRICTER_THAN_ACTION = {
+    "agenda.level",
     "voting.paper",
     "chair.nominate",
     "chair.open",

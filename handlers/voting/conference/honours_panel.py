@@ -25,7 +25,13 @@ def render_honours_panel(context: StepContext) -> Panel:
     """Show who is suggested for what. The head changes any row and opens the votes."""
     t, meeting = context.turn.t, context.conference.meeting
     is_over = meeting.closed_at is not None
-    plan = load_plan(context.turn.session, meeting.cluster_id, meeting.year, suggests=not is_over)
+    plan = load_plan(
+        context.turn.session,
+        meeting.cluster_id,
+        meeting.year,
+        suggests=not is_over,
+        asks_level=True,
+    )
     if plan is None:
         layout = Layout(context.title, body=t("The scores have to be locked first."))
         return Panel(

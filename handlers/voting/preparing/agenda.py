@@ -7,11 +7,13 @@ from typing import Any
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.field_kinds import OwnDraft
-from handlers.screen import Screen
+from handlers.screen import Screen, join_lines
 from handlers.turn import Turn
 from handlers.voting.preparing import agenda_view as view
 from handlers.voting.preparing.motion import load_standing_session
 from handlers.voting.words import make_motion_wording, make_session_title
+from models.honours.actions.honour_plan import set_level
+from models.honours.queries.honour_plan import load_plan
 from models.meetings.queries.meeting import meeting_for
 from models.meetings.tables import Meeting
 from models.people import access
@@ -101,13 +103,18 @@ def create_session(
 
 
 @on.act("agenda.fill")
-def add_usual_motions(turn: Turn, session_id: int) -> Screen:
-    """Add those of the usual motions that are not on the agenda yet."""
+def add_usual_motions(turn: Turn, session_id: int, skips_level: bool = False) -> Screen:
+    """Add the usual motions that are missing; first ask the head for a missing level of honours."""
     review = session_for(turn.session, turn.me, session_id, Right.PREPARE)
+    plan = load_plan(turn.session, review.cluster_id, review.year, asks_level=True)
+    lacks_level = plan is not None and plan.lacks_level
+    if lacks_level and not skips_level and may(turn.me, review.cluster_id, Right.RUN, review.year):
+        return view.ask_honour_level(session_id, turn.t)
+
     cluster = turn.session.get_one(Cluster, review.cluster_id)
     wording, source = make_motion_wording(cluster.locale, cluster.kind, review.year)
     count, waiting = act.add_usual_motions(
-        turn.session, turn.me, session_id, source, wording, turn.now
+        turn.session, turn.me, session_id, source, wording, turn.now, asks_level=True
     )
     state = _build_agenda(turn, review)
     notice = turn.t.n(
@@ -120,7 +127,25 @@ def add_usual_motions(turn: Turn, session_id: int) -> Screen:
     if waiting:
         names = turn.t.joined([turn.t.pick(honour.vi, honour.en) for honour in waiting])
         notice += " " + turn.t("To be added after the first result: %(names)s.", names=names)
+    if lacks_level:
+        missing = turn.t("No honours are included: the head has not chosen their level yet.")
+        notice = join_lines(count and notice, missing)
     return show_agenda(turn, session_id).with_notice(notice)
+
+
+@on.show("agenda.levels")
+def ask_honour_level(turn: Turn, session_id: int) -> Screen:
+    """Ask whose honours the usual motions are to propose."""
+    session_for(turn.session, turn.me, session_id, Right.RUN)
+    return view.ask_honour_level(session_id, turn.t)
+
+
+@on.act("agenda.level", light=True)
+def save_honour_level(turn: Turn, session_id: int, level: str) -> Screen:
+    """Record the level of honours, and add the usual motions with them."""
+    review = act.lock_agenda(turn.session, turn.me, session_id, Right.RUN)
+    set_level(turn.session, turn.me, review.cluster_id, review.year, level, turn.now)
+    return add_usual_motions(turn, session_id)
 
 
 # -- the agenda -------------------------------------------------------------------------------

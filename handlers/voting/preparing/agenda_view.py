@@ -7,10 +7,11 @@ from typing import Any
 from markupsafe import Markup
 
 from handlers.formatting import address_as_comrade, role_name
+from handlers.honours.honour_words import format_honour_name
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status, Tone, warn
 from handlers.meetings.meeting_view import make_session_button
-from handlers.navigation import list_ways_back, make_home_row
+from handlers.navigation import back_button, list_ways_back, make_home_row
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -34,6 +35,7 @@ from handlers.voting.words import (
 )
 from handlers.year.layout_parts import list_warnings, make_rows
 from models.elections.queries.election import OFFICE_OF
+from models.honours.rules.honour_plan import LEVELS
 from models.people.tables import Role
 from models.shared.topic_names import cluster_topic
 from models.voting.queries.agenda import Agenda, ListedSession, MotionItem, PossibleVoter, Warnings
@@ -465,3 +467,15 @@ def render_voter_notice(agenda: Agenda, unit: VotingUnit, by: str, t: Translator
         ((button(t("🗳 See the session"), "agenda.show", agenda.session_id),),),
         matter=t("Somebody else now votes for your unit: please check who"),
     )
+
+
+def ask_honour_level(session_id: int, t: Translator) -> Screen:
+    """Offer each authority by the name of its flag, before the usual motions are added."""
+    levels = [
+        (button(format_honour_name(flag, t), "agenda.level", session_id, level, role="option"),)
+        for level, (flag, _) in LEVELS.items()
+    ]
+    skip = button(t("Leave the honours for later"), "agenda.fill", session_id, 1)
+    rows = (*levels, (skip,), (back_button(t, "agenda.show", session_id),))
+    layout = Layout(t("Choose the level of honours"))
+    return compose(layout, rows, route=pack("agenda.levels", session_id))

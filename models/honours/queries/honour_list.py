@@ -11,6 +11,7 @@ from models.criteria.queries import find_current, get_cached_table
 from models.criteria.rules.settings import Honour
 from models.criteria.tables import CriteriaSet
 from models.honours.rules.honour_plan import (
+    DEFAULT_LEVEL,
     LEVELS,
     USUAL,
     HonourSource,
@@ -51,7 +52,7 @@ def list_honours(session: Session, cluster_id: int, year: int) -> HonourList:
         source, honours = HonourSource.LAST_YEAR, merge_honours((), last_year)
     else:
         level = session.get_one(Cluster, cluster_id).honour_level
-        source, honours = HonourSource.USUAL, LEVELS.get(level, ())
+        source, honours = HonourSource.USUAL, LEVELS[level or DEFAULT_LEVEL]
     named = session.exec(select(NamedHonour).filter_by(cluster_id=cluster_id, year=year)).all()
     motions = list_honour_motions(session, cluster_id, year)
     used = {motion.subject.get("honour") for motion in motions}

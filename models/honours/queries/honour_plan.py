@@ -23,6 +23,7 @@ from models.honours.rules.honour_plan import HonourSource, Pair, Suggestion, Tie
 from models.honours.tables import HonourChoice, HonourProposal
 from models.meetings.tables import Meeting, MeetingKind
 from models.people.queries.members import unit_names
+from models.people.tables import Cluster
 from models.scoring.queries.period import agreed_version
 from models.scoring.queries.score_table.departures import map_departures
 from models.scoring.tables import TableVersion
@@ -86,7 +87,7 @@ class HonourPlan:
     rows: tuple[PlanRow, ...]
     ties: tuple[Tie, ...]
     lacks_level: bool = False
-    """Nothing can be suggested until the head says whose honours the cluster proposes."""
+    """The head has yet to say whose honours the cluster proposes."""
 
     def select(self, *stands: Stand) -> list[UnitHonour]:
         """List the units' honours in one of these states, in the order of the ranking."""
@@ -157,13 +158,21 @@ class HonourPlan:
 
 
 def load_plan(
-    session: Session, cluster_id: int, year: int, *, suggests: bool = True
+    session: Session, cluster_id: int, year: int, *, suggests: bool = True, asks_level: bool = False
 ) -> HonourPlan | None:
-    """Read the year's plan; None while its table is not agreed."""
+    """Read the year's plan; None while its table is not agreed.
+
+    A screen passes `asks_level`, so that it suggests no usual honours before the head has chosen
+    their level. Otherwise those of the default level are suggested.
+    """
     agreed = agreed_version(session, cluster_id, year)
     if agreed is None:
         return None
     ground, version = load_proposal_basis(session, cluster_id, year), agreed[1]
+    chosen_ground = _drop_default_level(session, cluster_id, ground)
+    if asks_level:
+        ground = chosen_ground
+
     proposals = list_proposals(session, cluster_id, year)
     choices = read_choices(session, cluster_id, year)
     stands = _read_stands(session, cluster_id, year, ground, proposals, choices)
@@ -176,9 +185,17 @@ def load_plan(
         replace(row, left_on=departures.get(row.unit_id))
         for row in _list_rows(session, ground, version, stands, proposals)
     )
-    is_blank = not (stands or choices or any(map(ground.quota, ground.table.honours)))
+    is_blank = not (stands or choices or any(map(chosen_ground.quota, chosen_ground.table.honours)))
     lacks_level = suggests and is_blank and ground.source is HonourSource.USUAL
     return HonourPlan(cluster_id, year, ground, tuple(rows), ties, lacks_level)
+
+
+def _drop_default_level(session: Session, cluster_id: int, ground: ProposalBasis) -> ProposalBasis:
+    """Return the basis without the numbers of honours that only the default level gives."""
+    if ground.source is not HonourSource.USUAL or session.get_one(Cluster, cluster_id).honour_level:
+        return ground
+    honours = tuple(replace(honour, count=0) for honour in ground.table.honours)
+    return replace(ground, table=replace(ground.table, honours=honours))
 
 
 def find_due_review(session: Session, cluster_id: int, year: int, now: datetime) -> int | None:
@@ -339,10 +356,10 @@ def _list_rows(
 
 
 def list_honour_drafts(
-    session: Session, cluster_id: int, year: int, source: str
+    session: Session, cluster_id: int, year: int, source: str, *, asks_level: bool = False
 ) -> list[MotionDraft]:
     """List the motions that the year's plan asks for. `source` names the table's majority rule."""
-    plan = load_plan(session, cluster_id, year)
+    plan = load_plan(session, cluster_id, year, asks_level=asks_level)
     return draft_plan(session, plan, source) if plan else []
 
 

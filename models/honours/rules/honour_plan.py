@@ -52,6 +52,8 @@ LEVELS: Mapping[str, tuple[Honour, ...]] = {
     "central": (replace(USUAL[0], count=1), replace(USUAL[2], count=2)),
 }
 """The flag and the certificate of each authority that a cluster may belong to."""
+DEFAULT_LEVEL = "province"
+"""For a script, which cannot ask the head of a cluster that has no level yet."""
 UNNAMED = make_honour("Khen thưởng", english="a commendation")
 """Stands for the honour of a motion that names none."""
 

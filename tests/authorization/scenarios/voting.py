@@ -71,6 +71,7 @@ def play_agenda(play):
     play.attempt("agenda.drop:1")
     play.attempt("agenda.stand:1:2:3", case="foreign-person")
     head.type("agenda.named:1")
+    head.press("agenda.levels:1", "agenda.level:1:central", keep=False)
     head.press("agenda.fill:1", "agenda.way:1:rotation")
     head.press("agenda.kinds:1", "agenda.add:1:honour:*")
     head.press(f"agenda.about:{name_draft(play)}:2:1")

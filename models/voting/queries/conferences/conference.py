@@ -306,7 +306,7 @@ def _are_honours_proposed(session: Session, conference: Conference, step: Step) 
     key = (session, conference.meeting.cluster_id, conference.meeting.year)
     if step.drafts or step.undecided or not (list_proposals(*key) or votes_of_year(*key)):
         return False
-    plan = load_plan(*key, suggests=conference.meeting.closed_at is None)
+    plan = load_plan(*key, suggests=conference.meeting.closed_at is None, asks_level=True)
     return plan is not None and plan.is_settled
 
 

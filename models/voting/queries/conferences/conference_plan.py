@@ -131,7 +131,9 @@ def _plan_honours(session: Session, conference: Conference, step: Step, source: 
     if step.undecided:
         return begun
     drafted = [draft.subject for draft in step.drafts]
-    wanted = list_honour_drafts(session, conference.cluster.id, conference.meeting.year, source)
+    wanted = list_honour_drafts(
+        session, conference.cluster.id, conference.meeting.year, source, asks_level=True
+    )
     return replace(begun, new=tuple(draft for draft in wanted if draft.subject not in drafted))
 
 
