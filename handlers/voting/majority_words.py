@@ -85,6 +85,8 @@ def describe_majority_rules(item: MotionItem, units: int, t: Translator) -> Mark
 
 def describe_quorum(terms: MotionTerms, units: int, t: Translator) -> Markup:
     """Say how many units must be present, or must vote."""
+    if terms.is_poll:
+        return say_no_quorum_needed(t)
     share = Fraction(*terms.quorum)
     params = {
         "share": format_share(*terms.quorum),
@@ -97,6 +99,16 @@ def describe_quorum(terms: MotionTerms, units: int, t: Translator) -> Markup:
 
 
 # -- what is needed -------------------------------------------------------------------------------
+
+
+def describe_poll_rule(t: Translator) -> Markup:
+    """Say what a poll takes and gives, in place of a majority."""
+    return t("Each unit may choose several options; the result is a count for each.")
+
+
+def say_no_quorum_needed(t: Translator) -> Markup:
+    """Say that a poll has no quorum."""
+    return t("The answers are counted however many units reply.")
 
 
 def describe_threshold(threshold: Threshold, t: Translator) -> Markup:
@@ -122,6 +134,8 @@ def describe_required_majority(
     method: Method, terms: MotionTerms, entitled: int, t: Translator
 ) -> Markup:
     """Say what a vote must reach, with the number where it is known before the count."""
+    if terms.is_poll:
+        return describe_poll_rule(t)
     if method is Method.COMMENT:
         return t("answers in words, no majority")
     if method is Method.RANK:
@@ -176,6 +190,8 @@ def describe_presence(terms: MotionTerms, present: int, entitled: int, t: Transl
 
 def describe_required_turnout(terms: MotionTerms, entitled: int, t: Translator) -> Markup:
     """Say how many units must vote for the ballots to be counted at all."""
+    if terms.is_poll:
+        return say_no_quorum_needed(t)
     return t(
         "Counted only if at least %(needed)s/%(all)s units vote (%(share)s).",
         needed=quorum_needed(terms.quorum, entitled),
@@ -187,6 +203,8 @@ def describe_required_turnout(terms: MotionTerms, entitled: int, t: Translator) 
 def describe_current_quorum(progress: VoteProgress, present: int, t: Translator) -> Markup:
     """Say whether a running vote has reached its quorum."""
     entitled, terms = len(progress.roll), progress.terms
+    if terms.is_poll:
+        return say_no_quorum_needed(t)
     if terms.quorum_on is QuorumOn.PRESENCE:
         return describe_presence(terms, present, entitled, t)
     if progress.form is VotingForm.PAPER:

@@ -182,6 +182,11 @@ def name_tie_step(step: TieStep, t: Translator) -> Markup:
     }[step]
 
 
+def name_empty_vote(t: Translator, *, is_poll: bool) -> Markup:
+    """Name a vote that marks no option. In a poll that is an answer: none of them suits."""
+    return t("None of these") if is_poll else t("No opinion")
+
+
 def describe_tie_steps(terms: MotionTerms, t: Translator) -> Markup:
     """List a motion's steps for breaking a tie, in their order."""
     steps = [f"{place}) {name_tie_step(step, t)}" for place, step in enumerate(terms.ties, 1)]

@@ -577,6 +577,10 @@ class NothingToVoteOn(Refusal):
     unit: str
 
 
+class PollRulesFixed(Refusal):
+    words = "A vote with several answers is held by name, and has no majority or quorum to set."
+
+
 class SingleOption(Refusal):
     words = (
         "There is only one option. Type the question on one line for a yes or no vote, or add at "

@@ -11,6 +11,7 @@ from models.shared.messaging_tables import Card
 from models.voting.rules.motion import MotionKind, VotingForm
 from tests.voting.room import SparseSitting
 from tests.voting.sessions import SessionDriver
+from tests.zalo.platforms import Group
 from tests.zalo.vote_helpers import (
     PLACES,
     PLAN,
@@ -22,7 +23,7 @@ from tests.zalo.vote_helpers import (
     list_votes,
     seat_voter,
 )
-from tests.zalo.zalo_chat_helpers import answered, at_first_item, notified
+from tests.zalo.zalo_chat_helpers import answered, at_first_item, notified, start
 
 LATE, NOT_COUNTED = "câu hỏi trước", "Chưa tính là phiếu"
 CODES = ["P1. Đồng ý", "P2. Không đồng ý", "P3. Không có ý kiến"]
@@ -102,6 +103,23 @@ async def test_a_doubt_gets_the_question_that_it_names_with_all_codes_and_no_adv
             "Để biểu quyết, đồng chí chỉ nhắn mã mình chọn.",
         ]
     assert list_votes(stage) == {}
+
+
+async def test_a_code_in_the_group_brings_the_ballot_privately(stage):
+    zalo = await start(stage)
+    voter = await zalo.join("Kho bạc")
+    group = Group(zalo)
+    await group.link(await stage.head())
+    motion = await call_vote(SparseSitting(stage))
+    await group.ask("P2", voter.address)
+
+    assert voter.last.startswith("Mã gửi trong nhóm không được tính")
+    assert "\n".join([PLAN, *CODES]) in voter.last
+    assert list_votes(stage) == {}
+
+    await voter.send("P2")
+
+    assert list_votes(stage) == {motion: ["no"]}
 
 
 async def test_a_code_is_cast_from_the_sheet_which_stays_open(stage):

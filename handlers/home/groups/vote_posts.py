@@ -12,7 +12,7 @@ from handlers.home.groups import vote_posts_view as view
 from handlers.record.record_view import describe_checkpoint
 from handlers.reminders.public_duties_view import format_link
 from handlers.route import pack
-from handlers.screen import Screen, join_paragraphs, to_plain_text
+from handlers.screen import Screen, join_paragraphs
 from handlers.turn import Turn
 from handlers.voting.outcome.results_letters import select_announced
 from handlers.voting.voters_view import list_voter_lines
@@ -24,6 +24,7 @@ from models.voting.queries.group_votes import (
     find_last_counted_motion,
     find_pressing_unit,
     find_vote_time,
+    list_own_marks,
     load_group_vote,
 )
 from models.voting.queries.open_votes import VoteProgress, opened_together
@@ -33,7 +34,6 @@ from models.voting.refusals import PressOvertaken
 from models.voting.rules.motion import VotingForm
 
 Params = Mapping[str, Any]
-_NAME_LENGTH = 60
 
 
 def is_in_telegram(turn: Turn) -> bool:
@@ -111,12 +111,14 @@ def cast_group_vote(turn: Turn, motion_id: int, stamp: str, index: int) -> Scree
     if turn.overtaken_at and find_vote_time(session, motion_id, unit.unit_id) in turn.overtaken_at:
         raise PressOvertaken
     voter = replace(turn.me, chat=turn.chat_id)  # so that her private card is redrawn
-    cast_vote(session, voter, motion_id, unit.unit_id, choices[index].marks, turn.now, turn.rng)
-    receipt = t(
-        "Recorded for %(unit)s: %(choice)s. To change it, press another choice.",
-        unit=to_plain_text(unit.short_name, _NAME_LENGTH),
-        choice=to_plain_text(choices[index].label, _NAME_LENGTH),
-    )
+    marks = choices[index].marks
+    if vote.terms.is_poll and marks:
+        # A press only adds: if it toggled, one that comes twice would take the answer back.
+        chosen = {*list_own_marks(session, motion_id, unit.unit_id), *marks}
+        marks = tuple(option.key for option in vote.options if option.key in chosen)
+    cast_vote(session, voter, motion_id, unit.unit_id, marks, turn.now, turn.rng)
+
+    receipt = view.acknowledge_press(vote, unit, marks, t)
     return Screen(receipt, toast=receipt.unescape())
 
 

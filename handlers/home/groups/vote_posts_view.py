@@ -21,7 +21,7 @@ from handlers.voting.casting.vote_list_and_receipt_view import shorten_label
 from handlers.voting.majority_words import describe_required_majority
 from handlers.voting.outcome import hands_words, results_words
 from handlers.voting.outcome.result_sentence import state_result
-from handlers.voting.words import format_title, format_turnout
+from handlers.voting.words import format_title, format_turnout, name_empty_vote
 from models.voting.queries.open_votes import OnRoll, VoteProgress
 from models.voting.queries.results import Result
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method, VotingForm, is_cast_by_one_tap
@@ -32,6 +32,7 @@ STAMP_LENGTH = 8
 """A button holds this much of its vote's hash, since a restored backup gives ids out again."""
 _MOST_BUTTONS = 12
 _MOST_NOTES = 3
+_NAME_LENGTH = 60
 _OUTCOMES_ROOM = 1500
 UNITS_ROOM = 1000
 """The characters for a list of units or options."""
@@ -57,7 +58,7 @@ class Choice(NamedTuple):
 def list_card_choices(vote: VoteProgress, t: Translator) -> list[Choice]:
     """List what a press in the group can cast; nothing if the vote needs its private ballot."""
     is_one_tap = is_cast_by_one_tap(vote.form, vote.method, vote.terms.seats)
-    if not is_one_tap or len(vote.options) > _MOST_BUTTONS:
+    if not (is_one_tap or vote.terms.is_poll) or len(vote.options) > _MOST_BUTTONS:
         return []
     if vote.method is Method.APPROVE:
         answers = {YES: t("Agree"), NO: t("Disagree"), ABSTAIN: t("No opinion")}
@@ -66,7 +67,29 @@ def list_card_choices(vote: VoteProgress, t: Translator) -> list[Choice]:
         Choice(f"{number}. {option.label}", (option.key,))
         for number, option in enumerate(vote.options, start=1)
     ]
-    return [*options, Choice(t("No opinion").unescape(), ())]
+    return [*options, Choice(name_empty_vote(t, is_poll=vote.terms.is_poll).unescape(), ())]
+
+
+def acknowledge_press(
+    vote: VoteProgress, unit: OnRoll, marks: tuple[str, ...], t: Translator
+) -> Markup:
+    """Tell a presser which marks stand for her unit, in the 200 characters of a toast."""
+    name = to_plain_text(unit.short_name, _NAME_LENGTH)
+    labels = {choice.marks: choice.label for choice in list_card_choices(vote, t)}
+    if vote.terms.is_poll and marks:
+        keys = [option.key for option in vote.options]
+        return t(
+            "Recorded for %(unit)s: %(numbers)s. Press another to add it, or “%(none)s” to start "
+            "again.",
+            unit=name,
+            numbers=", ".join(str(keys.index(key) + 1) for key in marks),
+            none=labels[()],
+        )
+    return t(
+        "Recorded for %(unit)s: %(choice)s. To change it, press another choice.",
+        unit=name,
+        choice=to_plain_text(labels[marks], _NAME_LENGTH),
+    )
 
 
 def describe_call(votes: Sequence[VoteProgress], size: PostSize, t: Translator) -> Markup:

@@ -15,7 +15,7 @@ from handlers.intents.request import LONGEST, extract_meaningful_words, read_as_
 from handlers.turn import Turn
 from models.people.rules.zalo_posts import CALLS_FOR_VOTE
 from models.shared.text import fold_text
-from models.voting.rules.quick_vote import split_vote_lines
+from models.voting.rules.quick_vote import read_choice_order, split_vote_lines
 
 LONGEST_DICTATED = 3000
 """The most characters in a message that dictates an announcement."""
@@ -36,7 +36,9 @@ _SAME_MATTER = (
 def read_message(turn: Turn, text: str, last: LastQuestion, intent: str = "") -> list[Request]:
     """Return the one or two requests of a message; `intent` is what its writer chose."""
     facts, text = Facts(turn), _reword_call_for_vote(text)
-    if vote := _read_vote_with_options(facts, text, last):
+    if vote := _read_ordered_choice(facts, text, last) or _read_vote_with_options(
+        facts, text, last
+    ):
         return [vote]
     if len(text) > LONGEST:
         return [_read_dictation(facts, text, last)]
@@ -54,6 +56,22 @@ def _reword_call_for_vote(text: str) -> str:
     question = text.split(maxsplit=len(call[0].split()))[-1] if call else ""
     has_question = extract_meaningful_words(question[:LONGEST])[1:]
     return f"mở biểu quyết: {question}" if has_question else text
+
+
+def _read_ordered_choice(facts: Facts, text: str, last: LastQuestion) -> Request | None:
+    """Take all that follows a plain order as typed: the model would cut a list of options."""
+    order = read_choice_order(text) if len(text) <= LONGEST_DICTATED else None
+    if order is None or len(order.question) > LONGEST:
+        return None
+
+    sentence = mark_slots(facts, f"mở biểu quyết: {order.question}")
+    request = read_as_intent(facts.renew(), sentence, last, "quick_vote")
+    if request.command is None:
+        return None
+
+    form = "secret" if order.is_secret else ""
+    command = replace(request.command, text=order.text, title=form, minutes=0, at="")
+    return replace(request, command=command, unused=())
 
 
 def _read_vote_with_options(facts: Facts, text: str, last: LastQuestion) -> Request | None:

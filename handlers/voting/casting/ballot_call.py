@@ -60,6 +60,11 @@ def add_own_ballot(turn: Turn, board: Screen, state: BallotState) -> Screen:
     if not has_voted and fits_other_message(state):
         layout = replace(layout, question=ask_for_own_choice(turn, state))
         rows = (*list_choice_buttons(turn, state), *rows)
+    elif not has_voted and turn.by_zalo and state.is_poll and len(state.mine) == 1:
+        # Codes cast several answers at once, so they need no screen of their own.
+        paper = BallotPaper(turn, state, state.mine[0]).choosing()
+        layout = replace(layout, question=t("Ballot of %(unit)s", unit=state.mine[0].name))
+        rows = (*((option,) for option in paper.buttons if option.role == "option"), *rows)
     elif not has_voted:
         rows = ((_make_vote_button(turn, state),), *rows)
     elif state.is_one_tap and len(state.mine) == 1:

@@ -33,6 +33,7 @@ from handlers.voting.casting.vote_list_and_receipt_view import (
     name_option,
     shorten_label,
 )
+from handlers.voting.words import name_empty_vote
 from models.voting.queries.ballot import BallotState, RollLine
 from models.voting.rules.motion import Method
 
@@ -140,7 +141,9 @@ def label_choice(state: BallotState, key: str, t: Translator) -> str:
     if key != NONE:
         return name_option(state, key, t).unescape()
     # A named vote uses the words in which the chair enters a raised hand.
-    return (t("Blank ballot") if state.secret else t("No opinion")).unescape()
+    return (
+        t("Blank ballot") if state.secret else name_empty_vote(t, is_poll=state.is_poll)
+    ).unescape()
 
 
 def encode_page(page: int) -> str:
@@ -201,6 +204,8 @@ def render_multiple_choice(
         all=len(state.keys),
         count=len(marks),
     )
+    if state.is_poll:
+        question = t("Choose every option that suits you.")
     return _compose_ballot(state, line, question, tuple(rows), t)
 
 

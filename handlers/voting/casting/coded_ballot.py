@@ -83,7 +83,7 @@ class CodedBallot:
             unit=self.line.name,
         )
         hint = self._say_how_to_change()
-        if state.method is Method.CHOOSE and 0 < len(marks) < state.seats:
+        if state.method is Method.CHOOSE and not state.is_poll and 0 < len(marks) < state.seats:
             hint = t(
                 "That is %(count)s of %(most)s. To choose more, send all codes in one message.",
                 count=len(marks),
@@ -149,6 +149,8 @@ class CodedBallot:
             return t("Send all codes in one message, the best first.")
         if self.state.is_one_tap:
             return t("To vote, send just the code of your choice.")
+        if self.state.is_poll:
+            return t("To answer, send just the codes that you choose, in one message.")
         return t(
             "To vote, send just the codes in one message, at most %(most)s.", most=self.state.seats
         )

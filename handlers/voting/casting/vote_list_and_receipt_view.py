@@ -25,7 +25,13 @@ from handlers.screen import (
 )
 from handlers.voting.casting.score_words import describe_voted_points
 from handlers.voting.corrections.correction_words import state_reason
-from handlers.voting.words import as_links, format_numbered_title, format_title, name_voting_form
+from handlers.voting.words import (
+    as_links,
+    format_numbered_title,
+    format_title,
+    name_empty_vote,
+    name_voting_form,
+)
 from models.shared.topic_names import ballot_topic
 from models.voting.queries.ballot import BallotState, RollLine, Vote, list_joint_votes
 from models.voting.rules.motion import ABSTAIN, NO, YES, BallotReceipt, Method, VotingForm
@@ -103,7 +109,11 @@ def format_ballot_choice(state: BallotState, marks: Sequence[str], t: Translator
     room = NAMES_LENGTH // max(len(marks), 1)
     names = [bold(to_plain_text(name_option(state, key, t), room)) for key in marks]
     if not names:
-        return bold(t("Blank ballot (no opinion)") if state.secret else t("No opinion"))
+        return bold(
+            t("Blank ballot (no opinion)")
+            if state.secret
+            else name_empty_vote(t, is_poll=state.is_poll)
+        )
     if state.method is Method.RANK:
         return join_lines(
             *(Markup("{}. {}").format(*numbered) for numbered in enumerate(names, start=1))

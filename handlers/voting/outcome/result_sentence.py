@@ -6,6 +6,7 @@ from handlers.formatting import bold
 from handlers.i18n import Translator
 from handlers.screen import join_lines, shorten_names, to_plain_text
 from handlers.voting.outcome import results_words
+from handlers.voting.words import name_empty_vote
 from models.voting.queries.results import Result
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method
 from models.voting.rules.tally import Count
@@ -14,6 +15,7 @@ _OPTIONS_SHOWN = 4
 _SEQUEL_LENGTH = 260
 _NAMES_LENGTH = 160
 """The characters that the names in either half of the sentence share."""
+_POLL_NAMES_LENGTH = 800
 
 
 def state_result(result: Result, t: Translator) -> Markup:
@@ -21,6 +23,8 @@ def state_result(result: Result, t: Translator) -> Markup:
     count = result.count
     if count is None or result.method is Method.COMMENT:
         return results_words.describe_outcome(result, t)
+    if result.terms.is_poll:
+        return _state_poll_result(result, count, t)
     decision = _name_decision(result, count, t)
     if result.is_unapplied:
         decision = t("Passed, but not applied")
@@ -53,6 +57,27 @@ def describe_sequel(result: Result, t: Translator) -> str:
 def state_result_and_sequel(result: Result, t: Translator) -> Markup:
     """Give the result's sentence, and what follows from it."""
     return join_lines(state_result(result, t), describe_sequel(result, t))
+
+
+def _state_poll_result(result: Result, count: Count, t: Translator) -> Markup:
+    """Give the turnout, and below it every option's count, in the order of the ballot."""
+    turnout = results_words.describe_outcome(result, t)
+    if result.is_provisional:
+        turnout = t("%(verdict)s (provisional)", verdict=turnout.rstrip("."))
+
+    labels = [f"{number}. {option.label}" for number, option in enumerate(result.options, start=1)]
+    names = shorten_names(labels, _POLL_NAMES_LENGTH)
+    counts = {
+        name: count.votes[option.key] for name, option in zip(names, result.options, strict=True)
+    }
+    if count.abstain:
+        counts[name_empty_vote(t, is_poll=True)] = count.abstain
+
+    lines = (
+        t.n("%(name)s: %(count)s unit", "%(name)s: %(count)s units", votes, name=name)
+        for name, votes in counts.items()
+    )
+    return join_lines(bold(turnout), *lines)
 
 
 def _name_decision(result: Result, count: Count, t: Translator) -> Markup:

@@ -73,8 +73,9 @@ def _announce_results(
     layout = Layout(t("Result of the vote"), context=session_results.cluster_name)
     if len(results) == 1:
         (result,) = results
-        body = join_lines(_describe_question(result, t), _describe_entered_votes(result, t))
-        return replace(layout, title=state_result(result, t).striptags(), body=body)
+        outcome, _, counts = state_result(result, t).partition("\n")
+        body = join_lines(_describe_question(result, t), counts, _describe_entered_votes(result, t))
+        return replace(layout, title=outcome.striptags(), body=body)
     if len(results) <= AT_ONCE // 2:
         return replace(layout, body=_describe_in_full(results, t))
     entries = [_describe_briefly(result, t) for result in results[:AT_ONCE]]

@@ -32,7 +32,7 @@ from handlers.voting.outcome.hands_words import (
     describe_who_counted_ballots,
 )
 from handlers.voting.outcome.result_sentence import state_result_and_sequel
-from handlers.voting.words import as_links, format_vote_number
+from handlers.voting.words import as_links, format_vote_number, name_empty_vote
 from handlers.year.layout_parts import make_rows
 from models.elections.queries.election import OFFICE_OF
 from models.shared.topic_names import ballot_topic
@@ -212,7 +212,10 @@ def summarize_result(result: Result, t: Translator) -> Layout:
     )
     entered = describe_hands(result, t) or describe_who_counted_ballots(result, t)
     is_plain = result.kind is MotionKind.QUICK and not result.standing_correction
-    outcome = (state_result_and_sequel if is_plain else results_words.describe_outcome)(result, t)
+    if is_plain and not result.terms.is_poll:  # a poll's figures would only repeat its bars
+        outcome = state_result_and_sequel(result, t)
+    else:
+        outcome = results_words.describe_outcome(result, t)
     return Layout(
         results_words.format_result_title(result, t),
         context=result.cluster_name if is_plain else "",
@@ -248,7 +251,7 @@ def _name_counted_verdict(result: Result, count: Count, t: Translator) -> Status
         return Status(t("Not decided in this round"), "waiting")
     if result.method is Method.APPROVE:
         return Status(t("Passed"), "good") if result.passed else Status(t("Not passed"), "bad")
-    if result.passed or result.method is Method.COMMENT:
+    if result.passed or result.is_consultative:
         return Status(t("The result is in"), "good")
     return Status(t("Nothing chosen"), "bad")
 
@@ -436,7 +439,11 @@ def _describe_named_vote(result: Result, vote: NamedVote, t: Translator) -> Entr
         names = [f"{place}. {name}" for place, name in enumerate(names, 1)]
     if len(names) > 1:
         return Entry(vote.unit.short_name, note=join_lines(", ".join(names), how))
-    return Entry(vote.unit.short_name, names[0] if names else t("No opinion"), note=how)
+    return Entry(
+        vote.unit.short_name,
+        names[0] if names else name_empty_vote(t, is_poll=result.terms.is_poll),
+        note=how,
+    )
 
 
 def render_fingerprints(

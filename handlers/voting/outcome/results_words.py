@@ -9,6 +9,7 @@ from handlers.formatting import office_name
 from handlers.i18n import Translator
 from handlers.voting.corrections.correction_words import name_standing_correction
 from handlers.voting.majority_words import format_share
+from handlers.voting.words import name_empty_vote
 from models.criteria.rules.settings import Honour
 from models.elections.queries.election import OFFICE_OF
 from models.people.tables import Office
@@ -91,7 +92,7 @@ def list_turnout(result: Result, t: Translator) -> list[tuple[Markup, int]]:
     if not result.few:
         figures += [(t("Valid"), count.valid), (t("Invalid"), count.invalid)]
         if result.method in (Method.APPROVE, Method.CHOOSE):
-            figures.append((t("No opinion"), count.abstain))
+            figures.append((name_empty_vote(t, is_poll=result.terms.is_poll), count.abstain))
     return figures
 
 
@@ -146,7 +147,7 @@ def describe_tie_break(result: Result, t: Translator) -> Markup:
 def describe_quorum(result: Result, t: Translator) -> Markup:
     """Say how many units were present or voted, and how many the quorum required."""
     count = result.count
-    if count is None:
+    if count is None or result.terms.is_poll:
         return Markup()
     least = quorum_needed(result.terms.quorum, count.sizes.entitled)
     turnout = (
@@ -203,8 +204,14 @@ def describe_outcome(result: Result, t: Translator) -> Markup:
             "%(count)s units have given their opinions.",
             result.count.sizes.cast,
         )
+    if result.terms.is_poll:
+        return _count_respondents(result.count, t) + "."
     verdict = _describe_success(result, t) if result.passed else _describe_failure(result, t)
     return Markup(" ").join(filter(None, (verdict, describe_undecided(result, t))))
+
+
+def _count_respondents(count: Count, t: Translator) -> Markup:
+    return t("%(voted)s/%(all)s units answered", voted=count.sizes.cast, all=count.sizes.entitled)
 
 
 def explain_void(result: Result, t: Translator) -> Markup:
@@ -410,7 +417,14 @@ def abbreviate_outcome(result: Result, t: Translator) -> Markup:
     return _abbreviate_choice(result, result.count, t)
 
 
+def _abbreviate_poll(result: Result, count: Count, t: Translator) -> Markup:
+    figures = (f"{result.names[key].name}: {count.votes[key]}" for key in sort_option_keys(result))
+    return Markup("; ").join([_count_respondents(count, t), *figures])
+
+
 def _abbreviate_choice(result: Result, count: Count, t: Translator) -> Markup:
+    if result.terms.is_poll:
+        return _abbreviate_poll(result, count, t)
     winners = t.joined([result.names[key].short_name for key in result.elected])
     further = {
         "run_off": t("run-off needed"),
@@ -465,4 +479,4 @@ def choose_result_icon(result: Result) -> str:
         return "⊘"
     if result.count is not None and result.count.further:
         return "◐"
-    return "✔" if result.passed or result.method is Method.COMMENT else "✖"
+    return "✔" if result.passed or result.is_consultative else "✖"

@@ -18,7 +18,7 @@ from handlers.documents.paper_content import (
 )
 from handlers.formatting import office_name
 from handlers.i18n import Translator
-from handlers.voting.majority_words import format_share
+from handlers.voting.majority_words import describe_poll_rule, format_share
 from handlers.voting.outcome import results_words
 from handlers.voting.papers.corrections import add_corrections, add_table_corrections
 from handlers.voting.papers.resolution import (
@@ -179,6 +179,9 @@ def _format_option_row(place: int, result: Result, key: str, t: Translator) -> l
 
 def _add_terms(paper: Official, result: Result, t: Translator) -> None:
     """Add the declared terms: the quorum, the majority with its source, and the tie-break."""
+    if result.terms.is_poll:
+        paper.say(describe_poll_rule(t))
+        return
     paper.point(t("Quorum:"), _describe_quorum(result, t))
     needed = _list_majorities(result, t)
     if needed and result.method not in (Method.RANK, Method.COMMENT):

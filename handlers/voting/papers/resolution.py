@@ -9,10 +9,12 @@ from handlers.criteria.version_words import introduce_changes_in_minutes, list_c
 from handlers.documents.paper_content import Official, to_paper_text
 from handlers.formatting import explain_extension
 from handlers.i18n import Translator
+from handlers.voting.majority_words import describe_poll_rule
 from handlers.voting.outcome import results_words
 from handlers.voting.outcome.hands_words import describe_who_witnessed, list_reservations
 from handlers.voting.papers.corrections import add_corrections
 from handlers.voting.voters_view import describe_voter_exceptions
+from handlers.voting.words import name_empty_vote
 from models.record.rules import SHORT
 from models.voting.queries.minutes import Checkpoint
 from models.voting.queries.results import NamedVote, Result
@@ -170,7 +172,7 @@ def is_unanimous(result: Result) -> bool:
 def describe_votes(
     result: Result, named: Sequence[NamedVote], t: Translator, *, with_form: bool = False
 ) -> str:
-    """Word a vote's outcome and its figures, leaving out every figure that is zero."""
+    """Word a vote's outcome and its figures, leaving out every zero except a poll's."""
     outcome = to_paper_text(results_words.describe_outcome(result, t))
     form = f" ({name_voting_form_in_sentence(result, t)})" if with_form and result.count else ""
     if result.count is None or result.few or result.method is Method.COMMENT:
@@ -184,6 +186,9 @@ def describe_votes(
         outcome, keys = f"{to_paper_text(sentence)}{form}.", []
     elif result.method is Method.APPROVE:
         keys = [YES]
+    elif result.terms.is_poll:
+        outcome = f"{outcome.removesuffix('.')}{form}. {to_paper_text(describe_poll_rule(t))}"
+        keys = [*results_words.sort_option_keys(result)]
     else:
         outcome = f"{outcome.removesuffix('.')}{form}." if form else outcome
         keys = [
@@ -226,7 +231,7 @@ def _list_other_ballots(result: Result, named: Sequence[NamedVote], t: Translato
     abstaining = (ABSTAIN,) if result.method is Method.APPROVE else ()
     for label, number, marks in (
         (t("Disagree"), against, (NO,)),
-        (t("No opinion"), count.abstain, abstaining),
+        (name_empty_vote(t, is_poll=result.terms.is_poll), count.abstain, abstaining),
         (t("Not valid"), count.invalid, None),
     ):
         if number:
@@ -283,7 +288,7 @@ def _describe_hands(result: Result, t: Translator) -> Iterator[str]:
         counted = t.n("the %(count)s unit", "all %(count)s units", len(names))
         yield t(
             "Mr/Ms %(name)s noted a raised hand for “%(answer)s” from %(units)s.",
-            answer="; ".join(answers) or t("No opinion"),
+            answer="; ".join(answers) or name_empty_vote(t, is_poll=result.terms.is_poll),
             name=entered_by,
             units=counted if are_all_alike else "; ".join(names),
         )

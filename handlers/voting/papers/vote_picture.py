@@ -88,7 +88,7 @@ def _describe_result(result: Result, t: Translator, *, brief: bool) -> Data:
         "place": format_vote_number(result),
         "title": unescape_text(results_words.format_result_title(result, t)),
         "form": unescape_text(results_words.name_voting_form(result.form, t)),
-        "passed": result.passed or (result.method is Method.COMMENT and result.count is not None),
+        "passed": result.passed or (result.is_consultative and result.count is not None),
         "outcome": unescape_text(results_words.describe_outcome(result, t)),
         "votes": [] if brief else _list_bars(result, t),
         "basis": unescape_text(results_words.abbreviate_outcome(result, t))

@@ -21,7 +21,11 @@ from handlers.screen import (
     join_lines,
     to_plain_text,
 )
-from handlers.voting.majority_words import describe_majority_rules, describe_quorum
+from handlers.voting.majority_words import (
+    describe_majority_rules,
+    describe_poll_rule,
+    describe_quorum,
+)
 from handlers.voting.outcome.results_words import name_honour
 from handlers.voting.preparing.agenda_view import compose_agenda_screen
 from handlers.voting.words import (
@@ -154,6 +158,9 @@ def _list_contents(item: MotionItem, t: Translator) -> Iterator[Entry]:
         is_yes_or_no = item.options and item.method is Method.APPROVE
         note = join_lines(is_yes_or_no and t("Yes or no to:"), _name_options(item.options, t))
         yield Entry(label, note=note, to=to)
+    if item.terms.is_poll:
+        yield Entry(name_voting_form(item.form, t), note=describe_poll_rule(t))
+        return
     if item.method is Method.CHOOSE:
         seats = t("Choose %(seats)s of %(count)s", seats=item.terms.seats, count=len(item.options))
         entry = _describe_part(item, "seats", t("How many"), seats)
@@ -177,6 +184,9 @@ def _name_options(options: Sequence[Option], t: Translator) -> Markup:
 
 def _list_rules(item: MotionItem, units: int, t: Translator) -> Iterator[Entry]:
     terms = item.terms
+    if terms.is_poll:
+        yield _describe_part(item, "own", t("Absent, own unit"), name_absent_rule(terms.absent, t))
+        return
     if item.method in (Method.APPROVE, Method.CHOOSE):
         majority = describe_majority_rules(replace(item, terms=replace(terms, source="")), units, t)
         yield _describe_part(item, "share", t("Majority"), majority)

@@ -33,8 +33,10 @@ from models.voting.rules.motion_edits import MotionContent, MotionPart, edit_con
 from models.voting.rules.quick_vote import (
     add_alternatives,
     amend_question,
+    convert_to_poll,
     split_off_deadline,
     split_off_duration,
+    split_off_poll_request,
 )
 from models.year.rules.steps import review_year
 
@@ -73,6 +75,19 @@ def ask_question(
     return _render_preview(turn, question, minutes)
 
 
+@on.show("quick.answers")
+def choose_answer_count(turn: Turn, cluster_id: int, minutes: int, is_poll: bool) -> Screen:
+    """Read the typed question back as one that takes several answers, or only one."""
+    access.require(turn.me, cluster_id, Right.RUN, review_year(turn.today))
+    question = _find_question(turn, cluster_id)
+    if question is None:
+        return ask_question(turn, cluster_id)
+
+    if question.is_poll != is_poll:
+        question = question._replace(is_poll=is_poll, stamp=_make_stamp(turn))
+    return _render_preview(turn, question, minutes)
+
+
 @on.show("quick.edit")
 def ask_change(turn: Turn, cluster_id: int, minutes: int, is_wording: bool) -> Screen:
     """Ask for another wording of the typed question, or else for another deadline."""
@@ -96,6 +111,9 @@ def preview_typed_question(
 ) -> Screen:
     """Read back a typed question."""
     earlier = _find_question(turn, cluster_id) or QuickQuestion(cluster_id, "", "")
+    if split_off_poll_request(turn.text) == ("", True):
+        return choose_answer_count(turn, cluster_id, minutes, is_poll=True)
+
     text = amend_question(earlier.text, turn.text)
     if text is None:
         notice = turn.t("The question is unchanged. To change it, send the whole question.")
@@ -108,14 +126,21 @@ def preview_question(
 ) -> Screen:
     """Read back a question under a new stamp; a deadline at its end is taken out of it."""
     access.require(turn.me, question.cluster_id, Right.RUN, review_year(turn.today))
-    text, duration = split_off_duration(question.text)
+    text, asks_for_poll = split_off_poll_request(question.text)
+    text, duration = split_off_duration(text)
     text, deadline = split_off_deadline(text, turn.now)
-    question = question._replace(text=add_alternatives(text), stamp=f"{turn.rng.getrandbits(48):x}")
+    question = question._replace(text=add_alternatives(text), stamp=_make_stamp(turn))
+    if asks_for_poll and not question.is_secret:  # only a press gives up a wish for secrecy
+        question = question._replace(is_poll=True)
     if duration:
         minutes = duration
     elif until := deadline or until:
         question, minutes = question._replace(until=encode_moment(until)), 0
     return _render_preview(turn, question, minutes)
+
+
+def _make_stamp(turn: Turn) -> str:
+    return f"{turn.rng.getrandbits(48):x}"
 
 
 def _find_question(turn: Turn, cluster_id: int) -> QuickQuestion | None:
@@ -125,6 +150,8 @@ def _find_question(turn: Turn, cluster_id: int) -> QuickQuestion | None:
 
 def _read_content(turn: Turn, question: QuickQuestion, form: VotingForm) -> MotionContent:
     content = read_question(turn.session, question.cluster_id, question.text, form, turn.now)
+    if question.is_poll and content.options:
+        return convert_to_poll(content)
     return edit_content(content, MotionPart.QUORUM, question.quorum) if question.quorum else content
 
 

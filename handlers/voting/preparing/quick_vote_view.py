@@ -6,12 +6,22 @@ from dataclasses import replace
 from datetime import datetime
 from typing import NamedTuple
 
+from markupsafe import Markup
+
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout
 from handlers.navigation import back_button, make_home_row
 from handlers.route import decode_moment, pack
-from handlers.screen import Screen, button, compose, join_lines, shorten_names, split_into_rows
-from handlers.voting.majority_words import format_share
+from handlers.screen import (
+    Rows,
+    Screen,
+    button,
+    compose,
+    join_lines,
+    shorten_names,
+    split_into_rows,
+)
+from handlers.voting.majority_words import describe_poll_rule, format_share, say_no_quorum_needed
 from handlers.voting.preparing.motion_rules_view import QUORUMS
 from handlers.voting.words import as_links, describe_voting_duration, name_absent_rule
 from models.shared.text import fold_text
@@ -37,6 +47,8 @@ class QuickQuestion(NamedTuple):
     """A secret ballot was asked for, so the main button opens one."""
     until: str = ""
     """The typed deadline, encoded as in a payload. It holds while no minutes are chosen."""
+    is_poll: bool = False
+    """If it has options, each unit may choose several."""
 
     @property
     def closes_at(self) -> datetime | None:
@@ -78,43 +90,26 @@ def render_question_preview(
         deadline = t("Open for %(span)s.", span=describe_voting_duration(minutes, t))
     labels = shorten_names([option.label for option in content.options])
     rules = join_lines(
-        t("At least %(share)s of the units must vote", share=format_share(*terms.quorum)),
+        say_no_quorum_needed(t)
+        if terms.is_poll
+        else t("At least %(share)s of the units must vote", share=format_share(*terms.quorum)),
         name_absent_rule(terms.absent, t) if meeting else "",
     )
-    needed = {"votes": terms.thresholds[0].needed(units), "units": units}
-    majority = (
-        t("One option is chosen; it needs %(votes)s/%(units)s votes.", **needed)
-        if labels
-        else t("It passes if %(votes)s/%(units)s units agree.", **needed)
-    )
+    warnings = (*_warn_of_unmet_wishes(question, content, t), *warnings)
     answers = [f"{number}. {label}" for number, label in enumerate(labels, 1)]
     layout = Layout(
         content.title,
         context=meeting,
         body=join_lines(
             *(answers or [" · ".join([t("Agree"), t("Disagree"), t("No opinion")])]),
-            deadline + " " + majority if units else deadline,
+            deadline + " " + _describe_majority(content, units, t) if units else deadline,
         ),
         entries=tuple(warnings),
         details=Details(t("Voting rules"), rules),
         section=t("Quick vote"),
         placeholder=t("Type again to correct it"),
     )
-    args = (cluster_id, question.stamp, minutes)
-    in_secret = t("Open a secret ballot on paper") if needs_paper else t("Open a secret ballot")
-    by_name = button(t("Open a named vote"), "quick.open", *args, 0)
-    secretly = button(in_secret, "quick.open", *args, 1)
-    main, other = (secretly, by_name) if question.is_secret else (by_name, secretly)
-    quorum = t("Quorum: %(share)s", share=format_share(*terms.quorum))
-    rows = (
-        (replace(main, style="primary"),),
-        (
-            button(t("Change the question"), "quick.edit", cluster_id, minutes, 1),
-            button(t("Change the closing time"), "quick.edit", cluster_id, minutes, 0),
-        ),
-        *as_links(other, button(quorum, "quick.quorum", cluster_id, minutes)),
-        make_home_row(t),
-    )
+    rows = _list_preview_buttons(question, content, minutes, t, needs_paper=needs_paper)
     if _ON_SCORE_TABLE.search(fold_text(content.title)):
         warning = Entry(t("A quick vote does not approve the score table."), warns=True)
         real = button(t("Approve the score table"), "agenda.list", cluster_id)
@@ -122,6 +117,62 @@ def render_question_preview(
     route, asks = pack("quick.new", cluster_id, minutes), pack("quick.typed", cluster_id, minutes)
     kept = {"quick": list(question), "quick_minutes": minutes}
     return compose(layout, rows, route=route, asks=asks, kept=kept)
+
+
+def _describe_majority(content: MotionContent, units: int, t: Translator) -> Markup:
+    if content.terms.is_poll:
+        return describe_poll_rule(t)
+
+    votes = content.terms.thresholds[0].needed(units)
+    if content.options:
+        return t(
+            "One option is chosen; it needs %(votes)s/%(units)s votes.", votes=votes, units=units
+        )
+    return t("It passes if %(votes)s/%(units)s units agree.", votes=votes, units=units)
+
+
+def _warn_of_unmet_wishes(
+    question: QuickQuestion, content: MotionContent, t: Translator
+) -> list[Entry]:
+    """Say why a question will not take several answers, or will not be secret."""
+    if question.is_poll and not content.options:
+        warning = t("For several answers, send the question again with each option on a line.")
+    elif question.is_poll and question.is_secret:
+        warning = t("A vote with several answers is held by name: it is not secret.")
+    else:
+        return []
+    return [Entry(warning, warns=True)]
+
+
+def _list_preview_buttons(
+    question: QuickQuestion,
+    content: MotionContent,
+    minutes: int,
+    t: Translator,
+    *,
+    needs_paper: bool,
+) -> Rows:
+    cluster_id = question.cluster_id
+    by_name = button(t("Open a named vote"), "quick.open", cluster_id, question.stamp, minutes, 0)
+    changes = (
+        button(t("Change the question"), "quick.edit", cluster_id, minutes, 1),
+        button(t("Change the closing time"), "quick.edit", cluster_id, minutes, 0),
+    )
+    if content.terms.is_poll:
+        only_one = button(t("Allow only one answer"), "quick.answers", cluster_id, minutes, 0)
+        return ((replace(by_name, style="primary"),), changes, (only_one,), make_home_row(t))
+
+    in_secret = t("Open a secret ballot on paper") if needs_paper else t("Open a secret ballot")
+    secretly = button(in_secret, "quick.open", cluster_id, question.stamp, minutes, 1)
+    main = secretly if question.is_secret else by_name
+    other = by_name if question.is_secret else secretly
+    rows: Rows = ((replace(main, style="primary"),), changes)
+    if content.options:
+        rows += ((button(t("Allow several answers"), "quick.answers", cluster_id, minutes, 1),),)
+
+    quorum = t("Quorum: %(share)s", share=format_share(*content.terms.quorum))
+    links = as_links(other, button(quorum, "quick.quorum", cluster_id, minutes))
+    return (*rows, *links, make_home_row(t))
 
 
 def ask_change(

@@ -117,6 +117,7 @@ class BallotState:
     score_changes: tuple[ListedChange, ...] = ()
     """For a vote on the score table: what was changed since the table was presented."""
     is_secret_honour: bool = False
+    is_poll: bool = False
 
     def takes(self, now: datetime) -> bool:
         """Return whether the vote is open and its closing time has not passed."""
@@ -364,6 +365,7 @@ def _read_state(
         method=choose_method(motion.kind, options),
         options=options,
         seats=terms.seats,
+        is_poll=terms.is_poll,
         receipt=terms.receipt,
         state=motion.state,
         opening=motion.opening,

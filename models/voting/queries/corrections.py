@@ -40,6 +40,7 @@ def is_repeatable(motion: Motion) -> bool:
         motion.state is MotionState.CLOSED
         and step not in (StepKind.TABLE, StepKind.CRITERIA)
         and motion.kind is not MotionKind.QUESTION
+        and not read_terms(motion.terms).is_poll
         and not read_count(motion.result).further
         and not is_set_aside(motion)
     )

@@ -47,6 +47,12 @@ def find_vote_time(session: Session, motion_id: int, unit_id: int) -> datetime |
     return session.exec(query).first()
 
 
+def list_own_marks(session: Session, motion_id: int, unit_id: int) -> list[str]:
+    """List what a unit has marked by itself; nothing if its vote was entered for it."""
+    vote = session.get(OpenVote, (motion_id, unit_id))
+    return [*vote.marks] if vote and not (vote.hand or vote.written) else []
+
+
 def find_last_counted_motion(session: Session, cluster_id: int) -> int | None:
     """Return the id of the cluster's motion that was counted last."""
     return session.exec(

@@ -93,5 +93,7 @@ def can_be_foreseen(terms: MotionTerms, entitled: int, cast: int) -> bool:
 
     Only the number of votes is used, so the answer reveals nothing about a secret ballot.
     """
+    if terms.is_poll:
+        return False
     needed = max(1, terms.min_yes, *(threshold.needed(entitled) for threshold in terms.thresholds))
     return cast >= max(1, min(needed, entitled - needed + 1))

@@ -19,6 +19,7 @@ from models.voting.refusals import (
     OfficeShared,
     OptionsNeeded,
     OptionTwice,
+    PollRulesFixed,
     SeatsBeyond,
     ShareNeeded,
     SubjectNeeded,
@@ -46,7 +47,7 @@ class MotionKind(StrEnum):
     QUESTION = "question"
     """An open question, answered in words."""
     QUICK = "quick"
-    """A question put on the spot: yes or no, or one of its options."""
+    """A question put on the spot: yes or no, one of its options, or a poll among them."""
 
 
 class VotingForm(StrEnum):
@@ -214,6 +215,8 @@ class MotionTerms:
     """The code of the preset that the thresholds come from."""
     source: str = ""
     """The regulation that requires this majority, as it is printed."""
+    is_poll: bool = False
+    """Any number of options may be marked. They are only counted, and nothing is decided."""
 
     def stored(self) -> dict[str, Any]:
         """Return the terms as JSON data for the database and the record."""
@@ -230,6 +233,8 @@ class MotionTerms:
             "merits": {key: list(values) for key, values in self.merits.items()},
             "preset": self.preset,
             "source": self.source,
+            # Left out of any other vote, whose manifest keeps its released format.
+            **({"poll": True} if self.is_poll else {}),
         }
 
 
@@ -253,7 +258,13 @@ def read_terms(stored: Mapping[str, Any]) -> MotionTerms:
         merits={key: tuple(values) for key, values in stored["merits"].items()},
         preset=stored["preset"],
         source=stored["source"],
+        is_poll=stored.get("poll", False),
     )
+
+
+def make_poll_terms(option_count: int, absent: Absent) -> MotionTerms:
+    """Return the terms of a poll. It decides nothing, so it needs no majority and no quorum."""
+    return MotionTerms((), quorum=(0, 1), seats=option_count, absent=absent, ties=(), is_poll=True)
 
 
 def choose_method(kind: MotionKind, options: Sequence[Option]) -> Method:
@@ -473,10 +484,13 @@ def check_motion(
 
     A further round, whose options come from a result, may have fewer options. Raises SubjectNeeded,
     OptionsNeeded, OptionTwice, SeatsBeyond, ShareNeeded, TieRulesUndecisive, OfficeShared,
-    NotOnPaper.
+    NotOnPaper, PollRulesFixed.
     """
     if not title.strip():
         raise SubjectNeeded
+    if terms.is_poll:
+        check_poll(kind, form, options, terms)
+        return
     _check_options(options, _least(kind) if round_ == 1 else 1)
     method = choose_method(kind, options)
     most = len(options) - (round_ == 1)
@@ -486,6 +500,20 @@ def check_motion(
         _check_ties(kind, terms)
     _check_shares(method, terms)
     _check_form(form, method, terms)
+
+
+def check_poll(
+    kind: MotionKind, form: VotingForm, options: Sequence[Option], terms: MotionTerms
+) -> None:
+    """Check that a poll is a named quick vote with a poll's terms.
+
+    A few secret ballots publish no counts, which would leave a poll without a result. Raises
+    OptionsNeeded, OptionTwice, PollRulesFixed.
+    """
+    _check_options(options, LEAST_TO_CHOOSE)
+    is_named_quick_vote = kind is MotionKind.QUICK and form is VotingForm.OPEN
+    if not is_named_quick_vote or terms != make_poll_terms(len(options), terms.absent):
+        raise PollRulesFixed
 
 
 def _check_options(options: Sequence[Option], least: int) -> None:

@@ -4,15 +4,25 @@ import re
 from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
+from typing import NamedTuple
 
 from models.criteria.rules.settings import BallotRules
 from models.scoring.rules.appraiser_replies import is_confirmation
 from models.shared.dates import parse_moment
 from models.shared.leftovers import NAME
 from models.shared.refusals import Refusal
-from models.shared.text import fold_text
+from models.shared.text import allow_bare_letters, fold_text
 from models.voting.refusals import SingleOption
-from models.voting.rules.motion import PRESETS, Absent, MotionKind, TieStep, VotingForm, usual_terms
+from models.voting.rules.motion import (
+    PRESETS,
+    Absent,
+    MotionKind,
+    TieStep,
+    VotingForm,
+    check_poll,
+    make_poll_terms,
+    usual_terms,
+)
 from models.voting.rules.motion_edits import MotionContent, MotionPart, edit_content, with_lines
 from models.voting.rules.typed_choice import read_opinion
 
@@ -29,7 +39,7 @@ _CORRECTION = re.compile(
     r"(?:[àa][ ,]+)?nh[ầa]m(?: r[ồo]i)?[ ,:]+(?P<words>.+?)(?: ch[ứu]| nh[ée])?", re.IGNORECASE
 )
 _FIGURE = r"(?<![\d.,/])\d++(?:[.,/]\d++)*+"
-_YES = r"(?:dong y|nhat tri|tan thanh|thong qua|co|yes|agree)"
+_YES = r"(?:dong y|nhat tri|thong nhat|tan thanh|thong qua|co|yes|agree)"
 _USUAL_ANSWER = re.compile(
     rf"\W*(?:(?P<yes>{_YES})|(?P<no>khong(?: {_YES})?|phan doi|no|disagree)"
     r"|khong (?:co )?y kien|phieu trang|no opinion|abstain)\W*"
@@ -42,7 +52,63 @@ _DEADLINE = re.compile(
 """“Hạn nộp …” says when something is due, and so belongs to the question."""
 _DURATION = re.compile(r"[ :]+(?:trong )?(\d{1,4}) ?(phut|tieng)(?: nua)?\W*")
 """Without diacritics. “2 giờ” is a time of day, and days are read as dates."""
+_SEVERAL = re.compile(
+    allow_bare_letters(
+        r"(?:^|(?<=[?:])|[,;.–-]| ?\() *\(?(?:mỗi đơn vị )?(?:được |có thể |cho (?:phép )?)?"
+        r"(?:chọn (?:được )?nhiều(?: phương án| đáp án| mục| ngày| buổi| nội dung)?"
+        r"|nhiều lựa chọn|several answers)(?:\)|\.? *$|(?=[,;:]))"
+    ),
+    re.IGNORECASE | re.MULTILINE,
+)
+"""A clause of its own, unlike the words in “Có nên chọn nhiều đơn vị không?”."""
+_ASKS_IN_PLURAL = re.compile(
+    r"\b(?:nhung|cac(?! don vi| dong chi)) (?:\w+ ){1,2}nao\b|\bnhung gi\b"
+)
+_ASKS_WHICH = re.compile(
+    r"\b(?:nao|(?:o|di) dau|gi|may gio|thu may|bao nhieu|chon(?= )|phuong an|dia diem)\b"
+    r"|^(?:ngay|thoi gian|noi|muc|which|where|when)\b"
+)
+_PROPOSES = re.compile(rf"\b(?:(?!co\b){_YES}|gom|danh sach)\b")
+"""A list after these words is approved as a whole."""
+_ORDER = re.compile(
+    allow_bare_letters(
+        r"(?:mở |tạo )?(?:(?:lấy|xin) ý kiến|biểu quyết|bỏ phiếu|bình chọn"
+        r"|khảo sát|thăm dò(?: ý kiến)?)"
+        r"(?: nhanh)?(?P<secret> kín)?(?: các (?:đơn vị|xã|trường))?(?: về| xem)?(?: việc)?[\s:]+"
+    ),
+    re.IGNORECASE,
+)
+_FURTHER_TERMS = re.compile(r": |\b(?:kin|an danh|han|phut|tieng|(?:trong|den|truoc) [0-9]\w*)\b")
+"""In a question, these may still belong to the order: “… trong 10 phút: họp ở đâu?”."""
 _MAJORITY = PRESETS["more_than_half"]
+
+
+class ChoiceOrder(NamedTuple):
+    """A plain order to put a choice to the units, such as “lấy ý kiến nơi họp: Huế, Vinh”."""
+
+    question: str
+    text: str
+    """All that follows the order: the question, its options and any deadline."""
+    is_secret: bool
+
+
+def read_choice_order(message: str) -> ChoiceOrder | None:
+    """Read an order that is followed by a question and its options; None for any other message."""
+    order = _ORDER.match(message)
+    if order is None:
+        return None
+
+    text = message[order.end() :]
+    bare, is_poll = split_off_poll_request(text)
+    question, *options = split_vote_lines(_DEADLINE.sub("", bare).rstrip(",;")) or [""]
+    asked = fold_text(question)
+    if (
+        not options[1:]
+        or _FURTHER_TERMS.search(asked)
+        or not (is_poll or _ASKS_WHICH.search(asked))
+    ):
+        return None
+    return ChoiceOrder(question, text[:1].upper() + text[1:], bool(order["secret"]))
 
 
 def parse_question(
@@ -70,6 +136,24 @@ def parse_question(
         MotionContent(MotionKind.QUICK, form, "", (), terms), MotionPart.TITLE, question
     )
     return with_lines(content, "\n".join(options)) if options else content
+
+
+def convert_to_poll(content: MotionContent) -> MotionContent:
+    """Let a choice among options take several answers. Raises what `check_poll` does."""
+    terms = make_poll_terms(len(content.options), content.terms.absent)
+    check_poll(content.kind, content.form, content.options, terms)
+    return replace(content, terms=terms)
+
+
+def split_off_poll_request(text: str) -> tuple[str, bool]:
+    """Remove “(chọn nhiều)” from a question, and say whether it asks for several answers.
+
+    A question in the plural, such as “những ngày nào”, does so too.
+    """
+    question, requests = _SEVERAL.subn("", text)
+    if requests:
+        return question.strip(" ,;:\n"), True
+    return text, bool(_ASKS_IN_PLURAL.search(fold_text(text.partition("\n")[0])))
 
 
 def amend_question(earlier: str, text: str) -> str | None:
@@ -124,22 +208,43 @@ def add_alternatives(text: str) -> str:
 
 
 def split_vote_lines(text: str) -> list[str]:
-    """Split a text into lines. In a single one, options may follow the question mark: `A / B`."""
+    """Split a text into lines. In a single one, options may follow a question mark or a colon."""
     lines = [line for line in text.splitlines() if line.strip()]
+    if len(lines) != 1:
+        return lines
+
     question, mark, rest = text.partition("?")
-    options = _split_options(rest.strip())
-    return [question + mark, *options] if len(lines) == 1 and len(options) > 1 else lines
+    options = _split_options(rest.strip().removeprefix(": "))
+    if len(options) > 1:
+        return [question + mark, *options]
+    return _split_at_colon(lines[0].strip())
+
+
+def _split_at_colon(line: str) -> list[str]:
+    """Split “Chọn nơi họp: Huế, Vinh” into question and options; leave any other line whole."""
+    question, _, rest = line.rpartition(": ")
+    asked = fold_text(question)
+    is_choice = _ASKS_WHICH.search(asked) or " / " in rest
+    is_yes_or_no = re.search(r"\b(?:khong|ko|chua)\W*$", fold_text(rest))
+    if not (question and is_choice) or is_yes_or_no or _PROPOSES.search(asked):
+        return [line]
+
+    options = _split_options(rest.rstrip(".")) or _BETWEEN_NAMES.split(rest.rstrip(".?"))
+    mark = "?" if line.endswith("?") else ""
+    names = [option[:1].upper() + option[1:] for option in options]
+    return [question + mark, *names] if len(names) > 1 else [line]
 
 
 def _split_options(text: str) -> list[str]:
-    """Split `A. x B. y` or `x / y`; at commas only if each part begins like a name or a number."""
+    """Split `A. x B. y` or `x / y`; at commas only names, numbers, or parts that begin alike."""
     if _ENUMERATOR.match(text):
         parts = _ENUMERATOR.split(text)
     elif _BETWEEN_OPTIONS.search(text):
         parts = _BETWEEN_OPTIONS.split(text)
     else:
         parts = _BETWEEN_NAMES.split(text)
-        if any(part[:1].islower() for part in parts):
+        beginnings = {part.lower().partition(" ")[0] for part in parts}
+        if len(beginnings) > 1 and any(part[:1].islower() for part in parts):
             return []
     return [option for part in parts if (option := part.strip(" ,;?"))]
 

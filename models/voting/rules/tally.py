@@ -34,7 +34,7 @@ from models.voting.rules.motion import (
 #
 # APPROVE elects "yes" or nothing. CHOOSE elects the options with enough votes, the most votes
 # first; `terms.ties` breaks a tie for the last seat, and empty seats call for a second round. RANK
-# is a Borda count (n-1 … 0) without thresholds or a run-off. COMMENT elects nothing.
+# is a Borda count (n-1 … 0) without thresholds or a run-off. COMMENT and a poll elect nothing.
 
 
 Marks = tuple[str, ...]
@@ -211,7 +211,7 @@ def tally_sums(
 def _decide(method: Method, terms: MotionTerms, counted: Count) -> Count:
     if method is Method.RANK:
         return _rank(terms, counted)
-    if method is Method.COMMENT:
+    if method is Method.COMMENT or terms.is_poll:
         return counted
     counted = replace(counted, needs=_needs(terms, counted))
     least = count_votes_needed(terms, counted)

@@ -222,10 +222,11 @@ async def test_who_asks_for_a_secret_ballot_gets_it_as_the_main_button(stage):
     await head.send("bỏ phiếu kín: Họp ở đâu?\nHuế\nVinh")
 
     assert head.card.startswith("Họp ở đâu?\n\n1. Huế\n2. Vinh")
-    assert head.buttons[:4] == [
+    assert head.buttons[:5] == [
         "Mở bỏ phiếu kín",
         "Sửa câu hỏi",
         "Đổi hạn",
+        "Cho chọn nhiều",
         "Mở biểu quyết công khai",
     ]
 

@@ -55,7 +55,7 @@ def apply_manner(
         if manner not in list_manners(motion.kind, ballot):
             raise MannerNotAllowed
         form, absent = choose_form(manner, motion.kind, ballot), read_terms(motion.terms).absent
-        if form is motion.form:
+        if form is motion.form or read_terms(motion.terms).is_poll:
             continue
         change_motion(session, me, motion_id, motion.version, MotionPart.FORM, form, now)
         # A written opinion is not secret.
