@@ -18,7 +18,7 @@ from sqlalchemy.exc import DBAPIError
 
 from bot.ballot_key_store import KeyStore
 from bot.channel import Channel, ChannelError, Notifier, Pusher, RateLimited
-from bot.clock import Clock, steady_clock, system_clock
+from bot.clock import Clock, system_clock
 from bot.database import TRANSIENT, Database
 from bot.disk_space import is_full
 from bot.files.store import Store
@@ -27,7 +27,7 @@ from bot.jobs.dead_processes import find_jobs_with_work
 from bot.jobs.issued_papers import PaperKeeper
 from bot.jobs.lost_replies import CHECK_REPLIES_EVERY, LossyChannel, ask_again
 from bot.jobs.maintenance import Upkeep
-from bot.jobs.presence import HEARTBEAT_EVERY
+from bot.jobs.presence import Probe
 from bot.jobs.reminders import ReminderJobs
 from bot.jobs.unattended_votes import settle_unattended_votes
 from bot.jobs.vote_counting import VoteCounter
@@ -125,7 +125,6 @@ class App:
         notifiers: Mapping[AddressKind, Notifier] | None = None,
         zalo: Channel | None = None,
         pusher: Pusher | None = None,
-        steady: Clock = steady_clock,
     ) -> None:
         self.database, self.clock = database, clock
         self._data_paths = [store.root]
@@ -191,10 +190,10 @@ class App:
             self.dispatcher,
             self.card_sender,
             self.lanes,
-            steady,
         )
+        self.presence = self.upkeep.presence
         self.reminders = ReminderJobs(database, ways, clock, rng)
-        self.counting = VoteCounter(database, keys, clock)
+        self.counting = VoteCounter(database, keys, clock, self.presence)
         self._on_demand: dict[str, Callable[[], Awaitable[int]]] = {
             "refresh": self.upkeep.redraw_stale_cards,
             "remind": self.reminders.enqueue_due_reminders,
@@ -208,7 +207,7 @@ class App:
         self._periodic: dict[str, PeriodicJob] = {
             "clock": (clock_repair.run_if_requested, repeat_every(SECOND)),
             "day": (self.upkeep.start_new_day, repeat_every(SECOND)),
-            "heartbeat": (self.upkeep.record_heartbeat, repeat_every(HEARTBEAT_EVERY)),
+            "heartbeat": (self.presence.record_heartbeat, repeat_every(SECOND)),
             "recover": (self.upkeep.recover_abandoned_work, repeat_every(5 * SECOND)),
             "editions": (self.papers.issue_missing, repeat_every(SECOND)),
             "count": (self._count_due_votes, repeat_every(SECOND)),
@@ -223,6 +222,12 @@ class App:
         self._effects: set[asyncio.Task[None]] = set()
 
     # -- lifecycle ----------------------------------------------------------------------------
+
+    def watch_channel(self, channel: str, probe: Probe) -> None:
+        """Let deadlines wait for a chat channel. Call it before `start`."""
+        self.presence.probes[channel] = probe
+        ask = partial(self.presence.ask_channel, channel)
+        self._periodic = {f"hear-{channel}": (ask, repeat_every(SECOND)), **self._periodic}
 
     async def start(self) -> None:
         """Resume what the previous process left, and start the jobs."""
@@ -298,24 +303,22 @@ class App:
             self._add_watched_job(name, self._on_demand[name])
 
     async def _find_jobs_with_work(self) -> frozenset[str]:
-        async with self.upkeep.presence.attend():
+        async with self.presence.attend():
             return await self.database.run(partial(find_jobs_with_work, now=self.clock()))
 
     async def _count_due_votes(self) -> int:
-        async with self.upkeep.presence.attend():
+        async with self.presence.attend():
             return await self.counting.count_due_votes()
 
     def on_telegram(self, telegram: Channel | None) -> None:
         """Use Telegram once it has answered; None if it did not at the start."""
         self.ways.telegram = telegram
-        if telegram is None:
-            self.upkeep.note_telegram_unavailable()
-        else:
+        if telegram is not None:
             self.upkeep.force_daily_redraw()  # cards may have been drawn without the bot's name
 
     def on_alive(self) -> None:
-        """Note that Telegram has answered a poll, or the check of its webhook."""
-        self.upkeep.note_poll_answered()
+        """Note that Telegram has answered, and that nothing waits there."""
+        self.presence.note_answer("telegram")
 
     def on_token(self, valid: bool) -> None:
         """Note whether Telegram accepts the bot's token."""
@@ -336,10 +339,17 @@ class App:
 
     async def accept(self, raws: list[Mapping[str, Any]]) -> None:
         """Store updates in the inbox; they may be acknowledged once this returns."""
-        if any(identify_channel(lane) == "telegram" for lane in map(get_lane_id, raws) if lane):
+        channels = {
+            raw.get("channel") or identify_channel(lane)
+            for raw in raws
+            if (lane := get_lane_id(raw))
+        }
+        if "telegram" in channels:
             self.traffic.note("telegram", "heard_at")
         write = partial(inbox.store_updates, raws=raws, now=self.clock())
-        async with self.upkeep.presence.attend():
+        async with self.presence.attend():
+            for channel in channels:
+                await self.presence.hear(channel)
             written = self.database.soon(partial(self.database.do, write))
             if self.database.is_sqlite:  # their turns come next, and are committed with them
                 for lane in filter(None, map(get_lane_id, raws)):

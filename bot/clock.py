@@ -1,6 +1,5 @@
 """Clocks. Only this module reads the system time; other code is given a clock or a time."""
 
-import time
 from collections.abc import Callable
 from datetime import UTC, datetime, timedelta
 
@@ -10,13 +9,6 @@ Clock = Callable[[], datetime]
 def system_clock() -> datetime:
     """Return the system time as an aware datetime in UTC."""
     return datetime.now(UTC)  # noqa: TID251 - the one place that reads the time
-
-
-def steady_clock() -> datetime:
-    """Return a time that is only good for differences: it counts sleep, but no clock step."""
-    # Linux leaves sleep out of its monotonic clock; Windows does not.
-    boot = getattr(time, "CLOCK_BOOTTIME", None)
-    return datetime.fromtimestamp(time.clock_gettime(boot) if boot else time.monotonic(), UTC)
 
 
 class MovableClock:

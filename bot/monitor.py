@@ -21,6 +21,7 @@ from bot.disk_space import Room, measure_database_and_disk
 from bot.web_server import list_health_routes
 from models.installation_status import Overview, load_overview
 from models.shared.channel_status import list_silent_channels
+from models.shared.hearing import list_unheard_channels
 
 FORMAT = "text/plain; version=0.0.4; charset=utf-8"
 
@@ -34,6 +35,7 @@ def monitor_app(app: App, config: Config) -> ASGIApp:
             state = await app.database.run(partial(load_overview, now=now))
             channels = config.list_channels()
             silent = await app.database.run(partial(list_silent_channels, channels=channels))
+            unheard = await app.database.run(partial(list_unheard_channels, channels=channels))
         except DBAPIError:
             return PlainTextResponse("the database does not answer", 503)
         lines = list(_lines(state, measure_database_and_disk(config), now.timestamp()))
@@ -41,6 +43,8 @@ def monitor_app(app: App, config: Config) -> ASGIApp:
         lines.append(f"thidua_jobs_stalled {len(app.jobs.list_stalled_jobs())}")
         lines += _head("channels_silent", "Channels that send, and from which nothing comes back")
         lines.append(f"thidua_channels_silent {len(silent)}")
+        lines += _head("channels_unheard", "Channels through which people cannot reach the bot")
+        lines.append(f"thidua_channels_unheard {len(unheard)}")
         if (age := measure_backup_age(config, now)) is not None:
             lines += _head("backup_age_seconds", "Age of the newest nightly backup")
             lines.append(f"thidua_backup_age_seconds {age.total_seconds():.0f}")

@@ -1,6 +1,7 @@
 """Runs the server. Each channel starts independently, and one working channel is enough."""
 
 import asyncio
+from collections.abc import Mapping
 from contextlib import AsyncExitStack
 from datetime import timedelta
 from functools import partial
@@ -16,6 +17,7 @@ from bot.admin.settings_reload import Bind, serve_with_stored_settings
 from bot.app import App
 from bot.backups.schedule import schedule_backups
 from bot.ballot_key_store import KeyStore
+from bot.channel import Notifier
 from bot.clock import system_clock
 from bot.config import Config
 from bot.database import Database
@@ -43,6 +45,7 @@ from bot.zalo.quota import Quota
 from bot.zalo.service import (
     add_webhooks,
     choose_zalo_webhook,
+    map_zalo_probes,
     receive_zalo_messages,
     select_webhook_channels,
 )
@@ -100,6 +103,16 @@ def _make_telegram(config: Config, calls: CallLog) -> "Connection | None":
 
     token = config.telegram_token.get_secret_value()
     return Connection(make_bot(token, config.telegram_api_url, calls))
+
+
+def _watch_channels(
+    app: App, telegram: "Connection | None", notifiers: Mapping[AddressKind, Notifier]
+) -> None:
+    """Let deadlines wait for each chat channel that is set up."""
+    if telegram is not None:
+        app.watch_channel("telegram", telegram.probe)
+    for channel, probe in map_zalo_probes(notifiers).items():
+        app.watch_channel(channel, probe)
 
 
 async def _started(app: App, stop: asyncio.Event) -> bool:
@@ -173,6 +186,7 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
     )
     door = Doorway(database, system_clock, address, app.accept, quota)
     telegram, zalo_webhook = _make_telegram(config, app.traffic.calls["telegram"]), ""
+    _watch_channels(app, telegram, notifiers)
     # An administrator who chooses the mail server could read the sign-in codes.
     app.dispatcher.mail_signs_in = config.is_fixed("mail")
     visits = AdminVisits(database, system_clock)

@@ -195,11 +195,6 @@ def warn_of_lost_input(t: Translator) -> Markup:
     return t("What you sent or chose in that time may be lost. Please check, and repeat it.")
 
 
-def describe_outage(t: Translator, since: datetime, until: datetime) -> Markup:
-    """Tell people on their screens that the service was interrupted for a long time."""
-    return Markup("⚠️ {} {}").format(describe_absence(t, since, until), warn_of_lost_input(t))
-
-
 def say_not_saved_yet(t: Translator) -> str:
     """Answer a press or a message that arrived while nothing could be stored."""
     return t("Not saved yet. Please check again in a few minutes.").unescape()

@@ -111,6 +111,7 @@ from handlers.voting.corrections import revote, score_table_votes
 from handlers.voting.open_votes import (
     absent_voters,
     full_turnout,
+    interrupted_votes,
     late_voters,
     opening,
     paper_ballots,

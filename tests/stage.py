@@ -64,6 +64,7 @@ class Stage:
         self.rng = Random(7)  # noqa: S311 - the same chances each time
         self._lives = 0
         self.notifiers = {}
+        self.probes = {}
         self.pusher = None
         self.address = ""
         self.absent_after = timedelta.max  # tests skip days, in which the bot is taken to have run
@@ -92,7 +93,6 @@ class Stage:
             self.clock,
             self.rng,
             machine=self.clock,
-            steady=self.clock,
             pace=pace,
             page=self.page,
             gather=0.0,
@@ -104,7 +104,9 @@ class Stage:
             pusher=self.pusher,
             address=self.address,
         )
-        app.upkeep.presence.absent_after = self.absent_after
+        app.presence.absent_after = self.absent_after
+        for channel, probe in self.probes.items():
+            app.watch_channel(channel, probe)
         self.site = Site(
             self.database, self.page, app.accept, self.keys, self.clock, store=self.store
         ).app()

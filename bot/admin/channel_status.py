@@ -9,7 +9,7 @@ from bot.admin.admin_request import Services
 from bot.channel import Notification
 from bot.config import Config
 from bot.notifiers import create_notifiers
-from handlers.home.silent_channel_view import describe_silence
+from handlers.home.silent_channel_view import CHANNEL_NAMES, describe_silence
 from handlers.home.zalo_view import TRIAL_WORDS
 from handlers.i18n import N_, Translator
 from models.people.actions.signing_in.invitation_codes import hash_code
@@ -71,6 +71,10 @@ def describe_proof(channel: str, proof: TrafficProof, t: Translator) -> ProofTex
         state, tone = t("Failing"), "bad"
         failure = t("The last attempt failed (%(why)s).", why="; ".join(proof.failures))
         advice = " ".join(part.unescape() for part in (failure, step, remedy))
+    if proof.unheard_since:
+        state = t("Failing")
+        tone = "bad"
+        advice = f"{describe_unheard_channel(channel, proof.unheard_since, t)} {advice}".strip()
     warning = ""
     if channel == AddressKind.ZALO_BOT and proof.receiving == Receiving.POLLING:
         warning = t(
@@ -86,6 +90,15 @@ def describe_proof(channel: str, proof: TrafficProof, t: Translator) -> ProofTex
         bool(proof.webhook_fault),
         warning,
     )
+
+
+def describe_unheard_channel(channel: str, since: datetime, t: Translator) -> str:
+    """Say since when people cannot reach the bot through a channel."""
+    return t(
+        "%(channel)s: no connection since %(when)s. Votes may wait for it; check the network.",
+        channel=t(CHANNEL_NAMES[channel]),
+        when=t.moment(since),
+    ).unescape()
 
 
 def _describe_receiving(proof: TrafficProof, t: Translator) -> str:

@@ -8,6 +8,7 @@ from sqlmodel import Session
 from starlette.responses import Response
 
 from bot.admin.admin_request import Visit, redirect_to, respond_with_file
+from bot.admin.channel_status import describe_unheard_channel
 from bot.backups.schedule import find_newest_backup
 from handlers.documents.file_names import build_file_name
 from handlers.formatting import office_name, period_name
@@ -19,6 +20,7 @@ from models.admin.queries.results import list_results
 from models.people.actions.channels.zalo_plan import list_reported_limits
 from models.shared.channel_status import list_silent_channels
 from models.shared.dates import local_date
+from models.shared.hearing import list_unheard_channels
 
 LIMITS_SHOWN_FOR = timedelta(days=7)
 
@@ -37,9 +39,11 @@ async def show_desk(visit: Visit) -> Response:
         return redirect_to("/tao-cum")
     config, keys = visit.services.config, await visit.run(partial(list_keys, now=visit.now))
     silent = await visit.run(partial(list_silent_channels, channels=config.list_channels()))
+    unheard = await visit.run(partial(list_unheard_channels, channels=config.list_channels()))
     limits = await visit.run(partial(list_reported_limits, since=visit.now - LIMITS_SHOWN_FOR))
     return visit.page(
         "desk",
+        outages=[describe_unheard_channel(gap.channel, gap.since, visit.t) for gap in unheard],
         silences=[describe_silence(channel, proof, visit.t) for channel, proof in silent.items()],
         limits=[describe_limit(limit, visit.t) for limit in limits],
         rows=[row for row in rows if not row.archived],

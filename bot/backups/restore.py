@@ -4,7 +4,7 @@ from datetime import datetime
 from functools import partial
 from pathlib import Path
 
-from sqlalchemy import delete, inspect
+from sqlalchemy import inspect
 
 from bot.backups.archive import DATABASE, extract_files, open_sqlite, read_archive
 from bot.backups.database_copy import Told, is_empty, move_into
@@ -12,14 +12,14 @@ from bot.backups.temp_folders import make_scratch
 from bot.config import Config
 from bot.files.store import Store, sync_folder
 from bot.refusals import DatabaseInUse, IncompleteBackup
-from models.shared.messaging_tables import HEARTBEAT, Lease
-from models.voting.actions.open_votes import stop_restored_secret_votes
+from models.reminders.actions.absence import announce_restore
+from models.voting.actions.restored_votes import stop_restored_votes
 
 
 def restore_backup(
     config: Config, path: Path, now: datetime, told: Told, *, allow_missing_files: bool = False
 ) -> int:
-    """Restore into an empty database; return how many open secret ballots end void.
+    """Restore into an empty database; return how many open votes have been stopped.
 
     The database comes last and in one step, so a restore that is killed can simply be repeated.
     Raises NotABackup, DamagedBackup, IncompleteBackup, DatabaseInUse, NewerDatabase.
@@ -34,14 +34,13 @@ def restore_backup(
             raise IncompleteBackup(path, len(missing))
         extract_files(path, Store(config.files_dir), told)
         with open_sqlite(copy) as copied:
-            void = copied.do(partial(stop_restored_secret_votes, now=now))
-            # The time since the backup is no absence: the original may have counted those votes.
-            copied.do(lambda session: session.execute(delete(Lease).filter_by(name=HEARTBEAT)))
+            copied.do(partial(announce_restore, now=now))
+            stopped = copied.do(lambda session: len(stop_restored_votes(session, now)))
             if target is None:
                 move_into(copied, config.database_url, told)
         if target is not None:
             _put_in_place(copy, target)
-    return void
+    return stopped
 
 
 def _is_in_use(path: Path) -> bool:

@@ -113,16 +113,16 @@ def restore(
         require_installation_folder()
         t = get_translator()
         with lock_sqlite_file(config.sqlite_path), show_progress(t("Restoring")) as progress:
-            void = restore_backup(
+            stopped = restore_backup(
                 config, path, system_clock(), progress, allow_missing_files=allow_missing_files
             )
         print_line(t("Restored. thidua run goes on from here."))
-        if void:
+        if stopped:
             print_line(
                 t(
-                    "Secret ballots that were open end void, as no backup holds their keys: "
-                    "%(count)s. They have to be held again.",
-                    count=void,
+                    "Votes that were open have been stopped: %(count)s. Their heads are asked to "
+                    "repeat or cancel them.",
+                    count=stopped,
                 )
             )
 

@@ -372,7 +372,8 @@ def _proofs(config: Config) -> list[Finding]:
 def _examine_channel(channel: str, name: str, session: Session) -> list[Finding]:
     proof = load_proof(session, channel)
     text = describe_proof(channel, proof, get_translator())
-    what, good = t("%(channel)s, out and back", channel=name), not proof.failures
+    what = t("%(channel)s, out and back", channel=name)
+    good = not (proof.failures or proof.unheard_since)
     findings = [Finding(what, good, text.traffic, text.advice, good and bool(text.advice))]
     what = t("%(channel)s, incoming", channel=name)
     if text.has_fallen_back:

@@ -24,7 +24,7 @@ from models.people.tables import NotificationAddress, PushSubscription
 from models.reminders.rules.plan import AT_LEAST
 from models.shared.issued_papers import PaperFile
 from models.shared.messaging_tables import (
-    HEARTBEAT,
+    HEARTBEAT_NAMES,
     IS_WAITING,
     Alarm,
     Card,
@@ -105,7 +105,7 @@ class ProcessLiveness:
 
     def _list_other_holders(self, session: Session) -> set[str]:
         holders = select(col(Card.held_by)).where(col(Card.held_by).is_not(None)).distinct()
-        owners = select(col(Lease.owner)).where(col(Lease.name) != HEARTBEAT)
+        owners = select(col(Lease.owner)).where(col(Lease.name).not_in(HEARTBEAT_NAMES))
         names = {*session.execute(holders).scalars(), *session.execute(owners).scalars()}
         return {name for name in names if name is not None} - {self._holder}
 

@@ -1,4 +1,4 @@
-"""Maintenance jobs: redraw stale cards, recover after crashes, notice new days and outages."""
+"""Maintenance jobs: redraw stale cards, recover after crashes, and notice new days."""
 
 import asyncio
 from collections.abc import Callable, Coroutine
@@ -10,32 +10,27 @@ from sqlalchemy import or_
 from sqlmodel import Session, col, select
 from sqlmodel.sql.expression import SelectOfScalar
 
-from bot.clock import Clock, steady_clock
+from bot.clock import Clock
 from bot.database import TRANSIENT, Database
 from bot.jobs.dead_processes import ProcessLiveness
-from bot.jobs.presence import AFTER_OUTAGE, OUTAGE, Presence
+from bot.jobs.presence import Presence
 from bot.logs import log_error
 from bot.sending import cards, outbox
 from bot.sending.card_sender import CardSender
 from bot.sending.cards import CardDelivery
-from bot.sending.file_sender import Notice
 from bot.sending.group_letters import requeue_vote_cards
 from bot.sending.outbox import REDRAWING, take_lease
 from bot.turns import browser_replies, inbox
 from bot.turns.dispatch import Dispatcher
 from bot.turns.inbox import Lanes
-from handlers import formatting
 from models.people.actions.channels.bot_account import record_bot_account
 from models.people.actions.channels.zalo_guests import delete_old_guests
 from models.people.outbox import recheck_reminders
-from models.people.tables import PAGE_NUMBERS
 from models.scoring.actions.membership import align_sheets, list_scoring_clusters
 from models.shared.dates import local_date
 from models.shared.duties import list_clusters_to_recheck
 from models.shared.messaging_tables import Card
 
-POLL_SILENCE = timedelta(seconds=75)
-"""A long poll ends within 50 s; after this long without one, Telegram counts as unavailable."""
 EACH_DAY = timedelta(days=400)
 """Cards drawn within this time are redrawn daily; deadlines recur once a year."""
 MEANWHILE, AHEAD = timedelta(days=3), timedelta(days=7)
@@ -58,25 +53,22 @@ class Upkeep:
         dispatcher: Dispatcher,
         card_sender: CardSender,
         lanes: Lanes,
-        steady: Clock = steady_clock,
     ) -> None:
-        self._database, self._clock, self._machine = database, clock, machine
+        self._database, self._clock = database, clock
         self._holder, self._dispatcher = holder, dispatcher
         self._card_sender, self._lanes = card_sender, lanes
         self._liveness = ProcessLiveness(database.engine, holder)
-        self.presence = Presence(database, clock, machine, steady, self._report_outage)
-        self._heard_at: datetime | None = None
+        self.presence = Presence(database, clock, machine)
         self._day: date | None = None
         self._is_forced = False
         self._aligned_on: date | None = None
         self._redraws: set[asyncio.Task[None]] = set()
         self._round = asyncio.Lock()
-        """Rounds run in order: one for the day would make every card look recent to the other."""
 
     async def recover_at_start(self) -> None:
-        """Resume unfinished work, report an outage, and redraw cards for today."""
+        """Resume unfinished work, make up for the absence, and redraw cards for today."""
         await self._record_bot_account()
-        await self.record_heartbeat()
+        await self.presence.record_start()
         await self.recover_abandoned_work()
         await self.start_new_day()
 
@@ -201,14 +193,6 @@ class Upkeep:
             partial(self._redraw_for_today, skips_todays=skips_todays),
         )
 
-    async def _redraw_after_outage(self, notice: Notice) -> None:
-        """Put a notice on Telegram's recent cards, whose presses were lost."""
-
-        def redraw(session: Session, chat_id: int) -> CardDelivery | None:
-            return self._dispatcher.redrawer.redraw_card(session, chat_id, self._clock(), notice)
-
-        await self._redraw_all(partial(_list_recent_telegram_chats, now=self._clock()), redraw)
-
     async def _redraw_all(
         self, list_chats: Callable[[Session], list[int]], redraw: Callable[..., CardDelivery | None]
     ) -> None:
@@ -254,31 +238,6 @@ class Upkeep:
             task.cancel()
         await self.wait_until_idle()
 
-    # -- outages ------------------------------------------------------------------------------
-
-    def note_poll_answered(self) -> None:
-        """Note that Telegram answered; after a long silence, tell its people of the outage."""
-        since, self._heard_at = self._heard_at, self._machine()
-        if since is not None and self._heard_at - since > OUTAGE:
-            self._report_outage(since, self._heard_at)
-
-    def note_telegram_unavailable(self) -> None:
-        """Note that Telegram did not answer at the start."""
-        self._heard_at = self._machine() - POLL_SILENCE
-
-    def is_telegram_silent(self) -> bool:
-        """Say whether Telegram is polled and has stopped answering."""
-        return self._heard_at is not None and self._machine() - self._heard_at >= POLL_SILENCE
-
-    async def record_heartbeat(self) -> None:
-        """Record that the bot is serving, and make up for an absence that ends with this."""
-        async with self.presence.attend(beats=True):
-            pass
-
-    def _report_outage(self, since: datetime, until: datetime) -> None:
-        notice = partial(formatting.describe_outage, since=since, until=until)
-        self._start_redrawing(self._redraw_after_outage(notice))
-
 
 def _find_stale_with_lease(session: Session, holder: str, now: datetime) -> cards.StaleCards | None:
     stale_cards = cards.find_stale_cards(session, now)
@@ -301,11 +260,6 @@ def _select_active_chats(since: datetime) -> SelectOfScalar[int]:
         col(Card.drawn_at) > since,
         col(Card.message_id).is_not(None),
     )
-
-
-def _list_recent_telegram_chats(session: Session, now: datetime) -> list[int]:
-    recent = _select_active_chats(now - AFTER_OUTAGE)
-    return list(session.exec(recent.where(col(Card.chat_id) < PAGE_NUMBERS)).all())
 
 
 def _list_aging_chats(session: Session, now: datetime) -> list[int]:

@@ -1,113 +1,200 @@
-"""Notices absences: times in which no process could receive or store anything.
+"""Keeps the time until which the program and each chat channel were heard.
 
-All processes renew one stored heartbeat, so a gap in it is an absence of all. Whichever process
-ends the gap makes up for it, in the same transaction.
+The times are stored, so all processes share them. Whichever process ends a gap makes up for it in
+the same transaction, before anything that waited is read.
 """
 
-from collections.abc import AsyncIterator, Callable
+import asyncio
+from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
 from datetime import datetime, timedelta
 from functools import partial
 
 from sqlalchemy.exc import SQLAlchemyError
-from sqlmodel import Session, col, select
+from sqlmodel import Session
 
 from bot.clock import Clock
 from bot.database import TRANSIENT, Database
 from bot.logs import LOG, log_error
-from models.people.tables import Account
-from models.reminders.actions.absence import make_up_for_absence, tell_of_absence
-from models.shared.messaging_tables import HEARTBEAT, Card, Lease
-from models.shared.tables import insert_new
+from models.reminders.actions.absence import make_up_for_gap
+from models.shared.hearing import (
+    PROGRAM,
+    Gap,
+    choose_interval,
+    find_last_heartbeat,
+    lock_heard_until,
+    map_heard_until,
+)
 
-HEARTBEAT_EVERY = timedelta(seconds=10)
-ABSENT_AFTER = timedelta(seconds=30)
-"""A shorter gap is a restart, and no absence unless storing has failed in it."""
+ABSENT_AFTER = timedelta(seconds=5)
+"""A shorter gap is an ordinary delay."""
 RETRIES_END = timedelta(seconds=15)
 """After a failure to store, the channels need this long to bring their updates again."""
-OUTAGE = timedelta(seconds=150)
-"""After this long Telegram has discarded waiting presses, and people are warned of losses."""
-AFTER_OUTAGE = timedelta(days=3)
-"""Only cards drawn within this time before an outage get that warning."""
-_DRAFT_ROUTES = ("ask.reminder", "ask.command")
-"""These hold a typed request that its writer has yet to complete or confirm."""
-_DUTY_ROUTES = ("ballot.", "rollcall.", "hands.")
-"""These, like any dialog, are an open question only while their reader has a duty."""
+ASK_AGAIN_AFTER = timedelta(seconds=5)
+ANSWER_SECONDS = 6.0
+
+Probe = Callable[[bool], Awaitable[bool]]
+"""Asks a service, and says whether its messages reach us. It is told if a count waits for that."""
 
 
 class Presence:
-    """Keeps the heartbeat, and makes up for the gaps in it.
+    """Renews the times, and makes up for the gaps between them.
 
-    Gaps are measured by `machine`, so that moving the demo's `clock` is no absence, and limited by
-    `steady`, so that setting the machine's time is none either.
+    Gaps are measured by `machine`, so that moving the demo's `clock` is none. A forward step of the
+    machine's own time is one: on some systems, nothing else shows that it has slept.
     """
 
-    def __init__(
-        self,
-        database: Database,
-        clock: Clock,
-        machine: Clock,
-        steady: Clock,
-        on_outage: Callable[[datetime, datetime], None],
-    ) -> None:
-        self._database, self._clock, self._machine = database, clock, machine
-        self._on_outage, self.absent_after = on_outage, ABSENT_AFTER
-        self._steady, self._beat_at = steady, machine()
-        self._steady_beat_at: datetime | None = None
+    def __init__(self, database: Database, clock: Clock, machine: Clock) -> None:
+        self._database = database
+        self._clock = clock
+        self._machine = machine
+        self.absent_after = ABSENT_AFTER
+        self.probes: dict[str, Probe] = {}
+        """The chat channels that are watched. No other one holds up a count."""
+        self.next_deadline: datetime | None = None
+        self.back_at = clock()
+        """When this process started, or last came back."""
+        self._attended_at = machine()
         self._failed_at: datetime | None = None
+        self._stored_at: dict[str, datetime] = {}
+        self._asked_at: dict[str, datetime] = {}
+        self.answered_at: dict[str, datetime] = {}
+        self._storing = asyncio.Lock()
+
+    # -- the program ------------------------------------------------------------------------------
+
+    async def record_start(self) -> None:
+        """Make up for the time in which no process ran, and begin to watch new channels."""
+        await self._come_back()
+        for channel in self.probes:
+            await self._database.run(
+                partial(lock_heard_until, channel=channel, now=self._machine())
+            )
+
+    async def record_heartbeat(self) -> None:
+        """Record that the program is serving, if that is due."""
+        async with self.attend():
+            if not self._failed_at and self._is_due(PROGRAM):
+                await self._store(PROGRAM, may_have_missed=False)
 
     @asynccontextmanager
-    async def attend(self, *, beats: bool = False) -> AsyncIterator[None]:
-        """Make up for any absence before a block, and note if the database fails."""
+    async def attend(self) -> AsyncIterator[None]:
+        """Make up for any absence before a block, and note if the database fails.
+
+        Jobs call this every second, so a pause means that the process was frozen or asleep.
+        """
         try:
-            if beats or self._failed_at or self._machine() - self._beat_at > self.absent_after:
-                await self._beat()
+            if self._was_away():
+                async with self._storing:
+                    if self._was_away():
+                        await self._come_back()
+            self._attended_at = self._machine()
             yield
         except SQLAlchemyError:
             self._failed_at = self._machine()
             raise
 
-    async def _beat(self) -> None:
-        now, steady_now = self._machine(), self._steady()
+    def _was_away(self) -> bool:
+        is_paused = self._machine() - self._attended_at > self.absent_after
+        return is_paused or self._failed_at is not None or PROGRAM not in self._stored_at
+
+    async def _come_back(self) -> None:
         # On a full disk the heartbeat's row can still be rewritten, so that proves nothing.
-        if self._failed_at and abs(now - self._failed_at) < RETRIES_END:
-            await self._database.run(partial(self._close_gap, now=now, renews=False))
+        if self._failed_at and abs(self._machine() - self._failed_at) < RETRIES_END:
+            await self._database.run(self._make_up_since_heartbeat)
+        else:
+            await self._store(PROGRAM)
+            self._failed_at = None
+        self._attended_at = self._machine()
+        self.back_at = self._clock()
+
+    def _make_up_since_heartbeat(self, session: Session) -> None:
+        now = self._machine()
+        self._make_up(session, Gap(PROGRAM, lock_heard_until(session, PROGRAM, now).until, now))
+
+    # -- chat channels ----------------------------------------------------------------------------
+
+    async def hear(self, channel: str) -> None:
+        """Record that a channel delivers. Call it before storing what the channel has brought."""
+        if channel in self.probes and self._is_due(channel):
+            async with self._storing:
+                if self._is_due(channel):
+                    await self._store(channel)
+
+    def note_answer(self, channel: str) -> None:
+        """Note that a service has just reported nothing waiting, which saves asking it."""
+        self.answered_at[channel] = self._machine()
+
+    async def ask_channel(self, channel: str) -> None:
+        """Find out whether a channel delivers, unless it was heard or asked a moment ago."""
+        pause = min(self._choose_interval(channel), ASK_AGAIN_AFTER)
+        if not self._is_due(channel) or self.is_within(self._asked_at.get(channel), pause):
             return
-        since = await self._database.run(partial(self._close_gap, now=now, renews=True))
-        self._beat_at, self._steady_beat_at, self._failed_at = now, steady_now, None
-        if now - since > OUTAGE:
-            self._on_outage(since, now)
 
-    def _close_gap(self, session: Session, now: datetime, *, renews: bool) -> datetime:
-        """Make up for the time since the last heartbeat if it was an absence; return its start."""
-        lease = session.get(Lease, HEARTBEAT, with_for_update=True)
-        if lease is None:
-            insert_new(session, Lease, name=HEARTBEAT, owner="", until=now)
-            return now
-        since, lease.until = lease.until, now if renews else lease.until
-        has_failed_alone = self._failed_at and since <= self._beat_at + HEARTBEAT_EVERY
-        if self._steady_beat_at:  # what a step of the clock has skipped was no time away
-            since = max(since, now - (self._steady() - self._steady_beat_at) - timedelta(seconds=1))
-        if has_failed_alone or now - since > self.absent_after:
-            LOG.warning("absent since=%s", since.isoformat(timespec="seconds"))
-            until = self._clock()
-            try:
-                with session.begin_nested():
-                    make_up_for_absence(session, until - (now - since), until)
-                    _warn_zalo_chats(session, until - (now - since), until)
-            except TRANSIENT:
-                raise
-            except Exception as error:  # noqa: BLE001 - a bug here must not keep the bot away
-                log_error("absence", error)
-        return since
+        self._asked_at[channel] = self._machine()
+        has_answered = self.is_within(self.answered_at.get(channel), timedelta(seconds=1))
+        if has_answered or await self._probe(channel):
+            async with self.attend():
+                await self.hear(channel)
 
+    async def _probe(self, channel: str) -> bool:
+        try:
+            async with asyncio.timeout(ANSWER_SECONDS):
+                return await self.probes[channel](self._is_awaited(channel))
+        except TimeoutError:
+            return False
 
-def _warn_zalo_chats(session: Session, since: datetime, now: datetime) -> None:
-    """Warn those with an open question, once until they write again: Zalo keeps no messages."""
-    chats = select(Account.person_id, Card).join(Card, col(Card.chat_id) == Account.user_id)
-    recent = chats.where(Account.channel == "zalo", col(Card.drawn_at) > since - AFTER_OUTAGE)
-    for person_id, card in session.exec(recent).all() if now - since > OUTAGE else ():
-        awaits_reply = bool(card.asks) or card.route.startswith(_DRAFT_ROUTES)
-        if awaits_reply or card.route.startswith(_DUTY_ROUTES) or card.screen.get("dialog"):
-            key = f"zalo:{card.screen.get('zalo', {}).get('heard')}"
-            tell_of_absence(session, since, now, key, [person_id], awaits_reply=awaits_reply)
+    def _is_awaited(self, channel: str) -> bool:
+        """Say whether a vote has ended since the channel was last heard."""
+        if self.next_deadline is None or self._clock() < self.next_deadline:
+            return False
+        return not self.is_within(self._stored_at.get(channel), self._clock() - self.next_deadline)
+
+    def load_heard_until(self, session: Session) -> dict[str, datetime]:
+        """Load the times of the watched channels, as `clock` would give them."""
+        heard = map_heard_until(session, self.probes.keys())
+        if self._failed_at:  # another process may be serving
+            heard[PROGRAM] = find_last_heartbeat(session) or self._failed_at
+        offset = self._clock() - self._machine()
+        return {channel: until + offset for channel, until in heard.items()}
+
+    # -- storing ----------------------------------------------------------------------------------
+
+    def _choose_interval(self, channel: str) -> timedelta:
+        time_left = self.next_deadline - self._clock() if self.next_deadline else None
+        return choose_interval(channel, time_left)
+
+    def _is_due(self, channel: str) -> bool:
+        return not self.is_within(self._stored_at.get(channel), self._choose_interval(channel))
+
+    def is_within(self, moment: datetime | None, time: timedelta) -> bool:
+        """Say whether a moment is recent. One in the future is from before a step of the clock."""
+        return moment is not None and timedelta() <= self._machine() - moment < time
+
+    async def _store(self, channel: str, *, may_have_missed: bool = True) -> None:
+        now = self._machine()
+
+        def renew(session: Session) -> None:
+            heard = lock_heard_until(session, channel, now)
+            if may_have_missed:
+                self._make_up(session, Gap(channel, heard.until, now))
+            heard.until = now
+
+        await self._database.run(renew)
+        self._stored_at[channel] = now
+
+    def _make_up(self, session: Session, gap: Gap) -> None:
+        if gap.length <= self.absent_after:
+            return
+        if gap.is_outage:
+            since = gap.since.isoformat(timespec="seconds")
+            LOG.warning("absent since=%s channel=%s", since, gap.channel)
+
+        offset = self._clock() - self._machine()
+        try:
+            with session.begin_nested():
+                make_up_for_gap(session, Gap(gap.channel, gap.since + offset, gap.until + offset))
+        except TRANSIENT:
+            raise
+        except Exception as error:  # noqa: BLE001 - a bug here must not keep the bot away
+            log_error("absence", error)

@@ -8,12 +8,15 @@ from sqlmodel import Session, col, select
 from bot.ballot_key_store import KeyStore
 from bot.clock import Clock
 from bot.database import TRANSIENT, Database
+from bot.jobs.presence import Presence
 from bot.logs import log_error
 from models.voting.actions.counting import close_due
+from models.voting.actions.interruptions import DEAD_AFTER, Deadline, settle_deadline
 from models.voting.actions.open_votes import LONGEST, announce_full_turnout
 from models.voting.actions.witnessing import invalidate_overdue_witness_screens
 from models.voting.ballot_sealing import StoreAway
 from models.voting.queries.full_turnout import FullTurnout, find_full_turnouts
+from models.voting.queries.interruptions import find_next_deadline
 from models.voting.queries.open_votes import due_motions
 from models.voting.tables import Motion, MotionState
 
@@ -22,14 +25,19 @@ PARTIAL_KEY_GRACE = timedelta(hours=1)
 UNKNOWN_KEY_GRACE = LONGEST + timedelta(days=1)
 """A key without a vote may belong to another database, for as long as a vote can stay open."""
 RETRY_AFTER = timedelta(seconds=30)
-"""Until a vote that could not be counted, as when its key is unavailable, is tried again."""
+"""Until a vote that is held, or whose key is unavailable, is tried again."""
 
 
 class VoteCounter:
     """Counts due votes. Safe in any number of processes: a vote is locked while it is counted."""
 
-    def __init__(self, database: Database, keys: KeyStore, clock: Clock) -> None:
-        self._database, self._keys, self._clock = database, keys, clock
+    def __init__(
+        self, database: Database, keys: KeyStore, clock: Clock, presence: Presence | None = None
+    ) -> None:
+        self._database = database
+        self._keys = keys
+        self._clock = clock
+        self._presence = presence or Presence(database, clock, clock)
         self._retry_at: dict[int, datetime] = {}
         self._since = clock()
         self._announced: set[FullTurnout] = set()
@@ -48,6 +56,7 @@ class VoteCounter:
 
     def _check_votes(self, session: Session, now: datetime) -> tuple[list[int], set[FullTurnout]]:
         """Announce newly complete votes; return the due ones, and all that are complete."""
+        self._presence.next_deadline = find_next_deadline(session, after=now - DEAD_AFTER)
         invalidate_overdue_witness_screens(session, now)
         complete = find_full_turnouts(session, now)
         for turnout in sorted(complete - self._announced):
@@ -56,17 +65,28 @@ class VoteCounter:
 
     async def _count_vote(self, motion_id: int, now: datetime) -> bool:
         """Count one vote; after a failure it is retried later, and delays no other."""
-        work = partial(close_due, keys=self._keys, motion_id=motion_id, now=now)
+        work = partial(self._count_if_heard, motion_id=motion_id, now=now)
         try:
-            done = await self._database.run(work)
+            deadline = await self._database.run(work)
         except TRANSIENT:
             raise
         except Exception as error:  # noqa: BLE001 - one bad vote must not hold up the others
             log_error("count", error)
             self._retry_at[motion_id] = now + RETRY_AFTER
             return False
-        self._retry_at.pop(motion_id, None)
-        return done
+
+        if deadline is Deadline.HELD:
+            self._retry_at[motion_id] = now + RETRY_AFTER
+        else:
+            self._retry_at.pop(motion_id, None)
+        return deadline is Deadline.PASSED
+
+    def _count_if_heard(self, session: Session, motion_id: int, now: datetime) -> Deadline:
+        heard_until = self._presence.load_heard_until(session)
+        deadline = settle_deadline(session, motion_id, heard_until, self._presence.back_at, now)
+        if deadline is Deadline.PASSED:
+            close_due(session, self._keys, motion_id, now)
+        return deadline
 
     def _destroy_unused_keys(self) -> None:
         """Destroy the keys of votes that have ended, and of openings that were rolled back."""

@@ -101,6 +101,14 @@ class Connection:
             LOG.error("Telegram does not know this TELEGRAM_TOKEN")
             callbacks.on_token(False)
 
+    async def probe(self, _is_awaited: bool) -> bool:
+        """Say whether Telegram answers and holds no update back, for a poll or for a webhook."""
+        try:
+            state = await fetch_webhook_state(self._bot)
+        except TelegramError:
+            return False
+        return not state.pending
+
     async def close(self) -> None:
         """Close the connections."""
         await self._bot.shutdown()
@@ -232,12 +240,12 @@ class TelegramSource:
         except (TelegramError, TimeoutError):
             return None
         self._callbacks.on_token(True)
-        self._callbacks.on_alive()
         has_heard, self._has_heard = self._has_heard, False
         if state.url != self._url:
             return NOT_SET
         if not state.pending:
             self._past_error = state.error_at
+            self._callbacks.on_alive()
         if has_heard or state.error_at in (None, self._past_error):
             return ""
         return state.error

@@ -257,7 +257,12 @@ def _to_update(
         "from_group": bool(message.group),
         "is_timed": bool(message.sent_at),
     }
-    return {"update_id": update_id, "message": content | place, "zalo": zalo}
+    return {
+        "update_id": update_id,
+        "message": content | place,
+        "zalo": zalo,
+        "channel": message.kind.value,
+    }
 
 
 def _may_be_secret(session: Session, chat: int, text: str) -> bool:

@@ -120,6 +120,14 @@ class OfficialAccount:
         self.contact = f"https://zalo.me/{about.get('oa_id', '')}"
         return str(about.get("name") or "")
 
+    async def probe(self, _is_awaited: bool) -> bool:
+        """Say whether Zalo answers. It offers no test of an account's webhook."""
+        try:
+            reply = await self._call("GET", "/v2.0/oa/getoa")
+        except ChannelError:
+            return False
+        return not reply.get("error")
+
     async def stop(self) -> None:
         """Close the connections."""
         await asyncio.gather(*self._under_way, return_exceptions=True)

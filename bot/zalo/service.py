@@ -14,6 +14,7 @@ from starlette.types import ASGIApp
 
 from bot.channel import Notifier
 from bot.config import Config, is_local_host
+from bot.jobs.presence import Probe
 from bot.jobs.receiver_lease import UNRIVALLED, ReceiverLease
 from bot.jobs.webhook_watch import WebhookWatch, store_receiving
 from bot.zalo.incoming import Doorway
@@ -77,17 +78,29 @@ def add_webhooks(
     return page
 
 
+def map_zalo_probes(notifiers: Mapping[AddressKind, Notifier]) -> dict[str, Probe]:
+    """Map each of Zalo's configured channels to the call that says whether it delivers."""
+    return {
+        kind.value: cast("ZaloBot | OfficialAccount", notifiers[kind]).probe
+        for kind in (AddressKind.ZALO_BOT, AddressKind.ZALO_OA)
+        if kind in notifiers
+    }
+
+
 async def _receive(bot: "ZaloBot", door: Doorway, webhook: str) -> None:
     """Keep the bot receiving, by the URL `webhook` whenever there is one and it works."""
     from bot.zalo.webhook_check import ZaloSource
 
     report = partial(store_receiving, door.database, door.clock, AddressKind.ZALO_BOT.value)
-    if webhook:
-        watch = WebhookWatch("Zalo", ZaloSource(bot, door, webhook), door.clock, report)
-        await watch.run(asyncio.Event(), WATCH_SECONDS)
-    else:
-        await report(Receiving.POLLING, "")
-        await bot.listen(door)
+    try:
+        if webhook:
+            watch = WebhookWatch("Zalo", ZaloSource(bot, door, webhook), door.clock, report)
+            await watch.run(asyncio.Event(), WATCH_SECONDS)
+        else:
+            await report(Receiving.POLLING, "")
+            await bot.listen(door)
+    finally:
+        bot.receiving = None  # only the holder of the lease can tell whether messages arrive
 
 
 @asynccontextmanager

@@ -36,11 +36,12 @@ class ZaloSource:
             return await self.register()
         since, now, run = self._checked_at, self._door.clock(), self._door.database.run
         proof = await run(partial(load_proof, channel=AddressKind.ZALO_BOT.value))
-        if proof.heard_at is not None and since < proof.heard_at <= now:
+        if self._bot.receiving and proof.heard_at is not None and since < proof.heard_at <= now:
             return self._note("")
         has_sent = proof.sent_at is not None and proof.sent_at > since
         is_recent = timedelta() <= now - since < (TEST_AFTER_SENDING if has_sent else TEST_EVERY)
-        if is_recent and not self._fault and not await run(partial(_lost_a_code, since, now)):
+        is_working = self._bot.receiving is not None  # a test before a count may have failed
+        if is_recent and is_working and not await run(partial(_lost_a_code, since, now)):
             return None
         try:
             outcome = await self._bot.test_webhook()

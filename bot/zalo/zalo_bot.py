@@ -53,7 +53,7 @@ from bot.zalo.photo_download import fetch_photo
 from bot.zalo.trial import ZaloTrial
 from bot.zalo.unsaved_chats import UnsavedChats
 from models.people.tables import AddressKind
-from models.shared.channel_status import CallError, Direction
+from models.shared.channel_status import CallError, Direction, Receiving
 from models.shared.connection_trial import PAUSE_SECONDS
 
 API = "https://bot-api.zaloplatforms.com"
@@ -109,6 +109,8 @@ class ZaloBot:
     """Seconds between two messages (Zalo publishes no rate), and between fruitless polls."""
     clock_skew: timedelta | None = None
     """How far this machine's clock was from Zalo's at the last answer."""
+    receiving: Receiving | None = None
+    """How this process gets the messages; None if it does not, or its last attempt has failed."""
 
     def __init__(
         self,
@@ -121,6 +123,7 @@ class ZaloBot:
         self.contact = self.name = ""
         self.calls, self.queue = CallLog(), PacedQueue()
         self._unsaved = UnsavedChats(self, self.queue)
+        self._is_storing_stuck = False
         self._pause = FIRST_PAUSE
         self.group_invitation = ""
         """The link by which a group's leader adds the bot; empty if it may not join groups."""
@@ -166,7 +169,26 @@ class ZaloBot:
         It is empty if there is no webhook, or if the day's tests are used up.
         """
         result = await self._call("testWebhook")
-        return _read_outcome(result) if result else ""
+        if not result:
+            return ""
+        outcome = _read_outcome(result)
+        self.receiving = Receiving.WEBHOOK if outcome == WEBHOOK_OK else None
+        return outcome
+
+    async def probe(self, is_awaited: bool) -> bool:
+        """Say whether messages reach us.
+
+        A poll is never cut short for this, since Zalo may lose a message between two polls. Zalo
+        allows few tests of a webhook, so one is spent only when a count `is_awaited`.
+        """
+        try:
+            if is_awaited and self.receiving is Receiving.WEBHOOK:
+                await self.test_webhook()
+            elif self.receiving:
+                await self._call("getMe")
+        except ChannelError:
+            return False
+        return self.receiving is not None and not self._is_storing_stuck
 
     async def stop(self) -> None:
         """Close the connections."""
@@ -213,6 +235,7 @@ class ZaloBot:
         Zalo keeps a webhook that fails its trial call.
         """
         self._pause = FIRST_PAUSE
+        self.receiving = None
         for _ in range(TRIES):
             try:
                 await self.greet()
@@ -225,7 +248,10 @@ class ZaloBot:
                 await self._rest(error, asyncio.Event())
             else:
                 trial = get_json_path(result, "verification")
-                return _read_outcome(trial) if get_json_path(trial, "ok") is False else ""
+                if get_json_path(trial, "ok") is False:
+                    return _read_outcome(trial)
+                self.receiving = Receiving.WEBHOOK
+                return ""
         return NO_ANSWER
 
     async def poll(self, door: Doorway, stop: asyncio.Event) -> None:
@@ -259,14 +285,17 @@ class ZaloBot:
                     await self._call("deleteWebhook")
                     await self.greet()
                     may_have_webhook = False
+                    self.receiving = Receiving.POLLING
                 update = await self._call(
                     "getUpdates", POLL_SECONDS + 10, timeout=f"{POLL_SECONDS}"
                 )
             except ChannelError as error:
+                self.receiving = None
                 # Zalo rejects polls once another program has set a webhook.
                 may_have_webhook |= isinstance(error, MessageRejected)
                 await self._rest(error, stop, waited=now() - began)
                 continue
+            self.receiving = Receiving.POLLING
             self._pause = FIRST_PAUSE
             fruitless = 0 if update and update != last else fruitless + 1
             if not fruitless:
@@ -301,9 +330,11 @@ class ZaloBot:
                 except TRANSIENT as error:
                     log_error("zalo-bot", error)
                     self._unsaved.add(message)
+                    self._is_storing_stuck = True
                     await reply_later(self._unsaved.tell_all)
                     await asyncio.sleep(STORE_AGAIN_AFTER)
         finally:
+            self._is_storing_stuck = False
             self._unsaved.remove(message)
         if reply:
             await reply_later(partial(trial.send_reply, message, reply))

@@ -35,6 +35,8 @@ def describe_milestone(entry: RecordEntryView, t: Translator) -> Markup:
     return {
         "opened": t("Vote opened: %(title)s", title=title),
         "extended": t("Vote given more time: %(title)s", title=title),
+        "held": t("Count put off because the connection was down: %(title)s", title=title),
+        "unheard": t("Units without a connection noted: %(title)s", title=title),
         "void": t("Vote declared void: %(title)s", title=title),
         "closed": t("Votes counted: %(title)s", title=title),
         "hands-checked": t("Check of the hands noted: %(title)s", title=title),

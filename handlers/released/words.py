@@ -1,12 +1,13 @@
 """Shared words and helpers that were offered to scripts, and that no screen uses any more."""
 
 from collections.abc import Sequence
+from datetime import datetime
 from typing import BinaryIO
 
 from babel.messages.pofile import read_po
 from markupsafe import Markup
 
-from handlers.formatting import bold, period_of
+from handlers.formatting import bold, describe_absence, period_of, warn_of_lost_input
 from handlers.home.zalo_view import ask_for_key
 from handlers.i18n import Translator
 from handlers.screen import join_lines
@@ -66,3 +67,8 @@ def format_reply_hint(t: Translator, *, has_letters: bool, has_code: bool) -> Ma
 def write_truncation_notice(url: str, t: Translator) -> Markup:
     """Point to the page for what a Zalo message leaves out."""
     return t("More on the page: %(page)s", page=url)
+
+
+def describe_outage(t: Translator, since: datetime, until: datetime) -> Markup:
+    """Tell people on their screens that the service was interrupted for a long time."""
+    return Markup("⚠️ {} {}").format(describe_absence(t, since, until), warn_of_lost_input(t))

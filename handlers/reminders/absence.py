@@ -1,8 +1,10 @@
-"""Tell people what an absence of the bot means for them."""
+"""Tell people what an absence of the bot, or a restore, means for them."""
 
 from collections.abc import Mapping
 from datetime import datetime, timedelta
 from typing import Any
+
+from markupsafe import Markup
 
 from handlers import on
 from handlers.formatting import describe_absence, quote, warn_of_lost_input
@@ -21,30 +23,57 @@ from models.voting.tables import Motion, MotionState
 @on.letter("absence")
 def write_absence_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell of an extended vote, of a sheets' deadline, or else of lost answers."""
-    t, main = turn.t, home_button(turn.t)
-    body = describe_absence(t, *(datetime.fromisoformat(params[x]) for x in ("since", "until")))
+    since = datetime.fromisoformat(params["since"])
+    absence = describe_absence(turn.t, since, datetime.fromisoformat(params["until"]))
     if "motion" in params:
-        motion = turn.session.get_one(Motion, params["motion"])
-        if motion.state is not MotionState.OPEN or motion.closes_at is None:
-            return None
-        title = t("Voting has been extended until %(when)s", when=t.moment(motion.closes_at))
-        votes = list_session_motions(turn.session, motion.session_id)
-        body = join_lines(body, *(quote(x.title) for x in votes if x.closes_at == motion.closes_at))
-    elif "period" in params:
-        period = turn.session.get(Period, params["period"])
-        if period is None or period.stage is not Stage.SCORING:
-            return None
+        return _tell_of_extension(turn, params["motion"], absence)
+    if "period" in params:
         missed = datetime.fromisoformat(params["due"])
-        due_at = end_of_day(turn.today + timedelta(1))
-        title = t(
-            "Sheets could not be submitted at their deadline, %(when)s", when=t.moment(missed)
-        )
-        main = button(t("⏳ Give more time"), "board.show", period.id, style="primary")
-        if missed == period.due_at:  # moving it for a later end would forgive those who were late
-            body = join_lines(body, f"{t('New deadline')}: {t.moment(due_at)}")
-            main = button(main.label, "period.extend", period.id, due_at, style="primary")
-    elif params.get("awaits_reply") or own_duties(turn.session, turn.me, turn.now):
-        title, body = body, warn_of_lost_input(t)
-    else:
+        return _offer_later_deadline(turn, params["period"], missed, absence)
+    if params.get("awaits_reply") or own_duties(turn.session, turn.me, turn.now):
+        return compose(Layout(absence, body=warn_of_lost_input(turn.t)), ((home_button(turn.t),),))
+    return None
+
+
+def _tell_of_extension(turn: Turn, motion_id: int, absence: Markup) -> Screen | None:
+    t = turn.t
+    motion = turn.session.get_one(Motion, motion_id)
+    if motion.state is not MotionState.OPEN or motion.void_why or motion.closes_at is None:
         return None
+
+    title = t("Voting has been extended until %(when)s", when=t.moment(motion.closes_at))
+    votes = list_session_motions(turn.session, motion.session_id)
+    questions = [quote(vote.title) for vote in votes if vote.closes_at == motion.closes_at]
+    return compose(Layout(title, body=join_lines(absence, *questions)), ((home_button(t),),))
+
+
+def _offer_later_deadline(
+    turn: Turn, period_id: int, missed: datetime, absence: Markup
+) -> Screen | None:
+    t = turn.t
+    period = turn.session.get(Period, period_id)
+    if period is None or period.stage is not Stage.SCORING:
+        return None
+
+    title = t("Sheets could not be submitted at their deadline, %(when)s", when=t.moment(missed))
+    body = absence
+    main = button(t("⏳ Give more time"), "board.show", period.id, style="primary")
+    if missed == period.due_at:  # moving it for a later end would forgive those who were late
+        due_at = end_of_day(turn.today + timedelta(1))
+        body = join_lines(absence, f"{t('New deadline')}: {t.moment(due_at)}")
+        main = button(main.label, "period.extend", period.id, due_at, style="primary")
     return compose(Layout(title, body=body), ((main,),))
+
+
+@on.letter("backup-restored")
+def write_restore_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:
+    """Say from when on entries are lost."""
+    t = turn.t
+    title = t("The bot's data were restored from a backup")
+    loss = t(
+        "What was entered after %(when)s is lost. Please check, and enter it again.",
+        when=t.moment(datetime.fromisoformat(params["since"])),
+    )
+    votes = t("Any vote that was open at that time has been stopped, and has to be held again.")
+    layout = Layout(title, body=join_lines(loss, votes))
+    return compose(layout, ((home_button(t),),), matter=Markup("{}. {}").format(title, loss))

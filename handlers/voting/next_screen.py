@@ -7,12 +7,18 @@ from handlers.turn import Turn
 from handlers.voting.casting.ballot_call import add_own_ballot
 from handlers.voting.conference.chair_view import show_chair_screen
 from handlers.voting.open_votes import progress_view
+from handlers.voting.open_votes.interrupted_votes_view import (
+    render_held_votes,
+    render_restored_votes,
+)
 from models.meetings.tables import Meeting
 from models.people.access import Right, has_right, may
 from models.people.tables import Role
+from models.voting.actions.interruptions import choose_new_end
 from models.voting.actions.open_votes import is_reminded_lately
 from models.voting.queries.agenda import is_running
 from models.voting.queries.ballot import ballot_state, votes_to_cast
+from models.voting.queries.interruptions import list_interrupted_together
 from models.voting.queries.motion import motion_for, session_for
 from models.voting.queries.open_votes import (
     list_finished_votes,
@@ -50,6 +56,12 @@ def show_vote(turn: Turn, motion_id: int) -> Screen:
     if not vote.is_open:
         result = result_for(turn.session, turn.me, motion_id)
         return progress_view.render_ended_vote(state, turn.t, result)
+    if (
+        vote.is_interrupted
+        and state.may_run
+        and (choice := ask_about_interrupted_votes(turn, motion_id))
+    ):
+        return choice
     is_reminded = bool(state.may_remind and state.missing) and is_reminded_lately(
         turn.session, vote.session_id, vote.opening, turn.now
     )
@@ -65,6 +77,19 @@ def show_vote(turn: Turn, motion_id: int) -> Screen:
         if turn.by_page
         else screen
     )
+
+
+def ask_about_interrupted_votes(turn: Turn, motion_id: int) -> Screen | None:
+    """Ask the head about the held or restored votes of this one's opening; None if it has none."""
+    motion = motion_for(turn.session, turn.me, motion_id, Right.RUN)
+    motions = list_interrupted_together(turn.session, motion)
+    if not motions:
+        return None
+
+    boards = [load_vote_board(turn.session, turn.me, other.id, turn.now) for other in motions]
+    if boards[0].progress.is_restored:
+        return render_restored_votes([board.progress for board in boards], turn.t)
+    return render_held_votes(boards, choose_new_end(turn.session, motions, turn.now), turn.t)
 
 
 def show_session(turn: Turn, session_id: int, page: int) -> Screen:

@@ -285,10 +285,30 @@ def list_agenda_and_home_links(session_id: int, t: Translator) -> tuple[Button, 
 
 def join_unit_names(units: Sequence[OnRoll], t: Translator) -> str:
     """Join the units' short names; those beyond `NAMED` are only counted."""
-    named = [unit.short_name for unit in units[:NAMED]]
-    hidden = len(units) - len(named)
+    return join_short_names([unit.short_name for unit in units], t)
+
+
+def join_short_names(names: Sequence[str], t: Translator) -> str:
+    """Join names of units; those beyond `NAMED` are only counted."""
+    named = names[:NAMED]
+    hidden = len(names) - len(named)
     overflow = [t.n("%(count)s more unit", "%(count)s more units", hidden)] if hidden > 0 else []
     return t.joined([*named, *overflow])
+
+
+def explain_missing_ballots(units: str, t: Translator) -> Markup:
+    """Say that these units could not reach the bot at a vote's deadline."""
+    return t(
+        "The connection was down near the deadline, and no ballot has come from: %(units)s.",
+        units=units,
+    )
+
+
+def explain_restored_vote(t: Translator) -> Markup:
+    """Say why a vote that was open in a backup takes no ballots."""
+    return t(
+        "This vote was stopped: the data were restored from a backup, so ballots may be missing."
+    )
 
 
 # -- what is missing or unwise ---------------------------------------------------------------------

@@ -6,7 +6,7 @@ out, and none comes back. A channel fails while its last attempt to send or to r
 """
 
 from collections.abc import Collection
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import Literal
@@ -15,6 +15,7 @@ from sqlalchemy import delete
 from sqlmodel import Session, col, select
 
 from models.shared.dates import local_date
+from models.shared.hearing import list_unheard_channels
 from models.shared.messaging_tables import ChannelErrorCount, ChannelProof, ChannelTrial
 from models.shared.tables import insert_new, same_fields
 
@@ -75,6 +76,8 @@ class TrafficProof:
     webhook_fault: str = ""
     send_failure: str = ""
     receive_failure: str = ""
+    unheard_since: datetime | None = None
+    """Since when the running program has not heard the channel; None while it does."""
 
     @property
     def failures(self) -> list[str]:
@@ -98,7 +101,9 @@ class TrafficProof:
 def load_proof(session: Session, channel: str) -> TrafficProof:
     """Load what is known of a channel."""
     row = session.get(ChannelProof, channel)
-    return TrafficProof() if row is None else _to_proof(row)
+    proof = TrafficProof() if row is None else _to_proof(row)
+    outages = list_unheard_channels(session, [channel])
+    return replace(proof, unheard_since=outages[0].since) if outages else proof
 
 
 def list_silent_channels(session: Session, channels: Collection[str]) -> dict[str, TrafficProof]:

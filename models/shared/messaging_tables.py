@@ -240,6 +240,8 @@ class PendingNotification(Table, table=True):
 
 HEARTBEAT = "present"
 """The lease without an owner, whose `until` is when any process last could receive and store."""
+HEARTBEAT_NAMES = (HEARTBEAT, "alive")
+"""The second is its name up to 0.6.0."""
 
 
 class Lease(Table, table=True):
@@ -247,6 +249,13 @@ class Lease(Table, table=True):
 
     name: str = Field(max_length=40, primary_key=True)
     owner: str = Field(max_length=36)
+    until: datetime
+
+
+class ChannelHearing(Table, table=True):
+    """Until when a chat channel is known to have delivered what people sent."""
+
+    channel: str = Field(max_length=20, primary_key=True)
     until: datetime
 
 

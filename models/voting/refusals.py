@@ -349,8 +349,7 @@ class BallotUnavailable(Refusal):
 
 class VoteRestored(Refusal):
     words = (
-        "This vote takes no more ballots and ends void: the bot's data were restored from a "
-        "backup, which never holds the keys of secret ballots. It has to be held again."
+        "This vote was stopped: the data were restored from a backup, so ballots may be missing."
     )
 
 

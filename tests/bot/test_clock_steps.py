@@ -66,7 +66,7 @@ def machine(monkeypatch):
     )
     monkeypatch.setattr("bot.scheduler.WATCH_EVERY_SECONDS", OFTEN.total_seconds())
     monkeypatch.setattr("bot.app.SECOND", 5 * OFTEN)
-    monkeypatch.setattr("bot.app.HEARTBEAT_EVERY", 20 * OFTEN)
+    monkeypatch.setattr("models.shared.hearing.HEARTBEAT_EVERY", 20 * OFTEN)
     monkeypatch.setattr("bot.app.PAUSE_AFTER_STEP", OFTEN)
     return machine
 

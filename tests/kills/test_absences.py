@@ -1,14 +1,14 @@
 """The bot is switched off, or loses its database, while votes and deadlines run out."""
 
 import sqlite3
-from contextlib import contextmanager, suppress
+from contextlib import suppress
 from datetime import timedelta
 from random import Random
 
 import pytest
 from sqlalchemy.exc import OperationalError
 
-from bot.jobs.presence import ABSENT_AFTER, HEARTBEAT_EVERY, Presence
+from bot.jobs.presence import ABSENT_AFTER, Presence
 from bot.logs import log_error
 from bot.playground.telegram.user_actions import send_user_text
 from bot.telegram.trial import TelegramTrial
@@ -23,6 +23,15 @@ from models.voting.queries.minutes import count_minutes
 from models.voting.queries.record import load_record_entry
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import MotionState
+from tests.kills.absence_helpers import (
+    HOUR,
+    MINUTE,
+    cut_database,
+    open_vote,
+    run_for,
+    switch_off,
+    without_database,
+)
 from tests.record.record_helpers import checked
 from tests.record.record_votes_helpers import kinds
 from tests.voting.room import Room
@@ -31,51 +40,7 @@ from tests.zalo.platforms import Zalo
 from tests.zalo.zalo_bot_helpers import sees
 from tests.zalo.zalo_chat_helpers import at_first_item, notified
 
-MINUTE, HOUR = timedelta(minutes=1), timedelta(hours=1)
 TOMORROW = "19h tối nay nhắc các đơn vị 14h chiều mai họp tại hội trường"
-
-
-async def run_for(stage, time):
-    """Let time pass in which the bot runs."""
-    stage.app.upkeep.presence.absent_after = timedelta.max
-    await stage.later(seconds=time.total_seconds())
-
-
-async def switch_off(stage, time, absent_after=ABSENT_AFTER):
-    await stage.app.upkeep.record_heartbeat()
-    stage.clock.advance(time)
-    stage.absent_after = absent_after
-    await stage.restart()
-    await run_for(stage, timedelta())
-
-
-@contextmanager
-def without_database(stage):
-    def refuse(*_):
-        raise OperationalError("", None, sqlite3.OperationalError())
-
-    stage.absent_after = stage.app.upkeep.presence.absent_after = ABSENT_AFTER
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(stage.database, "do", refuse)
-        patch.setattr(stage.database, "run", refuse)
-        yield
-
-
-async def cut_database(stage, time):
-    await stage.app.upkeep.record_heartbeat()
-    with without_database(stage):
-        stage.clock.advance(time)
-        with suppress(OperationalError):
-            await stage.app.tick()
-    await stage.app.tick()
-    await run_for(stage, timedelta(seconds=20))
-
-
-def open_vote(sitting, voters, minutes=15, form=VotingForm.OPEN):
-    motion = sitting.add(form=form, title=f"Kế hoạch {sitting.stage.rng.random()}")
-    sitting.open(motion, minutes=minutes)
-    sitting.cast_all(motion, *["yes"] * voters)
-    return motion
 
 
 async def play_absences(stage, seed, absent_after):
@@ -106,7 +71,7 @@ async def play_absences(stage, seed, absent_after):
             continue
         await run_for(stage, max(vote.closes_at - stage.clock() - 9 * MINUTE, timedelta()))
         until = translator("vi").moment(vote.closes_at)
-        if is_hit and not any(f"đến {until}" in x and "gián đoạn" in x for x in member.texts):
+        if is_hit and not any(f"đến {until}" in x and "gián đoạn" in x for x in head.texts):
             faults.append("not told")
         await run_for(stage, 10 * MINUTE)
         assert sitting.motion(motion).state is not MotionState.OPEN
@@ -125,12 +90,13 @@ async def test_without_the_rule_the_same_play_goes_wrong(stage):
 
 
 @pytest.mark.parametrize(
-    ("voters", "seconds", "is_extended"), [(7, 40, True), (8, 40, False), (7, 20, False)]
+    ("voters", "seconds", "is_extended"),
+    [(7, 40, True), (8, 40, False), (7, 8, True), (7, 4, False)],
 )
 async def test_only_a_real_absence_with_a_unit_missing_extends(stage, voters, seconds, is_extended):
     sitting = SessionDriver(stage)
     motion = open_vote(sitting, voters)
-    await run_for(stage, 15 * MINUTE - timedelta(seconds=10))
+    await run_for(stage, 15 * MINUTE - timedelta(seconds=3))
     await switch_off(stage, timedelta(seconds=seconds))
 
     assert (sitting.motion(motion).state is MotionState.OPEN) is is_extended
@@ -158,13 +124,12 @@ async def test_one_living_process_means_no_absence(stage):
     sitting = SessionDriver(stage)
     motion = open_vote(sitting, 7, minutes=5)
     end = sitting.motion(motion).closes_at
-    other = Presence(stage.database, stage.clock, stage.clock, stage.clock, lambda *_: None)
+    other = Presence(stage.database, stage.clock, stage.clock)
     with without_database(stage), suppress(OperationalError):
         await stage.app.tick()
-    for _ in range(31):
-        stage.clock.advance(HEARTBEAT_EVERY)
-        async with other.attend(beats=True):
-            pass
+    for _ in range(61):
+        stage.clock.advance(ABSENT_AFTER)
+        await other.record_heartbeat()
     await stage.app.tick()
 
     assert (sitting.motion(motion).closes_at, sitting.motion(motion).closed_at) == (
@@ -286,17 +251,23 @@ def test_the_log_names_a_full_disk(caplog):
     assert "error=OSError(ENOSPC)" in caplog.text
 
 
-@pytest.mark.parametrize("has_slept", [True, False])
-async def test_sleep_is_an_absence_and_a_step_of_the_clock_is_none(stage, monkeypatch, has_slept):
-    await stage.head()
+async def test_sleep_is_an_absence_even_if_only_the_wall_clock_shows_it(stage):
     sitting = SessionDriver(stage)
     motion = open_vote(sitting, 7)
-    presence = stage.app.upkeep.presence
-    await stage.app.upkeep.record_heartbeat()
-    presence.absent_after = ABSENT_AFTER
-    steady = stage.clock() + (HOUR if has_slept else HEARTBEAT_EVERY)
-    monkeypatch.setattr(presence, "_steady", lambda: steady)
-    stage.clock.advance(HOUR)
-    await stage.app.tick()
+    stage.app.presence.absent_after = ABSENT_AFTER
+    await stage.later(hours=1)
 
-    assert (sitting.motion(motion).state is MotionState.OPEN) is has_slept
+    assert sitting.motion(motion).closes_at == stage.clock() + 16 * MINUTE
+
+
+@pytest.mark.parametrize(("name", "owner"), [("alive", "0" * 32), ("present", "")])
+async def test_an_upgrade_is_an_absence_under_either_name_of_the_heartbeat(stage, name, owner):
+    sitting = SessionDriver(stage)
+    motion = open_vote(sitting, 7)
+    stage.do(lambda session: session.delete(session.get_one(Lease, HEARTBEAT)))
+    stage.do(lambda session: session.add(Lease(name=name, owner=owner, until=stage.clock())))
+    stage.clock.advance(HOUR)
+    stage.absent_after = ABSENT_AFTER
+    await stage.restart()
+
+    assert sitting.motion(motion).closes_at == stage.clock() + 16 * MINUTE

@@ -34,7 +34,7 @@ DATED = """
     meeting-observed meeting-observed-soon meeting-papers moved movement objected opened pass-on
     period-restored plan-made plan-moved registration remind reminder returned roll-open schedule
     stage:opened-table stage:reopened time-asked time-declined time-granted timer-set withdrawn
-    own-reminder units-reminder absence
+    own-reminder units-reminder absence backup-restored
 """
 """The letters that tell of a deadline or a meeting."""
 UNDATED = """
@@ -50,7 +50,7 @@ UNDATED = """
     stage:agreed stage:closed stage:published standing-notice table-changed table-corrected
     table-swapped tellers-called unit-changed unit-respelled units-changed unreachable
     voter-admitted voter-named voter-registered voter-released witness-asked wrong-pins
-    year-to-begin meeting-checkpoint consent-overdue
+    year-to-begin meeting-checkpoint consent-overdue vote-interrupted
 """
 """The letters that need not name a date."""
 RETIRED = {"week"}
@@ -66,6 +66,7 @@ UNQUEUED = {
         (1, "invitations-asked joined", SEAT),
         (2, "seat-ended seat-given seat-taken", SEAT),
         (1, "conference-offered", {"cluster": 1, "code": "TK", "at": "2027-01-15T01:00+00:00"}),
+        (1, "backup-restored", {"since": NOON}),
         (1, "standing-notice", {"text": WORDS}),
         (
             1,

@@ -263,7 +263,7 @@ async def test_telegrams_webhook_dies_in_the_second_week_and_comes_back(stage, t
 
     assert telegram.taken == [*(f"day {day}" for day in range(9)), "a ballot", "again"]
     assert rounds.read("telegram") == ("webhook", "")
-    assert not stage.app.upkeep.is_telegram_silent()
+    assert stage.app.presence.answered_at == {"telegram": stage.clock()}
 
 
 async def test_one_failed_delivery_keeps_telegrams_webhook(telegram, rounds):

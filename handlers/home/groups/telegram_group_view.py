@@ -136,6 +136,8 @@ def _list_votes_briefly(votes: Sequence[VoteProgress], t: Translator) -> Markup:
 
 def _describe_vote(vote: VoteProgress, now: datetime, t: Translator) -> Markup:
     title = bold(format_title(vote.group_title or vote.title, vote.round, t, TITLE))
+    if vote.is_interrupted:
+        return join_lines(title, small(t("interrupted, awaiting a decision")))
     form = name_form_in_sentence(vote.form, t)
     if vote.form is VotingForm.PAPER:
         return join_lines(title, small(form))

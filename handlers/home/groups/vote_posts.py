@@ -12,10 +12,11 @@ from handlers.home.groups import vote_posts_view as view
 from handlers.record.record_view import describe_checkpoint
 from handlers.reminders.public_duties_view import format_link
 from handlers.route import pack
-from handlers.screen import Screen, join_paragraphs
+from handlers.screen import Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
 from handlers.voting.outcome.results_letters import select_announced
 from handlers.voting.voters_view import list_voter_lines
+from handlers.voting.words import explain_restored_vote, format_title
 from models.record.queries import ChainHead
 from models.shared.refusals import PrivateOnly, UnknownButton
 from models.voting.actions.casting import cast_vote
@@ -59,6 +60,10 @@ def write_call(turn: Turn, params: Params) -> Screen | None:
     ending = join_paragraphs(notes, _format_checkpoint(turn, params))
     if not votes:
         return Screen(join_paragraphs(_describe_results(turn, params), ending)) if is_card else None
+    if votes[0].is_restored:
+        title = format_title(votes[0].group_title or votes[0].title, votes[0].round, t)
+        stopped = join_lines(title, explain_restored_vote(t))
+        return Screen(join_paragraphs(stopped, ending)) if is_card else None
     shows_turnout = is_card or any(vote.voted for vote in votes)
     text = join_paragraphs(
         view.describe_call(votes, _choose_size(turn), t),

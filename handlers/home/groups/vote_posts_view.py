@@ -192,7 +192,10 @@ def describe_results(results: Sequence[Result], size: PostSize, t: Translator) -
         else hands_words.describe_who_counted_ballots(result, t)
         for result in results
     ]
-    return join_paragraphs(*outcomes, _count_others(results, size, t), _join_notes(witnesses))
+    unheard = results_words.describe_unheard_units(results, t)
+    return join_paragraphs(
+        *outcomes, _count_others(results, size, t), _join_notes(witnesses), unheard
+    )
 
 
 def _describe_outcome(result: Result, room: int, t: Translator) -> Markup:

@@ -244,7 +244,10 @@ def _list_votes_to_follow(situation: Situation) -> Iterator[Task]:
     for vote in list_open_vote_progress(
         situation.turn.session, situation.cluster_id, situation.now
     )[:1]:
-        if is_counted_by_hand(vote.form, vote.method):
+        if vote.is_interrupted:
+            action = button(t("Decide on the vote"), "voting.show", vote.motion_id)
+            yield make_task_from_button(action, body=vote.title)
+        elif is_counted_by_hand(vote.form, vote.method):
             yield make_task_from_button(
                 button(t("Count of paper ballots"), "tellers.show", vote.motion_id)
             )

@@ -27,6 +27,7 @@ from handlers.voting.casting.score_words import describe_voted_points
 from handlers.voting.corrections.correction_words import state_reason
 from handlers.voting.words import (
     as_links,
+    explain_restored_vote,
     format_numbered_title,
     format_title,
     name_empty_vote,
@@ -313,11 +314,13 @@ def _describe_end(state: BallotState, t: Translator) -> Markup:
         return t("The vote ended without a result at %(when)s.", when=when)
     if state.state is MotionState.CLOSED:
         return t("The votes were counted at %(when)s.", when=when)
+    if state.is_restored:
+        return explain_restored_vote(t)
     return t("Votes were taken until %(when)s. The result comes after the count.", when=when)
 
 
 def _describe_own_vote(state: BallotState, line: RollLine, t: Translator) -> Markup:
-    if not (line.mine or line.voted) or state.state is MotionState.VOID:
+    if not (line.mine or line.voted) or state.state is MotionState.VOID or state.is_restored:
         return Markup("")  # what was cast on a void vote was destroyed unread
     if not line.voted:
         return t("%(unit)s: no vote recorded", unit=line.name)

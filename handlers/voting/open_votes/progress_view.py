@@ -25,6 +25,7 @@ from handlers.screen import (
     to_plain_text,
 )
 from handlers.voting.majority_words import describe_current_quorum, describe_required_majority
+from handlers.voting.open_votes.interrupted_votes_view import explain_interruption
 from handlers.voting.outcome.result_sentence import state_result
 from handlers.voting.outcome.results_view import offer_minutes
 from handlers.voting.words import (
@@ -119,6 +120,8 @@ def explain_wait(state: VoteBoard, now: datetime, t: Translator) -> Markup:
 def list_vote_warnings(state: VoteBoard, now: datetime, t: Translator) -> tuple[Entry, ...]:
     """Warn of a late count or of an objection; the screen's main button repairs either."""
     vote, hand_list = state.progress, state.hand_list
+    if vote.is_interrupted:
+        return list_warnings([explain_interruption([vote], t)])
     if is_count_overdue(vote, now):
         return list_warnings([_explain_late_count(vote, t)])
     if not hand_list or state.awaits_witness or not vote.takes_votes(now):
@@ -237,6 +240,8 @@ def _describe_unit_state(unit: OnRoll, awaited: set[OnRoll], t: Translator) -> M
 
 
 def _describe_deadline(progress: VoteProgress, now: datetime, t: Translator) -> Markup:
+    if progress.is_interrupted:
+        return NO_WORDS
     if progress.form is VotingForm.PAPER:
         return t(
             "Open since %(when)s; it ends when the count is closed.",
@@ -254,6 +259,7 @@ def is_count_overdue(progress: VoteProgress, now: datetime) -> bool:
     return (
         progress.is_open
         and progress.form is not VotingForm.PAPER
+        and not progress.is_restored
         and now >= progress.closes_at + LATE
     )
 
@@ -294,9 +300,20 @@ def list_next_steps(
 ) -> Rows:
     """List what brings an open vote forward, the likeliest first."""
     progress, motion_id = state.progress, state.progress.motion_id
+    if progress.is_interrupted:
+        decide = button(t("Decide on the vote"), "voting.decide", motion_id, style="primary")
+        return ((decide,),) if state.may_run else ()
     if progress.form is VotingForm.PAPER:
         label = t("🧮 Counts of the tellers")
         return ((button(label, "tellers.show", motion_id, style="primary"),),)
+    return _list_voting_steps(state, now, t, is_reminded=is_reminded)
+
+
+def _list_voting_steps(
+    state: VoteBoard, now: datetime, t: Translator, *, is_reminded: bool
+) -> Rows:
+    progress = state.progress
+    motion_id = progress.motion_id
     steps, hand_list = [], state.hand_list
     if hand_list and state.awaits_witness and progress.takes_votes(now):
         if state.may_run and hand_list.is_notice_over(now):

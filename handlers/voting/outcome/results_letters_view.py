@@ -61,9 +61,10 @@ def render_results_letter(
         link = button(label, "results.show", only.motion_id, style="primary")
     minutes = offer_minutes(only, t) if only else ()
     rows = ((link,), *minutes, (make_share_button(session_results, t),)) if shares else ((link,),)
-    return compose(
-        _announce_results(session_results, results, t), rows, matter=_sum_up_results(results, t)
-    )
+    layout = _announce_results(session_results, results, t)
+    if unheard := results_words.describe_unheard_units(results, t):
+        layout = replace(layout, body=join_paragraphs(layout.body, unheard))
+    return compose(layout, rows, matter=_sum_up_results(results, t))
 
 
 def _announce_results(

@@ -226,6 +226,7 @@ def summarize_result(result: Result, t: Translator) -> Layout:
             *map(_shorten_outcome, describe_corrections(result, t)[-_CORRECTIONS_SHOWN:]),
             withheld,
             entered,
+            results_words.describe_unheard_units([result], t),
         ),
         entries=list_votes(result, NAME if len(result.options) <= MANY else NAME // 2, t),
         section=t("Result of the vote"),

@@ -9,7 +9,7 @@ from handlers.formatting import office_name
 from handlers.i18n import Translator
 from handlers.voting.corrections.correction_words import name_standing_correction
 from handlers.voting.majority_words import format_share
-from handlers.voting.words import name_empty_vote
+from handlers.voting.words import explain_missing_ballots, join_short_names, name_empty_vote
 from models.criteria.rules.settings import Honour
 from models.elections.queries.election import OFFICE_OF
 from models.people.tables import Office
@@ -212,6 +212,18 @@ def describe_outcome(result: Result, t: Translator) -> Markup:
 
 def _count_respondents(count: Count, t: Translator) -> Markup:
     return t("%(voted)s/%(all)s units answered", voted=count.sizes.cast, all=count.sizes.entitled)
+
+
+def describe_unheard_units(
+    results: Sequence[Result], t: Translator, *, in_full: bool = False
+) -> Markup:
+    """Name the units that these votes ended without, because they could not reach the bot."""
+    units = dict.fromkeys(unit for result in results for unit in result.unheard)
+    if not units:
+        return Markup()
+    if in_full:
+        return explain_missing_ballots(t.joined([unit.name for unit in units]), t)
+    return explain_missing_ballots(join_short_names([unit.short_name for unit in units], t), t)
 
 
 def explain_void(result: Result, t: Translator) -> Markup:

@@ -263,7 +263,9 @@ def list_vote_notes(results: Sequence[Result], t: Translator) -> list[str]:
         for index, result in enumerate(votes):
             which = f" ({name_round(votes, index, t).lower()})" if len(votes) > 1 else ""
             voters = describe_voter_exceptions(result.voter_notes, t, names_people=True)
-            absences = (explain_extension(t, *times) for times in result.absences)
+            absences = [explain_extension(t, *times) for times in result.absences]
+            if result.unheard:
+                absences.append(results_words.describe_unheard_units([result], t, in_full=True))
             for note in map(to_paper_text, (*_describe_hands(result, t), *voters, *absences)):
                 numbers[note].append(f"{number}{which}")
     notes = defaultdict[str, list[str]](list)

@@ -1,37 +1,132 @@
-"""Make up for an absence: a time in which no process could receive or store anything."""
+"""Make up for a time in which people could not reach the bot, or whose entries are lost."""
 
 from collections.abc import Iterable
-from datetime import datetime
+from datetime import datetime, timedelta
 
+from sqlalchemy import func
 from sqlmodel import Session, col, select
 
 from models.people.outbox import enqueue_daytime_letters
-from models.people.queries.members import office_people
+from models.people.queries.chat_channels import list_chat_accounts
+from models.people.queries.members import list_reachable_people
+from models.people.tables import Account, AddressKind
 from models.reminders.requested import UNITS_REMINDER, is_promised_now, read_timing
+from models.scoring.actions.period_helpers import list_period_heads
 from models.scoring.queries.sheet_deadlines import sheet_closes_at, sheet_due
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet, SheetState
+from models.shared.audit import Audit
 from models.shared.dates import local_date
-from models.shared.messaging_tables import IS_WAITING, Letter
-from models.voting.actions.open_votes import extend_interrupted_votes
+from models.shared.hearing import PROGRAM, Gap, find_last_heartbeat, forget_hearings
+from models.shared.messaging_tables import IS_WAITING, Card, Letter
+from models.voting.actions.interruptions import make_up_for_gap_in_votes
+from models.voting.queries.interruptions import (
+    ENDS_BY_CLOCK,
+    find_automatic_extension,
+    list_missing_units,
+    list_voters,
+)
+from models.voting.tables import Motion
+
+OUTAGE = timedelta(seconds=150)
+"""After this long Telegram has discarded waiting presses, and people are warned of losses."""
+AFTER_OUTAGE = timedelta(days=3)
+"""A question counts as open only if it was put within this time before an outage."""
+_CHAT_CHANNELS = ("telegram", AddressKind.ZALO_BOT.value, AddressKind.ZALO_OA.value)
 
 
-def make_up_for_absence(session: Session, since: datetime, now: datetime) -> None:
-    """Extend votes, and put sheets' deadlines and late announcements to the head.
+def make_up_for_gap(session: Session, gap: Gap) -> None:
+    """Extend votes, put sheets' deadlines and late announcements to the head, and warn of losses.
 
-    Who: the scheduler, before anything is received, counted or sent. Repeating it changes nothing.
+    Who: the scheduler, before anything that waited is read. Repeating it changes nothing.
     """
-    _return_late_announcements(session, since, now)
-    extend_interrupted_votes(session, since, now)
-    unsubmitted = select(Sheet, Period).join(Period, col(Period.id) == Sheet.period_id)
-    for sheet, period in session.exec(
-        unsubmitted.where(Period.stage == Stage.SCORING, Sheet.state != SheetState.SUBMITTED)
-    ).all():
+    if gap.channel == PROGRAM:
+        _return_late_announcements(session, gap.since, gap.until)
+    make_up_for_gap_in_votes(session, gap)
+    if gap.channel == PROGRAM or gap.is_outage:
+        _report_missed_sheet_deadlines(session, gap)
+    if gap.length > OUTAGE:
+        _warn_of_lost_input(session, gap)
+
+
+def announce_restore(session: Session, now: datetime) -> None:
+    """Tell everybody from when on entries are lost. Who: the operator, while restoring a backup."""
+    last_entry = session.exec(select(func.max(Audit.at))).one()
+    lost_from = max(filter(None, (find_last_heartbeat(session), last_entry)), default=now)
+    # The time since the backup is no gap: the original installation may have served in it.
+    forget_hearings(session)
+
+    reachable = select(Account.person_id).where(col(Account.unreachable_at).is_(None))
+    people = set(session.exec(reachable))
+    since = lost_from.isoformat()
+    enqueue_daytime_letters(session, now, "backup-restored", now.isoformat(), people, since=since)
+
+
+def _report_missed_sheet_deadlines(session: Session, gap: Gap) -> None:
+    unsubmitted = (
+        select(Sheet, Period)
+        .join(Period, col(Period.id) == Sheet.period_id)
+        .where(Period.stage == Stage.SCORING, Sheet.state != SheetState.SUBMITTED)
+    )
+    for sheet, period in session.exec(unsubmitted).all():
         ends = (sheet_due(sheet, period), sheet_closes_at(sheet, period))
-        if missed := next((end.isoformat() for end in ends if since < end <= now), ""):
-            heads = office_people(session, period.cluster_id, local_date(now), year=period.year)
+        missed = next((end.isoformat() for end in ends if gap.since < end <= gap.until), "")
+        if missed and _has_shut_out(session, gap, period.cluster_id, sheet.unit_id):
+            heads = list_period_heads(session, period, gap.until)
             key = f"period:{period.id}:{missed}"
-            tell_of_absence(session, since, now, key, heads, period=period.id, due=missed)
+            tell_of_absence(session, gap.since, gap.until, key, heads, period=period.id, due=missed)
+
+
+def _has_shut_out(session: Session, gap: Gap, cluster_id: int, unit_id: int) -> bool:
+    if gap.channel == PROGRAM:
+        return True
+    people = list_reachable_people(session, cluster_id, frozenset({unit_id}), local_date(gap.until))
+    return bool(list_chat_accounts(session, people, [gap.channel]))
+
+
+def _warn_of_lost_input(session: Session, gap: Gap) -> None:
+    """Warn those who had something open, once until they write again or a new vote opens."""
+    awaited = _map_awaited_votes(session, gap)
+    recent = select(Card).where(col(Card.drawn_at) > gap.since - AFTER_OUTAGE)
+    asking = {card.chat_id: card.person_id for card in session.exec(recent) if _is_asking(card)}
+    people = {*awaited, *filter(None, asking.values())}
+    channels = _CHAT_CHANNELS if gap.channel == PROGRAM else [gap.channel]
+
+    for account in list_chat_accounts(session, people, channels):
+        card = session.get(Card, account.user_id)
+        motion_id = awaited.get(account.person_id)
+        if card is None or not (motion_id or card.chat_id in asking):
+            continue
+        tell_of_absence(
+            session,
+            gap.since,
+            gap.until,
+            f"lost:{card.used_at}:{motion_id}",
+            [account.person_id],
+            awaits_reply=_awaits_reply(card),
+        )
+
+
+def _is_asking(card: Card) -> bool:
+    return bool(card.asks or card.screen.get("dialog"))
+
+
+def _awaits_reply(card: Card) -> bool:
+    """Say whether a card asks for text, or holds typed input that is yet to be completed."""
+    buttons = (button for row in card.screen.get("rows", ()) for button in row)
+    has_answers = any(button.get("role", "") in ("", "choice") for button in buttons)
+    return bool(card.asks or (card.kept and has_answers))
+
+
+def _map_awaited_votes(session: Session, gap: Gap) -> dict[int, int]:
+    """Map each voter to the newest vote that lacks her ballot, unless this gap has extended it."""
+    awaited: dict[int, int] = {}
+    for motion in session.exec(select(Motion).where(ENDS_BY_CLOCK).order_by(col(Motion.id))).all():
+        extended_at = find_automatic_extension(session, motion)
+        if extended_at is None or extended_at <= gap.since:
+            voters = list_voters(list_missing_units(session, motion, gap.until))
+            awaited |= dict.fromkeys(voters, motion.id)
+    return awaited
 
 
 def tell_of_absence(

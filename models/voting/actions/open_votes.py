@@ -15,8 +15,7 @@ from models.people.outbox import (
     invalidate_screens,
     recheck_reminders,
 )
-from models.people.queries.delivery_settings import find_quiet_hours_ends
-from models.people.queries.members import list_reachable_people, office_people
+from models.people.queries.members import list_reachable_people, map_unit_codes, office_people
 from models.people.tables import Account
 from models.record.actions import append_entry
 from models.shared import audit_verbs
@@ -44,7 +43,6 @@ from models.voting.queries.motion import (
     check_open,
     find_last_agenda_position,
     list_opened_together,
-    list_units_in_room,
     list_units_present_now,
     lock_open_motion,
     motion_for,
@@ -52,9 +50,7 @@ from models.voting.queries.motion import (
     session_for,
 )
 from models.voting.queries.open_votes import (
-    list_pending_voters,
     list_reachable_pending_voters,
-    load_vote_progress,
     opened_together,
 )
 from models.voting.refusals import (
@@ -122,38 +118,7 @@ def extend_vote(
     if motion.opened_at is not None and closes_at > motion.opened_at + LONGEST:
         raise ClosingTooLate(LONGEST.days)
     record_extension(session, me, motion, closes_at, now)
-    _tell_extension(session, me, motion, closes_at, now)
-
-
-def extend_interrupted_votes(session: Session, since: datetime, now: datetime) -> None:
-    """Extend the votes whose end an absence has hit while a unit is missing, and tell the units.
-
-    Who: the scheduler. Each gets its own length again, within `MADE_UP`; unless its meeting goes
-    on, from the end of its voters' quiet hours.
-    """
-    least, most = MADE_UP
-    is_hit = col(Motion.closes_at).between(since, now + min(now - since, least))
-    hit = select(Motion).where(is_hit, Motion.form != VotingForm.PAPER).order_by(col(Motion.id))
-    motions = session.exec(hit.filter_by(state=MotionState.OPEN, void_why="").with_for_update())
-    for vote in load_vote_progress(session, motions.all(), now):
-        motion = session.get_one(Motion, vote.motion_id)
-        there = list_units_in_room(session, vote.session_id, now)
-        if not (missing := [unit.person_id or 0 for unit in list_pending_voters(vote, there)]):
-            continue
-        is_in_session = there and now - since < most
-        start = now if is_in_session else max(find_quiet_hours_ends(session, missing, now).values())
-        length = min(max(vote.closes_at - vote.opened_at, least), most)
-        closes_at = (start + length).replace(second=0, microsecond=0) + timedelta(minutes=1)
-        # Verifiers allow no extension after the end, so it takes effect when the absence began.
-        began = max(min(since, vote.closes_at - timedelta(seconds=1)), vote.opened_at)
-        record_extension(session, None, motion, closes_at, began)
-        facts = {"cluster_id": motion.cluster_id, "new": now.isoformat()}
-        write_audit_entry(session, began, audit_verbs.ABSENCE, f"motion:{motion.id}", **facts)
-        _tell_extension(session, None, motion, closes_at, now)
-        enqueue = enqueue_letters if is_in_session else enqueue_daytime_letters
-        key, people = f"{vote.session_id}:{closes_at}", result_readers(session, motion, now)
-        times = {"since": since.isoformat(), "until": now.isoformat()}
-        enqueue(session, now, "absence", key, people, motion=motion.id, **times)
+    tell_of_extension(session, me, motion, closes_at, now)
 
 
 def record_extension(
@@ -167,12 +132,23 @@ def record_extension(
 ) -> None:
     """Move a locked vote's closing time, and write that into the record."""
     motion.closes_at = closes_at
+    motion.held_until = None
+    motion.unheard_units = []
     year = find_year(session, motion)
     facts = {"ballot": motion.seal, "closes_at": closes_at.isoformat()}
     append_entry(session, motion.cluster_id, year, "extended", facts, now, me, told=told)
 
 
-def _tell_extension(
+def record_unheard_units(session: Session, motion: Motion, kind: str, now: datetime) -> None:
+    """Write into the record which units a locked vote is "held" for, or ends with as "unheard"."""
+    codes = map_unit_codes(session, motion.unheard_units)
+    facts = {"ballot": motion.seal, "units": sorted(codes.values())}
+    append_entry(
+        session, motion.cluster_id, find_year(session, motion), kind, facts, now, told=False
+    )
+
+
+def tell_of_extension(
     session: Session, me: Actor | None, motion: Motion, closes_at: datetime, now: datetime
 ) -> None:
     """Queue one letter for all votes of the opening that get this closing time."""
@@ -230,6 +206,7 @@ def void_vote(session: Session, me: Actor, motion_id: int, why: str, now: dateti
     if motion.state is MotionState.DRAFT:
         raise NotOpenYet
     reason = checked_reason(" ".join(why.split()), WHY_AT_MOST)
+    motion.unheard_units = []  # nobody's ballot counts
     declare_void(session, motion, f"by_head:{reason}", now, me)
     # Send the reason now, without waiting for the other votes of its opening.
     if _others_open(session, motion):  # else all of them are being told
@@ -309,24 +286,6 @@ def record_void(
     release_voted_item(session, motion)
     facts = {"ballot": motion.seal, "why": why}
     append_entry(session, motion.cluster_id, find_year(session, motion), "void", facts, now, me)
-
-
-def stop_restored_secret_votes(session: Session, now: datetime) -> int:
-    """Stop the secret votes that were open when a backup was made; return how many.
-
-    Who: the operator, while restoring the backup. Does: deletes their envelopes, which nobody can
-    open any more, and refuses further ballots. They become void when the head says so, or else at
-    their closing time, since the record lets no vote end earlier by itself.
-    """
-    sealed = (Motion.state == MotionState.OPEN, Motion.form == VotingForm.SECRET)
-    motions = session.exec(select(Motion).where(*sealed).order_by(col(Motion.id))).all()
-    for motion in motions:
-        motion.void_why = RESTORED
-        session.execute(delete(Envelope).where(col(Envelope.motion_id) == motion.id))
-        if motion.closes_at is not None and motion.closes_at <= now:
-            declare_void(session, motion, "key_lost", now)
-        invalidate_motion_screens(session, [motion], by=None)
-    return len(motions)
 
 
 def announce_result(

@@ -18,7 +18,7 @@ from models.shared.dates import local_date
 from models.shared.tables import TODAY, fetch_prepared, select_columns
 from models.voting.ballot_sealing import fingerprint_envelope
 from models.voting.queries.criteria_changes import CriteriaChanges, find_voted_changes
-from models.voting.queries.motion import list_units_in_room, session_for
+from models.voting.queries.motion import BALLOTS_END, list_units_in_room, session_for
 from models.voting.queries.standing_changes import drop_slips
 from models.voting.refusals import NotAnElector, NotOpenYet
 from models.voting.rules.conference import StepKind, classify_motion
@@ -38,6 +38,7 @@ from models.voting.rules.motion import (
 )
 from models.voting.rules.score_motion import ScoreMotion, read_score_motion
 from models.voting.tables import (
+    RESTORED,
     Elector,
     Envelope,
     Motion,
@@ -118,9 +119,13 @@ class BallotState:
     """For a vote on the score table: what was changed since the table was presented."""
     is_secret_honour: bool = False
     is_poll: bool = False
+    is_restored: bool = False
+    """It was open in a restored backup, and can only be cancelled."""
 
     def takes(self, now: datetime) -> bool:
         """Return whether the vote is open and its closing time has not passed."""
+        if self.is_restored:
+            return False
         ends_at = self.closes_at
         return self.state is MotionState.OPEN and (ends_at is None or now < ends_at)
 
@@ -184,7 +189,8 @@ _MOTIONS = (
         Motion.terms,
         Motion.state,
         Motion.opening,
-        Motion.closes_at,
+        BALLOTS_END,
+        Motion.void_why,
         Motion.closed_at,
         Motion.seal,
         Motion.sha256,
@@ -371,6 +377,7 @@ def _read_state(
         opening=motion.opening,
         closes_at=motion.closes_at,
         closed_at=motion.closed_at,
+        is_restored=motion.void_why == RESTORED,
         seal=motion.seal,
         sha256=motion.sha256,
         file_name=motion.file_name,

@@ -8,8 +8,9 @@ from sqlmodel import Session, col
 from sqlmodel.sql.sqltypes import UTCDateTime
 
 from models.shared.tables import select_columns
-from models.voting.rules.motion import Absent, VotingForm
-from models.voting.tables import Elector, Envelope, Motion, MotionState, OpenVote
+from models.voting.queries.interruptions import ENDS_BY_CLOCK
+from models.voting.rules.motion import Absent
+from models.voting.tables import Elector, Envelope, Motion, OpenVote
 
 
 class FullTurnout(NamedTuple):
@@ -42,8 +43,7 @@ _FULL = (
     )
     .join(Elector, col(Elector.motion_id) == Motion.id)
     .where(
-        col(Motion.state) == MotionState.OPEN,
-        col(Motion.form) != VotingForm.PAPER,
+        ENDS_BY_CLOCK,
         col(Motion.closes_at) > bindparam("now", type_=UTCDateTime()),
     )
     .group_by(col(Motion.session_id), col(Motion.opening))

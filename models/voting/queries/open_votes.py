@@ -49,7 +49,7 @@ from models.voting.rules.motion import (
 from models.voting.rules.score_motion import read_group_title
 from models.voting.rules.tally import quorum_met
 from models.voting.rules.voting_method import allows_hands
-from models.voting.tables import Elector, Motion, MotionState, OpenVote, ReviewSession
+from models.voting.tables import RESTORED, Elector, Motion, MotionState, OpenVote, ReviewSession
 
 # -- voting ---------------------------------------------------------------------------------------
 
@@ -96,6 +96,22 @@ class VoteProgress:
     """What a chat group reads, if the title is not for it."""
     is_by_hands: bool = False
     """It is a show of hands. In any other vote, a unit's silence says nothing."""
+    is_restored: bool = False
+    """It was open in a restored backup, and can only be cancelled."""
+    held_until: datetime | None = None
+    unheard_ids: frozenset[int] = frozenset()
+
+    @property
+    def is_interrupted(self) -> bool:
+        """Whether it waits for the head's decision, after a lost connection or a restore."""
+        return self.is_open and (self.is_restored or self.held_until is not None)
+
+    @property
+    def unheard(self) -> tuple[OnRoll, ...]:
+        """Units that could not reach the bot at the closing time, and have not voted since."""
+        return tuple(
+            unit for unit in self.roll if unit.unit_id in self.unheard_ids and not unit.voted
+        )
 
     @property
     def is_open(self) -> bool:
@@ -104,7 +120,7 @@ class VoteProgress:
 
     def takes_votes(self, now: datetime) -> bool:
         """Return whether the vote is open and its closing time has not passed."""
-        return self.is_open and now < self.closes_at
+        return self.is_open and not self.is_restored and now < self.closes_at
 
     @cached_property
     def voted(self) -> int:
@@ -179,6 +195,8 @@ class VoteBoard:
     @property
     def can_end(self) -> bool:
         """Whether a count now would be valid and leave out nobody who can still vote."""
+        if self.progress.is_restored:
+            return False
         return self.has_quorum and not self.missing and not self.hands_missing
 
 
@@ -290,6 +308,8 @@ def _progress(
         options=read_options(motion.options),
         opened_at=opened_at,
         closes_at=closes_at,
+        is_restored=motion.void_why == RESTORED,
+        unheard_ids=frozenset(motion.unheard_units),
         is_quick=motion.kind is MotionKind.QUICK,
         roll=tuple(
             OnRoll(
@@ -320,7 +340,12 @@ def list_finished_votes(
 ) -> tuple[VoteProgress, ...]:
     """List a session's votes that have their quorum and in which everybody who can has voted."""
     ready = [
-        vote for vote in votes if vote.is_open and vote.form is not VotingForm.PAPER and vote.voted
+        vote
+        for vote in votes
+        if vote.is_open
+        and not vote.is_restored
+        and vote.form is not VotingForm.PAPER
+        and vote.voted
     ]
     if not ready:
         return ()

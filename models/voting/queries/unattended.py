@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 from sqlalchemy import func
 from sqlmodel import Session, col, select
 
-from models.voting.tables import HandCheck, Motion, MotionState, PaperCount
+from models.voting.tables import RESTORED, HandCheck, Motion, MotionState, PaperCount
 
 COUNT_WAITS = timedelta(minutes=30)
 """The tellers' time to correct a count, after the last of them has entered one."""
@@ -19,6 +19,7 @@ def list_unattended_counts(session: Session, now: datetime) -> list[int]:
         select(PaperCount.motion_id)
         .join(Motion, col(Motion.id) == PaperCount.motion_id)
         .where(Motion.state == MotionState.OPEN, col(Motion.closes_at) <= now)
+        .where(Motion.void_why != RESTORED)
         .group_by(col(PaperCount.motion_id))
         .having(func.max(PaperCount.at) <= now - COUNT_WAITS)
         .order_by(col(PaperCount.motion_id))

@@ -6,12 +6,16 @@ from random import SystemRandom
 import pytest
 from sqlmodel import select
 
+from handlers.route import pack
 from models.dossier.tables import Dossier
 from models.honours.rules.honour_plan import make_honour
 from models.people.access import find_actor, load_person_as_actor
 from models.people.actions.outside_bodies import insert_unit
 from models.people.tables import Cluster, Mandate, Membership, Office, OfficeTerm
+from models.shared.hearing import PROGRAM
 from models.voting.actions import casting
+from models.voting.actions.interruptions import DEAD_AFTER, settle_deadline
+from models.voting.actions.restored_votes import stop_restored_votes
 from models.voting.refusals import NotAnElector
 from models.voting.tables import Motion
 from tests.authorization.cast import ACCOUNTS, REMOVED_ON
@@ -139,6 +143,21 @@ def play_vote(play):
     play.officer.press("ballot.cast:*", case="by-proxy")
     press_in_group(play)
     play.officer.press("ballot.vote:6:2", "ballot.tap:*")
+    decide_on_interrupted_vote(play)
+
+
+def decide_on_interrupted_vote(play):
+    motion = list_motions(play)[-1]
+    play.now = motion.closes_at + DEAD_AFTER
+    heard_until = {PROGRAM: motion.opened_at}
+    play.database.do(
+        lambda session: settle_deadline(session, motion.id, heard_until, motion.opened_at, play.now)
+    )
+    for route in ("voting.resume", "voting.count_held"):
+        play.head.press(pack(route, motion.id, motion.closes_at), keep=False)
+    play.head.press(f"voting.decide:{motion.id}")
+    play.database.do(lambda session: stop_restored_votes(session, play.now))
+    play.head.press(f"voting.drop:{motion.id}:1", keep=False)
 
 
 def press_in_group(play):

@@ -57,7 +57,7 @@ async def test_a_backup_made_while_it_runs_is_restored_elsewhere(flat, tmp_path)
     with tarfile.open(path) as archive:
         assert archive.getnames() == ["manifest.json", "thidua.db", f"files/{paper[:2]}/{paper}"]
     there = config_of(flat, tmp_path / "there")
-    assert restore_backup(there, path, now, unheard) == 1
+    assert restore_backup(there, path, now, unheard) == 2
 
     assert Store(there.files_dir).get(paper) == b"what is voted on"
     changed = ("motion", "envelope", "recordentry", "letter", "mark", "alarm", "audit", "lease")
@@ -67,17 +67,17 @@ async def test_a_backup_made_while_it_runs_is_restored_elsewhere(flat, tmp_path)
     assert rows_of(there.database_url, *changed) == rows_of(flat.url, *changed)
     with pytest.raises(DatabaseInUse):
         restore_backup(there, path, now, unheard)
-    await the_secret_ballot_ends_void_with_a_word(there, secret, named, now, tmp_path)
+    await the_clock_counts_no_restored_vote(there, secret, named, now, tmp_path)
 
 
-async def the_secret_ballot_ends_void_with_a_word(there, secret, named, now, folder):
-    """No key came along: it is not counted for ever, and the record is still in order."""
+async def the_clock_counts_no_restored_vote(there, secret, named, now, folder):
+    """They wait for the head, and the record is still in order."""
     database = Database(there.database_url)
     before = database.do(lambda session: session.get(Motion, secret))
     later = before.closes_at + timedelta(seconds=150)
     counting = VoteCounter(database, KeyStore(there.keys_dir), lambda: later)
     assert before.state is MotionState.OPEN
-    assert await counting.count_due_votes() == 2
+    assert await counting.count_due_votes() == 0
     motions = database.do(
         lambda session: [session.get(Motion, motion_id) for motion_id in (secret, named)]
     )
@@ -88,9 +88,7 @@ async def the_secret_ballot_ends_void_with_a_word(there, secret, named, now, fol
     )
     database.close()
 
-    assert [motion.void_why for motion in motions] == [RESTORED, "no_quorum"], (
-        "of votes by name none came"
-    )
+    assert [motion.void_why for motion in motions] == [RESTORED, RESTORED]
     assert verify.main(["verify", str(folder / "record.json")]) == 0
 
 

@@ -7,7 +7,6 @@ from itertools import pairwise
 import pytest
 
 from bot import logs
-from bot.jobs.maintenance import OUTAGE
 from bot.playground.telegram.user_actions import delete_user_message
 from bot.sending.cards import claim_card
 from bot.sending.outbox import SENDING, take_lease
@@ -18,6 +17,7 @@ from models.people.outbox import enqueue_letters
 from models.people.tables import Role
 from models.scoring.tables import Entry, PeriodCode
 from models.shared.messaging_tables import Card, Inbox, Letter, LetterState
+from tests.kills.absence_helpers import switch_off
 from tests.scoring.sheets.sheet_helpers import at_item, entries
 from tests.stage import MONDAY
 
@@ -284,22 +284,14 @@ async def test_a_lease_from_before_the_clock_stepped_back_does_not_last(stage):
     assert stage.do(lambda session: take_lease(session, SENDING, "two", now))
 
 
-async def test_after_an_outage_people_are_told_on_their_cards(stage):
+@pytest.mark.parametrize(("seconds", "warnings"), [(100, 0), (180, 1)])
+async def test_only_an_outage_brings_a_warning_and_no_redraw_erases_it(stage, seconds, warnings):
     phone = await at_item(stage, 1)
-    stage.moment += OUTAGE + timedelta(seconds=30)
-    await stage.restart()
+    await switch_off(stage, timedelta(seconds=seconds))
+    stage.app.upkeep.force_daily_redraw()
+    await stage.app.tick()
 
-    assert "bị gián đoạn từ 08:30 đến 08:33" in phone.card
-    assert "I.1.1 · tối đa" in phone.card
-
-
-async def test_after_a_short_restart_nobody_is_disturbed(stage):
-    phone = await at_item(stage, 1)
-    before = phone.card
-    stage.moment += timedelta(seconds=100)
-    await stage.restart()
-
-    assert phone.card == before
+    assert sum("bị gián đoạn từ 08:30 đến 08:3" in text for text in phone.texts) == warnings
 
 
 async def test_a_new_day_changes_the_days_left_on_the_cards(stage):

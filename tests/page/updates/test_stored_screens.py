@@ -87,13 +87,12 @@ async def test_telegrams_cards_are_redrawn_after_any_outage(stage, days):
     await switch_off(stage, days=days)
 
     assert f"còn {11 - days} ngày" in read_home()
-    assert ("bị gián đoạn từ 08:30 ngày 09/11/2026" in read_home()) is (days == 2)
 
 
 async def test_a_restart_finishes_the_round_that_a_dead_process_began(stage):
     read_home = await open_home_in_telegram(stage)
     stage.moment += timedelta(days=5)
-    await stage.app.upkeep.record_heartbeat()
+    await stage.app.presence.record_heartbeat()
     await switch_off(stage, seconds=5)
 
     assert "còn 6 ngày" in read_home()

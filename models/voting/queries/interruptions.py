@@ -1,0 +1,87 @@
+"""Which votes a gap in hearing or a restore concerns, and which units it has shut out."""
+
+from collections.abc import Collection, Sequence
+from datetime import datetime
+
+from sqlalchemy import func
+from sqlmodel import Session, col, select
+
+from models.people.queries.chat_channels import list_chat_accounts
+from models.people.queries.members import office_people
+from models.shared.audit import Audit
+from models.shared.audit_verbs import ABSENCE
+from models.shared.dates import local_date
+from models.shared.hearing import PROGRAM
+from models.voting.queries.corrections import find_year
+from models.voting.queries.motion import list_opened_together, list_units_in_room
+from models.voting.queries.open_votes import (
+    OnRoll,
+    list_missing_hands,
+    list_pending_voters,
+    load_vote_progress,
+)
+from models.voting.rules.motion import VotingForm
+from models.voting.tables import RESTORED, Motion, MotionState
+
+ENDS_BY_CLOCK = (
+    (col(Motion.state) == MotionState.OPEN)
+    & (col(Motion.form) != VotingForm.PAPER)
+    & (col(Motion.void_why) != RESTORED)
+)
+"""Selects the votes that the scheduler counts when their time is over."""
+
+
+def find_next_deadline(session: Session, after: datetime) -> datetime | None:
+    """Return the earliest closing time after this moment, in any cluster."""
+    earliest = select(func.min(Motion.closes_at))
+    return session.exec(earliest.where(ENDS_BY_CLOCK, col(Motion.closes_at) > after)).one()
+
+
+def list_missing_units(session: Session, motion: Motion, now: datetime) -> tuple[OnRoll, ...]:
+    """List the units that could still vote, themselves or in a show of hands."""
+    (vote,) = load_vote_progress(session, [motion], now)
+    there = list_units_in_room(session, motion.session_id, now)
+    hands = list_missing_hands(vote, there) if motion.is_by_hands else ()
+    return tuple(dict.fromkeys((*list_pending_voters(vote, there), *hands)))
+
+
+def list_voters(units: Sequence[OnRoll]) -> list[int]:
+    """List the ids of the people who vote for these units."""
+    return sorted({unit.person_id for unit in units if unit.person_id is not None})
+
+
+def list_vote_heads(session: Session, motion: Motion, now: datetime) -> list[int]:
+    """List the ids of the people who run a vote."""
+    year = find_year(session, motion)
+    return office_people(session, motion.cluster_id, local_date(now), year=year)
+
+
+def find_dependent_units(
+    session: Session,
+    motion: Motion,
+    units: Sequence[OnRoll],
+    channels: Collection[str],
+    now: datetime,
+) -> set[int]:
+    """Return the ids of those of the units whose vote would come through one of the channels."""
+    chairs = list_vote_heads(session, motion, now) if motion.is_by_hands else []
+    if PROGRAM in channels or list_chat_accounts(session, chairs, channels):
+        return {unit.unit_id for unit in units}
+    accounts = list_chat_accounts(session, list_voters(units), channels)
+    people = {account.person_id for account in accounts}
+    return {unit.unit_id for unit in units if unit.person_id in people}
+
+
+def find_automatic_extension(session: Session, motion: Motion) -> datetime | None:
+    """Return when a vote was last extended because of a gap; None if it never was."""
+    ends = session.exec(select(Audit.new).filter_by(thing=f"motion:{motion.id}", verb=ABSENCE))
+    return max(map(datetime.fromisoformat, ends), default=None)
+
+
+def list_interrupted_together(session: Session, motion: Motion) -> list[Motion]:
+    """List the votes of this one's opening that wait for the head: held or restored ones."""
+    return [
+        other
+        for other in list_opened_together(session, motion.session_id, motion.opening)
+        if other.state is MotionState.OPEN and (other.held_until or other.void_why == RESTORED)
+    ]
