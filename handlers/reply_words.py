@@ -2,6 +2,8 @@
 
 from enum import StrEnum
 
+from handlers.i18n import Translator
+
 
 class Word(StrEnum):
     """An action that is asked for by the same word in every message."""
@@ -30,3 +32,24 @@ class Word(StrEnum):
     RECORD = "record"
     PRESENT = "present"
     ADJOURN = "adjourn"
+
+
+def name_order(word: Word, number: int, t: Translator) -> str:
+    """Return a verb as it is to be sent, followed by its number unless that is 0."""
+    names = {
+        Word.SUBMIT: t("SUBMIT"),
+        Word.OPEN: t("OPEN"),
+        Word.SEND: t("SEND"),
+        Word.CONFIRM: t("CONFIRM"),
+        Word.ALL_MET: t("ALL MET"),
+        Word.SAVE: t("SAVE"),
+        Word.ACCEPT: t("ACCEPT"),
+        Word.REMIND: t("REMIND"),
+        Word.ROLL_CALL: t("ROLL CALL"),
+        Word.ALL_HERE: t("ALL HERE"),
+        Word.ALL_AGREE: t("ALL AGREE"),
+        Word.RECORD: t("RECORD"),
+        Word.PRESENT: t("PRESENT"),
+        Word.ADJOURN: t("ADJOURN"),
+    }
+    return f"{names[word]} {number}" if number else str(names[word])

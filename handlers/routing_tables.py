@@ -33,6 +33,7 @@ from handlers.meetings import (
     substitute_codes,
 )
 from handlers.movements import movement
+from handlers.on import ACT_WORDS as ACT_WORDS
 from handlers.on import ACTS as ACTS
 from handlers.on import ANSWERS as ANSWERS
 from handlers.on import COMMANDS as COMMANDS

@@ -145,6 +145,8 @@ class ZaloChats(TextOnlyChannel):
         except Exception as error:  # noqa: BLE001 - the person must still be notified
             log_error("zalo", error)
             message = await run(partial(prepare, letters=()))
+        if news := message.preceded_by:
+            await self._senders[kind].write(notification.address, news.text, news.bold)
         taken_at = await self._senders[kind].write(notification.address, message.text, message.bold)
         if message.prompt is None:
             return

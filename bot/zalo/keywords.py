@@ -4,12 +4,15 @@ import re
 import unicodedata
 from collections.abc import Sequence
 from enum import StrEnum
+from typing import NamedTuple
 
 from bot.zalo.allowed_routes import is_binding
 from handlers.i18n import Translator
 from handlers.reply_words import Word
 from handlers.route import get_route_name
+from handlers.routing_tables import ACT_WORDS
 from handlers.screen import Button, Screen, to_plain_text
+from models.scoring.rules.sheet_shortcuts import SheetOrder, read_sheet_order
 from models.shared.text import COURTESIES, fold_text, strip_courtesies
 
 
@@ -23,11 +26,19 @@ class PlainAnswer(StrEnum):
     NO = "no"
 
 
+class Order(NamedTuple):
+    """A verb, and the number of its object if it has one: DUYỆT 3."""
+
+    word: Word
+    number: int = 0
+
+
 # Without its accents “đúng” may be “đừng”, and “vâng” may be “vắng”: those two need them.
 _ANSWERS = {
     PlainAnswer.YES: "(đúng|phải|được|chuẩn|chính xác)( rồi| vậy| thế)?|dung (roi|vay)|chinh xac"
     "|xác nhận|xac nhan|(ok|oke|okay|ừ)( anh| chị)?|right",
-    PlainAnswer.ASSENT: "có|co|đồng ý|dong y|nhất trí|nhat tri|tán thành|tan thanh|yes|agree",
+    PlainAnswer.ASSENT: "có|co|đồng ý|dong y|nhất trí|nhat tri|tán thành|tan thanh"
+    "|thống nhất|thong nhat|yes|agree",
     PlainAnswer.NO: "(không|khong|ko)( có| co| phải| phai| đúng| dung)?|chưa đúng|chua dung"
     "|sai( rồi| roi)?|no|none",
 }
@@ -49,6 +60,15 @@ _TYPED = {
     Word.CONFIRM: "chot|confirm",
     Word.ALL_MET: "dat het|all met",
     Word.SCORE: "cham|score",
+    Word.SAVE: "luu|save",
+    Word.ACCEPT: "duyet|accept",
+    Word.REMIND: "nhac|remind",
+    Word.ROLL_CALL: "diem danh|roll call",
+    Word.ALL_HERE: "co du|all here",
+    Word.ALL_AGREE: "dong y het|all agree",
+    Word.RECORD: "ghi|record",
+    Word.PRESENT: "trinh|present",
+    Word.ADJOURN: "be mac|adjourn",
 }
 _PARTICLES = (*COURTESIES, "vang", "ừ", "ok", "đi", "di", "luôn")
 _BY_ROUTE = {
@@ -59,20 +79,34 @@ _BY_ROUTE = {
     "ask.edit": Word.CHANGE,
     "ballot.vote": Word.CHANGE,
 }
-VERBS = {
+VERBS: dict[Word, set[str]] = {
     Word.SUBMIT: {"nộp", "submit"},
     Word.OPEN: {"mở", "open"},
-    Word.SEND: {"gửi", "nhắc", "mời", "send", "remind", "invite"},
-    Word.CONFIRM: set[str](),
+    Word.SEND: {"gửi", "mời", "send", "invite"},
+    Word.REMIND: {"nhắc", "remind"},
+    Word.SAVE: {"lưu", "save"},
+    Word.ACCEPT: set(),
+    Word.ROLL_CALL: set(),
+    Word.ALL_HERE: set(),
+    Word.ALL_AGREE: set(),
+    Word.RECORD: set(),
+    Word.PRESENT: set(),
+    Word.ADJOURN: set(),
+    Word.CONFIRM: set(),
 }
 """The words that carry out an act, each with the words by which a label calls for it."""
+GENERAL_VERBS = (Word.OPEN, Word.SEND, Word.SAVE, Word.ACCEPT, Word.RECORD, Word.CONFIRM)
+"""These ask for nothing by themselves, unlike “điểm danh”, so they mean the act on screen."""
+_NUMBERED = re.compile(r"(?P<word>[^0-9]+)(?P<number>[0-9]{1,3})(?P<rest>[^0-9]*)")
 _VERB_WITHIN = 4
 _JOINING = ("join.accept", "join.way")
 _SECOND_QUESTIONS = ("sheet.doubt", "sheet.faults")
 
 
-def choose_verb(label: str) -> Word:
-    """Return the verb with which a button's label begins; CHỐT if it has none."""
+def choose_verb(label: str, route: str = "") -> Word:
+    """Return the verb that a button's route declares, or its label begins with; else CHỐT."""
+    if declared := ACT_WORDS.get(get_route_name(route)):
+        return declared
     words = re.findall(r"\w+", label.lower())[:_VERB_WITHIN]
     return next((verb for word in words for verb in VERBS if word in VERBS[verb]), Word.CONFIRM)
 
@@ -85,13 +119,42 @@ def parse_option_key(text: str) -> str:
 
 def parse_control_word(text: str) -> Word | None:
     """Return the word that a whole message is, with or without accents and polite particles."""
-    # Without accents the polite “dạ” and “ạ” would equal the past “đã” and the asking “à”.
-    words = re.findall(r"\w+|\?", unicodedata.normalize("NFC", text).lower())
-    bare = fold_text(" ".join(word for word in words if word not in _PARTICLES))
+    bare = _fold_words(text)
     for word, typed in _TYPED.items():
         if re.fullmatch(typed, bare):
             return word
     return None
+
+
+def _fold_words(text: str) -> str:
+    """Return a message without accents, polite particles and signs other than a question mark."""
+    # Without accents the polite “dạ” and “ạ” would equal the past “đã” and the asking “à”.
+    words = re.findall(r"\w+|\?", unicodedata.normalize("NFC", text).lower())
+    return fold_text(" ".join(word for word in words if word not in _PARTICLES))
+
+
+def parse_order(text: str) -> Order | None:
+    """Return the verb and the number that a whole message is; None for any other text."""
+    if read_sheet_order(text) is SheetOrder.ALL_MET:
+        return Order(Word.ALL_MET)
+
+    number = 0
+    if (match := _NUMBERED.fullmatch(text)) and not _fold_words(match["rest"]):
+        text = match["word"]
+        number = int(match["number"])
+    word = parse_control_word(text)
+    return Order(word, number) if word in VERBS or word is Word.ALL_MET else None
+
+
+def names_label(text: str, label: str) -> bool:
+    """Say whether a message is a button's label, or the label's first clause."""
+    clause = re.split("[,:(]", label)[0]
+    return bool(label) and _fold_words(text) in (_fold_words(label), _fold_words(clause))
+
+
+def is_letter_or_figure(text: str) -> bool:
+    """Say whether a whole message could be the key of an option."""
+    return bool(parse_option_key(text)) or strip_courtesies(text).strip(" .").isdecimal()
 
 
 def read_answer(text: str) -> PlainAnswer | None:

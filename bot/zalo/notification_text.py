@@ -17,6 +17,7 @@ from bot.sending.screen_json import serialize_screen
 from bot.sending.styled_text import split_bold
 from bot.turns.routing import render_card_route
 from bot.zalo import allowed_routes
+from bot.zalo.interruptions import cover_question, forget_old_exchanges, list_interruptions_with
 from bot.zalo.keywords import PlainAnswer
 from bot.zalo.meeting_questions import (
     CHAIR,
@@ -77,6 +78,8 @@ class Outgoing:
     bold: BoldRuns = ()
     prompt: Prompt | None = None
     """What the card holds for it; None if the card's question has stayed."""
+    preceded_by: "Outgoing | None" = None
+    """News of another matter, which goes first in a message of its own."""
 
 
 def read_summary(text: str, page: str) -> News:
@@ -136,14 +139,18 @@ def prepare_message(turn: Turn, card: Card, news: Sequence[News], *, can_reply: 
     called = [item.question for item in reversed(news) if item.question]
     secret = point_to_secret_ballots(turn, called)
     questions = _render_questions(turn, card, before, called) if can_reply else {}
-    before = replace(before, waiting=[*questions][1:])
+    if not called and any(map(_is_other_matter, news)):
+        # The open questions keep their codes, and are not put again below something else.
+        before = replace(before, waiting=[*questions])
+        questions = {}
+    else:
+        before = replace(before, waiting=[*questions][1:])
     if can_reply and (questions or secret):  # these say more than the calls to them
         news = [item for item in news if not item.question]
-    postponed = view.postpone_news(turn.t) if questions and _list_receipts(news) else ""
-    text = join_paragraphs(_join_news(turn, news), postponed, secret)
     if questions:
-        first = next(iter(questions.values()))
-        return _take_card(turn, card, before, first.with_notice(text) if text else first)
+        return _ask_question(turn, card, before, next(iter(questions.values())), news, secret)
+
+    text = join_paragraphs(_join_news(turn, news), secret)
     if secret:
         route = next(iter(allowed_routes.list_linked_routes(secret, turn.page)), called[0])
         return _offer(turn, card, before, text, route, can_open=False)
@@ -154,12 +161,39 @@ def prepare_message(turn: Turn, card: Card, news: Sequence[News], *, can_reply: 
         text = join_lines(
             text, _has_task(news[-1]) and not turn.page and view.postpone_news(turn.t)
         )
-        return Outgoing(*split_bold(reword_lines_resembling_options(text, "", turn.t)))
+        cover_question(card)
+        return _write_aside(turn, text)
     if can_reply and (screen := _offer_letter(turn, news)):
         return _take_card(turn, card, before, screen)
     return _offer(
         turn, card, before, text, news[-1].route, can_open=can_reply and not news[-1].letter
     )
+
+
+def _is_other_matter(item: News) -> bool:
+    """Say whether news could get a reply of their own, unlike the result of the previous vote."""
+    return not (item.question or item.route.startswith(("results.", "hands.", "voting.", "chair.")))
+
+
+def _ask_question(
+    turn: Turn, card: Card, before: Prompt, question: Screen, news: Sequence[News], secret: Markup
+) -> Outgoing:
+    """Put a question of the meeting, after a separate message with the news of other matters."""
+    others = [item for item in news if _is_other_matter(item)]
+    lead = join_paragraphs(_join_news(turn, [x for x in news if x not in others]), secret)
+    message = _take_card(turn, card, before, question.with_notice(lead) if lead else question)
+    if not others:
+        return message
+
+    cover_question(card)  # a “nhất trí” may be meant for the news
+    text = join_lines(
+        _join_news(turn, others), _list_receipts(others) and view.postpone_news(turn.t)
+    )
+    return replace(message, preceded_by=_write_aside(turn, text))
+
+
+def _write_aside(turn: Turn, text: Markup) -> Outgoing:
+    return Outgoing(*split_bold(reword_lines_resembling_options(text, "", turn.t)))
 
 
 def _render_questions(
@@ -291,7 +325,13 @@ def _take_card(
 ) -> Outgoing:
     """Make a screen the chat's question. The `opening_keys` lead to its route."""
     is_pending = card.made < card.wanted
-    before = replace(before, questions=release_codes(turn, before.questions))
+    before = replace(
+        forget_old_exchanges(before, turn.now),
+        questions=release_codes(turn, before.questions),
+        is_unasked=True,
+        last_key="",
+        interruptions=list_interruptions_with(card, turn.now),
+    )
     unsent = before.warnings if is_pending or before.is_unsent else ""
     prompt = compose_prompt(screen, before, turn.page, turn.t, unsent)
     options = {**prompt.options, **{key: [screen.route, ""] for key in opening_keys}}

@@ -15,7 +15,7 @@ from handlers.home import zalo_view as view
 from handlers.i18n import Translator
 from handlers.reply_words import Word
 from handlers.route import get_route_name
-from handlers.routing_tables import NEEDS
+from handlers.routing_tables import LIGHT_ACTS, NEEDS
 from handlers.screen import Button, Screen
 
 LETTERS = "ABCDEGHLMNPQRSTUVY"
@@ -53,8 +53,13 @@ class Menu:
     more: list[Button]
 
 
-def build_menu(screen: Screen, text: str, t: Translator, *, has_details: bool) -> Menu:
-    """Sort a screen's buttons. `text` is what it says, whose own letters are not given out."""
+def build_menu(
+    screen: Screen, text: str, t: Translator, *, has_details: bool, last_key: str = ""
+) -> Menu:
+    """Sort a screen's buttons. `text` is what it says, whose own letters are not given out.
+
+    `last_key` has just been sent. It is given to nothing that acts, in case it comes twice.
+    """
     buttons = _list_buttons(screen, t)
     words = {word: b for b in reversed(buttons) if (word := find_word(b, screen, t))}
     buttons = [b for b in buttons if b.role != "back" and b is not words.get(Word.ALL_MET)]
@@ -62,7 +67,7 @@ def build_menu(screen: Screen, text: str, t: Translator, *, has_details: bool) -
     buttons = [button for button in buttons if button not in answers]
     verb = None
     if act := _find_read_back_act(buttons):
-        verb = choose_verb(act.label)
+        verb = choose_verb(act.label, act.to)
         words[verb] = act
         buttons.remove(act)
     listed = [] if screen.asks else _find_list(buttons)
@@ -78,9 +83,19 @@ def build_menu(screen: Screen, text: str, t: Translator, *, has_details: bool) -
     more = [button for button in buttons if button not in main]
     if (more or has_details) and (main or not is_item):
         main = [*main, Button(view.name_more(t), MORE)]
-    letters = (letter for letter in LETTERS if letter not in _list_taken_letters(main, text))
+    letters = [letter for letter in LETTERS if letter not in _list_taken_letters(main, text)]
     lettered = dict(zip(letters, main, strict=False))
+    # A sheet's items follow each other, and “Đạt” must have the same letter at each.
+    is_sheet = screen.route.startswith("sheet.")
+    if last_key in lettered and is_light(lettered[last_key].to) and not is_sheet:
+        letters.remove(last_key)
+        lettered = dict(zip(letters, main, strict=False))
     return Menu(answers, verb, words, _number_lines(listed), lettered, more)
+
+
+def is_light(route: str) -> bool:
+    """Say whether a button changes something although a letter or a figure is enough for it."""
+    return get_route_name(route) in LIGHT_ACTS
 
 
 def _list_buttons(screen: Screen, t: Translator) -> list[Button]:

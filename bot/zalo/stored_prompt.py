@@ -8,14 +8,36 @@ from typing import Any, Self
 from bot.zalo.allowed_routes import is_binding
 from bot.zalo.keywords import (
     VERBS,
+    Order,
     parse_control_word,
     parse_option_key,
     read_answer,
 )
 from bot.zalo.question_codes import Question
+from bot.zalo.receipts import Receipt
 from handlers.reply_words import Word
+from handlers.screen import Button
 from models.shared.stored_screen import StoredScreen
 from models.shared.text import fold_text, strip_courtesies
+
+
+@dataclass(frozen=True, slots=True, repr=False)
+class Interruption:
+    """The fields of a card whose question was pushed aside unanswered."""
+
+    route: str
+    topic: str
+    asks: str
+    takes: str
+    kept: dict[str, Any]
+    screen: StoredScreen
+    at: float
+    """When that happened, in seconds since the epoch."""
+
+    @property
+    def prompt(self) -> "Prompt":
+        """What the replies to the question meant."""
+        return Prompt.from_stored(self.screen)
 
 
 @dataclass(frozen=True, slots=True, repr=False)
@@ -53,23 +75,76 @@ class Prompt:
     """The formatted text that stands there."""
     version: int = 0
     """0 for a message of 0.6.0 or older, whose letters were said to act at once."""
+    number: int = 0
+    """The number that must follow the verb, if any."""
+    is_covered: bool = False
+    """The chat's last message is about something else than the card's question."""
+    is_unasked: bool = False
+    """The bot has put the question by itself, so a message may have crossed it."""
+    receipts: Sequence[Receipt] = ()
+    """What the latest verbs have done, the newest last."""
+    has_just_acted: bool = False
+    """The newest receipt is that of the person's last message."""
+    last_key: str = ""
+    """The letter or figure by which the person's last message chose an option."""
+    interruptions: Sequence[Interruption] = ()
+    """The questions that were pushed aside, the newest last."""
 
     @classmethod
     def from_stored(cls, stored: StoredScreen) -> Self:
         """Load the prompt from a card's stored screen, without what only older versions knew."""
         saved = stored.get("zalo", {})
         known: dict[str, Any] = {x.name: saved[x.name] for x in fields(cls) if x.name in saved}
-        questions = {key: Question(**x) for key, x in saved.get("questions", {}).items()}
-        return cls(**known | {"questions": questions})
+        known["questions"] = {key: Question(**x) for key, x in known.get("questions", {}).items()}
+        known["receipts"] = tuple(Receipt(**x) for x in known.get("receipts", ()))
+        known["interruptions"] = tuple(Interruption(**x) for x in known.get("interruptions", ()))
+        return cls(**known)
 
     def store_in(self, stored: StoredScreen) -> StoredScreen:
         """Return a card's stored screen with this prompt added."""
         return {**stored, "zalo": asdict(self)}
 
+    @property
+    def order(self) -> Order | None:
+        """What must be sent to carry out the message's act, or to confirm its list."""
+        word = self._find_verb() or Word.ALL_MET
+        return Order(word, self.number) if self.version and word in self.options else None
+
+    @property
+    def last_receipt(self) -> Receipt | None:
+        """The receipt of the person's last message, if that was a verb."""
+        return self.receipts[-1] if self.has_just_acted and self.receipts else None
+
     def find_act(self) -> str:
         """Return the route of the act that a verb would carry out; empty if there is none."""
-        routes = (self.options[verb][0] for verb in VERBS if verb in self.options)
-        return next(filter(is_binding, routes), "")
+        verb = self._find_verb()
+        return self.options[verb][0] if verb else ""
+
+    def _find_verb(self) -> Word | None:
+        offered = (verb for verb in VERBS if verb in self.options)
+        return next((verb for verb in offered if is_binding(self.options[verb][0])), None)
+
+    def choose_order(self, word: Word, act: Button) -> Order:
+        """Return the order for the next message's act: one that can mean no other act.
+
+        It is counted up (CHỐT 2) if it has just been sent, or if the bot interrupts a read-back
+        that asks for the same.
+        """
+        taken = set[Order | None]()
+        number = act.number
+        if done := self.last_receipt:
+            taken.add(done.order)
+            if done.word == word and not number:
+                number = done.number
+        if self.order and self.order.word is word and self.options[word][0] == act.to:
+            number = self.number
+        elif self.is_unasked and not act.number:
+            earlier = (question.prompt for question in self.interruptions)
+            taken.update(prompt.order for prompt in earlier if prompt.find_act() != act.to)
+
+        while Order(word, number) in taken:
+            number = max(number, 1) + 1
+        return Order(word, number)
 
     def find_key(self, text: str) -> str:
         """Return any letter that a text is, or else the option that it names."""

@@ -8,8 +8,8 @@ from dataclasses import replace
 from markupsafe import Markup, escape
 
 from bot.sending.styled_text import shorten_text, split_bold
-from bot.zalo.allowed_routes import list_linked_routes
-from bot.zalo.keywords import map_plain_answers
+from bot.zalo.allowed_routes import is_binding, list_linked_routes
+from bot.zalo.keywords import VERBS, map_plain_answers
 from bot.zalo.numbering_escape import (
     reword_line_resembling_option,
     reword_lines_resembling_options,
@@ -41,11 +41,16 @@ def strip_tags(markup: str) -> str:
 def compose_prompt(screen: Screen, before: Prompt, page: str, t: Translator, unsent: str) -> Prompt:
     """Render a screen as a message. `unsent` holds the warnings of an unsent one it replaces."""
     layout, details = _fold_layout(screen)
-    menu = build_menu(screen, strip_tags(screen.text), t, has_details=bool(details))
+    menu = build_menu(
+        screen, strip_tags(screen.text), t, has_details=bool(details), last_key=before.last_key
+    )
     before, coded = _assign_codes(before, menu.answers)
     printed = {**coded, **menu.numbered, **menu.lettered}
     options = _map_options(printed, menu, screen)
-    closing = _write_closing(screen, menu, coded, t)
+    word = menu.verb or Word.ALL_MET
+    number = before.choose_order(word, menu.words[word]).number if word in menu.words else 0
+    closing = _write_closing(screen, menu, coded, number, t)
+    is_covered = False
     if not screen.is_redrawn:
         entries = {x.to: x.to_text() for x in layout.entries} if layout else {}
         numbers = {b.to: key for key, b in menu.numbered.items() if b.to in entries}
@@ -56,11 +61,20 @@ def compose_prompt(screen: Screen, before: Prompt, page: str, t: Translator, uns
         alone = Screen(screen.notice, (tuple(own),), route=screen.route, notice=screen.notice)
         return compose_prompt(alone, before, page, t, unsent)
     else:
-        body, groups, options = screen.notice, [], _keep_options(before, options)
-        is_new_act = menu.verb and options[menu.verb][0] != before.find_act()
+        # Only the reply to a mere “ok” goes on about the read-back; any other covers it.
+        is_covered = bool(menu.verb) and screen.notice != view.say_nothing_done(t)
+        is_unread = menu.verb and (before.is_covered or options[menu.verb][0] != before.find_act())
+        if is_unread and not is_covered:
+            return compose_prompt(replace(screen, is_redrawn=False), before, page, t, unsent)
+
+        body = screen.notice
+        groups = []
+        options = _keep_options(before, options)
         is_waiting = menu.verb or coded or Word.ALL_MET in menu.words
-        if not (is_new_act or (is_waiting and not view.says_what_to_send(body))):
+        if not is_waiting or view.says_what_to_send(body):
             closing = Markup()
+        elif is_covered:
+            closing = _recall_act(menu, before, t)
     notices = [strip_tags(part) for part in screen.notice.split("\n\n")]
     fresh = [notice for notice in notices if "⚠️" in notice or notice.startswith("✅")]
     earlier = [notice for notice in unsent.split("\n\n") if notice and notice not in fresh]
@@ -79,6 +93,8 @@ def compose_prompt(screen: Screen, before: Prompt, page: str, t: Translator, uns
         ballots_linked=[x for x in list_linked_routes(message, page) if x.startswith("ballot.")],
         repeats=0,
         version=1,
+        number=number,
+        is_covered=is_covered,
     )
 
 
@@ -143,6 +159,7 @@ def _keep_options(before: Prompt, options: Mapping[str, list[str]]) -> dict[str,
     """Return what a reply means if no options are printed: only what she has read already."""
     routes, shown = {route for route, _ in options.values()}, before.options.items()
     read = {key: x for key, x in shown if x[0] in routes or get_route_name(x[0]) in ROUTES}
+    read = {key: x for key, x in read.items() if not (key in VERBS and is_binding(x[0]))}
     # A letter that was not printed means nothing, but its label names what it does.
     return read | {key.lower(): option for key, option in options.items() if not key.isdecimal()}
 
@@ -168,16 +185,25 @@ def _format_label(button: Button) -> str:
     return to_plain_text(label, LABEL)
 
 
+def _recall_act(menu: Menu, before: Prompt, t: Translator) -> Markup:
+    """Say that the covered act is not done, unless it is a mere offer or follows a receipt."""
+    if menu.verb is None or menu.verb is Word.REMIND or before.has_just_acted:
+        return Markup()
+    return view.recall_act(menu.verb, menu.words[menu.verb].label, t)
+
+
 def _write_closing(
-    screen: Screen, menu: Menu, coded: Mapping[str, Button], t: Translator
+    screen: Screen, menu: Menu, coded: Mapping[str, Button], number: int, t: Translator
 ) -> Markup:
     """Return the line that says what to send; empty where the text does, or nothing is expected."""
     rest = menu.words.get(Word.ALL_MET)
     is_told = not screen.is_redrawn and view.says_what_to_send(screen.without_notice().text)
     sentences = [
         coded and view.ask_for_codes([*coded], get_route_name(menu.answers[0].to), t),
-        rest and not is_told and view.offer_all_met(rest.label, t),
-        menu.verb and view.ask_for_verb(menu.verb, menu.words[menu.verb].label, t),
+        rest
+        and (not is_told or number != rest.number)
+        and view.offer_all_met(rest.label, t, number),
+        menu.verb and view.ask_for_verb(menu.verb, menu.words[menu.verb].label, t, number),
     ]
     is_result = any(b.style == "primary" and b.to.startswith("results.") for b in screen.buttons)
     is_over = is_result or (screen.layout is not None and screen.layout.kind == "success")

@@ -9,30 +9,31 @@ import re
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from markupsafe import Markup
-
 from bot.sending.cards import CardDelivery, store_and_claim_card
-from bot.sending.screen_json import checksum_screen, restore_buttons, serialize_screen
+from bot.sending.screen_json import checksum_screen, serialize_screen
 from bot.turns.events import Event
 from bot.turns.outcome import Effects
 from bot.turns.routing import handle_event, render_card_route
-from bot.zalo import allowed_routes
+from bot.zalo import allowed_routes, dialogs, verbs
 from bot.zalo.ballot_replies import BallotReply
+from bot.zalo.interruptions import (
+    cover_question,
+    find_meant_question,
+    forget_old_exchanges,
+    list_interruptions_with,
+)
 from bot.zalo.keywords import (
-    VERBS,
     PlainAnswer,
-    choose_verb,
+    is_letter_or_figure,
     parse_control_word,
     read_answer,
 )
 from bot.zalo.meeting_questions import CHAIR, ask_next_question, name_question, render_question
-from bot.zalo.option_keys import MORE, MOST_LETTERS
+from bot.zalo.option_keys import MORE, is_light
 from bot.zalo.question_codes import find_codes, is_code, release_codes
 from bot.zalo.stored_prompt import Prompt
 from bot.zalo.text_menu import compose_prompt
-from handlers.formatting import bold
 from handlers.home import zalo_view as view
-from handlers.layout import Entry, Layout
 from handlers.reply_words import Word
 from handlers.route import get_route_name, pack
 from handlers.routing_tables import ROUTES
@@ -41,7 +42,7 @@ from handlers.scoring.sheets.attachments.evidence import pack_removal
 from handlers.scoring.sheets.loading import find_meant_item
 from handlers.scoring.sheets.part import read_field_numbers
 from handlers.scoring.sheets.typed_lines import MAX_TYPED_LENGTH
-from handlers.screen import Button, Screen, compose
+from handlers.screen import Screen
 from handlers.turn import Turn
 from models.people.queries.zalo_consent import find_reply_address
 from models.people.refusals import LateReply, NoSuchChoice, PhotosOnly
@@ -56,8 +57,6 @@ ALBUM_PAUSE = timedelta(seconds=3)
 """An album comes photo by photo; the reply waits this long for the next one."""
 READINGS = 3
 """A reply within so many reading times may have been on its way before the message was seen."""
-REPEATS = 4
-"""Within so many times that long, a verb may only repeat the one before it."""
 WORDS = {
     "menu": allowed_routes.HOME,
     "trang chinh": allowed_routes.HOME,
@@ -79,6 +78,8 @@ _REMOVE_PHOTO = re.compile(
     r"(?:xoa|go|bo|huy) (?:anh|hinh|tep|file|minh chung)(?: nay| do| vua gui)?(?: di| nhe| a)?[.!]?"
     r"|(?:remove|delete) (?:the )?photos?"
 )
+_DRAFTS = ("ask.", "quick.")
+"""A typed order that its writer has dropped or replaced is not brought back."""
 _GO_ON = ("tiep", "tiep tuc", "tiep theo", "next")
 _UNDO = ("hoan tac", "undo")
 _CAPTION = re.compile(
@@ -90,7 +91,7 @@ def handle_message(
     turn: Turn, event: Event, card: Card, reading: timedelta = timedelta()
 ) -> Screen:
     """Return the screen that a message leads to. Raises what `handle_event` raises."""
-    prompt = Prompt.from_stored(card.screen)
+    prompt = forget_old_exchanges(Prompt.from_stored(card.screen), turn.now)
     if screen := _decline_message(turn, event, card):
         return screen
     if event.kind == "file":
@@ -121,9 +122,13 @@ def _serve_text(turn: Turn, event: Event, card: Card, prompt: Prompt, reading: t
     was_read = not _is_late(event, card, reading)
     vote = BallotReply(turn, event, card) if turn.person else None
     if screen := (
-        (vote and vote.serve(was_read=was_read and event.is_timed))
+        verbs.repeat_receipt(turn, event.text, card, prompt)
+        or _resume_question(turn, event, card, prompt, was_read=was_read)
+        or _serve_verb(turn, event, card, prompt, was_read=was_read)
+        or (vote and vote.serve(was_read=was_read and event.is_timed and not prompt.is_covered))
+        or _doubt_repeated_figure(turn, event, card, prompt)
         or _serve_code(turn, event, card, prompt)
-        or _serve_option(turn, event, card, prompt, reading)
+        or _serve_option(turn, event, card, prompt)
         or _serve_word(turn, event, card, prompt)
     ):
         return screen
@@ -150,6 +155,43 @@ def _is_late(event: Event, card: Card, reading: timedelta = timedelta()) -> bool
     return is_unsent or event.sent_at < (card.message_id or 0) + reading.total_seconds() * 1000
 
 
+def _resume_question(
+    turn: Turn, event: Event, card: Card, prompt: Prompt, *, was_read: bool
+) -> Screen | None:
+    """Bring back the interrupted question that a text answers; None if it answers none."""
+    meant = find_meant_question(event.text, card, prompt, was_read=was_read)
+    if meant is None:
+        return None
+    return dialogs.ask_again(turn, meant).with_notice(view.ask_to_read_again(turn.t))
+
+
+def _serve_verb(
+    turn: Turn, event: Event, card: Card, prompt: Prompt, *, was_read: bool
+) -> Screen | None:
+    """Carry out the last message's act, or read it back again; None if a text is no verb."""
+    said = verbs.read_order(event.text, prompt)
+    if said is None:
+        return None
+    is_early = not was_read if prompt.find_act() else _is_late(event, card)
+    if is_early or not verbs.may_act(said, prompt):
+        return dialogs.ask_again(turn, card).with_notice(view.ask_to_read_again(turn.t))
+
+    route, label = prompt.options[said.word]
+    screen = _follow_option(turn, event, card, route, label)
+    verbs.record_receipt(turn, card, prompt, said, screen)
+    return screen
+
+
+def _doubt_repeated_figure(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen | None:
+    """Keep the “4” that has opened item 4 from also becoming its points; None for other texts."""
+    figure = strip_courtesies(event.text).strip(" .")
+    if not figure.isdecimal() or figure != prompt.last_key:
+        return None
+    if not (card.asks or is_light(prompt.options.get(figure, [""])[0])):
+        return None
+    return dialogs.ask_again(turn, card).with_notice(view.doubt_repeated_figure(figure, turn.t))
+
+
 def _serve_code(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen | None:
     """Serve the code that answers a witness's question, a roll call or a request for consent."""
     text = strip_courtesies(event.text).strip(" .")
@@ -162,9 +204,7 @@ def _serve_code(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen 
     return _follow_option(turn, event, card, answers[place - 1], "")
 
 
-def _serve_option(
-    turn: Turn, event: Event, card: Card, prompt: Prompt, reading: timedelta
-) -> Screen | None:
+def _serve_option(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen | None:
     """Serve a text that chooses among the last message's options; None if it does not."""
     if not (key := prompt.find_key(event.text)):
         return None
@@ -177,53 +217,10 @@ def _serve_option(
         raise NoSuchChoice
     route, label = prompt.options[key]
     if route == MORE:
-        return _show_more(turn, card, prompt) if prompt.more or prompt.details else None
+        return dialogs.show_more(turn, card, prompt) if prompt.more or prompt.details else None
     if prompt.version and allowed_routes.is_binding(route):
-        if key not in VERBS:
-            return _read_act_back(turn, card, route, label)
-        if _is_late(event, card, reading):
-            raise LateReply
-        # The chair's steps share a verb, so one that is sent twice must not close the meeting.
-        is_closing = get_route_name(route) == "chair.close" and not card.screen.get("dialog")
-        if is_closing and _is_late(event, card, reading * REPEATS):
-            return _read_act_back(turn, card, route, label)
+        return dialogs.read_act_back(turn, card, route, label)
     return _follow_option(turn, event, card, route, label)
-
-
-def _show_more(turn: Turn, card: Card, prompt: Prompt) -> Screen:
-    """Show what the last message has left out. A long list takes the figures from the field."""
-    body = Markup(prompt.details)  # noqa: S704 - stored as HTML
-    if len(prompt.more) > MOST_LETTERS:
-        entries = tuple(Entry(label, to=route) for route, label in prompt.more)
-        return _stay_at_card(turn, card, compose(_lay_out_below(card, body, entries)))
-    buttons = tuple(Button(label, route) for route, label in prompt.more)
-    return replace(_stay_at_card(turn, card, Screen(body, (buttons,))), asks=card.asks)
-
-
-def _read_act_back(turn: Turn, card: Card, route: str, label: str) -> Screen:
-    """Name a binding act that was chosen by a letter, and ask for its verb."""
-    act = Button(view.name_act(choose_verb(label), turn.t), route, style="primary")
-    return _stay_at_card(turn, card, compose(_lay_out_below(card, bold(label)), ((act,),)))
-
-
-def _lay_out_below(card: Card, body: Markup, entries: tuple[Entry, ...] = ()) -> Layout:
-    title = Markup(card.screen.get("layout", {}).get("title", "…"))  # noqa: S704 - stored as HTML
-    return Layout(title, body=body, entries=entries)
-
-
-def _restore_screen(turn: Turn, card: Card) -> Screen:
-    """Return the card's screen as it was stored: its route would not draw a read-back again."""
-    text = card.screen["text"].removeprefix(card.screen.get("notice", "")).strip()
-    screen = Screen(Markup(text), (restore_buttons(card.screen),))  # noqa: S704 - stored as HTML
-    return replace(_stay_at_card(turn, card, screen), asks=card.asks, is_redrawn=True)
-
-
-def _stay_at_card(turn: Turn, card: Card, screen: Screen) -> Screen:
-    """Show a dialog in place of the card's screen, which keeps its input and is one step back."""
-    rows = ((Button(turn.t("Go back"), card.route, role="back"),), *screen.rows)
-    topic = card.topic if read_topic_id(card.topic, sheet_topic) else ""
-    screen = replace(screen, route=card.route, topic=topic, takes=card.takes, kept=card.kept)
-    return replace(screen, rows=rows, is_dialog=True)
 
 
 def _follow_option(turn: Turn, event: Event, card: Card, route: str, label: str) -> Screen:
@@ -247,7 +244,10 @@ def _serve_word(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen 
     answer = read_answer(event.text)
     wants_verb = prompt.find_act() and answer is not PlainAnswer.NO and not card.asks
     if answer and (wants_verb or any(map(is_code, prompt.options))):
-        return _restore_screen(turn, card).with_notice(view.say_nothing_done(turn.t))
+        screen = (
+            dialogs.ask_again(turn, card) if prompt.is_covered else dialogs.restore_screen(card)
+        )
+        return screen.with_notice(view.say_nothing_done(turn.t))
     none = prompt.options.get(PlainAnswer.NO, [""])[0]
     if answer and none and not prompt.find_act() and none == prompt.options.get("A", [""])[0]:
         return render_card_route(turn, card).with_notice(view.ask_for_number(turn.t))
@@ -331,11 +331,12 @@ def store_reply(
     if turn.person is None and find_reply_address(turn.session, card.chat_id) is None:
         return Effects(kind=event.kind)  # the consent has ended since the message came
     if screen.secrets and screen.route == "ways.show":  # a sign-in code leaves the question open
+        cover_question(card)
         return Effects(kind=event.kind, chat_id=card.chat_id, secrets=screen.secrets)
     screen = allowed_routes.restrict_to_zalo(turn, screen, card.route)
     if event.withheld:
         screen = screen.with_notice(view.say_message_discarded(turn.t))
-    before = Prompt.from_stored(card.screen)
+    before = _note_message(turn, event, card, screen)
     screen = replace(screen, is_redrawn=_is_notice_enough(turn, event, card, screen))
     unsent = before.warnings if card.made < card.wanted else ""
     before = replace(before, questions=release_codes(turn, before.questions))
@@ -358,14 +359,54 @@ def store_reply(
     )
 
 
+def _note_message(turn: Turn, event: Event, card: Card, reply: Screen) -> Prompt:
+    """Return the card's prompt, with what must be known of this message when the next comes."""
+    prompt = forget_old_exchanges(Prompt.from_stored(card.screen), turn.now)
+    if event.kind == "tap":  # Zalo has none: the bot writes again by itself
+        return replace(
+            prompt, is_unasked=True, interruptions=list_interruptions_with(card, turn.now)
+        )
+
+    done = prompt.last_receipt
+    has_just_acted = done is not None and done.is_repeated_by(event.text)
+    key = prompt.find_key(event.text)
+    is_resumed = view.ask_to_read_again(turn.t) in reply.notice
+    is_choice = key in prompt.options and not is_resumed
+    is_replaced_draft = card.route.startswith(_DRAFTS)
+    if has_just_acted or is_choice or is_resumed or fold_text(event.text) in WORDS:
+        interruptions = []
+    elif is_replaced_draft or _is_unchanged(card, reply):
+        interruptions = list(prompt.interruptions)
+    else:
+        interruptions = list_interruptions_with(card, turn.now)
+
+    # At a sheet's list, the field reads the figure that opens an item.
+    opens_item = card.route.startswith("sheet.part") and reply.route.startswith("sheet.item")
+    last_key = key or strip_courtesies(event.text).strip(" .")
+    is_doubted = view.doubt_repeated_figure(last_key, turn.t) in reply.notice
+    is_key = (is_choice or opens_item) and is_letter_or_figure(event.text) and not is_doubted
+    return replace(
+        prompt,
+        is_unasked=False,
+        has_just_acted=has_just_acted,
+        last_key=last_key if is_key else "",
+        interruptions=interruptions,
+    )
+
+
+def _is_unchanged(card: Card, screen: Screen) -> bool:
+    """Say whether a screen is the card's own, apart from its notice."""
+    stored = serialize_screen(screen, with_layout=False)
+    return checksum_screen(stored) == checksum_screen(card.screen)
+
+
 def _is_notice_enough(turn: Turn, event: Event, card: Card, screen: Screen) -> bool:
     """Say whether the writer has a reply's screen before her, so that only its notice is new."""
     refusals = (x().said(turn.t) for x in (LateReply, NoSuchChoice, NotUnderstood))
     is_lost = event.withheld or _is_late(event, card) or any(x in screen.notice for x in refusals)
     if is_lost or not (turn.person and screen.notice and Prompt.from_stored(card.screen).version):
         return False
-    stored = serialize_screen(screen, with_layout=False)
-    return screen.is_redrawn or checksum_screen(stored) == checksum_screen(card.screen)
+    return screen.is_redrawn or (_is_unchanged(card, screen) and not screen.below)
 
 
 def replace_unsent_reply(

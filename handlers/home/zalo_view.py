@@ -3,17 +3,19 @@
 import re
 from collections.abc import Sequence
 from dataclasses import replace
+from datetime import datetime
 
 from markupsafe import Markup
 
 from handlers.formatting import bold
 from handlers.home.help_view import explain_main_jobs, link_guides
 from handlers.i18n import Translator
-from handlers.reply_words import Word
+from handlers.reply_words import Word, name_order
 from handlers.route import pack, url_of
 from handlers.screen import Button, Screen, join_lines, join_paragraphs, to_plain_text
 from handlers.voting.words import format_title
 from models.people.access import Right, Seat, has_right
+from models.shared.dates import to_local_time
 from models.voting.queries.ballot import BallotState
 
 TRIAL_WORDS = "kiểm tra kết nối"
@@ -25,20 +27,58 @@ _TITLES_SHOWN, _TITLE = 3, 120
 
 def name_act(verb: Word, t: Translator) -> str:
     """Return a verb as the label of a button."""
-    names = {Word.SUBMIT: t("Submit"), Word.OPEN: t("Open"), Word.SEND: t("Send")}
-    return to_plain_text(names.get(verb) or t("Confirm"))
+    if verb in (Word.SUBMIT, Word.OPEN, Word.SEND, Word.REMIND, Word.SAVE):
+        return name_order(verb, 0, t).capitalize()
+    return to_plain_text(t("Confirm"))
 
 
-def ask_for_verb(verb: Word, label: str, t: Translator) -> Markup:
+def ask_for_verb(verb: Word, label: str, t: Translator, number: int = 0) -> Markup:
     """Say which verb does what a button's label says."""
-    name = t("CONFIRM") if verb is Word.CONFIRM else name_act(verb, t).upper()
+    name = name_order(verb, number, t)
+    return t("Send <b>%(verb)s</b> to %(act)s.", verb=name, act=_describe_act(label))
+
+
+def recall_act(verb: Word, label: str, t: Translator) -> Markup:
+    """End a reply about something else, below a read-back whose act is still to be done."""
+    name = name_order(verb, 0, t)
+    return t(
+        "Still to do: %(act)s. To see it again, send <b>%(verb)s</b>.",
+        verb=name,
+        act=_describe_act(label),
+    )
+
+
+def _describe_act(label: str) -> str:
     act = re.sub(r"^\W*(?:(?:Đúng|Yes), )?|[.\s]+$", "", label)
-    return t("Send <b>%(verb)s</b> to %(act)s.", verb=name, act=act[:1].lower() + act[1:])
+    return act[:1].lower() + act[1:]
 
 
-def offer_all_met(label: str, t: Translator) -> Markup:
+def offer_all_met(label: str, t: Translator, number: int = 0) -> Markup:
     """Say how a part's remaining items get their full points."""
-    return t("%(label)s: send <b>ALL MET</b>.", label=label)
+    return t(
+        "%(label)s: send <b>%(verb)s</b>.", label=label, verb=name_order(Word.ALL_MET, number, t)
+    )
+
+
+def repeat_receipt(receipt: Markup, at: datetime, t: Translator) -> Markup:
+    """Answer a verb that has been sent before with what it got then."""
+    time = f"{to_local_time(at):%H:%M}"
+    return join_lines(
+        receipt, t("That message came at %(time)s. Nothing more was done.", time=time)
+    )
+
+
+def ask_to_read_again(t: Translator) -> Markup:
+    """Head a question that is put again, because a reply to it could not be taken."""
+    return t("Nothing is done yet. Please look at this again, and then answer:")
+
+
+def doubt_repeated_figure(figure: str, t: Translator) -> Markup:
+    """Answer the figure that has just opened a question, and would now answer it."""
+    return t(
+        "%(figure)s came twice, so it is not saved. If it is your answer, send it again.",
+        figure=figure,
+    )
 
 
 def offer_skipping(t: Translator) -> Markup:
@@ -214,7 +254,7 @@ def render_zalo_help(page: str, t: Translator, seat: Seat | None = None) -> Scre
         join_lines(
             t("• A letter or a number opens its line. MENU leads home, BACK one step back."),
             t("• A code such as P1 casts a vote, whenever you send it."),
-            t("• Only SUBMIT, OPEN, SEND or CONFIRM does what reaches others."),
+            t("• Only the word that a message asks for, such as SEND, does what reaches others."),
             t("• Answer several items at once, a line each: I.3=95"),
             t("• Send a photo as evidence, captioned with its item: item I.3"),
             t("• Send the signed sheet as photos, captioned: signed sheet"),

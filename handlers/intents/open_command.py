@@ -30,6 +30,7 @@ from models.shared.leftovers import refuse_leftovers
 
 _FOR_GOOD = r"^(?:\S+ ){0,2}thôi(?: ,)? (?:không|khỏi|đừng|hủy)|(?:không|khỏi|đừng) .+ nữa"
 _GIVING_UP = "^(?:(?:bỏ|hủy|xóa) ?)+(?:câu hỏi)?$|^(?:không|khỏi) (?:cần|hỏi|mở|biểu quyết)$"
+_ADDRESSES_UNITS = "^(?:kính |trân trọng )?(?:đề nghị|yêu cầu)|^(?:kính|trân trọng) (?:mời|gửi)"
 _TIME = "|".join(TIMES)
 _LONGEST_NAMED = 300
 """The most characters in a text that names an item, units or a time."""
@@ -102,8 +103,8 @@ def serve_on_card(turn: Turn, place: TypingPlace, requests: list[Request]) -> Re
     if command and not (first.is_question or requests[1:]) and _continues(present, command):
         refuse_leftovers((), first.unused)
         return _add_to_command(facts, place, present, command)
-    # A message for others often reads like an order: “Đề nghị các đơn vị nộp bảng”.
-    may_be_wording = is_written and command and command.verb is not present.verb
+    # “Đề nghị các đơn vị nộp bảng” speaks to the units, and is no order to the bot.
+    may_be_wording = is_written and Sentence.read(turn.text[:LONGEST]).find(_ADDRESSES_UNITS)
     if may_replace_confirmation(facts, first) and not may_be_wording:
         return serve_requests(turn, requests)
     return reply_aside(turn, place, requests)

@@ -138,7 +138,7 @@ async def test_on_a_phone_it_is_all_done_for_a_vietnamese_reader_who_then_starts
         await page.reload()
         await reach_step(page, "call")
         typed = page.locator("#zalo .own .words")
-        await expect(typed).to_have_text(["CHẤM", "ĐẠT HẾT", "ĐẠT HẾT", "NỘP"])
+        await expect(typed).to_have_text(["CHẤM", "ĐẠT HẾT", "ĐẠT HẾT 2", "NỘP"])
         for step in ("call", "vote", "count", "minutes"):
             await reach_step(page, step)
             await help_me.click()

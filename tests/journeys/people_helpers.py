@@ -48,6 +48,9 @@ class ZaloUser:
     async def follow_reminder(self):
         await self.send(re.search(r"Nhắn (\w+) để bắt đầu", self.screen)[1])
 
+    async def confirm_part(self):
+        await self.send(re.search(r"ĐẠT HẾT(?: \d+)?", self.screen)[0])
+
     async def go_home(self):
         await self.send("menu")
 
@@ -81,6 +84,9 @@ class TelegramUser:
         for label in labels:
             self.stage.clock.advance(READING)
             await self.phone.tap(label)
+
+    async def confirm_part(self):
+        await self.choose(next(x for x in self.phone.buttons if "sheet.rest" in self.phone.data(x)))
 
     async def go_home(self):
         await self.send("/start")

@@ -53,7 +53,7 @@ async def submit_sheet(person, lost_points):
     for item, points in (("nhiệm vụ số 1", 50 - lost_points), ("phong trào số 1", 48)):
         await person.choose(item)
         await person.send(str(points))
-        await person.send("đạt hết")
+        await person.confirm_part()
     await person.choose(f"Nộp, tổng {998 - lost_points}")
     assert "Mã tiếp nhận" in person.screen
 

@@ -70,11 +70,11 @@ async def score_and_appraise(stage, people):
         if person is not head:
             await person.send("chấm")
         await send_all(
-            person, "7", f"{5.5 - place:g}".replace(".", ","), "đạt hết", "đạt hết", "nộp"
+            person, "7", f"{5.5 - place:g}".replace(".", ","), "đạt hết", "đạt hết 2", "nộp"
         )
     await take_task(stage, head, "Chốt tự chấm", "Chốt tự chấm", "Thẩm định", SCHOOLS[-1])
-    await send_all(head, "II.4=3 vì thiếu minh chứng", "chốt")
-    await take_task(stage, head, "Thẩm định điểm", "Duyệt lần lượt", *["Công nhận"] * 5)
+    await send_all(head, "II.4=3 vì thiếu minh chứng", "lưu")
+    await head.choose(*["Công nhận"] * 5)
     await take_task(stage, deputy, "Thẩm định điểm", "Duyệt lần lượt", "Công nhận")
     await others[-1].choose("Xem kết quả", "Không giải trình")
 
@@ -92,7 +92,7 @@ async def vote(stage, people, *numbers):
 
 async def vote_by_hands(stage, head):
     """Open a vote, enter all hands for it and count. Its result arrives before the next one."""
-    await send_all(head, "mở", "chốt", "chốt")
+    await head.choose("Mở", "giơ tay đồng ý", "Kiểm phiếu")
     await wait_for_news(stage)
 
 

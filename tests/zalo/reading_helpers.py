@@ -3,17 +3,18 @@
 import re
 
 KEY = r"[A-Z]+\d*|\d+"
+VERB = "(?:NỘP|MỞ|GỬI|CHỐT|LƯU|DUYỆT|NHẮC|ĐIỂM DANH|CÓ ĐỦ|ĐỒNG Ý HẾT|GHI|TRÌNH|BẾ MẠC)(?: [0-9]+)?"
 
 
 def find_verb(message):
     """Return the verb for which a message asks; None if it asks for none."""
-    match = re.search("Nhắn (NỘP|MỞ|GỬI|CHỐT) để", message)
+    match = re.search(f"Nhắn ({VERB}) để", message)
     return match and match[1]
 
 
 def find_key(message, label):
     """Return the verb, letter, number or code that a message names for a label; else None."""
-    verb = re.search(rf"Nhắn (NỘP|MỞ|GỬI|CHỐT) để .*(?i:{re.escape(label)})", message)
+    verb = re.search(rf"Nhắn ({VERB}) để .*(?i:{re.escape(label)})", message)
     line = re.search(rf"^({KEY})\. .*{re.escape(label)}", message, re.MULTILINE)
     return (verb and verb[1]) or (line and line[1])
 
@@ -30,5 +31,8 @@ async def choose(label, read, send):
     key = find_key(read(), label)
     assert key, f"no choice {label!r} in:\n{read()}"
     await send(key)
-    if label in read() and (verb := re.search(r"Nhắn (\w+) để (nộp|mở|gửi|xác nhận)\.$", read())):
+    if read().startswith("Bot chưa làm gì. Đồng chí xem lại") and (key := find_key(read(), label)):
+        await send(key)
+    verb = re.search(rf"Nhắn ({VERB}) để (nộp|mở|gửi|nhắc|lưu|xác nhận)\.$", read())
+    if verb and label in read():
         await send(verb[1])

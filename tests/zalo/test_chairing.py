@@ -58,7 +58,7 @@ async def test_the_score_table_has_few_options_and_its_result_is_told_once(stage
     await chair.choose("giơ tay đồng ý")
     await notified(stage)
 
-    assert sum("Nhắn CHỐT để kiểm phiếu" in text for text in chair.received) == 1
+    assert sum("để kiểm phiếu" in text for text in chair.received) == 1
 
     await chair.choose("Kiểm phiếu")
     await notified(stage)
@@ -94,7 +94,7 @@ async def test_hands_are_asked_once_for_each_candidate_and_read_back(stage):
 
     await chair.send("tất cả")
 
-    assert "Nhắn CHỐT để kiểm phiếu." in await chair.send("chốt")
+    assert "để kiểm phiếu." in await chair.send("chốt")
     assert [marks for _, marks in sorted(room.list_marks(motion).items())] == [
         ["o1"] if number in (1, 3, 4) else ["o2"] for number in range(1, 9)
     ]

@@ -18,7 +18,7 @@ async def be_called_to_sheet(stage):
 
 async def test_a_representative_submits_her_sheet(stage):
     chat = await be_called_to_sheet(stage)
-    for text in ("chấm", "2", "7", "đạt hết", "đạt hết", "không có", "ok"):
+    for text in ("chấm", "2", "7", "đạt hết", "đạt hết 2", "không có", "ok"):
         await chat.send(text)
 
     assert not stage.rows(Submission)

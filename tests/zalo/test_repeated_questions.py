@@ -79,7 +79,7 @@ async def test_a_verb_takes_a_step_only_once_there_was_time_to_read(stage):
     chair, _, meeting = await enter_hall(stage)
     stage.mind_reading()
 
-    assert "câu hỏi trước" in await chair.send("CHỐT")
+    assert "Bot chưa làm gì" in await chair.send("CHỐT")
     assert meeting.row.roll_opened_at is None
 
     await stage.later(seconds=5)

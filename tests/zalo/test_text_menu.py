@@ -51,7 +51,7 @@ def test_joining_keeps_its_plain_yes():
         ("📤 Nộp, tổng 90 điểm", Word.SUBMIT),
         ("Vẫn mở", Word.OPEN),
         ("Triệu tập và gửi giấy mời", Word.SEND),
-        ("Nhắc 3 đơn vị", Word.SEND),
+        ("Nhắc 3 đơn vị", Word.REMIND),
         ("Kiểm phiếu", Word.CONFIRM),
     ],
 )
@@ -108,7 +108,8 @@ def test_a_reply_stands_alone_and_its_own_option_replaces_the_earlier_ones():
         for x in (screen, replace(screen, rows=(*screen.rows, (offer,))))
     )
 
-    assert plain.text == "Hạn 20/11.\n\nNhắn MỞ để mở biểu quyết."
+    assert plain.text == "Hạn 20/11.\n\nViệc còn chờ: mở biểu quyết. Muốn xem lại, nhắn MỞ."
+    assert plain.is_covered
     assert (plain.find_act(), plain.options["A"][0]) == (OPEN.to, LINKS[0].to)
     assert offering.text.startswith("Hạn 20/11.\n\nA. Soạn thông báo\n")
     assert (offering.find_act(), offering.options["A"][0]) == ("", offer.to)
@@ -138,12 +139,12 @@ def test_an_arrow_that_turns_a_page_is_named():
     assert "\nA. Trang sau" in render(Button("▶️", "sheet.part:1:0:1", role="link")).text
 
 
-def test_a_reply_names_a_verb_whose_act_she_has_not_read_and_gives_no_unprinted_letter():
+def test_a_reply_arms_no_verb_and_no_letter_that_she_has_not_read():
     before = render(Button("Xác nhận", "chair.skip:1", style="primary"))
     screen = compose(Layout("Họp?"), ((OPEN, Button("Dự họp", "invited.comes:1")),))
     reply = replace(screen.with_notice(Markup("Muốn đổi, nhắn mã khác.")), is_redrawn=True)
     prompt = compose_prompt(reply, before, "", translator("vi"), "")
 
-    assert prompt.text.endswith("Nhắn MỞ để mở biểu quyết.")
+    assert prompt.is_covered
     assert not {"A", Word.CONFIRM} & prompt.options.keys()
     assert prompt.options[prompt.find_key("dự họp")][0] == "invited.comes:1"

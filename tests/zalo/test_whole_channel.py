@@ -71,7 +71,8 @@ async def test_verbs_set_the_dates_and_open_the_review(stage):
     await head.send("26/11/2026")
 
     assert "14:00 thứ Sáu 27/11" in await head.send("à nhầm, ngày 27/11 lúc 2 giờ chiều")
-    assert "Nhắn CHỐT" in await head.send("được rồi")
+    assert "Muốn xem lại, nhắn CHỐT" in await head.send("được rồi")
+    assert "14:00 thứ Sáu 27/11" in await head.send("chốt")
     assert "Đã đặt các thời hạn" in await head.send("chốt")
 
     await head.send("mở đợt tự chấm")
@@ -217,7 +218,7 @@ async def test_a_yes_saves_her_own_text_that_was_read_back(stage):
     (member,) = await join_without_page(stage, "Kho bạc")
     await member.send("tôi muốn sửa tên")
 
-    assert (await member.send("Lê Thị Mai")).endswith("Nhắn CHỐT để lưu lại.")
+    assert (await member.send("Lê Thị Mai")).endswith("Nhắn LƯU để lưu lại.")
     assert "Đã lưu họ tên" in await member.send("vâng")
 
 

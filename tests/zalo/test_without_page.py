@@ -133,7 +133,7 @@ async def test_a_head_in_zalo_is_warned_of_paper_and_led_to_the_page_at_the_mach
     assert [motion.state for motion in stage.rows(Motion)] == [MotionState.DRAFT]
     assert "QR" not in head.last
     assert "Muốn in phiếu phải mở trang trên máy tính" in head.last
-    assert "mở trang trên máy tính để in" in await head.send("mở")
+    assert "mở trang trên máy tính để in" in await head.choose("Mở bỏ phiếu")
     assert [motion.form for motion in stage.rows(Motion)] == [VotingForm.PAPER]
     assert "trên máy tính đang chạy bot" in await head.send("đăng nhập")
 

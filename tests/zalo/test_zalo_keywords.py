@@ -97,7 +97,7 @@ async def test_a_verb_confirms_only_what_she_could_have_read_also_below_a_remind
     early = chat.write("nộp")
     await chat.send("X99")
 
-    assert "câu hỏi trước" in await chat.deliver(early)
+    assert "Bot chưa làm gì" in await chat.deliver(early)
 
     Gathering(stage)
     await stage.settle()

@@ -247,4 +247,5 @@ async def test_a_ballot_comes_at_once_and_takes_gathered_news_along(stage):
     await stage.settle()
     await stage.later(seconds=1)
 
-    assert re.search(rf"Hạn nộp.*{PLAN}.*\nP1\. Đồng ý", voter.last, re.DOTALL)
+    assert "Hạn nộp" in voter.received[-2]
+    assert re.search(rf"^🗳.*{PLAN}.*\nP1\. Đồng ý", voter.last, re.DOTALL)

@@ -11,7 +11,7 @@ from tests.scoring.sheets.sheet_helpers import by_parts
 from tests.scoring.way import PeriodDriver
 from tests.zalo.zalo_chat_helpers import join_without_page, notified
 
-GO_ON = "Còn mục nào chưa đủ thì nhắn số mục; nếu không, nhắn ĐẠT HẾT."
+GO_ON = "Còn mục nào chưa đủ thì nhắn số mục; nếu không, nhắn ĐẠT HẾT"
 
 
 async def open_first_list(stage, chat):
@@ -37,8 +37,8 @@ async def test_a_list_is_sent_once_and_an_item_takes_a_line(stage):
     assert (await chat.send("4")).splitlines()[0] == (
         "P2.4 Nội dung thi đua 4 (tối đa 10 điểm): được bao nhiêu điểm?"
     )
-    assert await chat.send("3") == f"✓ P2.4: 3/10 điểm. {GO_ON}"
-    assert await chat.send("P2.1=9") == f"✓ P2.1: 9/10 điểm. {GO_ON}"
+    assert await chat.send("3") == f"✓ P2.4: 3/10 điểm. {GO_ON} 2."
+    assert await chat.send("P2.1=9") == f"✓ P2.1: 9/10 điểm. {GO_ON} 2."
     assert "ví dụ B.1" in await chat.send("dat het")
 
     check = await chat.send("không có")
@@ -57,7 +57,7 @@ async def test_a_level_that_is_chosen_by_letter_takes_a_line_too(stage):
     chat = await at_first_list(stage)
     await chat.send("2.1")
 
-    assert (await chat.choose("Hoàn thành tốt")).endswith(f"50/60 điểm. {GO_ON}")
+    assert (await chat.choose("Hoàn thành tốt")).endswith(f"50/60 điểm. {GO_ON}.")
 
     await chat.send("đạt hết")
 
@@ -93,13 +93,13 @@ async def test_a_photo_after_a_saved_item_becomes_its_evidence(stage):
     assert [piece.code for piece in stage.rows(Evidence)] == ["P2.4"]
 
 
-async def test_an_appraisal_says_each_thing_once(stage):
+async def test_an_appraisal_is_read_back_with_its_change_before_it_is_sent(stage):
     adopt_free_table(stage, [2, 4])
     head, unit = await join_without_page(stage, "Cục Thuế", "Kho bạc")
     way = PeriodDriver(stage)
     await notified(stage)
     await open_first_list(stage, unit)
-    for text in ("đạt hết", "đạt hết", "không có", "nộp"):
+    for text in ("đạt hết", "đạt hết 2", "không có", "nộp"):
         await unit.send(text)
     stage.clock.advance(timedelta(days=30))
     way.close()
@@ -109,12 +109,12 @@ async def test_an_appraisal_says_each_thing_once(stage):
     assert "Muốn sửa điểm, nhắn như: P1.1=9 vì" in await head.choose("Kho bạc")
 
     await head.send("P2.4=7 vì thiếu hồ sơ")
-    saved = await head.send("chốt")
+    saved = await head.send("lưu")
 
     assert saved.startswith("✅ Đã lưu P2.4: 10 → 7")
-    assert "thiếu hồ sơ" not in saved
-    assert saved.endswith("Nhắn CHỐT để công nhận bảng này.")
-    assert (await head.send("chốt")).startswith("✅ Đã công nhận và đang gửi kết quả")
+    assert "thiếu hồ sơ" in saved
+    assert saved.endswith("Nhắn DUYỆT 1 để công nhận bảng này.")
+    assert (await head.send("duyệt 1")).startswith("✅ Đã công nhận và đang gửi kết quả")
 
     await notified(stage)
 

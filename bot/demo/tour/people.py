@@ -130,9 +130,13 @@ class ZaloUser:
             keys.setdefault(route, key)  # the printed key comes before its synonyms
         route = choose_route(keys, names)
         key = keys.get(route, "menu")
+        text = self._words.get(key, key).upper()
+        order = (await self.glance()).order
+        if order and order.word == key and order.number:
+            text = f"{text} {order.number}"
         if key in VERBS:
             await asyncio.sleep(READINGS * self._app.dispatcher.reading.total_seconds())
-        await self._type(self._words.get(key, key).upper())
+        await self._type(text)
 
     async def is_offered(self, *names: str) -> bool:
         """Say whether a reply to the last message can choose one of these routes."""

@@ -10,6 +10,7 @@ from handlers import on
 from handlers.arguments import PageNumber
 from handlers.field_kinds import ForOthers
 from handlers.i18n import Translator
+from handlers.reply_words import Word
 from handlers.route import get_route_name, pack
 from handlers.scoring.appraising import appraisal_view as view
 from handlers.scoring.appraising import appraised_item_view as item_view
@@ -100,7 +101,15 @@ def _render_sheet(turn: Turn, appraisal: AppraisalView) -> Screen:
         t=turn.t,
         others=_list_other_sheets(turn, period.period_id, status.sheet_id),
         total=sum_appraised(turn.session, appraisal).total if is_changed else None,
+        number=_number_sheet(turn, period.period_id, status.sheet_id) if turn.by_zalo else 0,
     )
+
+
+def _number_sheet(turn: Turn, period_id: int, sheet_id: int) -> int:
+    """Return a sheet's place among those that the reader appraises; 0 if it is not among them."""
+    rows = read_overview(turn, period_id).rows
+    sheets = [row.sheet_id for row in rows if row.mine and row.submitted]
+    return sheets.index(sheet_id) + 1 if sheet_id in sheets else 0
 
 
 def _list_other_sheets(turn: Turn, period_id: int, sheet_id: int) -> list[int]:
@@ -326,7 +335,6 @@ def _show_next_item(turn: Turn, sheet_id: int, *saved_codes: str) -> Screen:
     item = None if saved_codes[1:] else appraisal.after(saved_codes[0])
     if RETURN_ROUTE in turn.kept or item is None:
         screen = _render_sheet(turn, appraisal).with_notice(notice)
-        screen = keep_to_notice(screen) if turn.by_zalo else screen
     else:
         screen = _render_item(turn, appraisal, item).with_notice(notice)
     return replace(screen, unasked=True)
@@ -356,7 +364,7 @@ def _say_sheet_changed(turn: Turn, appraisal: AppraisalView) -> Screen:
     return _render_sheet(turn, appraisal).with_notice(notice)
 
 
-@on.act("appraisal.accept")
+@on.act("appraisal.accept", word=Word.ACCEPT)
 def accept_sheet(turn: Turn, sheet_id: int, item_count: int, hundredths: int) -> Screen:
     """Recognise the waiting items as declared, tell the unit, and show the next sheet that waits.
 

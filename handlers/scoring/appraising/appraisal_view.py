@@ -59,11 +59,12 @@ def render_sheet(
     t: Translator,
     others: Sequence[int] = (),
     total: Decimal | None = None,
+    number: int = 0,
 ) -> Screen:
     """List a sheet's changed and doubtful items above the button that accepts it.
 
     `others`: the ids of the other sheets that wait, the next one first. `total`: the appraised
-    total, if any item was changed.
+    total, if any item was changed. `number`: the sheet's place among those that the reader judges.
     """
     sheet, status = view.sheet, view.sheet.status
     together = sum(bool(item.state.batch) for item in view.items.values())
@@ -89,7 +90,7 @@ def render_sheet(
     return compose(
         layout,
         (
-            *([(step,)] if (step := _offer_next_step(view, others, t)) else []),
+            *([(step,)] if (step := _offer_next_step(view, others, number, t)) else []),
             *_list_part_buttons(view, t),
             *_list_links(view, may_run=may_run, t=t),
         ),
@@ -286,7 +287,9 @@ def format_declared_points(item: AppraisedItem, t: Translator) -> Markup:
     return Markup("{}").format(t.points(item.declared or ZERO))
 
 
-def _offer_next_step(view: AppraisalView, others: Sequence[int], t: Translator) -> Button | None:
+def _offer_next_step(
+    view: AppraisalView, others: Sequence[int], number: int, t: Translator
+) -> Button | None:
     if not can_appraise(view):
         return None
     sheet_id, waiting = view.sheet.status.sheet_id, len(view.to_agree())
@@ -297,7 +300,7 @@ def _offer_next_step(view: AppraisalView, others: Sequence[int], t: Translator) 
             else t("✅ Accept this sheet")
         )
         args = (sheet_id, waiting, to_hundredths(view.sheet.points))
-        return button(label, "appraisal.accept", *args, style="primary")
+        return button(label, "appraisal.accept", *args, style="primary", number=number)
     if not view.awaited and view.told_at is None and not view.from_outside:
         return button(t("📨 Send the result"), "appraisal.tell", sheet_id, style="primary")
     if not view.awaited and view.changed_since_told:

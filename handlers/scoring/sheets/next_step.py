@@ -7,6 +7,7 @@ The next screen is derived from the sheet, and from whether the person last chos
 or by items, because a button's payload has no room to carry the way back.
 """
 
+from math import ceil
 from typing import NamedTuple
 
 from handlers.route import pack
@@ -83,6 +84,12 @@ def find_page(view: SheetView, code: str) -> PartPage:
     part_index = min(find_part_index(view, code), len(view.loaded.table.sections))
     codes = [state.item.code for state in list_part_items(view, part_index)]
     return PartPage(part_index, codes.index(code) // ITEMS_PER_PAGE)
+
+
+def number_page(view: SheetView, place: PartPage) -> int:
+    """Return a page's position among the lists of all parts, counted from 1."""
+    earlier = (len(list_part_items(view, index)) for index in range(place.part_index))
+    return sum(ceil(count / ITEMS_PER_PAGE) for count in earlier) + place.page + 1
 
 
 def list_missing(view: SheetView, place: PartPage) -> list[ItemState]:

@@ -15,6 +15,7 @@ from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
 from handlers.navigation import make_back_row
 from handlers.paging import Page, list_neighbour_buttons, select_page
+from handlers.reply_words import Word, name_order
 from handlers.route import pack
 from handlers.scoring.buttons import set_button_role
 from handlers.scoring.layouts import join_with_dots
@@ -32,6 +33,7 @@ from handlers.scoring.sheets.next_step import (
     find_step_after_page,
     is_extra,
     list_part_items,
+    number_page,
     pack_step,
 )
 from handlers.screen import (
@@ -78,7 +80,9 @@ def render_part(
         place = PartPage(number, listed.number)
         part, has_claims = view.loaded.table.parts[number], bool(claims)
         layout = (
-            _lay_out_part_in_zalo(part, listed.rows, t, has_claims=has_claims)
+            _lay_out_part_in_zalo(
+                part, listed.rows, _number_confirmation(view, place), t, has_claims=has_claims
+            )
             if by_zalo
             else _lay_out_part(view, number, t, has_claims=has_claims)
         )
@@ -123,18 +127,27 @@ def _lay_out_part(view: SheetView, number: int, t: Translator, *, has_claims: bo
     )
 
 
+def _number_confirmation(view: SheetView, place: PartPage) -> int:
+    """Return the number that tells a list's ĐẠT HẾT from the one before; the first has none."""
+    return 0 if place == PartPage(0) else number_page(view, place)
+
+
 def _lay_out_part_in_zalo(
-    part: Group, states: Sequence[ItemState], t: Translator, *, has_claims: bool
+    part: Group, states: Sequence[ItemState], number: int, t: Translator, *, has_claims: bool
 ) -> Layout:
     title = to_plain_text(t("Part %(code)s", code=format_with_code(part, t)), TITLE_IN_ZALO)
     highest = t("%(points)s points", points=format_standard_points(part, t))
+    verb = name_order(Word.ALL_MET, number, t)
     if not has_claims:
         question = t("To open an item, reply with its number.")
     elif any(state.complete for state in states):
-        question = t("If another item falls short, send its number; if not, send <b>ALL MET</b>.")
+        question = t(
+            "If another item falls short, send its number; if not, send <b>%(verb)s</b>.", verb=verb
+        )
     else:
         question = t(
-            "If all have full marks, send <b>ALL MET</b>. If one falls short, send its number."
+            "If all have full marks, send <b>%(verb)s</b>. If one falls short, send its number.",
+            verb=verb,
         )
     return Layout(f"{title} ({highest})", question=question, confirms_list=has_claims)
 
@@ -153,7 +166,14 @@ def _offer_part_steps(
     links = []
     if claims:
         label = name_confirmation(claims, t, is_whole=len(claims) == len(listed.rows))
-        main = button(label, "sheet.rest", sheet_id, *place, identify_batch(claims))
+        main = button(
+            label,
+            "sheet.rest",
+            sheet_id,
+            *place,
+            identify_batch(claims),
+            number=_number_confirmation(view, place),
+        )
         links.append(button(t("Score item by item"), "sheet.singly", sheet_id, *place))
     else:
         main = offer_step(view, find_step_after_page(view, place), t)

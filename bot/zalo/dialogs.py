@@ -1,0 +1,81 @@
+"""Screens that only Zalo has: what stands behind “Thêm”, and a question that is put again."""
+
+from dataclasses import replace
+
+from markupsafe import Markup
+
+from bot.sending.screen_json import restore_buttons
+from bot.turns.routing import render_card_route
+from bot.zalo.keywords import choose_verb
+from bot.zalo.option_keys import MOST_LETTERS
+from bot.zalo.stored_prompt import Prompt
+from handlers.formatting import bold
+from handlers.home import zalo_view as view
+from handlers.layout import Entry, Layout
+from handlers.route import get_route_name
+from handlers.screen import Button, Screen, compose
+from handlers.turn import Turn
+from models.shared.messaging_tables import Card
+from models.shared.topic_names import read_topic_id, sheet_topic
+
+
+def show_more(turn: Turn, card: Card, prompt: Prompt) -> Screen:
+    """Show what the last message has left out. A long list takes the figures from the field."""
+    body = Markup(prompt.details)  # noqa: S704 - stored as HTML
+    if len(prompt.more) > MOST_LETTERS:
+        entries = tuple(Entry(label, to=route) for route, label in prompt.more)
+        return _stay_at_card(turn, card, compose(_lay_out_below(card, body, entries)))
+    buttons = tuple(Button(label, route) for route, label in prompt.more)
+    return replace(_stay_at_card(turn, card, Screen(body, (buttons,))), asks=card.asks)
+
+
+def read_act_back(turn: Turn, card: Card, route: str, label: str) -> Screen:
+    """Name a binding act that was chosen by a letter, and ask for its verb."""
+    act = Button(view.name_act(choose_verb(label, route), turn.t), route, style="primary")
+    return _stay_at_card(turn, card, compose(_lay_out_below(card, bold(label)), ((act,),)))
+
+
+def ask_again(turn: Turn, card: Card) -> Screen:
+    """Return a card's whole question as things stand now, with the act that it has read back."""
+    screen = render_card_route(turn, card)
+    act = Prompt.from_stored(card.screen).find_act()
+    main = [get_route_name(button.to) for button in screen.buttons if button.style == "primary"]
+    is_confirmation = act and card.screen.get("dialog") and get_route_name(act) not in main
+    if is_confirmation or _is_own_dialog(card):
+        screen = restore_screen(card)
+    return replace(screen, is_redrawn=False, below=True)
+
+
+def _is_own_dialog(card: Card) -> bool:
+    """Say whether a card shows one of this module's dialogs, which lead back to their own route."""
+    return any(b.role == "back" and b.to == card.route for b in restore_buttons(card.screen))
+
+
+def restore_screen(card: Card) -> Screen:
+    """Return the card's screen as it was stored: its route would not draw a read-back again."""
+    text = card.screen["text"].removeprefix(card.screen.get("notice", "")).strip()
+    return Screen(
+        Markup(text),  # noqa: S704 - stored as HTML
+        (restore_buttons(card.screen),),
+        route=card.route,
+        topic=card.topic,
+        asks=card.asks,
+        takes=card.takes,
+        kept=card.kept,
+        is_dialog=True,
+        is_redrawn=True,
+    )
+
+
+def _lay_out_below(card: Card, body: Markup, entries: tuple[Entry, ...] = ()) -> Layout:
+    if title := card.screen.get("layout", {}).get("title"):
+        return Layout(Markup(title), body=body, entries=entries)  # noqa: S704 - stored as HTML
+    return Layout(body or "…", entries=entries)
+
+
+def _stay_at_card(turn: Turn, card: Card, screen: Screen) -> Screen:
+    """Show a dialog in place of the card's screen, which keeps its input and is one step back."""
+    rows = ((Button(turn.t("Go back"), card.route, role="back"),), *screen.rows)
+    topic = card.topic if read_topic_id(card.topic, sheet_topic) else ""
+    screen = replace(screen, route=card.route, topic=topic, takes=card.takes, kept=card.kept)
+    return replace(screen, rows=rows, is_dialog=True)

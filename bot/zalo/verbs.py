@@ -1,0 +1,79 @@
+"""Decides what a verb does. It acts only on the read-back that its writer has just seen whole.
+
+Sent again, it gets its receipt again. In any other case it brings the read-back.
+"""
+
+from dataclasses import replace
+from datetime import UTC, datetime
+
+from markupsafe import Markup
+
+from bot.zalo.dialogs import ask_again
+from bot.zalo.keywords import GENERAL_VERBS, Order, parse_order
+from bot.zalo.receipts import Receipt
+from bot.zalo.stored_prompt import Prompt
+from handlers.home import zalo_view as view
+from handlers.reply_words import Word
+from handlers.screen import Screen
+from handlers.turn import Turn
+from models.shared.messaging_tables import Card
+
+
+def read_order(text: str, prompt: Prompt) -> Order | None:
+    """Return the order by which a text asks for the last message's act, rightly or not."""
+    asked = prompt.order
+    if asked is None:
+        return None
+    if (said := parse_order(text)) and said.word is asked.word:
+        return said
+    if prompt.find_key(text) == asked.word:  # the button's label
+        return Order(asked.word)
+
+    is_general = said and said.word in GENERAL_VERBS and not said.number
+    return said if is_general and prompt.find_act() else None
+
+
+def may_act(said: Order, prompt: Prompt) -> bool:
+    """Say whether an order names the act that the chat's last message has read back."""
+    if said.word is Word.ALL_MET:  # it only fills her own draft, whose list is not sent twice
+        return said.number in (0, prompt.number or 1)
+    return said == prompt.order and not prompt.is_covered
+
+
+def record_receipt(turn: Turn, card: Card, prompt: Prompt, said: Order, reply: Screen) -> None:
+    """Note on the card that an order was carried out, and what its reply said."""
+    is_asked_again = any(
+        button.number == prompt.number for button in reply.buttons if button.number
+    )
+    if is_asked_again and reply.notice.startswith("⚠️"):  # its object has changed meanwhile
+        return
+
+    text = reply.notice or reply.text.split("\n")[0]
+    label = prompt.options[said.word][1]
+    receipt = Receipt(said.word, said.number, label, str(text), turn.now.timestamp())
+    others = [other for other in prompt.receipts if other.order != said]
+    noted = replace(prompt, receipts=[*others, receipt], has_just_acted=True)
+    card.screen = noted.store_in(card.screen)
+
+
+def repeat_receipt(turn: Turn, text: str, card: Card, prompt: Prompt) -> Screen | None:
+    """Answer an order that was carried out already; None for any other text."""
+    receipt = _find_receipt(text, prompt)
+    if receipt is None:
+        return None
+
+    reply = Markup(receipt.text)  # noqa: S704 - stored as HTML
+    notice = view.repeat_receipt(reply, datetime.fromtimestamp(receipt.at, UTC), turn.t)
+    screen = ask_again(turn, card).without_notice().with_notice(notice)
+    # The next read-back follows, so that its verb need not be sent twice.
+    return replace(screen, is_redrawn=prompt.order is None)
+
+
+def _find_receipt(text: str, prompt: Prompt) -> Receipt | None:
+    """Return the receipt of the person's previous message, or of an order that names its object."""
+    if (last := prompt.last_receipt) and last.is_repeated_by(text):
+        return last
+    said = parse_order(text)
+    if said is None or not said.number or said == prompt.order:
+        return None
+    return next((receipt for receipt in prompt.receipts if receipt.order == said), None)
