@@ -6,6 +6,7 @@ from typing import Any
 
 from handlers import on
 from handlers.documents.stored_editions import in_cluster_language
+from handlers.route import encode_moment
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.next_screen import ask_about_interrupted_votes, follow_vote
@@ -50,7 +51,7 @@ def count_held_votes(turn: Turn, motion_id: int, missed: datetime) -> Screen:
 def _is_current(turn: Turn, motion_id: int, missed: datetime) -> bool:
     """Say whether a button is about the vote's present closing time, which it holds in minutes."""
     closes_at = motion_for(turn.session, turn.me, motion_id, Right.RUN).closes_at
-    return closes_at is not None and closes_at.replace(second=0, microsecond=0) == missed
+    return closes_at is not None and encode_moment(closes_at) == encode_moment(missed)
 
 
 @on.act("voting.drop", idempotent=True)
