@@ -20,7 +20,8 @@ from models.voting.rules.typed_choice import (
 
 _PRONOUN = "(?:(?:chúng |bọn |tụi )?(?:tôi|tui|em|cháu|mình)|e|anh|chị|cô|chú|bác)"
 _ADDRESSEE = (
-    "(?:(?:các )?(?:đồng chí|đ/c|anh chị|anh|chị)|(?:cụm|khối)(?: trưởng)?|chủ tọa|lãnh đạo|bot)"
+    "(?:(?:các |mấy )?(?:đồng chí|đ/c|anh chị|anh|chị)"
+    "|(?:cụm|khối)(?: trưởng)?|chủ tọa|lãnh đạo|bot)"
 )
 _COURTESY = (
     f"(?:xin |kính )?(?:gửi|thưa|chào|báo cáo|cảm ơn|cám ơn)(?: {_ADDRESSEE})*(?: nhiều)?"
@@ -31,7 +32,7 @@ _VOTING = (
     "(?:lựa |bình )?chọn|bầu|bỏ phiếu|biểu quyết|đăng ký|đề nghị|đề xuất|ủng hộ"
     "|đồng ý|nhất trí|thống nhất|tán thành|choose|prefer|vote(?: for)?"
 )
-_CHANGING = "ấy chết|à|nhầm|bấm|nghĩ|thôi|đổi|sửa|chuyển|lại|rồi|sang|thành|change to"
+_CHANGING = "ấy(?: chết)?|à|nhầm|bấm|nghĩ|thôi|đổi|sửa|chuyển|lại|rồi|sang|thành|change to"
 # “Phòng P2” alone is a room.
 _LEAD_IN = (
     f"(?:phòng|ban|hội) {_PRONOUN}|{_BODY}|{_VOTING}|{_COURTESY}|{_CHANGING}"
@@ -47,7 +48,7 @@ _TAKES_BACK = re.compile(r"(?<!\ba )\b(?:nham|thoi|doi|sua)$")
 _RANGE = re.compile(r"\s*(?:[-–—>]+|\.{2,})\s*")
 
 _REASON = re.compile(
-    r"\b(?:(?:(?:bởi|boi|tại|tai|là|la) )?v[ìi]|bởi|l[ýyí] do)\b"
+    r"\b(?:(?:(?:bởi|boi|tại|tai|là|la) )?v[ìi]|bởi|l[ýyí] do|do(?= chưa| không| thiếu))\b"
     r"(?! (?:sao|vậy|vay|thế|the|phạm|pham|du|tri)\b)(?=\W+\w)"
 )
 _UNSURE_REASON = (
@@ -126,13 +127,13 @@ def find_named_title(text: str, titles: Sequence[str]) -> int | None:
 
 
 def _list_unit_phrases(names: Sequence[str]) -> list[str]:
-    """List what refers to a unit, including initials such as “kbnn”."""
+    """List what refers to a unit, including initials and its level, as in “kbnn tinh”."""
     phrases = []
     for name in names:
         initials = "".join(word[0] for word in fold_text(name).split())
         beginnings = (initials[:end] for end in range(_SHORTEST_INITIALS, len(initials) + 1))
         phrases += [*_list_name_phrases(name), *beginnings]
-    return phrases
+    return [phrase + level for phrase in phrases for level in ("", " tinh", " thanh pho")]
 
 
 def _drop_voting_unit(lead_in: str, unit_phrases: Sequence[str]) -> str:
