@@ -106,11 +106,12 @@ from handlers.scoring.sheets.importing import workbook
 from handlers.scoring.sheets.on_behalf import proxy, proxy_moving
 from handlers.scoring.sheets.submitting import approval, submission
 from handlers.voting import criteria_changes, past_votes
-from handlers.voting.casting import ballot, show_of_hands, witnessing
-from handlers.voting.conference import chair, hall_codes, nominating, reopen, score_votes
+from handlers.voting.casting import ballot, divided_hands, show_of_hands, witnessing
+from handlers.voting.conference import chair, hall_codes, nominating, reopen, roll_call, score_votes
 from handlers.voting.corrections import revote, score_table_votes
 from handlers.voting.open_votes import (
     absent_voters,
+    early_count,
     full_turnout,
     interrupted_votes,
     late_voters,

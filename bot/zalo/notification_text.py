@@ -221,7 +221,9 @@ def _is_running_vote(card: Card, before: Prompt, now: datetime) -> bool:
     counts_hands = card.route.startswith(CHAIR) and main.startswith(
         ("chair.hands", "hands.show", "hands.all")
     )
-    is_on_errand = "chair" in card.kept and card.route.startswith(("hands.show", "voting.voiding"))
+    is_on_errand = "chair" in card.kept and card.route.startswith(
+        ("hands.show", "hands.divided", "voting.voiding")
+    )
     is_in_dialog = card.route.startswith(CHAIR) and not is_at_chair_screen(card)
     return _is_recent(card, now) and (counts_hands or is_on_errand or is_in_dialog)
 

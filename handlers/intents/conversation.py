@@ -10,6 +10,7 @@ from dataclasses import replace
 from handlers import on
 from handlers.field_kinds import OwnDraft
 from handlers.intents.answering.small_talk import Remark
+from handlers.intents.chair_requests import serve_chair_request
 from handlers.intents.commands import confirmation
 from handlers.intents.conversation_keys import ASIDE, COMMAND, DONE, GUESSED, SET_ASIDE, TYPED
 from handlers.intents.current_screen import (
@@ -57,6 +58,7 @@ from handlers.intents.replies import (
 )
 from handlers.intents.reply_view import list_examples, render_reply
 from handlers.intents.request import LONGEST, extract_meaningful_words, match_text_to_intent
+from handlers.intents.room_reports import serve_room_report
 from handlers.intents.score_changes import serve_score_change
 from handlers.intents.screen_requests import serve_screen_request
 from handlers.intents.typed_confirmations import (
@@ -81,6 +83,8 @@ def interpret_text(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
     """
     confirmed = (
         serve_reminder_request(turn, place)
+        or serve_room_report(turn, place)
+        or serve_chair_request(turn, place)
         or serve_typed_vote(turn, place)
         or propose_named_items(turn, place)
         or serve_sheet_order(turn, place)

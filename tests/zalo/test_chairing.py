@@ -44,7 +44,7 @@ async def test_the_score_table_has_few_options_and_its_result_is_told_once(stage
     await chair.choose("Điều hành")
     table = await chair.choose("Trình bảng điểm")
 
-    assert table.startswith("Bảng điểm (bước 2/6)\n\n1. ")
+    assert table.startswith("✅ Đã trình bảng điểm.\n\nBảng điểm (bước 2/6)\n\n1. ")
     assert "\n2. " in table
     assert table.count("· hạng 1") == 8
     assert "\n9. ⚠️ Đơn vị vắng" in table
@@ -52,8 +52,8 @@ async def test_the_score_table_has_few_options_and_its_result_is_told_once(stage
     assert table.endswith("\n\nA. Thêm\n\nNhắn MỞ để mở biểu quyết thông qua bảng điểm.")
     assert "Màn chiếu" not in table
     assert "Hình thức" not in await chair.choose("Điện thoại")
-    assert "Hình thức: Giơ tay." in await chair.choose("Giơ tay")
-    assert "A. Ghi giơ tay\nB. Thêm" in await chair.send("mở")
+    assert "Hình thức: Giơ tay." in await chair.send("giơ tay")
+    assert (await chair.send("mở")).startswith("✅ Đã mở biểu quyết.")
 
     await chair.choose("giơ tay đồng ý")
     await notified(stage)
@@ -90,11 +90,11 @@ async def test_hands_are_asked_once_for_each_candidate_and_read_back(stage):
     await chair.send("ok")
 
     assert room.list_marks(motion) == {}
-    assert "Đơn vị nào giơ tay “Vinh”?" in await chair.send("chốt")
+    assert "Đơn vị nào giơ tay “Vinh”?" in await chair.send("ghi 1")
 
     await chair.send("tất cả")
 
-    assert "để kiểm phiếu." in await chair.send("chốt")
+    assert "để kiểm phiếu." in await chair.send("ghi 2")
     assert [marks for _, marks in sorted(room.list_marks(motion).items())] == [
         ["o1"] if number in (1, 3, 4) else ["o2"] for number in range(1, 9)
     ]
@@ -104,10 +104,10 @@ async def test_a_late_or_doubled_message_enters_no_hand_for_the_next_candidate(s
     chair, room, motion = await ask_for_candidates(stage)
     await chair.send("1 3")
     await chair.send("1 3")
-    late = [chair.write(text) for text in ("chốt", "1 3", "chốt")]
+    late = [chair.write(text) for text in ("ghi 1", "1 3", "ghi 1")]
     await stage.later(seconds=1)
     await chair.deliver(*late)
-    for text in ("chốt", "1 3"):
+    for text in ("ghi 1", "1 3"):
         await chair.send(text)
 
     assert "(trước đó: Huế)" in chair.last

@@ -79,11 +79,11 @@ async def test_a_verb_takes_a_step_only_once_there_was_time_to_read(stage):
     chair, _, meeting = await enter_hall(stage)
     stage.mind_reading()
 
-    assert "Bot chưa làm gì" in await chair.send("CHỐT")
+    assert "Bot chưa làm gì" in await chair.send("CÓ ĐỦ")
     assert meeting.row.roll_opened_at is None
 
     await stage.later(seconds=5)
-    await chair.send("CHỐT")
+    await chair.send("CÓ ĐỦ")
 
     assert meeting.row.roll_opened_at is not None
 

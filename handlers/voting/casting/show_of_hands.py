@@ -6,22 +6,23 @@ from typing import Any
 
 from handlers import on
 from handlers.field_kinds import OwnDraft
-from handlers.screen import Screen, join_lines
+from handlers.reply_words import Word
+from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.casting import show_of_hands_view as view
+from handlers.voting.casting.divided_hands import word_hands_receipt
 from handlers.voting.next_screen import follow_vote
+from handlers.voting.unit_numbers import encode_numbers
 from models.shared.refusals import UnknownButton
 from models.shared.text import PARTICLES, fold_text, strip_courtesies
 from models.voting.actions.show_of_hands import enter_hand, enter_remaining_hands
 from models.voting.queries.motion import motion_for
 from models.voting.queries.open_votes import OnRoll
 from models.voting.queries.show_of_hands import ShowOfHands, load_show_of_hands
-from models.voting.rules.motion import NO, YES, Method, choose_method, read_options
+from models.voting.rules.motion import YES, Method, choose_method, read_options
 from models.voting.tables import MotionState, OpenVote
 
-_NUMBERS = re.compile(r"[0-9]{1,3}(?:(?:[ ,;.]|va)+[0-9]{1,3})*")
-_EVERYBODY = re.compile(r"tat ca|(?:tat ca )?con lai|all")
-_NOBODY = re.compile(r"khong(?: co)?(?: ai| don vi nao)?|0|nobody|none")
+_EVERYBODY = re.compile(r"(?:tat ca|(?:tat ca )?con lai|all)\W*")
 
 
 def _load_answers(
@@ -32,8 +33,7 @@ def _load_answers(
     answers = view.map_answers_to_labels(state.board.progress.method, state.options, turn.t)
     if answer and answer not in answers:
         raise UnknownButton
-    # Those who agree are entered with one press, so the others are asked for first.
-    order = sorted(answers, key=lambda key: key != NO)
+    order = view.list_answers_as_asked(answers)
     return state, answers, order[order.index(answer) if answer else 0 :]
 
 
@@ -50,28 +50,25 @@ def show_raised_hands_form(turn: Turn, motion_id: int, answer: str = "", typed: 
     )
 
 
-def _read_wording(turn: Turn) -> str:
+def _names_everybody(turn: Turn) -> bool:
     wording = strip_courtesies(fold_text(turn.text), [*map(fold_text, PARTICLES)])
-    return re.sub(r"^so |\W+$", "", wording)
+    return bool(_EVERYBODY.fullmatch(wording))
 
 
-def _names_units(turn: Turn) -> bool:
-    return any(words.fullmatch(_read_wording(turn)) for words in (_NUMBERS, _EVERYBODY, _NOBODY))
-
-
-@on.text("hands.typed", kind=OwnDraft(is_bare=_names_units))
+@on.text("hands.typed", kind=OwnDraft(is_bare=_names_everybody))
 def preview_typed_hands(turn: Turn, motion_id: int, answer: str) -> Screen:
-    """Read back the units that are typed for an answer: their numbers, all, or nobody."""
-    state, wording = _load_answers(turn, motion_id, answer)[0], _read_wording(turn)
-    units = view.number_units(state)
-    if _EVERYBODY.fullmatch(wording):
-        numbers = {number for number, unit in units.items() if _is_free(state, unit, answer)}
-    else:
-        numbers = {int(number) for number in re.findall("[0-9]{1,3}", wording) if wording != "0"}
-    if not (_names_units(turn) and numbers <= units.keys()):
+    """Read back all units that are free to give an answer.
+
+    Names and numbers do not come here: `handlers.intents.room_reports` reads them.
+    """
+    if not _names_everybody(turn):
         screen = show_raised_hands_form(turn, motion_id, answer)
         return screen.with_notice(turn.t("⚠️ No hand is entered yet. Use the numbers of this list."))
-    return show_raised_hands_form(turn, motion_id, answer, view.encode_numbers(numbers))
+
+    state = load_show_of_hands(turn.session, turn.me, motion_id, turn.now)
+    units = view.number_units(state)
+    numbers = [number for number, unit in units.items() if _is_free(state, unit, answer)]
+    return show_raised_hands_form(turn, motion_id, answer, encode_numbers(numbers))
 
 
 def _is_free(state: ShowOfHands, unit: OnRoll, answer: str) -> bool:
@@ -84,7 +81,7 @@ def _is_free(state: ShowOfHands, unit: OnRoll, answer: str) -> bool:
     return answer in hand.marks or len(hand.marks) < seats
 
 
-@on.act("hands.enter")
+@on.act("hands.enter", word=Word.RECORD)
 def enter_typed_hands(turn: Turn, motion_id: int, answer: str, typed: str) -> Screen:
     """Make the units that were read back the only hands for an answer, and ask for the next."""
     state, _, (answer, *later) = _load_answers(turn, motion_id, answer)
@@ -98,7 +95,7 @@ def enter_typed_hands(turn: Turn, motion_id: int, answer: str, typed: str) -> Sc
         screen = show_raised_hands_form(turn, motion_id, later[0])
     else:
         screen = follow_vote(turn, motion_id)
-    return screen.with_notice(view.summarise_hands(state, turn.t)) if state.hands else screen
+    return screen.with_notice(word_hands_receipt(turn, state))
 
 
 @on.act("hands.set")
@@ -123,7 +120,7 @@ def _change_marks(
     return sorted([*others, answer]) if has_several else [answer]
 
 
-@on.act("hands.all")
+@on.act("hands.all", word=Word.ALL_AGREE)
 def set_answer_for_remaining_units(turn: Turn, motion_id: int, answer: str = YES) -> Screen:
     """Enter one answer for every unit that is present and has no vote yet."""
     marks = [] if answer == view.NO_OPTION else [answer]
@@ -132,8 +129,7 @@ def set_answer_for_remaining_units(turn: Turn, motion_id: int, answer: str = YES
     if not count:
         return screen
     state = load_show_of_hands(turn.session, turn.me, motion_id, turn.now)
-    notice = turn.t.n("%(count)s hand entered.", "%(count)s hands entered.", count)
-    return screen.with_notice(join_lines(notice, view.summarise_hands(state, turn.t)))
+    return screen.with_notice(word_hands_receipt(turn, state))
 
 
 @on.letter("hand-entered")

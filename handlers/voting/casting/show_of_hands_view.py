@@ -21,8 +21,8 @@ from handlers.screen import (
     split_into_rows,
     to_plain_text,
 )
+from handlers.voting.unit_numbers import decode_numbers, number_voting_units
 from handlers.voting.words import as_links, format_title, join_unit_names, make_choice_button
-from models.shared.refusals import UnknownButton
 from models.shared.topic_names import turnout_topic
 from models.voting.queries.open_votes import OnRoll
 from models.voting.queries.show_of_hands import ShowOfHands
@@ -42,6 +42,11 @@ def map_answers_to_labels(
     if method is Method.APPROVE:
         return {YES: to_plain_text(t("Agree")), NO: to_plain_text(t("Disagree")), ABSTAIN: abstain}
     return {option.key: option.label for option in options} | {NO_OPTION: abstain}
+
+
+def list_answers_as_asked(answers: Iterable[str]) -> list[str]:
+    """Put “disagree” first, since those who agree are then entered with one press."""
+    return sorted(answers, key=lambda answer: answer != NO)
 
 
 def describe_raised_hand_choice(marks: Sequence[str], answers: Mapping[str, str]) -> str:
@@ -68,21 +73,14 @@ def summarise_hands(state: ShowOfHands, t: Translator) -> Markup:
 def number_units(state: ShowOfHands) -> dict[int, OnRoll]:
     """Number the listed units by their place on the roll, which stays when one comes or leaves."""
     listed = set(state.listed)
-    return {place: x for place, x in enumerate(state.board.progress.roll, 1) if x in listed}
-
-
-def encode_numbers(numbers: Iterable[int]) -> str:
-    """Encode units' numbers as bits, so that a button carries exactly what was read back."""
-    return f"{sum(1 << number for number in numbers):x}"
+    units = number_voting_units(state.board.progress)
+    return {number: unit for number, unit in units.items() if unit in listed}
 
 
 def decode_units(state: ShowOfHands, typed: str) -> list[OnRoll]:
     """Return the listed units among encoded numbers. Raises UnknownButton."""
-    try:
-        bits = int(typed, 16)
-    except ValueError:
-        raise UnknownButton from None
-    return [unit for number, unit in number_units(state).items() if bits >> number & 1]
+    numbers = decode_numbers(typed)
+    return [unit for number, unit in number_units(state).items() if number in numbers]
 
 
 def is_raised(state: ShowOfHands, unit: OnRoll, answer: str) -> bool:
@@ -127,11 +125,13 @@ def render_hands(
     asks = pack("hands.typed", motion_id, answer) if takes_numbers and has_units else ""
     if asks:
         lines = (f"{n}. {x.label}" for n, x in zip(number_units(state), units, strict=True))
-        hint = t("Send their numbers, such as 1 3 4, or: ALL, NOBODY.")
+        hint = t("Send names, numbers, ALL or NOBODY.")
         layout = replace(layout, question=join_lines(layout.question, *lines, hint))
         switches = [replace(switch, role="link") for switch in switches]
-    # The few who do not agree are usually entered first.
-    likely = dict.fromkeys(key for key in (YES, answer) if key in answers and remaining)
+    # The few who do not agree are usually entered first. Without taps, the word ALL does this.
+    likely = dict.fromkeys(
+        key for key in (YES, answer) if key in answers and remaining and has_taps
+    )
     enter_remaining = [
         button(
             t("The other %(count)s: %(answer)s", count=remaining, answer=answers[key]),
@@ -170,7 +170,10 @@ def read_hands_back(
         lowered and t("No longer: %(units)s.", units=join_unit_names(lowered, t)),
     )
     title = format_title(progress.title, progress.round, t)
-    enter = button(t("Enter these hands"), "hands.enter", *args, typed, style="primary")
+    number = list_answers_as_asked(answers).index(answer) + 1
+    enter = button(
+        t("Record as above"), "hands.enter", *args, typed, style="primary", number=number
+    )
     return compose(
         Layout("", context=title, body=body, section=t("Show of hands")),
         ((enter,), make_back_row(t, "hands.show", *args)),

@@ -96,7 +96,9 @@ def _render_request(turn: Turn, lists: Sequence[HandList], reader: view.WitnessR
 def ask_for_confirmation(turn: Turn, session_id: int, step: str = "") -> Screen:
     """Ask the hall for one witness of all provisional results."""
     act.ask_to_confirm_results(turn.session, turn.me, session_id, turn.now)
-    return _show_step(turn, session_id, step) or show_hands_to_witness(turn, session_id)
+    screen = _show_step(turn, session_id, step) or show_hands_to_witness(turn, session_id)
+    receipt = turn.t("✅ The confirmation of the hands is requested.")
+    return screen if turn.by_page else screen.with_notice(receipt)
 
 
 @on.act("hands.final")

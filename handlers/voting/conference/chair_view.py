@@ -11,6 +11,7 @@ from handlers.layout import Entry, Layout, Status, warn
 from handlers.navigation import make_home_row
 from handlers.route import get_route_name, pack
 from handlers.screen import (
+    NO_WORDS,
     Button,
     Role,
     Rows,
@@ -107,14 +108,16 @@ def show_moved_on(turn: Turn, meeting_id: int) -> Screen:
     return show_chair_screen(turn, meeting_id).with_notice(moved_on)
 
 
-def show_chair_screen(turn: Turn, meeting_id: int) -> Screen:
-    """Show the current step after an act. Its buttons ignore the second tap of a double tap."""
+def show_chair_screen(turn: Turn, meeting_id: int, receipt: Markup = NO_WORDS) -> Screen:
+    """Show the current step after an act. Its buttons ignore the second tap of a double tap.
+
+    A chat's reply begins with the `receipt`. On the page the step changes before her eyes instead.
+    """
+    screen = render_conference_step(load_meeting_step(turn, meeting_id))
+    if receipt and not turn.by_page:
+        screen = screen.with_notice(receipt)
     # In a chat, the messages about each vote would push the card out of sight.
-    return replace(
-        render_conference_step(load_meeting_step(turn, meeting_id)),
-        unasked=True,
-        below=not turn.by_page,
-    )
+    return replace(screen, unasked=True, below=not turn.by_page)
 
 
 @on.show("chair.show")
@@ -173,11 +176,7 @@ def render_conference_step(context: StepContext) -> Screen:
         panel = replace(panel, links=(*panel.links, skip))
     if step is not conference.current:
         return _render_aside(context, panel)
-    entries = [*_list_warnings(context, panel), *panel.layout.entries]
-    if context.turn.by_zalo:  # which numbers all lines, so a warning must not shift the ranks
-        entries.sort(key=lambda entry: entry.warns)
-    panel = replace(panel, layout=replace(panel.layout, entries=tuple(entries)))
-    panel = explain_voting_method(context, panel)
+    panel = explain_voting_method(context, _add_warnings(context, panel))
     position = conference.steps.index(step)
     before, after = conference.steps[:position], conference.steps[position + 1 :]
     if conference.meeting.closed_at is not None:
@@ -205,6 +204,26 @@ def render_conference_step(context: StepContext) -> Screen:
         return screen
     results = announce_results(context, ended)
     return replace(screen.with_notice(results), toast="", drawn_notice=results)
+
+
+def _add_warnings(context: StepContext, panel: Panel) -> Panel:
+    entries = [*_list_warnings(context, panel), *panel.layout.entries]
+    if context.turn.by_zalo:  # which numbers all lines, so a warning must not shift the ranks
+        entries.sort(key=lambda entry: entry.warns)
+    panel = replace(panel, layout=replace(panel.layout, entries=tuple(entries)))
+    return _unlink_entries(panel) if context.turn.by_zalo and panel.takes_numbers else panel
+
+
+def _unlink_entries(panel: Panel) -> Panel:
+    """Move the links of a panel's warnings to buttons, which Zalo gives letters and not numbers."""
+    entries = panel.layout.entries
+    rows = [
+        (Button(to_plain_text(entry.short or entry.action or entry.label), entry.to),)
+        for entry in entries
+        if entry.to and not entry.to.startswith("hands.show:")  # the question asks for that hand
+    ]
+    layout = replace(panel.layout, entries=tuple(replace(entry, to="") for entry in entries))
+    return replace(panel, layout=layout, rows=(*panel.rows, *rows))
 
 
 def list_attendance_warnings(turn: Turn, conference: Conference) -> list[Entry]:

@@ -43,6 +43,8 @@ class Panel:
     """The units to choose from, above the manners."""
     asks: str = ""
     """The route that takes a text typed at this step."""
+    takes_numbers: bool = False
+    """Its question lists the units by number, so nothing else on it may be numbered."""
 
     def list_rows(self) -> Rows:
         """Return the action as the primary button, and the links two in a row."""

@@ -3,6 +3,7 @@
 from handlers import on
 from handlers.documents.stored_editions import in_cluster_language
 from handlers.i18n import Translator
+from handlers.reply_words import Word
 from handlers.scoring.layouts import name_item
 from handlers.scoring.score_table.correcting import (
     load_editable_item,
@@ -15,7 +16,6 @@ from handlers.screen import Screen, to_plain_text
 from handlers.turn import Turn
 from handlers.voting.conference.chair import open_step_votes, restart_table_vote
 from handlers.voting.conference.chair_view import load_meeting_step, show_chair_screen
-from handlers.voting.next_screen import follow_vote
 from models.criteria.rules.kinds.rule import Compared
 from models.people.access import Right
 from models.voting.actions.conferences.scoring_session import draft_score_motion
@@ -29,7 +29,7 @@ from models.voting.rules.motion_edits import TITLE_LIMIT
 from models.voting.rules.score_motion import ScoreMotion
 
 
-@on.act("scores.vote")
+@on.act("scores.vote", word=Word.OPEN)
 def open_vote_on_change(
     turn: Turn, sheet_id: int, number: int, exchange_id: int = 0, is_as_proposed: bool = False
 ) -> Screen:
@@ -56,7 +56,7 @@ def open_vote_on_change(
     motion = draft_score_motion(turn.session, turn.me, change, title, turn.now)
     meeting_id = session_for(turn.session, turn.me, motion.session_id).meeting_id or 0
     context = load_meeting_step(turn, meeting_id)
-    return open_step_votes(turn, context, [motion]) or follow_vote(turn, motion.id)
+    return open_step_votes(turn, context, [motion])
 
 
 @on.act("scores.restart")

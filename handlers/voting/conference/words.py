@@ -1,10 +1,14 @@
 """The steps of a meeting in words, for the chair's screen, the hall screen and the minutes."""
 
+from collections.abc import Sequence
+
 from markupsafe import Markup
 
 from handlers.formatting import office_name
 from handlers.i18n import Translator
 from handlers.layout import Figure, Layout, ProgressBar
+from handlers.screen import shorten_names
+from models.meetings.queries.rollcall import RollUnit
 from models.people.tables import ClusterKind, Office
 from models.voting.queries.conferences.conference import Conference
 from models.voting.rules.conference import StepKind
@@ -23,6 +27,18 @@ def lay_out_count(conference: Conference, kind: StepKind, title: str, t: Transla
         done, total = conference.agreement.signed, len(conference.agreement.units)
         caption = t("/%(all)s units have signed", all=total)
     return Layout(title, figure=Figure(str(done), caption), progress=ProgressBar(done, total))
+
+
+def describe_attendance(invited: int, away: Sequence[RollUnit], t: Translator) -> Markup:
+    """Count the units that are present, and name the others."""
+    if not away:
+        return t("All %(all)s units are present.", all=invited)
+    return t(
+        "Present: %(present)s/%(all)s. Absent: %(units)s.",
+        present=invited - len(away),
+        all=invited,
+        units=t.joined(shorten_names([unit.short_name for unit in away])),
+    )
 
 
 def name_table_change(t: Translator) -> Markup:

@@ -286,7 +286,8 @@ def open_revote(turn: Turn, motion_id: int, name: str, choice: str = "") -> Scre
     revote = _draft_new_vote(vote, _read_mistake(name), choice)
     is_in_hall = find_revote_meeting(turn.session, vote.motion, turn.now) is not None
     minutes = MEETING_MINUTES if is_in_hall else _REMOTE_MINUTES
-    by_hands = is_in_hall and vote.cluster.voting_manner == Manner.HANDS
+    manner = vote.cluster.voting_manner
+    by_hands = is_in_hall and (manner == Manner.HANDS if manner else vote.motion.is_by_hands)
     if warning := open_or_warn(turn, revote.session_id, [revote.id], minutes, by_hands=by_hands):
         return warning
     if revote.form is VotingForm.PAPER:

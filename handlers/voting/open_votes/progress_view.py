@@ -43,7 +43,7 @@ from models.shared.topic_names import group_topic, turnout_topic
 from models.voting.queries.open_votes import OnRoll, VoteBoard, VoteProgress
 from models.voting.queries.results import Result
 from models.voting.queries.witnessing import HandList, find_asked_last
-from models.voting.rules.motion import Absent, Method, VotingForm
+from models.voting.rules.motion import Absent, VotingForm
 from models.voting.rules.voting_method import allows_hands
 from models.voting.tables import MotionState
 
@@ -314,7 +314,33 @@ def _list_voting_steps(
 ) -> Rows:
     progress = state.progress
     motion_id = progress.motion_id
-    steps, hand_list = [], state.hand_list
+    hand_list = state.hand_list
+    steps = _list_counting_steps(state, now, t)
+    links = []
+    if progress.takes_votes(now):
+        by_hand = list_hand_steps(state, t)
+        if hand_list and hand_list.objectors and not state.awaits_witness:
+            steps = [*by_hand, *steps]
+        elif state.needs_hands:
+            steps += by_hand
+        else:
+            links += by_hand
+
+        if state.may_remind and state.missing:
+            remind = button(t("🔔 Remind who has not voted"), "voting.remind", motion_id)
+            if is_reminded:  # it would be refused, so it is no main button
+                links.append(remind)
+            else:
+                steps.append(remind)
+    main = replace(steps[0], style="primary") if steps else None
+    return make_rows(main, *as_links(*steps[1:], *links))
+
+
+def _list_counting_steps(state: VoteBoard, now: datetime, t: Translator) -> list[Button]:
+    progress = state.progress
+    motion_id = progress.motion_id
+    hand_list = state.hand_list
+    steps = []
     if hand_list and state.awaits_witness and progress.takes_votes(now):
         if state.may_run and hand_list.is_notice_over(now):
             steps.append(button(t("Count without a witness"), "voting.end", motion_id))
@@ -328,27 +354,18 @@ def _list_voting_steps(
         steps.append(button(t("⏹ End and count"), route, motion_id))
     elif state.may_run and is_short_of_votes(state) and progress.takes_votes(now):
         steps.append(button(t("End it, to vote again"), "voting.ending", motion_id))
-    if progress.takes_votes(now):
-        is_contested = hand_list and hand_list.objectors and not state.awaits_witness
-        by_hand = _list_hand_steps(state, t)
-        steps = [*by_hand, *steps] if is_contested else [*steps, *by_hand]
-        if state.may_remind and state.missing:
-            remind = button(t("🔔 Remind who has not voted"), "voting.remind", motion_id)
-            if is_reminded and not steps:  # it would be refused, so it is no main button
-                return ((replace(remind, role="link"),),)
-            steps.append(remind)
-    main = replace(steps[0], style="primary") if steps else None
-    return make_rows(main, *as_links(*steps[1:]))
+    return steps
 
 
-def _list_hand_steps(state: VoteBoard, t: Translator) -> list[Button]:
+def list_hand_steps(state: VoteBoard, t: Translator) -> list[Button]:
+    """List the ways to enter hands. Only in a show of hands does one press enter agreement."""
     progress, remaining = state.progress, state.remaining_hands
     if not (
         state.may_prepare and state.at_meeting and allows_hands(progress.form, progress.method)
     ):
         return []
     by_unit = button(t("Enter hands"), "hands.show", progress.motion_id)
-    if not remaining or progress.method is not Method.APPROVE:
+    if not state.takes_agreement:
         return [by_unit]
     label = (
         t("The other %(count)s agree by hand", count=remaining)

@@ -1,5 +1,6 @@
-"""Start a meeting now, whenever it was planned, and note everybody as present."""
+"""Start a meeting now, whenever it was planned, and note many units as present at once."""
 
+from collections.abc import Collection
 from datetime import datetime, timedelta
 
 from sqlmodel import Session
@@ -73,13 +74,29 @@ def mark_all_units_present(session: Session, me: Actor, meeting_id: int, now: da
     Who: the head, who opens the roll call with it; after that the secretary too. Refuses: what
     `open_roll` and `mark_unit_present` refuse.
     """
+    lock_ongoing_meeting(session, me, meeting_id, Right.REMIND)
+    units = load_roll_call(session, me, meeting_id, local_date(now)).units
+    expected = {unit.unit_id for unit in units if unit.is_expected}
+    mark_units_present(session, me, meeting_id, expected, now)
+
+
+def mark_units_present(
+    session: Session, me: Actor, meeting_id: int, unit_ids: Collection[int], now: datetime
+) -> None:
+    """Note these invited units as present; one that is present already stays as it is.
+
+    Who and refusals: as `mark_all_units_present`.
+    """
     meeting = lock_ongoing_meeting(session, me, meeting_id, Right.REMIND)
     attendance = load_roll_call(session, me, meeting_id, local_date(now))
     if attendance.opened_at is None:
         open_roll(session, me, meeting_id, None, now)
+
     for unit in attendance.units:
+        if unit.unit_id not in unit_ids:
+            continue
         if unit.left_at_closing:
             names = unit.stays[-1].name
             begin_stay(session, me, meeting, unit.unit_id, len(unit.stays), names, now, own=False)
-        elif unit.is_expected:
-            mark_unit_present(session, me, meeting_id, unit.unit_id, 0, now)
+        else:
+            mark_unit_present(session, me, meeting_id, unit.unit_id, len(unit.stays), now)

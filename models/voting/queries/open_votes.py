@@ -183,6 +183,20 @@ class VoteBoard:
         return len(self.hands_missing) - len(self.marking)
 
     @property
+    def needs_hands(self) -> bool:
+        """Whether hands come next. In a vote by phone, only once all who have one have voted."""
+        awaits_phones = not self.progress.is_by_hands and set(self.missing) & set(
+            self.hands_missing
+        )
+        return bool(self.remaining_hands) and not awaits_phones
+
+    @property
+    def takes_agreement(self) -> bool:
+        """Whether the remaining units may be entered as agreeing without being named."""
+        vote = self.progress
+        return vote.is_by_hands and vote.method is Method.APPROVE and bool(self.remaining_hands)
+
+    @property
     def awaits_witness(self) -> bool:
         """Whether the head has asked for the count and only a witness is missing."""
         return self.can_end and self.hand_list is not None and self.hand_list.awaits_witness

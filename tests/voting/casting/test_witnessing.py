@@ -55,7 +55,7 @@ class Hall:
         self.room = Room(stage)
         self.motions = [self.room.add(form=VotingForm.OPEN) for _ in range(votes)]
         self.motion = self.motions[0]
-        self.room.open(minutes=minutes)
+        self.room.open(minutes=minutes, by_hands=True)
         await stage.later(seconds=2)
         await self.show_chair()
         return self

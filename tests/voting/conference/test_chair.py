@@ -79,7 +79,7 @@ async def test_a_rejected_table_is_not_locked_and_can_be_put_again(stage, scored
 
 async def test_with_its_approval_skipped_the_table_is_locked_without_a_vote(stage, scored):
     await scored.tap("không biểu quyết")
-    assert scored.text.startswith("Bình xét khen thưởng (bước 3/")
+    assert "Bình xét khen thưởng (bước 3/" in scored.text
     assert not stage.rows(Motion)
 
 
@@ -228,7 +228,7 @@ async def test_an_excused_unit_holds_up_no_count_and_votes_if_it_comes_late(stag
 @pytest.mark.telegram  # the page sets a step's state apart from its label
 async def test_order_and_skipping_outlast_a_restart(stage, election):
     await election.tap("3. Ký giao ước", "Làm bước này")
-    assert election.text.startswith("Ký giao ước năm 2027 (bước 3/")
+    assert "Ký giao ước năm 2027 (bước 3/" in election.text
     await election.tap("Bỏ qua bước")
     await stage.restart()
     await election.show()

@@ -86,7 +86,7 @@ async def vote_on_phones(chair, chats, in_room):
     for phone in in_room:
         await phone.tap("Đồng ý")
     await chair.stage.later(seconds=2)
-    await chair.tap("Bỏ phiếu", "Đồng ý")
+    await chair.tap("Đồng ý")
     await chair.follow("Kiểm phiếu")
     await deliver(chair.stage)
 
@@ -140,7 +140,7 @@ async def test_a_conference_with_substitutes_and_zalo(stage):
         "her leader": 7,
         "absent leader": 6,
     }
-    assert chair.taps == 26
+    assert chair.taps == 25
     assert chair.waits == {"roll call": 1, "ballots": 1, "witness": 1}
     assert len(stage.rows(OpenVote, motion_id=stage.rows(Motion)[-1].id)) == 7
     assert not stage.rows(HandCheck, is_pending=True)

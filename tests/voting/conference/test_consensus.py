@@ -109,7 +109,7 @@ async def test_an_order_stored_with_the_approval_as_a_step_still_holds(stage):
     order = ["roll", "table", "approval", "agreement", "honours", "election", "close"]
     hall = await begin(stage, scored=True, step_order=order, skipped_steps=["approval"])
     await hall.follow("Trình bảng điểm", "Khóa bảng điểm")
-    assert hall.text.startswith("Ký giao ước năm 2027 (bước 5/")
+    assert "Ký giao ước năm 2027 (bước 5/" in hall.text
     await hall.phone.tap_data(f"chair.show:{hall.meeting.id}:approval", hall.card.message_id)
     assert hall.text.startswith("Bảng điểm (bước 2/")
 

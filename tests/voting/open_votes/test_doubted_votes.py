@@ -42,7 +42,7 @@ async def test_the_letter_the_progress_and_the_confirmation_name_the_unit(either
 
 
 async def test_the_chair_sees_a_doubt_that_is_newer_than_her_screen(stage):
-    head, _, room, motion = await open_named(stage)
+    head, _, room, motion = await open_named(stage, by_hands=True)
     room.cast(motion, "Kho bạc", "no")
     await head.tap_data(f"chair.show:{room.meeting.id}")
     await head.tap("giơ tay đồng ý")

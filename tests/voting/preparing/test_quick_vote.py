@@ -113,7 +113,8 @@ async def test_at_a_meeting_it_joins_the_session_once_and_runs_for_minutes(stage
     assert motion.closes_at - motion.opened_at <= timedelta(minutes=11)
     assert "Nghỉ <15> phút?" in living(head)
 
-    await head.tap("Cả 7 đơn vị giơ tay đồng ý")
+    await head.tap("Ghi giơ tay")
+    await head.tap("7 đơn vị còn lại: Đồng ý")
     await head.tap("Kiểm phiếu")
     assert room.motion(motion.id).result["elected"] == ["yes"]
     assert "ĐẠT" in checked(stage)

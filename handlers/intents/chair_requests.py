@@ -1,0 +1,79 @@
+"""Serve the chair's orders that must not be guessed: “bắt đầu họp”, “giơ tay”, “kiểm phiếu”."""
+
+from handlers.intents.current_screen import Reply, TypingPlace
+from handlers.intents.facts import Facts
+from handlers.intents.parsing.sentence import Sentence
+from handlers.intents.request import LONGEST
+from handlers.intents.typed_confirmations import POLITE, TypedPress
+from handlers.route import pack
+from handlers.turn import Turn
+from models.shared.dates import local_date
+from models.voting.queries.open_votes import load_vote_board
+from models.voting.rules.motion import VotingForm
+from models.voting.rules.voting_method import Manner
+from models.year.queries.calendar import MEETING_OF, year_calendar
+
+_FILLERS = f"{POLITE}|dạ|bây giờ|chúng ta|ta|xin|thôi|nào|ngay|hôm nay|now|please"
+_START = (
+    "^(?:(?:bắt đầu|khai mạc|tiến hành) (?:(?:cuộc |buổi |phiên )?họp|hội nghị)|khai mạc"
+    "|(?:start|begin) (?:the )?(?:meeting|conference))$"
+)
+_COUNT = "^(?:(?:tiến hành )?(?:kiểm|đếm|chốt) phiếu|count(?: the)? (?:votes|ballots))$"
+_MANNERS = {
+    Manner.HANDS: "giơ tay|hands",
+    Manner.PHONES: "điện thoại|phones?",
+    Manner.PAPER: "phiếu giấy|paper",
+}
+
+
+def serve_chair_request(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
+    """Serve one of these orders from the head; None for any other text or writer."""
+    # In a field, “Khai mạc” may be a line of the programme.
+    if place.asks or (place.holds_input and not place.is_ballot):
+        return None
+
+    sentence = Sentence.read(turn.text[:LONGEST]).drop(_FILLERS)
+    if sentence.find(_START):
+        return _find_todays_meeting(Facts(turn))
+    if sentence.find(_COUNT):
+        return _find_incomplete_vote(Facts(turn))
+    return _find_manner_button(sentence, place)
+
+
+def _find_todays_meeting(facts: Facts) -> str | None:
+    """Return the route to today's meeting, also if only the year's calendar has it."""
+    turn = facts.turn
+    if not facts.look_up("run"):
+        return None
+
+    if not (facts.coming and local_date(facts.coming.starts_at) == turn.today):
+        calendar = year_calendar(turn.session, facts.cluster, facts.year, turn.now)
+        for step, kind in MEETING_OF.items():
+            state = calendar.state(step)
+            if not state.done and local_date(state.at) == turn.today:
+                return pack("chair.new", facts.cluster, kind.value)
+    return pack("chair.show", facts.chaired) if facts.chaired else None
+
+
+def _find_incomplete_vote(facts: Facts) -> str | None:
+    """Return the route that says what the count waits for; None if some vote can be counted."""
+    turn = facts.turn
+    if not facts.look_up("run") or any(vote.form is VotingForm.PAPER for vote in facts.votes):
+        return None
+
+    boards = [
+        load_vote_board(turn.session, turn.me, vote.motion_id, turn.now) for vote in facts.votes
+    ]
+    if not boards or any(board.can_end for board in boards):
+        return None
+    return pack("voting.waiting", boards[0].progress.motion_id)
+
+
+def _find_manner_button(sentence: Sentence, place: TypingPlace) -> TypedPress | None:
+    """Return the press that chooses a manner of voting, which reaches nobody and can be undone."""
+    for action in place.actions:
+        if action.to.startswith("chair.manner:"):
+            words = _MANNERS[Manner(action.to.rpartition(":")[2])]
+            if sentence.find(f"^(?:(?:biểu quyết|bầu|vote) )?(?:(?:bằng|by|on) )?(?:{words})$"):
+                return TypedPress(action.to)
+    return None

@@ -1,0 +1,68 @@
+"""Answer a request for the count while units have yet to vote."""
+
+from handlers import on
+from handlers.layout import Layout
+from handlers.navigation import make_back_row
+from handlers.route import pack
+from handlers.screen import Button, Screen, button, compose, join_lines
+from handlers.turn import Turn
+from handlers.voting.next_screen import follow_vote
+from handlers.voting.open_votes.progress_view import list_hand_steps, warn_of_doubts
+from handlers.voting.words import as_links, format_title, join_unit_names
+from handlers.year.layout_parts import make_rows
+from models.shared.dates import local_date
+from models.shared.topic_names import turnout_topic
+from models.voting.actions.open_votes import is_reminded_lately
+from models.voting.queries.open_votes import VoteBoard, load_vote_board
+from models.voting.rules.motion import VotingForm
+
+
+@on.show("voting.waiting")
+def explain_early_count(turn: Turn, motion_id: int) -> Screen:
+    """Say who is missing or has left doubt, and when the vote is counted; else show the vote."""
+    t = turn.t
+    board = load_vote_board(turn.session, turn.me, motion_id, turn.now)
+    vote = board.progress
+    missing = [unit for unit in vote.roll if unit in (*board.missing, *board.hands_missing)]
+    is_running = vote.takes_votes(turn.now) and not vote.is_interrupted
+    if not (missing and is_running) or vote.form is VotingForm.PAPER:
+        return follow_vote(turn, motion_id)
+    if vote.is_by_hands and board.remaining_hands:
+        return follow_vote(turn, motion_id).with_notice(
+            t("It cannot be counted yet: the hands are not entered.")
+        )
+
+    is_today = local_date(vote.closes_at) == turn.today
+    when = t.time(vote.closes_at) if is_today else t.moment(vote.closes_at)
+    layout = Layout(
+        t("It cannot be counted yet"),
+        context=format_title(vote.title, vote.round, t),
+        body=join_lines(
+            t("No vote yet from %(units)s.", units=join_unit_names(missing, t)),
+            t("The bot counts at %(when)s. Once all have voted, you can count earlier.", when=when),
+        ),
+        entries=warn_of_doubts(board.doubted, t),
+        ends_at=vote.closes_at,
+    )
+    rows = make_rows(
+        _offer_next_step(turn, board),
+        *as_links(*list_hand_steps(board, t)),
+        make_back_row(t, "voting.follow", motion_id),
+    )
+    return compose(
+        layout, rows, route=pack("voting.waiting", motion_id), topic=turnout_topic(motion_id)
+    )
+
+
+def _offer_next_step(turn: Turn, board: VoteBoard) -> Button | None:
+    """Return the reader's own ballot if that is missing, or else a reminder if one can be sent."""
+    vote = board.progress
+    if any(unit.person_id == turn.me.person_id for unit in board.missing):
+        return button(turn.t("Cast my unit's vote"), "ballot.show", vote.motion_id, style="primary")
+
+    is_reminded = is_reminded_lately(turn.session, vote.session_id, vote.opening, turn.now)
+    if is_reminded or not (board.may_remind and board.missing):
+        return None
+    return button(
+        turn.t("🔔 Remind who has not voted"), "voting.remind", vote.motion_id, style="primary"
+    )
