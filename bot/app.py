@@ -33,6 +33,7 @@ from bot.jobs.unattended_votes import settle_unattended_votes
 from bot.jobs.vote_counting import VoteCounter
 from bot.logs import log_error, log_turn, new_reference
 from bot.notifications.channel_traffic import STORED_EVERY, TrafficLog
+from bot.notifications.paper_sender import PaperSender
 from bot.notifications.push_sender import PushSender
 from bot.notifications.sender import REFRESH_ADDRESSES_EVERY, NotificationSender
 from bot.notifications.zalo_group_sender import GroupSender
@@ -218,6 +219,9 @@ class App:
         if isinstance(zalo, LossyChannel):
             repeat = partial(ask_again, zalo, self.card_sender, self.holder)
             self._periodic["replies"] = (repeat, repeat_every(CHECK_REPLIES_EVERY))
+        if mail := self.notifiers.get(AddressKind.MAIL):
+            paper_sender = PaperSender(database, mail, store, clock)
+            self._periodic["paper mails"] = (paper_sender.send_next, repeat_every(5 * SECOND))
         self.jobs = Scheduler(clock_repair.request, PAUSE_AFTER_STEP)
         self._effects: set[asyncio.Task[None]] = set()
 

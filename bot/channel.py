@@ -249,6 +249,8 @@ class Notification:
     """The ids of the letters that it sums up, for a channel that can say more of them."""
     calendars: tuple[Callable[[], bytes], ...] = field(default=(), repr=False)
     """Each renders the .ics file of a meeting, for a mail."""
+    pdfs: tuple[tuple[str, bytes], ...] = field(default=(), repr=False)
+    """The name and content of each paper that a mail carries."""
 
 
 class Notifier(Protocol):

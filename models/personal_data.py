@@ -17,6 +17,7 @@ from models.elections.tables import Handover
 from models.meetings.tables import Presence
 from models.people.queries.logins import map_unused_code_expiries
 from models.people.queries.members import unit_names
+from models.people.queries.paper_mails import list_paper_mails
 from models.people.refusals import StillSpeaks
 from models.people.rules.consent import ConsentState
 from models.people.tables import (
@@ -27,6 +28,7 @@ from models.people.tables import (
     Inquiry,
     Mandate,
     NotificationAddress,
+    PaperMail,
     Person,
     Pin,
     PushSubscription,
@@ -59,7 +61,9 @@ NAMED_IN: dict[str, tuple[Any, ...]] = {
     "handover": (Handover.outgoing_by, Handover.incoming_by),
 }
 """The cluster's papers that name a person, and the columns that refer to that person."""
-OWN = frozenset({"account", "bell", "pin", "ring", "card", "letter", "mandate", "invitation"})
+OWN = frozenset(
+    {"account", "bell", "papermail", "pin", "ring", "card", "letter", "mandate", "invitation"}
+)
 """Tables about the person. Rows in other tables are work done for a unit."""
 _COUNTED_UNDER = {
     "practices": "year",
@@ -144,6 +148,8 @@ class PersonalData:
     """The keys of `NAMED_IN` whose papers name the person."""
     reminders: tuple[tuple[datetime, str], ...] = ()
     """The time and words of each reminder that the person has written."""
+    paper_addresses: tuple[str, ...] = ()
+    """Where the person has had papers mailed."""
 
 
 def find_people_by_name(session: Session, words: str) -> list[int]:
@@ -213,6 +219,7 @@ def load_personal_data(
             for letter in letters
             if "promised" in letter.params and letter.params.get("text")
         ),
+        tuple(dict.fromkeys(mail.address for mail in list_paper_mails(session, person_id))),
     )
 
 
@@ -311,7 +318,16 @@ def erase_person(session: Session, person_id: int, called: str, now: datetime) -
         .where(col(ConsentRequest.user_id).in_(numbers))
         .values(user_id=None, state=ConsentState.WITHDRAWN)
     )
-    for owned in (Card, Account, NotificationAddress, Pin, PendingNotification, Letter, Inquiry):
+    for owned in (
+        Card,
+        Account,
+        NotificationAddress,
+        PaperMail,
+        Pin,
+        PendingNotification,
+        Letter,
+        Inquiry,
+    ):
         session.execute(delete(owned).where(col(owned.person_id) == person_id))
     person = session.get_one(Person, person_id)
     plain = Person(name=called if not before.papers else person.name, locale=person.locale)

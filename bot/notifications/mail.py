@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 from email.header import Header
+from email.mime.application import MIMEApplication
 from email.mime.base import MIMEBase
 from email.mime.multipart import MIMEMultipart
 from email.mime.text import MIMEText
@@ -76,7 +77,11 @@ def build_mail(server: MailServer, notification: Notification) -> MIMEBase:
     name, address = split_sender(server.sender)
     domain = address.rpartition("@")[2]
     message: MIMEBase = MIMEText(notification.text, "plain", "utf-8")
-    if files := [_build_calendar_part(render()) for render in notification.calendars]:
+    files = [
+        *(_build_calendar_part(render()) for render in notification.calendars),
+        *(_build_pdf_part(file_name, content) for file_name, content in notification.pdfs),
+    ]
+    if files:
         message = MIMEMultipart(_subparts=[message, *files])
     subject = Header(" ".join(notification.subject.split()), "utf-8", header_name="Subject")
     message["Subject"] = subject.encode()
@@ -92,6 +97,12 @@ def _build_calendar_part(content: bytes) -> MIMEText:
     part = MIMEText(content.decode(), "calendar", "utf-8")
     part.set_param("method", "CANCEL" if b"\nMETHOD:CANCEL" in content else "PUBLISH")
     part.add_header("Content-Disposition", "attachment", filename="lich-hop.ics")
+    return part
+
+
+def _build_pdf_part(name: str, content: bytes) -> MIMEApplication:
+    part = MIMEApplication(content, "pdf")
+    part.add_header("Content-Disposition", "attachment", filename=name)
     return part
 
 

@@ -13,9 +13,9 @@ from markupsafe import Markup
 from bot.channel import LARGEST_SENT, Channel, ChannelError, ChatMoved, ChatUnreachable, RateLimited
 from bot.files.store import Store
 from bot.logs import log_error, new_reference
+from bot.sending.paper_rendering import load_content
 from handlers import formatting
 from handlers.documents.archives import pack_zip
-from handlers.documents.paper_content import render_file_from_wording
 from handlers.i18n import Translator
 from handlers.screen import File
 from models.shared.refusals import Refusal
@@ -119,19 +119,14 @@ class FileSender:
     def _render_file(self, file: File) -> list[RenderedFile]:
         if file.parts:
             return self._pack_archives(file)
-        content = self._load_content(file)
+        content = load_content(file, self._store)
         return [RenderedFile(file.name, content, _is_photo(file, content), file.caption)]
-
-    def _load_content(self, file: File) -> bytes:
-        if file.wording:
-            return render_file_from_wording(file.wording, self._store.get)
-        return file.make() if file.make else self._store.get(file.stored)
 
     def _pack_archives(self, file: File) -> list[RenderedFile]:
         """Pack the parts into a ZIP, or into several if one would be too large to send."""
         packed, left = list[list[tuple[str, bytes]]](), 0
         for part in file.parts:
-            content = self._load_content(part)
+            content = load_content(part, self._store)
             if not packed or len(content) > left:
                 packed.append([])
                 left = LARGEST_SENT

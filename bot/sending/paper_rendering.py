@@ -1,4 +1,4 @@
-"""Render an issued paper once, outside any transaction, and keep its bytes."""
+"""Render papers outside any transaction; an issued one only once, keeping its bytes."""
 
 import asyncio
 from functools import partial
@@ -6,7 +6,15 @@ from functools import partial
 from bot.database import Database
 from bot.files.store import Store
 from handlers.documents.paper_content import render_file_from_wording
+from handlers.screen import File
 from models.shared.issued_papers import read_file, record_rendering
+
+
+def load_content(file: File, store: Store) -> bytes:
+    """Render a file, or read it from the store. This is slow, so call it in a worker thread."""
+    if file.wording:
+        return render_file_from_wording(file.wording, store.get)
+    return file.make() if file.make else store.get(file.stored)
 
 
 async def store_paper(database: Database, store: Store, file_id: int) -> str:

@@ -8,14 +8,19 @@ import re
 from dataclasses import replace
 from urllib.parse import unquote
 
+from markupsafe import Markup
 from sqlmodel import Session
 
 from handlers.home import zalo_view as view
 from handlers.home.home import show_home
-from handlers.route import get_route_name
+from handlers.home.papers.mailing import ask_address, can_mail
+from handlers.home.papers.substitutes import map_substitutes, say_who_has_files
+from handlers.route import get_route_name, unpack
 from handlers.routing_tables import ACTS, IDEMPOTENT_ACTS, LIGHT_ACTS, NEEDS, ROUTES
 from handlers.screen import Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
+from models.people.access import Right, has_right
+from models.people.tables import MailedPaper
 from models.shared.refusals import Refusal
 from models.voting.queries.ballot import ballot_state
 from models.voting.queries.secrecy import has_open_secret, is_open_secret, is_secret
@@ -84,9 +89,17 @@ def refer_to_page(turn: Turn, title: str, route: str, origin: str) -> Screen:
 
 
 def drop_page_buttons(turn: Turn, screen: Screen) -> Screen:
-    """Replace the documents, and the buttons that need the page, by a line on where to go."""
+    """Replace the documents, and the buttons that need the page, by what Zalo can offer.
+
+    That is a line on where to go or whom to ask, and the same paper as text or by mail.
+    """
     dropped = [button for button in screen.buttons if not is_offered(turn.session, button.to)]
-    rows = (tuple(button for button in row if button not in dropped) for row in screen.rows)
+    rows = [tuple(button for button in row if button not in dropped) for row in screen.rows]
+    substitutes = map_substitutes(turn, screen)
+    opens_page = turn.page or (turn.me.seat and has_right(turn.me.seat, Right.PREPARE))
+    if not opens_page:
+        dropped = [button for button in dropped if button.to not in substitutes]
+
     named = [button for button in dropped if button.role != "back"]
     secret = [button.to for button in named if is_secret_ballot(turn.session, button.to)]
     labels = [button.label for button in named if button.to not in secret]
@@ -94,12 +107,13 @@ def drop_page_buttons(turn: Turn, screen: Screen) -> Screen:
     is_due = has_documents or any(b.style == "primary" and b.to not in secret for b in named)
     is_question = screen.layout is not None and screen.layout.kind == "question"
     url = view.build_screen_url(turn.page, screen.route)
-    pointers = join_lines(
-        secret and view.refer_secret_ballot(turn.page, secret[0], turn.t).text,
-        (is_due or (labels and not is_question))
-        and view.point_to_page(labels, url, turn.me.seat, turn.t, is_due=is_due),
-    )
-    text = join_paragraphs(screen.text, pointers)
+    pointer = Markup() if opens_page else say_who_has_files(turn, screen, named)
+    if not pointer and (is_due or (labels and not is_question)):
+        pointer = view.point_to_page(labels, url, turn.me.seat, turn.t, is_due=is_due)
+
+    ballot = secret and view.refer_secret_ballot(turn.page, secret[0], turn.t).text
+    text = join_paragraphs(screen.text, join_lines(ballot, pointer))
+    rows.append(tuple(substitutes.values()))
     return replace(screen, text=text, rows=tuple(filter(None, rows)), files=())
 
 
@@ -112,6 +126,8 @@ def restrict_to_zalo(turn: Turn, screen: Screen, origin: str) -> Screen:
         shown = view.render_zalo_help(turn.page, turn.t, turn.person.seat)
     elif is_public and get_route_name(screen.route) not in NEEDS:
         return drop_page_buttons(turn, screen)
+    elif get_route_name(screen.route) == "sheet.downloads" and not turn.page and can_mail(turn):
+        shown = ask_address(turn, MailedPaper.SHEET, int(unpack(screen.route)[1][0]))
     else:
         title = screen.layout.title if screen.layout and is_public else ""
         shown = refer_to_page(turn, title, screen.route, origin)

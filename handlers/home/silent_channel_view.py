@@ -30,8 +30,8 @@ def describe_silence(channel: str, proof: TrafficProof, t: Translator) -> str:
 def describe_limit(limit: str, t: Translator) -> str:
     """Say that the Zalo bot's plan is nearly full or has refused a reply, and what helps."""
     remedy = t(
-        "Zalo's free plan serves %(most)s people, counting strangers who write to the bot. The "
-        "administrator can upgrade it in Zalo Bot Manager.",
+        "Zalo's free plan serves %(most)s people, counting strangers who write to the bot. Further "
+        "people can use Telegram or the page; please ask the administrator.",
         most=PLAN_PEOPLE,
     )
     return f"{t(_LIMITS[limit]).unescape()} {remedy.unescape()}"

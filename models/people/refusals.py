@@ -191,6 +191,13 @@ class TooManyCodes(Refusal):
     words = "Too many codes have been sent today. Please try again after %(until)s."
 
 
+class TooManyMails(Refusal):
+    """This person has had too many papers mailed, and must wait until `until`."""
+
+    until: datetime
+    words = "Too many papers have been mailed today. Please try again after %(until)s."
+
+
 class UnknownPushService(Refusal):
     words = "This browser's notifications are not supported. Please choose another way."
 

@@ -46,6 +46,7 @@ UNDATED = """
     inquiry-reply invitations-asked joined lot-confirm lot-drawn missing movement-ended
     movement-proposed new-way objection-answered paper-opened past-votes period-cancelled
     points-agreed practice proxy-entered proxy-removed proxy-replaced receipt reopening
+    paper-unsent
     reopening-declined replied restarted return-undone seat-changed seat-ended seat-given seat-taken
     stage:agreed stage:closed stage:published standing-notice table-changed table-corrected
     table-swapped tellers-called unit-changed unit-respelled units-changed unreachable
@@ -82,6 +83,7 @@ UNQUEUED = {
         (1, "dossier-answered", {"cluster": 1, "year": 2026, "why": WORDS, "number": ""}),
     ],
     "period": [
+        (2, "paper-unsent", {"paper": "sheet", "subject": 2}),
         (1, "criteria-offered", {"set": 3}),
         (1, "absence", {"period": 1, "since": NOON, "until": NOON, "due": NOON}),
         (1, "cross-ended proxy-replaced", {"period": 1, "sheet": 2, "unit": 2}),

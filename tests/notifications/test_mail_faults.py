@@ -1,16 +1,13 @@
 """What a mail server's refusals mean, against aiosmtpd."""
 
-import asyncio
-import contextlib
 from datetime import UTC, datetime
 
 import pytest
-from aiosmtpd.smtp import SMTP, AuthResult
+from aiosmtpd.smtp import AuthResult
 
 from bot.channel import ChatUnreachable, NotConfigured, Notification, RateLimited
 from bot.commands.status import status_lines
 from bot.disk_space import Room
-from bot.notifications.mail import Mail, MailServer
 from handlers.i18n import translator
 from models.installation_status import load_overview
 from models.people.queries.delivery_settings import is_reached
@@ -18,6 +15,7 @@ from models.people.refusals import NotAnAddress
 from models.people.rules.email_addresses import read_address
 from models.people.tables import AddressKind
 from tests.notifications.notifications_helpers import with_bells
+from tests.notifications.smtp_helpers import Handler, mailing
 from tests.reminders.reminding_helpers import until
 
 ADDRESS = "user.unknown.sender@tinh.gov.vn"
@@ -31,38 +29,6 @@ FAULTS = (
     "550 Sender verify failed: unknown user",
     "552 5.2.2 Mailbox full",
 )
-
-
-class Handler:
-    """Answers MAIL and RCPT as it is told, and keeps what it takes."""
-
-    def __init__(self, rcpt="", mail=""):
-        self.rcpt, self.mail, self.taken = rcpt, mail, []
-
-    async def handle_MAIL(self, _server, _session, envelope, address, _options):  # noqa: N802
-        envelope.mail_from = None if self.mail else address
-        return self.mail or "250 OK"
-
-    async def handle_RCPT(self, _server, _session, envelope, address, _options):  # noqa: N802
-        envelope.rcpt_tos += [] if self.rcpt else [address]
-        return self.rcpt or "250 OK"
-
-    async def handle_DATA(self, _server, _session, envelope):  # noqa: N802
-        self.taken.append(envelope.content)
-        return "250 OK"
-
-
-@contextlib.asynccontextmanager
-async def mailing(handler, security="none", user="", **options):
-    loop = asyncio.get_running_loop()
-    server = await loop.create_server(lambda: SMTP(handler, hostname="mx", **options), "127.0.0.1")
-    async with server:
-        port = server.sockets[0].getsockname()[1]
-        mail = Mail(
-            MailServer("127.0.0.1", port, "Thi đua <thidua@tinh.gov.vn>", user, "secret", security)
-        )
-        mail.pause = 0.0
-        yield mail
 
 
 @pytest.mark.parametrize(

@@ -20,7 +20,7 @@ ON_THE_PAGE = {
         record.take registration.page registration.paper report.draft report.open report.word
         results.docx results.minutes results.number results.pdf results.picture rollcall.minutes
         sheet.downloads sheet.paper sheet.picture sheetfiles.send tellers.paper transcript.file
-        voting.ballots workbook.get workbook.show
+        voting.ballots workbook.get workbook.show board.bundle chair.bundle
     """,
     "grid": "proxy.form proxy.grid workbook.grid",
     "pin": "ways.forget",

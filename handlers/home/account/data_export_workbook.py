@@ -69,6 +69,7 @@ def _list_details(dossier: PersonalData, t: Translator) -> list[tuple[str, str]]
             (t("Address for short texts"), f"{kind}: {address}")
             for kind, address in dossier.addresses
         ),
+        *((t("Address for papers"), address) for address in dossier.paper_addresses),
         *((t("Scheduled reminders"), f"{t.moment(at)}: {text}") for at, text in dossier.reminders),
         *([(t("PIN"), t("chosen; only its hash is kept"))] if dossier.has_pin else []),
         *(

@@ -66,7 +66,12 @@ def render_board(
     entries = (_list_unit(row, t, is_own=row.unit_id == own_unit_id) for row in listed.rows)
     layout = replace(_lay_out_board(state, now, t), context="", entries=tuple(entries))
     actions = lead_with_primary(
-        (*_list_period_actions(state, now, t), *_list_adjustments(state, t), *links)
+        (
+            *_list_period_actions(state, now, t),
+            *_list_adjustments(state, t),
+            *_offer_sheets(state, t),
+            *links,
+        )
     )
     rows = (*listed.turning, *actions, make_home_row(t))
     return compose(layout, rows, route=listed.route, topic=board_topic(period.period_id))
@@ -183,6 +188,14 @@ def _list_period_actions(state: Board, now: datetime, t: Translator) -> Rows:
     if period.stage is not Stage.SCORING and (state.may_read or period.stage.is_open):
         buttons.append(button(t("🏆 Score table"), "ranking.show", period.period_id, 0))
     return split_into_rows(buttons, 1)
+
+
+def _offer_sheets(state: Board, t: Translator) -> Rows:
+    if not (state.may_run and state.submitted):
+        return ()
+    return (
+        (button(t("Download all sheets"), "board.bundle", state.period.period_id, role="link"),),
+    )
 
 
 def _list_adjustments(state: Board, t: Translator) -> Rows:

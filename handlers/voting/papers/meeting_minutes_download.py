@@ -1,10 +1,11 @@
-"""A meeting's minutes as files, and the route that sends them."""
+"""A meeting's minutes as files, or their decisions as text."""
 
 from dataclasses import replace
 from datetime import date
 from functools import partial
 
 from handlers import on
+from handlers.arguments import PageNumber
 from handlers.documents.file_names import build_file_name
 from handlers.documents.paper_content import SUFFIXES, make_deferred_paper_file
 from handlers.dossier.dossier_details_view import suggest_conclusion
@@ -14,6 +15,7 @@ from handlers.scoring.score_table.ranking import find_agreed_table
 from handlers.screen import File, Screen
 from handlers.turn import Turn
 from handlers.voting.papers.later_corrections import find_closing_table
+from handlers.voting.papers.meeting_decisions_view import render_decisions
 from handlers.voting.papers.meeting_minutes_paper import build_minutes_paper as minutes_paper
 from models.dossier.queries.dossier import DossierState, dossier_state, dossiers_sent, read_details
 from models.dossier.queries.dossier_facts import list_differences
@@ -30,14 +32,39 @@ from models.year.queries.half_years import Half
 
 @on.show("rollcall.minutes", needs="file")
 def send_minutes(turn: Turn, meeting_id: int, with_annex: bool = False) -> Screen:
-    """Send the minutes: to those who keep them as they stand, to all once the meeting is closed."""
-    state = load_roll_call(turn.session, turn.me, meeting_id, turn.today)
-    if not state.has_minutes:
-        state = load_roll_as_keeper(turn, meeting_id)
+    """Send the minutes; in Zalo, which takes no files, their decisions as text."""
+    if turn.by_zalo:
+        return show_decisions(turn, meeting_id)
+
+    state = load_readable_roll(turn, meeting_id)
     screen = view.render_attendance(state, 0, turn.now, turn.t)
-    table, dates = _find_reviewed_table(turn, state), _find_correction_dates(turn, state)
-    files = make_minutes_files(turn, state, table, *dates, with_annex=with_annex, is_handout=True)
-    return screen.with_files(*files)
+    return screen.with_files(*_make_handouts(turn, state, with_annex=with_annex))
+
+
+@on.show("rollcall.decisions")
+def show_decisions(turn: Turn, meeting_id: int, page: PageNumber = 0) -> Screen:
+    """Show what a meeting has decided to whoever may read its minutes."""
+    minutes = load_minutes(turn.session, load_readable_roll(turn, meeting_id), turn.now)
+    return render_decisions(minutes, page, turn.t)
+
+
+def load_readable_roll(turn: Turn, meeting_id: int) -> Roll:
+    """Load a meeting for a reader of its minutes: their keepers, and all once it is closed."""
+    state = load_roll_call(turn.session, turn.me, meeting_id, turn.today)
+    return state if state.has_minutes else load_roll_as_keeper(turn, meeting_id)
+
+
+def make_minutes_pdf(turn: Turn, state: Roll) -> File:
+    """Return the minutes as they are handed out, as a PDF."""
+    return next(file for file in _make_handouts(turn, state) if file.name.endswith(".pdf"))
+
+
+def _make_handouts(turn: Turn, state: Roll, *, with_annex: bool = False) -> list[File]:
+    table = _find_reviewed_table(turn, state)
+    corrected_on, sent_on = _find_correction_dates(turn, state)
+    return make_minutes_files(
+        turn, state, table, corrected_on, sent_on, with_annex=with_annex, is_handout=True
+    )
 
 
 def make_minutes_files(

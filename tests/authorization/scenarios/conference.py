@@ -105,4 +105,4 @@ def play_chair(play):
     skip = head.find("chair.skip:*")
     head.press(skip.replace("chair.skip", "chair.elect"), keep=False)  # on no screen any more
     head.press(skip, "chair.show:1:close", "chair.close:*")
-    head.press("chair.papers:1", "chair.reopening:1", "chair.reopen:1")
+    head.press("chair.papers:1", "chair.bundle:1", "chair.reopening:1", "chair.reopen:1")

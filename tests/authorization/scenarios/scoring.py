@@ -144,6 +144,10 @@ def play_sheet(play):
     play.attempt("sheet.paper:2", "sheetfiles.send:2:1", case="points-public")
     play.edit(Cluster, 1, points_visible=PointsVisible.PUBLISHED)
     leader.press("sheetfiles.send:2:1", "sheetfiles.remove:2:1", "sheet.paper:2", "sheet.picture:2")
+    play.head.press("board.bundle:1")
+    leader.press("mailing.ask:sheet:2")
+    leader.type("mailing.typed:sheet:2", "an@example.org")
+    leader.press("mailing.send:sheet:2")
 
     leader.press("sheet.check:2", "sheet.submit:*", "sheet.withdraw:2")
     play.head.press("approval.choose:1:1")

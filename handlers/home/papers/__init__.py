@@ -1,0 +1,1 @@
+"""Papers for people in Zalo, whose bot cannot send files."""
