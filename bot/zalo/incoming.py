@@ -146,10 +146,14 @@ class Doorway:
     def _pass_on(
         self, session: Session, message: ZaloMessage, now: datetime
     ) -> Mapping[str, Any] | str:
-        """Return the update for the inbox, or the reply that the month's messages are spent."""
+        """Return the update for the inbox, or the reply that says why the message is not served."""
+        t = translator("vi")
         if self.quota.allows_reply(session, message.kind, now):
+            if message.is_voice:
+                reply = t("The bot cannot listen to voice messages. Please type it.")
+                return _ration_reply(session, message, reply.unescape(), f"voice {now:%F %R}", now)
             return _to_update(session, message, _identify_message(message, now), now)
-        reply = zalo_view.say_quota_spent(self._page, translator("vi"))
+        reply = zalo_view.say_quota_spent(self._page, t)
         return _ration_reply(session, message, reply, f"week {now:%G-%V}", now)
 
     def _refuse_code(

@@ -32,6 +32,7 @@ class ZaloMessage:
     """In a group it names the bot, rather than only replying to a post."""
     file_name: str = ""
     """The name of a document; a photo has none."""
+    is_voice: bool = False
 
 
 def read_json(content: bytes) -> object:

@@ -281,7 +281,14 @@ def read_event(event: object) -> ZaloMessage | None:
         read_time(get_json_path(event, "timestamp")),
     )
     return ZaloMessage(
-        AddressKind.ZALO_OA, address, number, text, sent_at, url, file_name=file_name
+        AddressKind.ZALO_OA,
+        address,
+        number,
+        text,
+        sent_at,
+        url,
+        file_name=file_name,
+        is_voice=name == "user_send_audio",
     )
 
 

@@ -413,7 +413,10 @@ def read_update(update: object, bot_name: str = "") -> ZaloMessage | None:
         read_time(get_json_path(message, "date")),
     )
     if place == "PRIVATE":
-        return ZaloMessage(AddressKind.ZALO_BOT, address, number, text, sent_at, photo)
+        is_voice = name == "message.voice.received"
+        return ZaloMessage(
+            AddressKind.ZALO_BOT, address, number, text, sent_at, photo, is_voice=is_voice
+        )
     # A name has spaces, so only a known one can be cut out whole.
     name = re.escape(bot_name) if bot_name else r"\S+"
     words, mentions = re.subn(f"@{name}", " ", text, count=1, flags=re.IGNORECASE)

@@ -117,6 +117,14 @@ async def test_a_member_is_told_how_to_send_a_link(stage, has_page):
     assert "tắt ô xem trước" not in await chat.send("Ảnh ở https://example.vn/anh")
 
 
+async def test_a_voice_message_is_asked_for_in_writing(stage):
+    (chat,) = await join_without_page(stage, "Kho bạc")
+
+    reply = await chat.deliver(chat.write() | {"event_name": "message.voice.received"})
+
+    assert reply == "Bot không nghe được tin nhắn thoại. Đồng chí gõ chữ giúp nhé."
+
+
 async def test_joining_takes_a_code_a_plain_yes_and_a_name(stage):
     chat, code = Chat(await start(stage), "lan"), stage.code_for("Kho bạc")
     seat = stage.do(lambda session: stage._mandate(session, "Kho bạc", Role.LEADER, CLUSTER))
