@@ -1,4 +1,4 @@
-"""Zalo has no buttons, so the sentences that speak of pressing one are worded anew for it."""
+"""Zalo has no buttons or files, so the sentences that speak of them are worded anew for it."""
 
 from functools import cache
 
@@ -54,6 +54,49 @@ REWORDED = {
     "The code holds for 30 minutes. This page changes as soon as it has arrived.": N_(
         "The code follows in the next message, and holds for 30 minutes."
     ),
+    # A bot takes photos, but no other files.
+    "Please type the text (at most %(limit)s characters), or send a file or a picture; "
+    "what is written under it becomes the text.": N_(
+        "Please type the text (at most %(limit)s characters), or send a photo with a caption."
+    ),
+    "Please paste the text, or send it as a Word file.": N_("Please paste the text here."),
+    "Please paste the whole new text, or send it as a Word file.": N_(
+        "Please paste the whole new text here."
+    ),
+    "Send the cluster's table for %(year)s here as it is (Word, Excel or PDF), or paste "
+    "its text. Nothing changes until it is adopted.": N_(
+        "Paste the table for %(year)s here. A Word, Excel or PDF file goes in on the page."
+    ),
+    "To use a paper of your own instead of the draft, send its file here.": N_(
+        "A paper of your own, in place of the draft, goes in on the page."
+    ),
+    "Send the photo or file here; I will ask for which item.": N_(
+        "Send the photo here; I will ask for which item."
+    ),
+    "Please send the files here: PDF, Word, Excel or pictures.": N_(
+        "Please send photos here. Other files go in on the page."
+    ),
+    "If there is an authorisation, please send it here as a file or a picture.": N_(
+        "If there is an authorisation, please send a photo of it."
+    ),
+    "Or send the agreement as a Word file.": N_("A Word file goes in on the page."),
+    "Or send the finished report as a file: Word, PDF or Excel.": N_(
+        "If the report is a file already, paste its text here."
+    ),
+    "If the whole table is wrong, send the right file here.": N_(
+        "If the whole table is wrong, the right file goes in on the page."
+    ),
+    "To add: send a file or a picture (at most 20 MB), or paste a link.": N_(
+        "To add: send a photo, or paste a link."
+    ),
+    "Please send it here, as a file or photos.": N_("Please send photos of it here."),
+    "What is the unit's total? Or send the Word or Excel table that it filled in.": N_(
+        "What is the unit's total?"
+    ),
+    "📎 No original yet: send its file or a photo here.": N_(
+        "📎 No original yet: send a photo of it here."
+    ),
+    "📎 Please send a picture or a file of the paper.": N_("📎 Please send a photo of the paper."),
 }
 """Maps a message id to the one that stands for it in Zalo."""
 

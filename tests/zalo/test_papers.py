@@ -54,7 +54,7 @@ async def hold_conference(stage):
     hall = await reach_honours(stage)
     await hall.follow("Mở bình xét 4 đề nghị")
     await hall.vote(*["yes"] * 7, "no")
-    await presses(hall.phone, "chair.close:1")
+    await presses(hall.phone, "rollcall.end:1")
     await notified(stage)
     return hall
 
@@ -86,6 +86,7 @@ async def test_without_mail_the_signed_copy_says_who_has_the_sheet(stage):
     reply = await member.send("gửi bản đã ký")
 
     assert "Cần bản in, đồng chí nhờ Cục Thuế" in reply
+    assert "Đồng chí gửi ảnh chụp vào đây" in reply
     assert "thư điện tử" not in reply
 
 
@@ -194,6 +195,7 @@ async def test_a_member_reads_the_decisions_and_has_the_minutes_mailed(stage, ma
 async def test_the_head_downloads_the_groups_papers_at_once(stage):
     head = (await hold_conference(stage)).phone
 
+    await presses(head, "chair.show:1")
     await head.tap("Tải bộ văn bản gửi nhóm")
 
     names = ZipFile(BytesIO(head.files[-1][1])).namelist()
