@@ -74,8 +74,8 @@ def _describe_failure(error: ChannelError, t: Translator) -> Markup:
     if isinstance(error, NotConfigured):
         return t("The service refuses these settings (%(why)s).", why=error.words)
     if isinstance(error, CertificateUntrusted):
-        what, fix = describe_untrusted_certificate(t)
-        what = f"{what} ({error.code})"
+        fault, fix = describe_untrusted_certificate(t)
+        what = f"{fault} ({error.code})"
         return t("The service cannot be reached: %(what)s; %(fix)s.", what=what, fix=fix)
     return t(
         "The connection failed (%(why)s). Please check what was entered, and the server's network.",

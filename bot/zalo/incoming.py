@@ -150,8 +150,8 @@ class Doorway:
         t = translator("vi")
         if self.quota.allows_reply(session, message.kind, now):
             if message.is_voice:
-                reply = t("The bot cannot listen to voice messages. Please type it.")
-                return _ration_reply(session, message, reply.unescape(), f"voice {now:%F %R}", now)
+                advice = t("The bot cannot listen to voice messages. Please type it.")
+                return _ration_reply(session, message, advice.unescape(), f"voice {now:%F %R}", now)
             return _to_update(session, message, _identify_message(message, now), now)
         reply = zalo_view.say_quota_spent(self._page, t)
         return _ration_reply(session, message, reply, f"week {now:%G-%V}", now)

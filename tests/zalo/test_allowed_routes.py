@@ -33,6 +33,7 @@ ON_THE_PAGE = {
 ONLY_DESCRIBE_FILES = {
     *(f"dossier.{verb}" for verb in ("correct", "detail", "details", "paper", "receipt", "show")),
     "honours.sending",
+    "mailing.ask",
     "report.review",
 }
 """These share their code with a download, and send nothing."""

@@ -195,8 +195,7 @@ async def test_a_member_reads_the_decisions_and_has_the_minutes_mailed(stage, ma
 async def test_the_head_downloads_the_groups_papers_at_once(stage):
     head = (await hold_conference(stage)).phone
 
-    await presses(head, "chair.show:1")
-    await head.tap("Tải bộ văn bản gửi nhóm")
+    await presses(head, "chair.bundle:1")
 
     names = ZipFile(BytesIO(head.files[-1][1])).namelist()
     assert [name.split("_")[1] for name in names] == [
