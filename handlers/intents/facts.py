@@ -16,6 +16,7 @@ from models.meetings.queries.meeting import (
     list_cluster_meetings,
     meeting_for,
 )
+from models.meetings.tables import MeetingKind
 from models.people.access import Right, has_right
 from models.people.queries.features import load_features
 from models.people.queries.members import MemberUnit, member_units
@@ -329,10 +330,15 @@ class Facts:
     @cached_property
     def coming(self) -> ListedMeeting | None:
         """Today's meeting, or else the next that has been called."""
+        return self.find_coming("")
+
+    def find_coming(self, kind: str) -> ListedMeeting | None:
+        """Return the `coming` meeting among those of a kind. A thematic one stands for any."""
         ahead = (
             meeting
             for meeting in self._meetings
             if local_date(meeting.starts_at) >= self.turn.today
+            and kind in ("", MeetingKind.THEMATIC, meeting.kind)
         )
         return min(ahead, key=lambda meeting: meeting.starts_at, default=None)
 

@@ -5,7 +5,12 @@ from dataclasses import replace
 from handlers.intents.answering.small_talk import Remark
 from handlers.intents.commands import confirmation
 from handlers.intents.commands.command import Command, CommandSlot, Verb
-from handlers.intents.commands.corrections import WRITTEN, correct_command, fill_slot
+from handlers.intents.commands.corrections import (
+    WRITTEN,
+    correct_command,
+    fill_slot,
+    names_other_meeting,
+)
 from handlers.intents.commands.free_text import EVERYBODY, MARKS_DEADLINE
 from handlers.intents.commands.slot_filling import ABOUT_DEADLINE, DEADLINE_HOURS, read_duration
 from handlers.intents.conversation_keys import COMMAND, DONE
@@ -20,6 +25,7 @@ from handlers.intents.parsing.dates_and_times import TIMES, read_moment
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.parsing.splitting import read_message
+from handlers.intents.repair_requests import find_repair
 from handlers.intents.replies import serve_requests
 from handlers.intents.reply_view import render_reply
 from handlers.intents.request import CLEAR, LONGEST, SURE, extract_meaningful_words
@@ -100,6 +106,9 @@ def serve_on_card(turn: Turn, place: TypingPlace, requests: list[Request]) -> Re
             facts, fill_slot(facts, present, CommandSlot.TEXT, turn.text)
         )
     command = first.command
+    is_move = command and command.verb is Verb.MOVE_MEETING
+    if command and is_move and names_other_meeting(facts, present, command.title):
+        return find_repair(turn, first) or serve_requests(turn, requests)
     if command and not (first.is_question or requests[1:]) and _continues(present, command):
         refuse_leftovers((), first.unused)
         return _add_to_command(facts, place, present, command)

@@ -1,5 +1,7 @@
 """Lead a head who speaks of a mistake to its repair. The words are found by rule."""
 
+from datetime import timedelta
+
 from handlers.home.recent_decisions import offer_repairs
 from handlers.intents.commands import confirmation
 from handlers.intents.commands.command import Command, Verb
@@ -16,6 +18,10 @@ from handlers.intents.request import LONGEST, extract_meaningful_words
 from handlers.screen import button
 from handlers.turn import Turn
 from handlers.year.review_deadlines import choose_review_by_month
+from models.meetings.tables import MeetingKind
+from models.year.queries.named_reviews import find_coming_review, find_meeting_step
+from models.year.queries.review_deadlines import REVIEW_OF
+from models.year.rules.steps import YearStep
 
 _DEEDS = (
     "mở|bấm|ấn|chọn|nhập|ghi|gõ|viết|gửi|nộp|bầu|chấm|cộng|khóa|chốt|thêm|xóa|hủy|mời|duyệt"
@@ -112,8 +118,13 @@ def _has_better_reading(facts: Facts, sentence: Sentence, request: Request) -> b
 
 def _propose_conference_day(facts: Facts, command: Command) -> ScreenOpening | None:
     """Take “hoãn hội nghị sang 28/12” for the planned day while no invitation has gone out."""
-    if command.verb is not Verb.MOVE_MEETING or facts.coming:
+    if command.verb is not Verb.MOVE_MEETING or facts.find_coming(command.title):
         return None
+    if step := find_meeting_step(command.title):
+        return _propose_named_day(facts, command, step)
+    if command.title == MeetingKind.SIGNING:
+        return None
+
     label = facts.turn.t("Change the day of the conference")
     if not command.at:
         return ScreenOpening(button(label, "schedule.day", facts.cluster))
@@ -121,3 +132,18 @@ def _propose_conference_day(facts: Facts, command: Command) -> ScreenOpening | N
     return ScreenOpening(
         button(label, "schedule.propose", facts.cluster, code.value, command.moment)
     )
+
+
+def _propose_named_day(facts: Facts, command: Command, step: YearStep) -> ScreenOpening | None:
+    """Lead to the calendar's new day for the meeting that she has named, whatever its month."""
+    label = facts.turn.t("Change the day of the conference")
+    planned = find_coming_review(facts.session, facts.cluster, step, facts.turn.now)
+    if not (command.at or command.days):
+        question = button(label, "calendar.move", facts.cluster, planned.year, step)
+        return None if command.place else ScreenOpening(question)
+
+    at = command.moment if command.at else planned.at + timedelta(days=command.days)
+    for code, review in REVIEW_OF.items():
+        if review.conference is step:
+            return ScreenOpening(button(label, "schedule.propose", facts.cluster, code.value, at))
+    return ScreenOpening(button(label, "calendar.sure", facts.cluster, planned.year, step, at))

@@ -128,6 +128,11 @@ class CommandKind(ABC):
     def name(self, facts: Facts) -> Markup:
         """Name the command."""
 
+    def find_lack(self, facts: Facts, command: Command) -> str:
+        """Return the first of the command's needs that is not met; empty if all are."""
+        del command
+        return next((name for name in self.needs if not facts.look_up(name)), "")
+
     def complete(self, facts: Facts, command: Command) -> Command:
         """Add the usual values, and remark on what cannot be used. Raises Refusal."""
         del facts

@@ -52,7 +52,7 @@ EVERY_UNIT = "all"
 
 def find_unmet_precondition(facts: Facts, command: Command) -> str:
     """Return the first fact that a command needs and that does not hold; empty if all do."""
-    return next((name for name in KINDS[command.verb].needs if not facts.look_up(name)), "")
+    return KINDS[command.verb].find_lack(facts, command)
 
 
 def find_command(turn: Turn) -> Command | None:

@@ -96,6 +96,8 @@ def correct_command(
 ) -> Command | None:
     """Apply “đến thứ hai thôi”, “thêm Kho bạc” or “vì …”; None if the text corrects nothing."""
     command = replace(command, remarks=())
+    if names_other_meeting(facts, command, find_meeting_kind(sentence)):
+        return None
     has_wording = command.verb in WRITTEN and CommandSlot.TEXT in slots
     if has_wording and (text := _replace_figure(command.text, sentence)):
         return replace(command, text=text)
@@ -120,6 +122,13 @@ def correct_command(
         or (_rename_meeting(command, sentence) if is_call and CommandSlot.NAME in slots else None)
         or _change_units_or_time(facts, command, sentence, slots)
     )
+
+
+def names_other_meeting(facts: Facts, command: Command, kind: str) -> bool:
+    """Say whether a kind of meeting was named which is not the one that a command moves."""
+    if command.verb is not Verb.MOVE_MEETING or kind == MeetingKind.THEMATIC:
+        return False
+    return facts.find_coming(kind) != facts.find_coming(command.title)
 
 
 def _change_hours(command: Command, sentence: Sentence) -> Command | None:

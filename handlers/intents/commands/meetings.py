@@ -116,7 +116,7 @@ class CallMeeting(CommandKind):
 
 
 class _OfMeeting(CommandKind):
-    """A command about the coming meeting, as it was when the confirmation was first shown."""
+    """A command about the named or else the coming meeting, as it was when it was first shown."""
 
     def complete(self, facts: Facts, command: Command) -> Command:
         if command.subject:
@@ -133,9 +133,18 @@ class _OfMeeting(CommandKind):
 
 
 class MoveMeeting(_OfMeeting):
-    """The head changes the time or the place of the coming meeting."""
+    """The head changes the time or the place of a called meeting."""
 
-    needs, optional = ("run", "ahead"), (CommandSlot.AT, CommandSlot.PLACE)
+    needs = ("run",)
+    optional = (CommandSlot.AT, CommandSlot.PLACE)
+
+    def find_lack(self, facts: Facts, command: Command) -> str:
+        if lack := super().find_lack(facts, command):
+            return lack
+        named = facts.find_coming(command.title)
+        if named is None and facts.coming:
+            return "named_meeting"
+        return "" if named and named.starts_at > facts.turn.now else "ahead"
 
     def name(self, facts: Facts) -> Markup:
         return facts.turn.t("Change it and tell the units")

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable
 from dataclasses import replace
-from datetime import date, time
+from datetime import date, datetime, time
 from functools import partial
 from itertools import chain
 
@@ -30,12 +30,14 @@ from handlers.intents.parsing.names import STRANGER
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import THEM
 from handlers.intents.rulebook.subjects import find_item_subject
+from models.meetings.queries.meeting import meeting_for
 from models.meetings.rules import choose_start
 from models.shared.dates import local_date, to_local_time
 from models.shared.leftovers import find_leftovers, list_second_thoughts
 from models.shared.refusals import Refusal
 from models.shared.text import fold_text
 from models.shared.time_parsing import Hour
+from models.year.queries.named_reviews import find_coming_review, find_meeting_step
 
 DEADLINE_HOURS = {"sang": time(11, 30), "trua": time(12), "chieu": time(17)}
 ABOUT_DEADLINE = (
@@ -61,6 +63,13 @@ _USUAL_MANNER = (
 )
 """Any other word there asks for a vote that the preview does not give: “giơ tay”."""
 _NOON, _DAY_MINUTES = 12, 24 * 60
+_ABOUT_CALLED_MEETING = (
+    Verb.MOVE_MEETING,
+    Verb.REMIND_INVITED,
+    Verb.ATTEND,
+    Verb.SUBSTITUTE,
+    Verb.EXCUSE,
+)
 
 Reader = Callable[[Facts, Wording, LastQuestion], Command | None]
 
@@ -75,7 +84,19 @@ def read_command(
     if (command := _READERS[intent](facts, wording, last)) is None:
         return None, []
     command = replace(command, cluster=facts.cluster, stamp=facts.turn.draft_id, intent=intent)
+    if command.verb in _ABOUT_CALLED_MEETING:
+        command = _fill_named_meeting(facts, command, wording.frame)
     return command, _list_leftovers(facts, command, wording.frame)
+
+
+def _fill_named_meeting(facts: Facts, command: Command, frame: Sentence) -> Command:
+    """Tie a command to the called meeting that it names, if another one comes before that."""
+    is_move = command.verb is Verb.MOVE_MEETING
+    named = facts.find_coming(command.title if is_move else free_text.find_meeting_kind(frame))
+    if named is None or named == facts.coming:
+        return command
+    meeting = meeting_for(facts.session, facts.turn.me, named.meeting_id)
+    return replace(command, subject=meeting.id, version=meeting.version)
 
 
 def _list_leftovers(facts: Facts, command: Command, frame: Sentence) -> list[str]:
@@ -99,7 +120,8 @@ def _list_leftovers(facts: Facts, command: Command, frame: Sentence) -> list[str
 def _list_unused_times(facts: Facts, command: Command, frame: Sentence) -> list[str]:
     if command.verb in (Verb.ATTEND, Verb.SUBSTITUTE, Verb.EXCUSE):
         named = fill_time(facts, command, frame.drop(HOUR))
-        day = facts.coming and local_date(facts.coming.starts_at)
+        meeting = facts.find_coming(free_text.find_meeting_kind(frame)) or facts.coming
+        day = meeting and local_date(meeting.starts_at)
         return frame.list_typed(DAY) if named.at and local_date(named.moment) != day else []
     if command.at or command.days or command.minutes:
         hours = frame.list_typed(HOUR)[2 if command.minutes else 1 :]  # “từ 8h đến 11h”
@@ -142,8 +164,8 @@ def fill_time(facts: Facts, command: Command, sentence: Sentence) -> Command:
         hours = dict(_MEETING_HOURS)
         if command.at:
             hours[""] = to_local_time(command.moment).time()
-        elif command.verb is Verb.MOVE_MEETING and facts.coming:
-            hours[""] = to_local_time(facts.coming.starts_at).time()
+        elif start := _find_start_to_move(facts, command):
+            hours[""] = to_local_time(start).time()
         if [fold_text(typed) for typed in sentence.list_typed(DAY)] == ["hom nay"]:
             start = choose_start(facts.turn.today, facts.turn.now, hours[""])
             hours[""] = to_local_time(start).time()
@@ -164,8 +186,19 @@ def _find_present_day(facts: Facts, command: Command) -> date | None:
     """Return the day to which an hour alone refers."""
     if command.at:
         return local_date(command.moment)
-    is_moved = command.verb is Verb.MOVE_MEETING
-    return local_date(facts.coming.starts_at) if is_moved and facts.coming else None
+    start = _find_start_to_move(facts, command)
+    return local_date(start) if start else None
+
+
+def _find_start_to_move(facts: Facts, command: Command) -> datetime | None:
+    """Return when the meeting that a command moves begins, by its invitation or the calendar."""
+    if command.verb is not Verb.MOVE_MEETING:
+        return None
+    if called := facts.find_coming(command.title):
+        return called.starts_at
+    if step := find_meeting_step(command.title):
+        return find_coming_review(facts.session, facts.cluster, step, facts.turn.now).at
+    return None
 
 
 def _read_with_reason(facts: Facts, verb: Verb, wording: Wording, last: LastQuestion) -> Command:

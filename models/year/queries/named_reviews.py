@@ -20,6 +20,11 @@ class ReviewDate:
     """Nobody has chosen the date for that year."""
 
 
+def find_meeting_step(kind: str) -> YearStep | None:
+    """Return the step of the calendar that a kind of meeting is; None if it is none."""
+    return next((step for step, other in MEETING_OF.items() if other == kind), None)
+
+
 def load_review_date(
     session: Session, cluster_id: int, year: int, step: YearStep, now: datetime
 ) -> ReviewDate:

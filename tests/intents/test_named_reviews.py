@@ -1,0 +1,80 @@
+"""A review that an order names is the one that is meant, whichever meeting comes first."""
+
+import pytest
+
+from models.meetings.tables import Meeting
+from models.shared.dates import to_local_time
+from models.year.queries.named_reviews import load_review_date
+from models.year.rules.steps import YearStep
+
+MID_YEAR = "mời họp sơ kết 8h ngày 20/11 tại hội trường A"
+YEAR_END = "mời họp tổng kết 14h ngày 18/12 tại hội trường A"
+
+
+async def call_meetings(stage, *orders):
+    head = await stage.head()
+    for order in orders:
+        await head.send(order)
+        await head.tap("Gửi giấy mời")
+    return head
+
+
+def list_starts(stage):
+    return [f"{to_local_time(row.starts_at):%d/%m %H}" for row in stage.rows(Meeting)]
+
+
+@pytest.mark.parametrize(
+    ("orders", "starts"),
+    [
+        (["lùi hội nghị tổng kết sang 28/12"], ["20/11 08", "28/12 14"]),
+        (["lùi hội nghị tổng kết sang 15h"], ["20/11 08", "18/12 15"]),
+        (["lùi hội nghị sang 23/11"], ["23/11 08", "18/12 14"]),
+        (["lùi họp sang 28/12", "à nhầm, lùi họp tổng kết sang 28/12"], ["20/11 08", "28/12 14"]),
+    ],
+)
+async def test_the_named_one_of_two_called_conferences_is_moved(stage, orders, starts):
+    head = await call_meetings(stage, MID_YEAR, YEAR_END)
+
+    for order in orders:
+        await head.send(order)
+    await head.tap(head.buttons[0])
+
+    assert list_starts(stage) == starts
+
+
+@pytest.mark.parametrize(
+    ("orders", "day"),
+    [
+        (["lùi hội nghị tổng kết sang 28/12"], "28/12"),
+        (["lùi hội nghị tổng kết 1 tuần"], "22/01"),
+        (["lùi họp sang 23/11", "lùi hội nghị tổng kết sang 28/12"], "28/12"),
+    ],
+)
+async def test_a_conference_without_invitations_is_moved_in_the_calendar(stage, orders, day):
+    head = await call_meetings(stage, MID_YEAR)
+
+    for order in orders:
+        await head.send(order)
+    await head.tap("Dùng các thời hạn này")
+
+    now = stage.clock()
+    review = stage.do(lambda session: load_review_date(session, 1, 2026, YearStep.YEAR_REVIEW, now))
+    assert f"{to_local_time(review.at):%d/%m}" == day
+    assert list_starts(stage) == ["20/11 08"]
+
+
+async def test_the_place_of_a_conference_without_invitations_is_given_to_no_other(stage):
+    head = await call_meetings(stage, MID_YEAR)
+
+    await head.send("đổi địa điểm hội nghị tổng kết sang hội trường B")
+
+    assert "Cuộc họp đó chưa gửi giấy mời." in head.card
+
+
+async def test_a_unit_answers_the_invitation_that_it_names(stage):
+    member = await stage.joins("Kho bạc")
+    await call_meetings(stage, MID_YEAR, YEAR_END)
+
+    await member.send("tôi sẽ dự hội nghị tổng kết")
+
+    assert "14:00 thứ Sáu 18/12" in member.card
