@@ -8,6 +8,7 @@ from collections import defaultdict
 
 from sqlmodel import Session
 
+from handlers import advertised
 from handlers.intents.classifier.models import classify, find_joint
 from handlers.intents.definitions import load_intents, load_matcher
 from handlers.intents.parsing.dates_and_times import mark_times
@@ -30,6 +31,11 @@ _BY_INTENT = {
     "turnout": GroupQuestion.VOTES,
     "vote": GroupQuestion.CHOICE,
     "quick_vote": GroupQuestion.NEW_VOTE,
+}
+_BY_COMMAND = {
+    advertised.VOTE: GroupQuestion.NEW_VOTE,
+    advertised.RESULTS: GroupQuestion.RESULTS,
+    advertised.HELP: GroupQuestion.HELP,
 }
 _PRIVATE = (GroupQuestion.PERSONAL, GroupQuestion.NEW_VOTE, GroupQuestion.UNKNOWN)
 _LONGEST_CHOICE = 8
@@ -69,9 +75,12 @@ def read_request(text: str) -> GroupQuestion | None:
 def _read_command(text: str) -> GroupQuestion:
     """Classify a command by its name. Its further words can only show that it opens a vote."""
     name = fold_text(text.split(maxsplit=1)[0][1:]).replace("_", "")
+    if command := advertised.find_advertised(name):
+        return _BY_COMMAND.get(command, GroupQuestion.PERSONAL)
+
     words = " ".join(load_matcher().separate_words(name))
     question = _classify_sentence(Sentence.read(words), SURE)
-    # /bieuquyet opens a vote, or else the ballot.
+    # A name such as /bophieu opens a vote, or else the ballot.
     if question is GroupQuestion.CHOICE or read_request(text.lstrip("/")) is GroupQuestion.NEW_VOTE:
         return GroupQuestion.NEW_VOTE
     return GroupQuestion.PERSONAL if question is GroupQuestion.UNKNOWN else question

@@ -11,6 +11,7 @@ from bot.sending.screen_json import restore_buttons
 from bot.turns.drafts import Drafts
 from bot.turns.events import Event, FileRef
 from bot.turns.outcome import DownloadNeeded
+from handlers.advertised import find_advertised
 from handlers.home import home
 from handlers.home.groups import telegram_group
 from handlers.intents.conversation import interpret_text, is_text_doubtful
@@ -24,7 +25,7 @@ from handlers.intents.fields.unconfirmed_text import (
 )
 from handlers.intents.replies import ScreenOpening
 from handlers.intents.reply_view import render_reply
-from handlers.intents.slash_commands import serve_unknown_command
+from handlers.intents.slash_commands import serve_command_as_request
 from handlers.intents.typed_confirmations import TypedPress
 from handlers.intents.unchanged_screens import explain_unchanged_screen, explain_unread_text
 from handlers.route import get_route_name, unpack
@@ -87,7 +88,7 @@ def handle_event(turn: Turn, event: Event, card: Card) -> HandlerResult:
     """Call the event's handler. Raises Refusal, or DownloadNeeded for a file not yet here."""
     if event.kind == "text" and (result := _handle_typed_request(turn, event, card)):
         return result
-    if event.kind == "command" and (result := _handle_unknown_command(turn, event, card)):
+    if event.kind == "command" and (result := _handle_command_as_request(turn, event, card)):
         return result
     turn = hide_conversation(turn, {"tap": event.text, "text": card.asks}.get(event.kind, ""))
     drafts = Drafts(strip_return_route(turn), card, event.text if event.kind == "tap" else "")
@@ -146,8 +147,14 @@ def _handle_command(turn: Turn, event: Event) -> HandlerResult:
     if not event.private:
         status = telegram_group.show_group_status(turn)
         return HandlerResult(replace(status, thread=event.thread), below=True)
-    handler = COMMANDS.get(event.command, COMMANDS["start"])  # a stranger can only join
-    return HandlerResult(handler(replace(turn, text=event.text)), below=True)
+    name = event.command if _has_handler(event) else "start"  # a stranger or a code can only join
+    return HandlerResult(COMMANDS[name](replace(turn, text=event.text)), below=True)
+
+
+def _has_handler(event: Event) -> bool:
+    """Say whether a handler takes the whole command, with any words that follow its name."""
+    command = find_advertised(event.command)
+    return event.command in COMMANDS and not (command and command.request and event.text)
 
 
 def _handle_typed_request(turn: Turn, event: Event, card: Card) -> HandlerResult | None:
@@ -176,16 +183,16 @@ def _handle_typed_request(turn: Turn, event: Event, card: Card) -> HandlerResult
     return replace(result, screen=explain_unchanged_screen(typed, place, result.screen))
 
 
-def _handle_unknown_command(turn: Turn, event: Event, card: Card) -> HandlerResult | None:
+def _handle_command_as_request(turn: Turn, event: Event, card: Card) -> HandlerResult | None:
     """Serve a member's private command as a typed request; None if it has a handler or a code."""
     is_member = turn.person is not None and turn.person.everywhere
-    if not (event.private and is_member) or event.command in COMMANDS:
+    if not (event.private and is_member) or _has_handler(event):
         return None
     if home.looks_like_invitation_code(event.text):
         return None
     text = "" if is_encrypted(_get_screen(event, card)) else event.text  # it may be the choice
     place = _describe_place(turn, event, card)
-    reply = serve_unknown_command(replace(turn, text=text), event.command, place)
+    reply = serve_command_as_request(replace(turn, text=text), event.command, place)
     return _serve_reply(turn, event, card, reply)
 
 

@@ -2,26 +2,21 @@
 
 from markupsafe import Markup
 
+from handlers import advertised
 from handlers.i18n import Translator
 from handlers.layout import Details, Layout
 from handlers.navigation import make_home_row
 from handlers.route import GUIDES_PATH
 from handlers.screen import Button, Screen, compose, join_lines, join_paragraphs, to_plain_text
-from models.people.access import Seat
+from models.people.access import Right, Seat, has_right
 from models.people.tables import Office
 
 
 def list_commands(t: Translator) -> list[tuple[str, str]]:
     """Return the name and description of each command."""
     return [
-        ("tucham", t("Score and submit the unit's sheet").unescape()),
-        ("bieuquyet", t("Open a vote, or cast yours").unescape()),
-        ("nhacviec", t("Deadlines and reminders").unescape()),
-        ("ketqua", t("Results of the votes").unescape()),
-        ("start", t("What is to be done now").unescape()),
-        ("tasks", t("All that the unit has to do").unescape()),
-        ("settings", t("Language, notices, cluster at hand").unescape()),
-        ("help", t("How to use the bot").unescape()),
+        (t.pick(command.vi, command.en), t(command.description).unescape())
+        for command in advertised.ADVERTISED
     ]
 
 
@@ -29,16 +24,38 @@ def explain_main_jobs(seat: Seat | None, t: Translator) -> Markup:
     """Return a line each on scoring, voting and reminders; nothing for somebody without a seat."""
     if seat is None:
         return Markup()
-    is_head = Office.HEAD in seat.offices
-    return join_lines(
-        t("<b>Self-scoring:</b> send /tucham to score, and /nop to submit."),
-        t("<b>Votes:</b> send /bieuquyet with your question, and /ketqua for the result.")
-        if is_head
-        else t("<b>Votes:</b> answer when the bot asks, and send /ketqua for the result."),
-        t("<b>Reminders</b> go out before each deadline. Send /nhacviec to remind the units now.")
-        if is_head
-        else t("<b>Reminders</b> come before each deadline. Send /nhacviec to see what is due."),
+
+    scoring = t(
+        "<b>Self-scoring:</b> send %(score)s to score, and %(submit)s to submit.",
+        score=advertised.SCORE.spell(t),
+        submit=advertised.SUBMIT.spell(t),
     )
+    results = advertised.RESULTS.spell(t)
+    if Office.HEAD in seat.offices:
+        voting = t(
+            "<b>Votes:</b> send %(vote)s with your question, and %(results)s for the result.",
+            vote=advertised.VOTE.spell(t),
+            results=results,
+        )
+    else:
+        voting = t(
+            "<b>Votes:</b> answer when the bot asks, and send %(results)s for the result.",
+            results=results,
+        )
+
+    remind = advertised.REMIND.spell(t)
+    if has_right(seat, Right.REMIND):
+        reminding = t(
+            "<b>Reminders</b> go out before each deadline. Send %(remind)s to remind the units "
+            "now.",
+            remind=remind,
+        )
+    else:
+        reminding = t(
+            "<b>Reminders</b> come before each deadline. Send %(remind)s to see what is due.",
+            remind=remind,
+        )
+    return join_lines(scoring, voting, reminding)
 
 
 def list_guides(seat: Seat | None, t: Translator) -> list[tuple[Markup, str]]:

@@ -61,7 +61,8 @@ class ScreenOpening(NamedTuple):
         return bool(self.is_guess and is_form)
 
 
-def _render_route(turn: Turn, route: str) -> Screen:
+def render_route(turn: Turn, route: str) -> Screen:
+    """Draw the screen of a route that only shows, without the input that the card holds."""
     name, args = unpack(route)
     return on.ROUTES[name](replace(turn, args=args, kept={}))
 
@@ -125,7 +126,7 @@ def pass_on_dictated(turn: Turn, link: Button, text: str) -> Screen | None:
     """Give “giải trình mục I.2.2: …” to that item's field, which shows it as a draft."""
     if not text:
         return None
-    screen = _render_route(turn, link.to)
+    screen = render_route(turn, link.to)
     dictation = replace(turn, text=text, kept={})
     if not (screen.asks and is_readable(dictation, screen.asks)):
         return None
@@ -157,7 +158,7 @@ def compose_reply(turn: Turn, request: Request) -> tuple[Markup, list[Button]]:
     if not request.is_answered:
         sentence = join_lines(point_to_screen(turn, offers[0]), _mention_unused(turn, request))
         return sentence, offers[:1]
-    answer = _render_route(turn, offers[0].to)
+    answer = render_route(turn, offers[0].to)
     return answer.text, [link for row in answer.rows for link in row if link.role != "back"]
 
 

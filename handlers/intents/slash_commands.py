@@ -1,7 +1,8 @@
-"""Read a `/command` that has no handler as a typed request."""
+"""Read an unknown `/command`, or the words after a main one, as a typed request."""
 
 from dataclasses import replace
 
+from handlers import advertised, on
 from handlers.intents.current_screen import Reply, TypingPlace, handle_control_word
 from handlers.intents.definitions import load_matcher
 from handlers.intents.facts import Facts
@@ -13,11 +14,17 @@ from handlers.intents.replies import serve_requests
 from handlers.turn import Turn
 from models.shared.text import fold_text
 
-_REMIND = ("remind", "nhac", "nhac viec", "nhac nho", "nhac toi", "remind me")
 
-
-def serve_unknown_command(turn: Turn, name: str, place: TypingPlace) -> Reply:
+def serve_command_as_request(turn: Turn, name: str, place: TypingPlace) -> Reply:
     """Serve a command's name and the text after it. Neither ever answers an open question."""
+    command = advertised.find_advertised(name)
+    if command and not turn.text:
+        return on.COMMANDS[command.vi](turn)
+    if command is advertised.REMIND:
+        return _schedule_reminder(turn, place) or _serve_words(turn, _word_reminding(Facts(turn)))
+    if command and command.request:
+        return _serve_words(turn, command.request)
+
     words = load_matcher().separate_words(fold_text(name).replace("_", ""))
     facts = Facts(turn)
     if name == "huy" and place.route == "home.show" and facts.cluster and facts.votes:
@@ -25,9 +32,12 @@ def serve_unknown_command(turn: Turn, name: str, place: TypingPlace) -> Reply:
     control = grammar.match_control_phrase(words)
     if control and not turn.text and (obeyed := handle_control_word(turn, place, control)):
         return obeyed
-    if " ".join(words) in _REMIND and turn.text and (reply := _schedule_reminder(turn, place)):
-        return reply
-    request = _spell_out(facts, " ".join(words))
+    if words == ("chot",) and not turn.text and facts.cluster and facts.votes:
+        words = ("kiểm", "phiếu")
+    return _serve_words(turn, " ".join(words))
+
+
+def _serve_words(turn: Turn, request: str) -> Reply:
     turn = replace(turn, text=f"{request} {turn.text}".strip(), kept={})
     return serve_requests(turn, read_message(turn, turn.text, LastQuestion()))
 
@@ -44,17 +54,8 @@ def _schedule_reminder(turn: Turn, place: TypingPlace) -> Reply | None:
     return None
 
 
-def _spell_out(facts: Facts, words: str) -> str:
-    """Return what this person means by a command that is too short to be clear as a request."""
-    if not facts.cluster:
-        return words
-    match words:
-        case _ if words in _REMIND:
-            if not facts.look_up("remind"):
-                return "việc cần làm"
-            return "nhắc các đơn vị bỏ phiếu" if facts.votes else "nhắc các đơn vị"
-        case "chot" if facts.votes and not facts.turn.text:
-            words = "kiểm phiếu"
-        case "result" | "results" | "ket qua" if not facts.turn.text:
-            return "kết quả biểu quyết" if facts.voted else "bảng xếp hạng"
-    return words
+def _word_reminding(facts: Facts) -> str:
+    """Return what this person means by `/remind` before words that name no time."""
+    if not facts.look_up("remind"):
+        return "việc cần làm"
+    return "nhắc các đơn vị bỏ phiếu" if facts.votes else advertised.REMIND.request

@@ -29,6 +29,7 @@ _TABLES = {
     "text": on.ANSWERS,
     "form": on.FORMS,
     "file": on.FILES,
+    "command": on.COMMANDS,
 }
 _BALLOTS_AND_CELLS = {
     *("ballot.tap", "ballot.cast", "ballot.said"),

@@ -11,7 +11,7 @@ from handlers import routing_tables
 from handlers.screen import File
 from tests.authorization.cast import ACCOUNTS
 
-WRITING = ("ACTS", "IDEMPOTENT_ACTS", "ANSWERS", "FORMS", "FILES")
+WRITING = ("ACTS", "IDEMPOTENT_ACTS", "ANSWERS", "FORMS", "FILES", "COMMANDS")
 
 
 @dataclass(frozen=True)

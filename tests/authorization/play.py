@@ -84,7 +84,11 @@ class Player:
         self.play.step(self, "FILES", self.find(payload), {"upload": upload}, **options)
 
     def start(self, code):
-        self.play.step(self, "COMMANDS", "start", {"text": code})
+        with self.play.preparing():
+            self.command("start", code)
+
+    def command(self, name, text="", **options):
+        self.play.step(self, "COMMANDS", name, {"text": text}, **options)
 
     def list_buttons(self):
         shown = self.card.secret_version[1] if self.card.secret_version else self.card

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from handlers import on
+from handlers import advertised, on
 from handlers.arguments import PageNumber
 from handlers.field_kinds import OwnValue, is_name
 from handlers.home.account import settings_view as view
@@ -19,7 +19,7 @@ from models.shared.dates import ZONE as HOME_ZONE
 
 
 @on.show("settings.show")
-@on.slash_command("settings")
+@on.slash_command(*advertised.SETTINGS.names)
 def show_settings(turn: Turn) -> Screen:
     """Show the person's settings."""
     quiet = load_quiet_hours(turn.session, turn.me.person_id)

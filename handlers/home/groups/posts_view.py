@@ -4,6 +4,7 @@ from datetime import datetime
 
 from markupsafe import Markup
 
+from handlers import advertised
 from handlers.formatting import bold, period_name
 from handlers.i18n import Translator
 from handlers.reminders.public_duties_view import NAMES_ROOM, format_link
@@ -104,7 +105,11 @@ def refer_personal_matter(page: str, t: Translator) -> Markup:
 def explain_questions(page: str, t: Translator, *, is_telegram: bool) -> Markup:
     """Say what can be asked in the group. Telegram delivers a mention only to a group's admin."""
     return join_lines(
-        t("To open a vote, the head writes /bieuquyet and the question. /ketqua shows results."),
+        t(
+            "To open a vote, the head writes %(vote)s and the question. %(results)s shows results.",
+            vote=advertised.VOTE.spell(t),
+            results=advertised.RESULTS.spell(t),
+        ),
         t("To ask, reply to one of the bot's messages, or send /hannop.")
         if is_telegram
         else t("To ask about deadlines or meetings, type @ and choose the bot."),

@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from handlers import on
+from handlers import advertised, on
 from handlers.documents.stored_editions import in_cluster_language
 from handlers.field_kinds import OwnDraft
 from handlers.route import encode_moment
@@ -41,7 +41,7 @@ from models.voting.rules.quick_vote import (
 from models.year.rules.steps import review_year
 
 
-@on.slash_command("bieuquyet", "binhchon", "poll", "vote")
+@on.slash_command(*advertised.VOTE.names)
 def begin_quick_vote(turn: Turn) -> Screen:
     """Preview the question behind `/bieuquyet`; without one, show a waiting ballot or ask."""
     cluster_id, turn = turn.seat.cluster_id, replace(turn, kept={})

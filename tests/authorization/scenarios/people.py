@@ -1,15 +1,19 @@
 """Personal settings, seats and reminders."""
 
 from dataclasses import replace
+from functools import partial
 from random import SystemRandom
 
+from bot.turns.events import Event
+from bot.turns.routing import handle_event
 from handlers.intents.conversation_keys import REMINDER
+from handlers.routing_tables import COMMANDS
 from models.people.actions import mandates
 from models.people.actions.channels import notification_addresses
 from models.people.actions.signing_in import devices, logins, pins
 from models.people.queries.members import unit_names
 from models.people.tables import AddressKind, Invitation, NotificationAddress, PushSubscription
-from models.shared.messaging_tables import ZaloGroup
+from models.shared.messaging_tables import Card, ZaloGroup
 from tests.authorization.cast import ROLES
 from tests.authorization.scenarios.scoring import open_period
 
@@ -106,6 +110,21 @@ def play_inquiry(play):
     play.head.press("ask.command:extend", "ask.fill:units:4")
     play.head.type("ask.slot:at", "thêm 3 ngày")
     play.head.press("ask.run:*")
+
+
+def play_commands(play):
+    open_period(play)
+    for name in COMMANDS:
+        play.head.command(name, keep=False)
+    for case, text in {"own": "9h mai xin chữ ký", "units": "9h mai các đơn vị mang dấu"}.items():
+        play.tried.add(("COMMANDS", f"remind/{case}"))
+        play.compare(f"remind/{case}", partial(_send_remind, text))
+
+
+def _send_remind(text, turn):
+    """Send `/remind` with words, which take the way of a typed request."""
+    event = Event("command", turn.chat_id, private=True, command="remind", text=text)
+    return handle_event(turn, event, Card(chat_id=turn.chat_id)).screen
 
 
 def play_reminders(play):

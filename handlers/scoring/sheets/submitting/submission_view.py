@@ -245,7 +245,10 @@ def render_checklist(
             not status.replaces and format_deadline(status.due_at, now, t),
         ),
     )
-    steps = _offer_approval(view, leader, t) if leader else _offer_submission(view, t)
+    if leader and view.totals.answered:
+        steps = _offer_approval(view, leader, t)
+    else:
+        steps = _offer_submission(view, t)
     review = make_secondary_button(t("Review the whole sheet"), "sheet.parts", status.sheet_id)
     return compose(
         layout,
@@ -324,6 +327,8 @@ def _offer_submission(view: SheetView, t: Translator) -> Rows:
     if missing:
         label = t("▶️ Complete %(code)s", code=missing[0].item.code)
         fill = button(label, "sheet.item", sheet_id, missing[0].number, style="primary")
+        if not view.totals.answered:  # an empty sheet is refused
+            return ((fill,),)
         return (fill,), (button(t("📤 Submit all the same"), "sheet.submit", sheet_id, shown),)
     label = t("📤 Submit %(points)s points", points=t.points(view.points))
     return ((button(label, "sheet.submit", sheet_id, shown, style="primary"),),)

@@ -1,0 +1,83 @@
+"""The commands for the main jobs. Each only shows a screen, and none asks the classifier."""
+
+from dataclasses import replace
+
+from handlers import advertised, on
+from handlers.home.home import show_home
+from handlers.intents.answering.stage_answers import describe_stage
+from handlers.intents.commands import confirmation
+from handlers.intents.commands.command import Command, Verb
+from handlers.intents.facts import Facts
+from handlers.intents.replies import render_route
+from handlers.intents.reply_view import render_reply
+from handlers.route import pack
+from handlers.screen import Screen, join_lines
+from handlers.turn import Turn
+from models.reminders.queries import own_duties
+from models.shared.duties import DutyKind
+
+
+@on.slash_command(*advertised.SCORE.names)
+def open_own_sheet(turn: Turn) -> Screen:
+    """Serve `/tucham` and CHẤM. In Zalo the sheet's overview would only cost a message."""
+    return _show_own_sheet(turn, "sheet.next" if turn.by_zalo else "sheet.show")
+
+
+@on.slash_command(*advertised.SUBMIT.names)
+def check_own_sheet(turn: Turn) -> Screen:
+    """Serve `/nop` and NỘP: read the sheet back before it is submitted, or show its receipt."""
+    return _show_own_sheet(turn, "sheet.check")
+
+
+def _show_own_sheet(turn: Turn, route: str) -> Screen:
+    if not _is_in_cluster(turn):
+        return show_home(turn)
+    facts = Facts(turn)
+    if sheet_id := _choose_sheet(facts):
+        return render_route(turn, pack(route, sheet_id))
+    sentence = join_lines(turn.t("You have no sheet to score just now."), describe_stage(facts))
+    return render_reply(sentence, [], turn.t, route="ask.offer")
+
+
+def _choose_sheet(facts: Facts) -> int | None:
+    """Return the unit's latest sheet; once that is closed, another one that the unit still owes."""
+    if facts.status and facts.status.editable:
+        return facts.sheet
+    for duty in own_duties(facts.session, facts.turn.me, facts.turn.now):
+        if duty.kind is DutyKind.SHEET and duty.unit_id == facts.unit:
+            return duty.ref
+    return facts.sheet
+
+
+@on.slash_command(*advertised.RESULTS.names)
+def show_latest_results(turn: Turn) -> Screen:
+    """Serve `/ketqua`: the results of the latest votes, or the ranking if there was no vote."""
+    if not _is_in_cluster(turn):
+        return show_home(turn)
+    facts = Facts(turn)
+    target = facts.find_target("vote_results") or facts.find_target("ranking")
+    return render_route(turn, facts.make_button(target).to) if target else show_home(turn)
+
+
+@on.slash_command(*advertised.REMIND.names)
+def propose_reminding(turn: Turn) -> Screen:
+    """Serve `/nhacviec`: an office is asked whether to remind the units; others see what is due."""
+    if not _is_in_cluster(turn):
+        return show_home(turn)
+    facts = Facts(turn)
+    if not facts.look_up("remind"):
+        return render_route(turn, "reminders.mine")
+
+    command = Command(Verb.REMIND, facts.cluster, stamp=turn.draft_id, intent="remind")
+    if any(vote.waiting for vote in facts.votes):
+        command = replace(command, verb=Verb.REMIND_VOTERS, intent="remind_voters")
+    elif facts.running and facts.owing:
+        command = replace(command, units=tuple(facts.owing))
+    else:
+        return render_route(turn, pack("reminders.plan", facts.cluster))
+    return confirmation.render_command(facts, command)
+
+
+def _is_in_cluster(turn: Turn) -> bool:
+    """Say whether the writer has a seat at hand. Home asks a stranger to join."""
+    return bool(turn.person and turn.person.seat and not turn.person.body)
