@@ -7,8 +7,8 @@ from typing import Any
 from handlers import on
 from handlers.correction_preview import Correction, preview_correction
 from handlers.home.home import show_home
-from handlers.layout import Layout, warn
-from handlers.navigation import make_home_row
+from handlers.layout import Layout
+from handlers.navigation import make_back_row, make_home_row
 from handlers.people.consent_summary import describe_cause, describe_restart
 from handlers.route import pack
 from handlers.screen import Screen, button, compose, join_paragraphs
@@ -17,20 +17,24 @@ from models.people import access
 from models.shared.topic_names import cluster_topic
 from models.voting.actions.units.trial_reset import restart_cluster
 from models.voting.queries.units.trial_reset import load_trial
+from models.voting.refusals import TrialIsVoting
 
 
 @on.show("trial.ask")
 def preview_restart(turn: Turn, cluster_id: int) -> Screen:
     """Show what starting again archives and keeps, and who has to agree."""
     t, trial = turn.t, load_trial(turn.session, turn.me, cluster_id, turn.now)
-    open_vote = trial.open_session_id and warn(
-        t("A vote is still open."), t("View"), pack("agenda.show", trial.open_session_id)
-    )
+    if trial.open_session_id:
+        layout = Layout(t("Start again after a trial"), body=TrialIsVoting().said(t))
+        to_vote = button(t("View"), "agenda.show", trial.open_session_id, style="primary")
+        rows = ((to_vote,), make_back_row(t, "repairs.list", cluster_id))
+        route = pack("trial.ask", cluster_id)
+        return compose(layout, rows, route=route, topic=cluster_topic(cluster_id))
+
     correction = Correction(
         access.seat_in(turn.me, cluster_id).cluster_name,
         t("Start again after a trial"),
         consequences=(
-            open_vote or None,
             t(
                 "All work goes to the archive. Sheets begun: %(sheets)s, votes: %(votes)s, "
                 "meetings: %(meetings)s.",

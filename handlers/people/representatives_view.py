@@ -28,7 +28,7 @@ from models.people.queries.logins import Unrepresented
 from models.people.queries.members import MemberUnit, Speaker
 from models.people.rules.invitation_expiry import last_day
 from models.people.rules.unit_change import ChangeKind
-from models.people.tables import NAME_AT_MOST, ClusterKind, Role
+from models.people.tables import NAME_AT_MOST, ClusterKind, Office, Role
 
 NAMES_PER_PAGE = 8
 PER_PAGE = 12
@@ -236,6 +236,7 @@ def render_unit(
             (ChangeKind.MERGE, t("Merge units")),
             (ChangeKind.END, t("Dissolved, or leaves")),
         )
+        if not (change is ChangeKind.END and Office.HEAD in here.offices)
     ]
     return compose(
         layout,

@@ -110,6 +110,8 @@ def ask_unit(
     """Ask which unit changes; in a merger, then which one it becomes part of."""
     first, route = members.get(request.unit_id), ("units.ask", cluster_id, request.kind.value)
     offered = [unit for unit in members.values() if unit is not first]
+    if request.kind is ChangeKind.END:
+        offered = [unit for unit in offered if Office.HEAD not in unit.offices]
     current = page_menu(offered, page, *route, request.unit_id, 0)
     onward = ("units.takeover", cluster_id, first.unit_id) if first else route
     layout = Layout(

@@ -307,6 +307,9 @@ def _make_audience_entry(
     state: ScheduleState, step: ReminderStep, audience: Audience, t: Translator
 ) -> Entry:
     """Make a toggle whose payload holds the whole audience as it will be after the press."""
+    if step.audience == {audience}:
+        note = t("To remove it, first choose another recipient.")
+        return Entry(format_audience(audience, state.desk.kind, t), note=note, selected=True)
     return Entry(
         format_audience(audience, state.desk.kind, t),
         to=pack(

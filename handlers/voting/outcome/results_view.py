@@ -144,12 +144,17 @@ def render_count_minutes(
     t: Translator,
     *,
     more: bool,
+    obstacle: str = "",
 ) -> Screen:
-    """List the numbered count minutes. `more`: some results are in none of them yet."""
-    may_number = more and reader.prepares
+    """List the numbered count minutes.
+
+    `more`: some results are in none of them yet. `obstacle`: why they cannot be numbered now.
+    """
+    is_wanted = more and reader.prepares
+    may_number = is_wanted and not obstacle
     layout = Layout(
         t("Count minutes: %(title)s", title=results.title),
-        body="" if made else t("No minutes have a number yet."),
+        body=join_lines(not made and t("No minutes have a number yet."), is_wanted and obstacle),
         entries=tuple(
             Entry(t("No. %(n)s, made at %(when)s", n=paper.full, when=t.moment(paper.at)))
             for paper in made

@@ -34,9 +34,11 @@ from models.voting.queries.agenda import (
     session_of_meeting,
 )
 from models.voting.queries.motion import session_for
+from models.voting.queries.opening import load_agreed_table
 from models.voting.refusals import NoAgreedTable
+from models.voting.rules.motion import MotionKind
 from models.voting.rules.usual_motions import Nomination
-from models.voting.tables import ReviewSession
+from models.voting.tables import MotionState, ReviewSession
 from models.year.rules.steps import review_year
 
 # -- the list, and a new one ------------------------------------------------------------------
@@ -167,7 +169,16 @@ def show_agenda(turn: Turn, session_id: int, page: PageNumber = 0) -> Screen:
         turn.t,
         runs=may(turn.me, review.cluster_id, Right.RUN, review.year),
         votes=has_unit,
+        can_fill=not _awaits_agreed_table(turn, review, state),
     )
+
+
+def _awaits_agreed_table(turn: Turn, review: ReviewSession, state: Agenda) -> bool:
+    """Say whether the only usual motions that are missing need a table which is not agreed yet."""
+    kinds = {motion.kind for motion in state.motions if motion.state is not MotionState.VOID}
+    if not {MotionKind.HEAD, MotionKind.DEPUTY} <= kinds:
+        return False
+    return load_agreed_table(turn.session, review.cluster_id, review.year, turn.now) is None
 
 
 def _build_agenda(turn: Turn, review: ReviewSession) -> Agenda:

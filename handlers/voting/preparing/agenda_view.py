@@ -143,8 +143,9 @@ def render_office_agenda(
     *,
     runs: bool,
     votes: bool,
+    can_fill: bool = True,
 ) -> Screen:
-    """Render the agenda for those who prepare it."""
+    """Render the agenda for those who prepare it. `can_fill`: usual motions can be added."""
     session_id = agenda.session_id
     current_page = select_page(agenda.motions, page, PER_PAGE, "agenda.show", session_id)
     motions = (
@@ -168,7 +169,7 @@ def render_office_agenda(
         *as_links(
             button(t("➕ Add an item"), "agenda.kinds", session_id),
             button(t("👤 Who votes"), "agenda.voters", session_id, 0),
-            *_list_secondary_buttons(agenda, t, runs=runs),
+            *_list_secondary_buttons(agenda, t, runs=runs, can_fill=can_fill),
         ),
         _list_ways_to_sessions(agenda.cluster_id, t),
     )
@@ -248,7 +249,9 @@ def _list_main_rows(agenda: Agenda, t: Translator, *, runs: bool, votes: bool) -
     return make_rows(*(replace(step, style="primary") for step in steps[:1]), *steps[1:])
 
 
-def _list_secondary_buttons(agenda: Agenda, t: Translator, *, runs: bool) -> list[Button]:
+def _list_secondary_buttons(
+    agenda: Agenda, t: Translator, *, runs: bool, can_fill: bool
+) -> list[Button]:
     session_id = agenda.session_id
     has_elections = any(draft.kind in OFFICE_OF and draft.round == 1 for draft in agenda.drafts)
     row = [] if agenda.is_open else [button(t("✏️ Name of the session"), "agenda.name", session_id)]
@@ -258,7 +261,7 @@ def _list_secondary_buttons(agenda: Agenda, t: Translator, *, runs: bool) -> lis
         row.append(button(t("📊 Results"), "results.list", session_id))
     elif runs:
         row.append(button(t("🗑 Give up"), "agenda.drop", session_id))
-    if agenda.motions:
+    if agenda.motions and can_fill:
         row.append(button(t("📋 Take the usual items"), "agenda.fill", session_id))
     return row
 
