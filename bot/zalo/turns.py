@@ -15,6 +15,7 @@ from bot.turns.events import Event
 from bot.turns.outcome import Effects
 from bot.turns.routing import handle_event, render_card_route
 from bot.zalo import allowed_routes, dialogs, verbs
+from bot.zalo.advertised_words import serve_advertised_word
 from bot.zalo.ballot_replies import BallotReply
 from bot.zalo.interruptions import (
     cover_question,
@@ -51,7 +52,6 @@ from models.scoring.refusals import UnknownItem
 from models.shared.messaging_tables import Card
 from models.shared.refusals import NotUnderstood
 from models.shared.text import fold_text, strip_courtesies
-from models.shared.topic_names import read_topic_id, sheet_topic
 
 ALBUM_PAUSE = timedelta(seconds=3)
 """An album comes photo by photo; the reply waits this long for the next one."""
@@ -236,7 +236,7 @@ def _follow_option(turn: Turn, event: Event, card: Card, route: str, label: str)
 
 def _serve_word(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen | None:
     """Serve a word that works without a button of its own; None for any other text."""
-    word, is_at_item = parse_control_word(event.text), card.asks.startswith(SHEET)
+    word = parse_control_word(event.text)
     if word is Word.MORE or (card.route.startswith(CHAIR) and fold_text(event.text) in _GO_ON):
         return render_card_route(turn, card)
     if route := _find_removal(turn, event, card, prompt):
@@ -251,11 +251,7 @@ def _serve_word(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen 
     none = prompt.options.get(PlainAnswer.NO, [""])[0]
     if answer and none and not prompt.find_act() and none == prompt.options.get("A", [""])[0]:
         return render_card_route(turn, card).with_notice(view.ask_for_number(turn.t))
-    is_at_sheet = read_topic_id(card.topic, sheet_topic) and (is_at_item or not card.asks)
-    is_submitting = word is Word.SUBMIT and is_at_sheet
-    if is_submitting and (sheet := unassigned_files.find_open_sheet(turn, card.topic)):
-        return _press_button(turn, event, card, pack("sheet.check", sheet), "")
-    return None
+    return serve_advertised_word(turn, event, card)
 
 
 def _find_removal(turn: Turn, event: Event, card: Card, prompt: Prompt) -> str:

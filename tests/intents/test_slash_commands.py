@@ -1,13 +1,18 @@
-"""A command without a handler is read as a typed request."""
+"""An advertised command has one handler, and any other is read as a typed request."""
 
 import random
+import re
 
 import pytest
 
-from handlers.home.help_view import list_commands
+from handlers.advertised import ADVERTISED
+from handlers.home.help_view import explain_main_jobs, list_commands
 from handlers.i18n import translator
 from handlers.intents.definitions import load_matcher
+from handlers.routing_tables import COMMANDS
 from models.scoring.tables import Entry
+from tests.architecture_helpers import ROOT
+from tests.people.consents import actor
 
 
 @pytest.mark.parametrize("words", ["ket qua", "tu cham", "nop", "bang xep hang", "remind", "xyz"])
@@ -28,6 +33,10 @@ async def test_commands_do_what_they_say(stage):
 
     for phone, command, words in [
         (member, "/tucham", "Bảng tự chấm điểm"),
+        (member, "/score", "Bảng tự chấm điểm"),
+        (member, "/tu_cham", "Bảng tự chấm điểm"),
+        (head, "/nhacviec", "nộp bảng?"),
+        (head, "/nhacviec Hải quan", "Hải quan"),
         (member, "/nop", "Kiểm tra trước khi nộp"),
         (member, "/nhacviec", "Việc cần làm"),
         (member, "/ketqua", "Thứ hạng sẽ có khi"),
@@ -64,3 +73,34 @@ async def test_help_and_the_menu_begin_with_the_three_main_jobs(stage):
     assert [line.partition(":")[0] for line in lines] == ["Tự chấm điểm", "Biểu quyết", "Nhắc việc"]
     names = [name for name, _ in list_commands(translator("vi"))]
     assert names[:3] == ["tucham", "bieuquyet", "nhacviec"]
+
+
+@pytest.mark.parametrize("command", ADVERTISED, ids=lambda command: command.en)
+def test_all_names_of_an_advertised_command_have_the_same_handler(command):
+    assert len({COMMANDS[name].__wrapped__ for name in command.names}) == 1
+
+
+@pytest.mark.parametrize("readme", ["README.md", "README.vi.md"])
+def test_every_command_of_the_readme_has_a_handler(readme):
+    names = set(re.findall(r"`/([a-z]+)`", (ROOT / readme).read_text("utf-8")))
+
+    assert "tucham" in names
+    assert names - COMMANDS.keys() == set()
+
+
+async def test_english_readers_are_told_the_english_names(stage):
+    english = translator("en")
+    help_text = explain_main_jobs(actor(await stage.head()).seat, english).striptags()
+
+    names = ["score", "submit", "vote", "results", "remind"]
+    assert re.findall(r"/(\w+)", help_text) == names
+    assert {name for name, _ in list_commands(english)[:5]} == set(names)
+
+
+async def test_without_a_period_the_commands_say_what_there_is(stage):
+    head = await stage.head()
+
+    await head.send("/score")
+    assert "không có bảng nào cần tự chấm" in head.card
+    await head.send("/nhacviec")
+    assert "Lịch nhắc" in head.card

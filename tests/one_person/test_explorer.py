@@ -7,7 +7,9 @@ from random import Random
 import pytest
 from sqlalchemy import text
 
+from handlers.home import home
 from handlers.routing_tables import COMMANDS
+from models.people.tables import ConsentRequest, OfficeTerm
 from models.voting.actions.corrections import comparison
 from tests.architecture_helpers import ROOT
 from tests.one_person.decided_states import (
@@ -86,6 +88,22 @@ async def test_a_handler_that_hands_her_the_office_is_found(stage, monkeypatch):
 
     with pytest.raises(AssertionError, match=r"(?s)office head on 2027-01-01.*/start"):
         await explore(stage, decide, 400)
+
+
+async def test_a_command_that_hands_her_the_office_is_undone(stage, monkeypatch):
+    head = await stage.head()
+    await elect_another_unit_in_secret(stage)
+    holders = [term.unit_id for term in stage.rows(OfficeTerm)]
+
+    def take_office(turn):
+        turn.session.execute(text("UPDATE officeterm SET unit_id = 1 WHERE motion_id IS NOT NULL"))
+        return home.show_help(turn)
+
+    monkeypatch.setattr(home, "preview_invitation_code", take_office)
+    await head.send("/start anything")
+
+    assert [term.unit_id for term in stage.rows(OfficeTerm)] == holders
+    assert stage.rows(ConsentRequest)[-1].details["repeat"]["route"] == "start"
 
 
 def test_whatever_she_may_add_is_documented():

@@ -1,0 +1,60 @@
+"""Serve CHẤM and NỘP where the last message does not offer them, as their commands do."""
+
+import re
+from dataclasses import replace
+from unicodedata import normalize
+
+from bot.turns.events import Event
+from bot.turns.routing import handle_event
+from bot.zalo.keywords import parse_control_word
+from handlers import advertised
+from handlers.intents.unchanged_screens import warn_of_no_vote
+from handlers.reply_words import Word
+from handlers.route import pack
+from handlers.screen import Screen
+from handlers.turn import Turn
+from models.reminders.queries import own_duties
+from models.shared.duties import DutyKind
+from models.shared.messaging_tables import Card
+from models.shared.topic_names import read_topic_id, sheet_topic
+
+_OTHER_PAPERS = ("cross.", "outside.", "proxy.", "registration.", "report.")
+"""These screens score or hand in a paper of their own, for which the word is meant."""
+_OTHER_WORDS = re.compile("chậm|chăm|châm|chạm")
+"""Without their accents these read like CHẤM, but “chậm” (late) may answer a question."""
+_ON_SHEET = {Word.SCORE: "sheet.next", Word.SUBMIT: "sheet.check"}
+
+
+def serve_advertised_word(turn: Turn, event: Event, card: Card) -> Screen | None:
+    """Open the unit's sheet, or its read-back; None for any other text. Nothing is changed."""
+    word = parse_control_word(event.text)
+    if word is None or not (turn.person and turn.person.seat):
+        return None
+    if card.route.startswith(_OTHER_PAPERS) or _OTHER_WORDS.search(
+        normalize("NFC", event.text).lower()
+    ):
+        return None
+
+    is_on_sheet = card.route.startswith(("sheet.", "sheetfiles.", "evidence."))
+    if word is Word.ALL_MET and not (is_on_sheet or card.asks):
+        notice = turn.t("Nothing has been saved. This is where the sheet stands.")
+        return _run_command(turn, event, card, advertised.SCORE).with_notice(notice)
+    if word not in advertised.BY_WORD:
+        return None
+
+    # Of her several sheets, the one before her is meant.
+    if is_on_sheet and (sheet_id := read_topic_id(card.topic, sheet_topic)):
+        press = replace(event, kind="tap", text=pack(_ON_SHEET[word], sheet_id))
+        return handle_event(turn, press, card).screen
+    return _run_command(turn, event, card, advertised.BY_WORD[word])
+
+
+def _run_command(turn: Turn, event: Event, card: Card, command: advertised.Advertised) -> Screen:
+    """Serve a command. On a ballot, a sheet's “submitted” must not sound like a cast vote."""
+    sent = replace(event, kind="command", command=command.vi, text="")
+    screen = handle_event(turn, sent, card).screen
+    if not card.route.startswith("ballot."):
+        return screen
+    duties = own_duties(turn.session, turn.me, turn.now)
+    is_awaited = any(duty.kind is DutyKind.BALLOT for duty in duties)
+    return warn_of_no_vote(turn, screen) if is_awaited else screen
