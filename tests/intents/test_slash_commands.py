@@ -85,7 +85,7 @@ def test_every_command_of_the_readme_has_a_handler(readme):
     names = set(re.findall(r"`/([a-z]+)`", (ROOT / readme).read_text("utf-8")))
 
     assert "tucham" in names
-    assert names - COMMANDS.keys() == set()
+    assert names - COMMANDS.keys() <= {"newbot"}  # which is sent to Telegram's BotFather
 
 
 async def test_english_readers_are_told_the_english_names(stage):

@@ -90,7 +90,8 @@ async def test_a_steps_tone_and_readers_are_toggled(stage):
     assert len(stage.rows(Audit, verb="ladder changed")) == 2, "pressed twice, changed once"
 
     await head.tap("☑️ thủ trưởng")
-    await head.tap("☑️ cán bộ")
+    assert "☑️ cán bộ phụ trách · Muốn bỏ, chọn thêm người nhận khác trước." in head.card
+    await presses(head, "ladders.audience:1:sheet:7:-")
 
     assert "Cần có ít nhất một lần nhắc và người nhận" in head.card
     assert stored(stage).steps[1].audience == {Audience.OFFICER}
