@@ -211,6 +211,8 @@ def _note_slots(facts: Facts, sentence: Sentence, last: LastQuestion, intent: st
     facts.is_about_own_unit = is_own or bool(sentence.find("(?:muốn|xin|cần) giải trình"))
     kind = find_meeting_kind(sentence) if intent == "minutes" else ""
     facts.named_meeting = "" if kind == MeetingKind.THEMATIC else kind
+    if intent == "change_meeting":
+        facts.coming = facts.find_coming(find_meeting_kind(sentence))
     facts.asks_if_done = grammar.is_question(sentence) and bool(sentence.find("chưa|giải trình"))
     facts.withdraws_objection = intent == "objections" and takes_objection_back(sentence)
     key = read_period_key(sentence) if sentence.find(PERIOD) else last.period if leans else ""

@@ -4,6 +4,7 @@ import pytest
 
 from models.meetings.tables import Meeting
 from models.shared.dates import to_local_time
+from models.shared.messaging_tables import Card
 from models.year.queries.named_reviews import load_review_date
 from models.year.rules.steps import YearStep
 
@@ -78,3 +79,18 @@ async def test_a_unit_answers_the_invitation_that_it_names(stage):
     await member.send("tôi sẽ dự hội nghị tổng kết")
 
     assert "14:00 thứ Sáu 18/12" in member.card
+
+
+@pytest.mark.parametrize(
+    ("called", "order", "route"),
+    [
+        ([MID_YEAR], "lùi hội nghị tổng kết", "calendar.move:1:2026:year_review"),
+        ([MID_YEAR, YEAR_END], "hủy hội nghị tổng kết", "meeting.show:2"),
+    ],
+)
+async def test_an_order_without_a_date_opens_the_named_conference(stage, called, order, route):
+    head = await call_meetings(stage, *called)
+
+    await head.send(order)
+
+    assert stage.rows(Card, chat_id=head.user_id)[0].route == route

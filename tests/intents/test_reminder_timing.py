@@ -114,6 +114,13 @@ def test_any_other_rhythm_is_declined(words):
         read_rhythm(read(f"{words} nhắc tôi in").when, NOW)
 
 
+@pytest.mark.parametrize("text", ["thứ hai nhắc tôi hằng tuần in", "hằng tuần nhắc tôi thứ hai in"])
+def test_the_verb_may_stand_between_a_rhythm_and_its_day(text):
+    request = read(text)
+
+    assert (read_rhythm(request.when, NOW), request.text) == (Rhythm(WEEKLY, 1, NINE), "in")
+
+
 def test_a_day_that_no_month_has_is_refused():
     with pytest.raises(NoSuchDay):
         read_rhythm(read("ngày 32 hằng tháng nhắc tôi in").when, NOW)
@@ -128,6 +135,7 @@ def test_a_day_that_no_month_has_is_refused():
         ("mai nhắc tôi gửi giấy trước sơ kết 5 ngày", "21/01", "gửi giấy trước sơ kết 5 ngày"),
         ("3 ngày nữa nhắc tôi viết bài tổng kết", "23/01", "viết bài tổng kết"),
         ("3 ngày trước ngày 20/3 nhắc tôi in", "17/03", "in"),
+        ("nhắc tôi xem sổ tháng cuối quý vào ngày 25", "25/01", "xem sổ tháng cuối quý"),
         ("ngày 1/11 nhắc tôi in", "01/11", "in"),
     ],
 )
@@ -148,7 +156,13 @@ def test_a_day_of_last_december_has_still_passed_in_january():
 
 @pytest.mark.parametrize(
     "words",
-    ["trước Tết 10 ngày", "10 ngày trước đại hội", "sau Tết 1 tuần", "trước sơ kết quý 1 hai ngày"],
+    [
+        "trước Tết 10 ngày",
+        "10 ngày trước đại hội",
+        "sau Tết 1 tuần",
+        "trước sơ kết quý 1 hai ngày",
+        "14h trước tổng kết",
+    ],
 )
 def test_a_distance_from_an_unknown_event_is_not_counted_from_today(words):
     when = read(f"{words} nhắc tôi in").when

@@ -175,7 +175,7 @@ async def test_the_head_in_zalo_is_asked_for_the_time_and_confirms_by_a_verb(sta
 
     assert "Nhắc vào lúc nào?" in await head.send("tuần sau nhắc ai chưa nộp")
     assert "Nhắn NHẮC để hẹn nhắc" in await head.send("8h thứ ba")
-    assert "Đã hẹn gửi lời nhắc lúc 08:00 thứ Ba 17/11" in await head.send("gửi")
+    assert "Đã hẹn gửi lời nhắc lúc 08:00 thứ Ba 17/11" in await head.send("nhắc")
 
     await head.send("lời nhắc của tôi")
 

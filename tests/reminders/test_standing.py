@@ -53,7 +53,7 @@ async def test_a_monthly_series_is_set_delivered_and_stopped_in_zalo(stage):
     await head.send("ngày 26 hằng tháng nhắc các đơn vị gửi báo cáo")
     assert list_due(stage) == []
 
-    receipt = await head.send("gửi")
+    receipt = await head.send("nhắc")
 
     assert "09:00 thứ Năm 26/11" in receipt
     assert "Ngày 26 hằng tháng, tránh ngày nghỉ. Lần tiếp theo: thứ Sáu 25/12." in receipt

@@ -54,6 +54,8 @@ async def test_a_word_with_other_accents_opens_no_sheet(stage):
 async def test_on_a_ballot_the_sheet_comes_with_a_warning_that_no_vote_is_cast(stage):
     chat = await reminded(stage)
     head = await stage.head()
+    for unit in ("Cục Hải quan", "Cục Thống kê", "Bảo hiểm xã hội", "Ngân hàng"):
+        await stage.joins(unit)
     await head.send("/bieuquyet Góp quỹ cụm 2 triệu?")
     await head.tap("Mở biểu quyết")
     await notified(stage)
@@ -61,4 +63,4 @@ async def test_on_a_ballot_the_sheet_comes_with_a_warning_that_no_vote_is_cast(s
     reply = await chat.send("nộp")
 
     assert CHECK in reply
-    assert "XX" in reply
+    assert "⚠️ Tin nhắn vừa rồi không được tính là phiếu." in reply

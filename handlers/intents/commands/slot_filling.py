@@ -342,6 +342,9 @@ def _read_meeting(facts: Facts, wording: Wording, last: LastQuestion, verb: Verb
         start, end = to_local_time(command.moment), hours[1].to_time()
         minutes = (end.hour - start.hour) * 60 + end.minute - start.minute
         command = replace(command, minutes=minutes % (_DAY_MINUTES // 2))  # “từ 7h tối đến 9h”
+    is_only_planned = find_meeting_step(command.title) and not facts.find_coming(command.title)
+    if verb is Verb.MOVE_MEETING and is_only_planned:
+        return command  # it has no invitation to open instead
     return None if command.is_blank and not command.remarks else command
 
 

@@ -344,7 +344,9 @@ def _take_time(before: Sentence, after: Sentence) -> tuple[Sentence, Sentence, S
         is_loose = is_loose and (start or not when.find(times.REPEATED))
         is_other = is_of_event or (is_loose and _quote_words(part.drop(_TIME_PHRASE)))
         is_other = (is_other and not when.find(times.AHEAD)) or lead.find(f"(?:{_OF_OTHER_TIME})$")
-        if is_other or not times.adds_to_time(when, phrase):
+        # Right after the verb, “hằng tuần” cannot be part of her words, as in “báo cáo hằng tuần”.
+        added = phrase.drop(times.REPEATED) if side and not start else phrase
+        if is_other or not times.adds_to_time(when, added):
             continue
         if not when.find(times.AHEAD):  # else it is the event's time, which her words must keep
             parts[side] = replace(part, tokens=part.tokens[:start] + part.tokens[stop:])

@@ -76,7 +76,12 @@ def mark_other_distances(timed: Sentence) -> Sentence:
     “7h ngày tổng kết” is on the review's day. The day of “trước Tết 10 ngày” has to be asked for.
     """
     on_the_day = rf"(?:(?<={HOUR} )|(?<={PART} ))(?:ngày|hôm) {_NAME}"
-    return timed.mark(on_the_day, REVIEW, _read_name).mark(_FROM_OTHER_EVENT, VAGUE, str)
+    without_distance = rf"(?:^|(?<={HOUR} ))(?:trước|sau|gần) {_NAME}$"
+    return (
+        timed.mark(on_the_day, REVIEW, _read_name)
+        .mark(without_distance, VAGUE, str)
+        .mark(_FROM_OTHER_EVENT, VAGUE, str)
+    )
 
 
 def _read_name(match: re.Match[str]) -> ReviewDistance:

@@ -52,6 +52,7 @@ _OTHER_RHYTHMS = (
     rf"|(?:(?:{times.WEEKDAY}|ngày [0-9]+)(?: (?:, |và )?[0-9][0-9,-]*)+) {_EVERY} (?:tuần|tháng)"
 )
 _MONTH_OF_QUARTER = (
+    rf"(?:(?<=[0-9] )|(?=.* {_EVERY} quý))"  # else it may be her words: “số liệu tháng cuối quý”
     r"(?:của )?tháng (?P<place>đầu|giữa|cuối|thứ (?:nhất|hai|ba|[123]))(?: tiên| cùng)?(?: của)?"
     rf" (?:{_EVERY} quý|quý(?: {_EVERY} quý)?)"
 )
