@@ -145,6 +145,11 @@ class Translator:
         weekday = _format_day(day, "EEEE", self.locale)
         return f"{weekday.replace('Thứ', 'thứ').replace('Nhật', 'nhật')} {digits}"
 
+    def weekday(self, number: int) -> str:
+        """Name a day of the week, from Monday as 1, as it begins a sentence: "Thứ Hai"."""
+        day = date.fromisocalendar(2000, 1, number)
+        return _format_day(day, "EEEE", self.locale).replace("Nhật", "nhật")
+
     def time(self, moment: datetime, zone: tzinfo | None = None) -> str:
         """Format the hour and minute in Vietnam, or in `zone`: "17:00"."""
         there = moment.astimezone(zone) if zone else to_local_time(moment)

@@ -45,7 +45,7 @@ def _choose_sheet(facts: Facts) -> int | None:
         return facts.sheet
     for duty in own_duties(facts.session, facts.turn.me, facts.turn.now):
         if duty.kind is DutyKind.SHEET and duty.unit_id == facts.unit:
-            return duty.ref
+            return int(duty.ref)
     return facts.sheet
 
 

@@ -2,7 +2,6 @@
 
 from datetime import datetime
 
-from babel.dates import get_day_names
 from markupsafe import Markup
 
 from handlers.i18n import Translator
@@ -14,7 +13,7 @@ from models.year.rules.steps import YearStep
 def name_rhythm(rhythm: Rhythm, t: Translator) -> Markup:
     """Name the days of a series: “Ngày 25 hằng tháng”."""
     if rhythm.frequency is Frequency.WEEKLY:
-        return t("Every %(weekday)s", weekday=get_day_names(locale=t.locale)[rhythm.day - 1])
+        return t("Every %(weekday)s", weekday=t.weekday(rhythm.day))
 
     day = t("The last day") if rhythm.day == LAST_DAY else t("Day %(number)s", number=rhythm.day)
     if rhythm.frequency is Frequency.MONTHLY:

@@ -10,7 +10,7 @@ from handlers.home.help_view import explain_main_jobs, list_commands
 from handlers.i18n import translator
 from handlers.intents.definitions import load_matcher
 from handlers.routing_tables import COMMANDS
-from models.scoring.tables import Entry
+from models.scoring.tables import Entry, PeriodCode
 from tests.architecture_helpers import ROOT
 from tests.people.consents import actor
 
@@ -104,3 +104,18 @@ async def test_without_a_period_the_commands_say_what_there_is(stage):
     assert "không có bảng nào cần tự chấm" in head.card
     await head.send("/nhacviec")
     assert "Lịch nhắc" in head.card
+
+
+async def test_once_the_latest_sheet_is_in_an_older_one_that_is_owed_is_opened(stage):
+    stage.open_period(code=PeriodCode.MID_YEAR)
+    await stage.later(minutes=1)
+    stage.open_period()
+    member = await stage.joins("Kho bạc")
+    for text in ("/tucham", "I.1.1=95", "/nop"):
+        await member.send(text)
+    assert "Tổng kết" in member.card
+    await member.tap("Vẫn nộp")
+
+    await member.send("/tucham")
+
+    assert "Sơ kết" in member.card

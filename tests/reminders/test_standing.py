@@ -4,6 +4,7 @@ from datetime import date, datetime, time, timedelta
 
 import pytest
 
+from handlers.intents.reminder_draft import Draft
 from models.announcements.tables import Announcement
 from models.people.refusals import NotYourCluster
 from models.people.tables import Office, OfficeTerm
@@ -246,3 +247,7 @@ async def test_nobody_counts_from_the_review_of_another_cluster(stage):
 
     with pytest.raises(NotYourCluster):
         stage.do(lambda session: act.schedule_own_reminder(session, me, "in", at, now, offset))
+
+
+def test_a_read_back_that_0_7_0_has_sent_still_fits_its_button():
+    assert Draft("mang dấu", "2026-12-01T01:00:00+00:00", cluster=1).digest == "603ab07c"

@@ -341,7 +341,8 @@ def _take_time(before: Sentence, after: Sentence) -> tuple[Sentence, Sentence, S
         names_event = side and when.tokens and part.find("họp|hội nghị")
         is_of_event = names_event and (start or when.find(times.HOUR))
         is_loose = side and when.tokens and phrase.find(f"^(?!vào|lúc).*{times.DAY}")
-        is_loose = is_loose and (start or not when.find(times.REPEATED))
+        if not start and when.find(times.REPEATED):  # “hằng tuần nhắc tôi thứ hai …”
+            is_loose = None
         is_other = is_of_event or (is_loose and _quote_words(part.drop(_TIME_PHRASE)))
         is_other = (is_other and not when.find(times.AHEAD)) or lead.find(f"(?:{_OF_OTHER_TIME})$")
         # Right after the verb, “hằng tuần” cannot be part of her words, as in “báo cáo hằng tuần”.

@@ -106,7 +106,7 @@ def _advance_series(
     _pass_on(copy, owner)
     series.person_id = owner
     session.add(copy)
-    session.flush()
+    session.flush()  # the announcement is stamped with the copy's id
     return copy
 
 
