@@ -1,15 +1,20 @@
 """What a ballot says about the points that it decides."""
 
+from decimal import Decimal
+
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Entry
 from handlers.scoring.score_table.session_view import list_change_lines
-from handlers.screen import NO_WORDS, join_lines
+from handlers.screen import NO_WORDS, join_lines, shorten_names
 from models.voting.queries.ballot import BallotState
 from models.voting.rules.score_motion import ScoreMotion
 
 _UNFOLDED = 3
 """More changes would push the choices off a phone."""
+_ROOM_FOR_NAMES = 900
+"""Characters with which the ballot of thirty units is still one message in Zalo."""
 
 
 def describe_score_motion(change: ScoreMotion | None, t: Translator) -> Markup:
@@ -35,3 +40,17 @@ def describe_voted_points(state: BallotState, t: Translator) -> Markup:
     if len(changes) > _UNFOLDED:
         lines = Markup("<blockquote expandable>{}</blockquote>").format(lines)
     return join_lines(heading, lines)
+
+
+def describe_ranking(state: BallotState, own_unit_id: int, t: Translator) -> Markup:
+    """List the totals that a vote on the score table approves; nothing for other votes."""
+    names = shorten_names([unit.name for unit in state.ranking], _ROOM_FOR_NAMES)
+    entries = [
+        Entry(
+            t("Rank %(rank)s · %(unit)s", rank=unit.rank, unit=name) if unit.rank else name,
+            t.points(Decimal(unit.total)),
+            mine=unit.unit_id == own_unit_id,
+        )
+        for unit, name in zip(state.ranking, names, strict=True)
+    ]
+    return join_lines(*(entry.to_text() for entry in entries))

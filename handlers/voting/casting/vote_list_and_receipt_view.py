@@ -23,7 +23,7 @@ from handlers.screen import (
     join_paragraphs,
     to_plain_text,
 )
-from handlers.voting.casting.score_words import describe_voted_points
+from handlers.voting.casting.score_words import describe_ranking, describe_voted_points
 from handlers.voting.corrections.correction_words import state_reason
 from handlers.voting.words import (
     as_links,
@@ -75,7 +75,8 @@ def describe_ballot(state: BallotState, line: RollLine, t: Translator) -> Layout
             describe_voted_points(state, t),
             _describe_repeat(state, t),
         ),
-        footnote=privacy,
+        # On the page this stands below the choices, which a long ranking would push off a phone.
+        footnote=join_paragraphs(describe_ranking(state, line.unit_id, t), privacy),
         ends_at=state.closes_at,
     )
 

@@ -20,6 +20,7 @@ from models.voting.ballot_sealing import fingerprint_envelope
 from models.voting.queries.criteria_changes import CriteriaChanges, find_voted_changes
 from models.voting.queries.motion import BALLOTS_END, list_units_in_room, session_for
 from models.voting.queries.standing_changes import drop_slips
+from models.voting.queries.voted_ranking import RankedUnit
 from models.voting.refusals import NotAnElector, NotOpenYet
 from models.voting.rules.conference import StepKind, classify_motion
 from models.voting.rules.motion import (
@@ -121,6 +122,7 @@ class BallotState:
     is_poll: bool = False
     is_restored: bool = False
     """It was open in a restored backup, and can only be cancelled."""
+    ranking: tuple[RankedUnit, ...] = ()
 
     def takes(self, now: datetime) -> bool:
         """Return whether the vote is open and its closing time has not passed."""
@@ -195,6 +197,7 @@ _MOTIONS = (
         Motion.seal,
         Motion.sha256,
         Motion.file_name,
+        Motion.ranking,
         Motion.replaces_why,
         col(_REPLACED.title).label("replaced_title"),
         col(_REPLACED.closed_at).label("replaced_at"),
@@ -389,6 +392,7 @@ def _read_state(
         replaced_title=motion.replaced_title or "",
         replaced_at=motion.replaced_at,
         score_motion=read_score_motion(motion.subject),
+        ranking=tuple(RankedUnit(**unit) for unit in motion.ranking),
         score_changes=_list_score_changes(session, motion, now),
         is_secret_honour=motion.form is VotingForm.SECRET
         and classify_motion(motion.kind, motion.subject) is StepKind.HONOURS,

@@ -1,18 +1,13 @@
 """What the hall screen reads. It has no person behind it, so it gets a plain member's view."""
 
-from dataclasses import replace
 from datetime import datetime
 
 from sqlmodel import Session, col, select
 
 from models.meetings.tables import HallCode, Meeting
-from models.people.access import Seat
 from models.people.actions.signing_in.invitation_codes import hash_code
-from models.people.tables import Role
-from models.scoring.queries.score_table.ranking import NOTHING_CHANGED, Changed, score_table
+from models.scoring.queries.score_table.ranking import NOTHING_CHANGED, Changed
 from models.scoring.queries.score_table.scores import ScoreTable
-from models.scoring.visibility import build_reader
-from models.shared.dates import local_date
 from models.shared.topic_names import cluster_topic, group_topic, hall_topic
 from models.voting.queries.conferences.conference import Conference
 from models.voting.queries.motion import list_units_in_room
@@ -22,6 +17,7 @@ from models.voting.queries.open_votes import (
     list_pending_voters,
     load_vote_progress,
 )
+from models.voting.queries.voted_ranking import load_members_table
 from models.voting.tables import Motion
 
 
@@ -88,9 +84,4 @@ def read_open_table(
     points: Changed = NOTHING_CHANGED,
 ) -> ScoreTable | None:
     """Return the score table once it is open to all units; as it would be with other `points`."""
-    period, today = conference.period, local_date(now)
-    if period is None or not period.stage.is_open:
-        return None
-    member = Seat(0, period.cluster_id, conference.cluster.name, None, Role.OFFICER)
-    reader = replace(build_reader(session, None, period, today), seats=(member,))
-    return score_table(session, period, reader, now, today, points)
+    return load_members_table(session, conference.period, now, points)
