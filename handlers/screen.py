@@ -20,7 +20,7 @@ NO_WORDS = Markup()
 T = TypeVar("T")
 Role = Literal["", "choice", "option", "link", "menu", "earlier", "tool", "notice", "back", "entry"]
 """How the page draws a button: a quick answer, a ballot's option, a light secondary action, a
-line of a menu below the card or above it (`earlier`), a tool at the very top, a link in the notice,
+line of the menu below the card, a finished step (`earlier`) or a tool there, a link in the notice,
 the header's arrow. The page draws an `entry` as the row of the list that it was made from."""
 
 

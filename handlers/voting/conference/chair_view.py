@@ -1,6 +1,6 @@
-"""The chair's screen: one step's panel between the steps before and after it."""
+"""The chair's screen: one step's panel, and below it the steps before and after."""
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from markupsafe import Markup
@@ -18,6 +18,7 @@ from handlers.screen import (
     Screen,
     button,
     compose,
+    join_lines,
     split_into_rows,
     to_plain_text,
 )
@@ -32,6 +33,7 @@ from handlers.voting.conference.score_panels import render_scores_panel
 from handlers.voting.conference.vote_panels import (
     add_results,
     announce_results,
+    is_fresh_count,
     list_just_ended,
     render_open_vote_panel,
 )
@@ -60,7 +62,7 @@ from models.voting.queries.conferences.conference import (
 from models.voting.queries.latecomers import list_latecomers
 from models.voting.queries.motion import has_roll
 from models.voting.rules.conference import StepKind, StepProgress
-from models.voting.tables import MotionState
+from models.voting.tables import Motion, MotionState
 
 _PANELS: dict[StepKind, Callable[[StepContext], Panel]] = {
     StepKind.ROLL: step_panels.render_roll_call_panel,
@@ -163,17 +165,10 @@ def _offer_next_criteria(context: StepContext) -> Button | None:
 
 
 def render_conference_step(context: StepContext) -> Screen:
-    """Draw a step's panel between its neighbours."""
+    """Draw a step's panel above its neighbours."""
     conference, step, t = context.conference, context.step, context.turn.t
     ended = list_just_ended(context)
-    if context.is_left_to_successor(step) and step.state is not StepProgress.DONE:
-        panel = step_panels.render_successors_panel(context)
-    elif step.open_motions:
-        panel = render_open_vote_panel(context)
-    else:
-        panel = add_results(context, _PANELS[step.kind](context), ended)
-    if (skip := step_panels.offer_skip(context)) != panel.action:
-        panel = replace(panel, links=(*panel.links, skip))
+    panel = _render_panel(context, ended)
     if step is not conference.current:
         return _render_aside(context, panel)
     panel = explain_voting_method(context, _add_warnings(context, panel))
@@ -185,13 +180,17 @@ def render_conference_step(context: StepContext) -> Screen:
     if context.turn.by_zalo:  # “Thêm” numbers its lines anew, and has the whole programme
         previous, after = (), ()
     menu = (
-        # Roll call stays in reach for late arrivals; more lines would push the action off a phone.
+        # Roll call stays in reach for late arrivals.
         *_list_steps(context, (*before[:1], *previous), "menu" if ended else "earlier"),
         *_list_steps(context, after[:_STEPS_AHEAD], "menu"),
         (button(t("The whole programme"), "chair.steps", conference.meeting_id, role="menu"),),
         *_list_tools(context, panel),
     )
     rows = (*panel.list_rows(), *menu, make_home_row(t))
+    if ended and context.turn.by_page and not is_fresh_count(ended, context.turn.now):
+        footnote = join_lines(panel.layout.footnote, announce_results(context, ended))
+        panel = replace(panel, layout=replace(panel.layout, footnote=footnote))
+        ended = []
     if ended and context.turn.by_page:
         voted = next(held for held in conference.steps if ended[-1] in held.motions)
         rows = move_to_notice(rows, pack("revote.list", conference.meeting_id, voted.kind))
@@ -204,6 +203,19 @@ def render_conference_step(context: StepContext) -> Screen:
         return screen
     results = announce_results(context, ended)
     return replace(screen.with_notice(results), toast="", drawn_notice=results)
+
+
+def _render_panel(context: StepContext, ended: Sequence[Motion]) -> Panel:
+    step = context.step
+    if context.is_left_to_successor(step) and step.state is not StepProgress.DONE:
+        panel = step_panels.render_successors_panel(context)
+    elif step.open_motions:
+        panel = render_open_vote_panel(context)
+    else:
+        panel = add_results(context, _PANELS[step.kind](context), ended)
+
+    skip = step_panels.offer_skip(context)
+    return panel if skip == panel.action else replace(panel, links=(*panel.links, skip))
 
 
 def _add_warnings(context: StepContext, panel: Panel) -> Panel:
@@ -306,9 +318,7 @@ def _list_tools(context: StepContext, panel: Panel) -> Rows:
     quick = context.offer(t("Quick vote"), "quick.new", meeting.cluster_id)
     hall = context.offer(t("Hall screen"), "hall.link", meeting.id, right=Right.PREPARE)
     tools = (quick if has_roll(meeting) else None, None if context.turn.by_zalo else hall)
-    # Above a table with a warning, they would push every unit off a phone.
-    role: Role = "menu" if panel.table and any(x.warns for x in panel.layout.entries) else "tool"
-    return split_into_rows([replace(x, role=role) for x in tools if x and x != panel.action], 2)
+    return split_into_rows([replace(x, role="tool") for x in tools if x and x != panel.action], 2)
 
 
 def _list_steps(context: StepContext, steps: Iterable[Step], role: Role) -> Rows:

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from playwright.async_api import expect
 
-from models.voting.rules.motion import VotingForm
+from models.voting.rules.motion import MotionKind, VotingForm
 from models.voting.tables import Motion
 from tests.browser import open_browser
 from tests.page.browsing import press
@@ -52,7 +52,7 @@ async def test_results_and_closing_are_in_sight_with_the_next_action(stage, tmp_
         await expect(page.locator("h1")).to_have_text("Đã bế mạc")
 
 
-async def test_the_manners_of_voting_share_a_line_above_the_action(stage):
+async def test_the_manners_of_voting_share_a_line_above_the_action(stage, tmp_path):
     room = Assembly(stage, 5, scored=True)
     room.way.open()
     async with served(stage) as url, open_browser() as browser:
@@ -64,6 +64,13 @@ async def test_the_manners_of_voting_share_a_line_above_the_action(stage):
         manners = await page.locator('#card [value^="chair.manner:"]').all()
         tops = [(await manner.bounding_box())["y"] for manner in manners]
         assert tops == [tops[0]] * 3
+        await page.screenshot(path=tmp_path / "table.png")
+
+        room.open(motion_id := room.add(MotionKind.SCORE_TABLE, VotingForm.OPEN))
+        await page.goto(f"{url}/s/ballot.show:{motion_id}")
+        await page.screenshot(path=tmp_path / "ballot.png")
+        await expect(page.locator("#card .option").last).to_be_in_viewport(ratio=0.99)
+        await expect(page.get_by_text("Hạng 1 · ").first).to_be_in_viewport()
 
 
 async def test_long_lists_of_candidates_and_voters_leave_the_next_action_in_sight(stage):

@@ -49,7 +49,9 @@ async def test_a_change_is_struck_out_and_a_proposal_shows_its_effect(stage, tmp
         await page.set_viewport_size(PHONE)
         await page.reload()
         await page.screenshot(path=tmp_path / "proposal-phone.png")
-        unit = await page.locator("button.item[value^='ranking.unit']").first.bounding_box()
+        step = await page.locator("#card .current").bounding_box()
+        assert 0 <= step["y"] - (await page.locator("#log").bounding_box())["y"] <= 12
+        unit = await page.locator("button.item[value^='ranking.unit']").nth(3).bounding_box()
         assert (
             unit["y"] + unit["height"] <= (await page.locator(".main-action").bounding_box())["y"]
         )
