@@ -2,7 +2,9 @@
 
 from dataclasses import replace
 
-from handlers.screen import Screen
+from markupsafe import Markup
+
+from handlers.screen import NO_WORDS, Screen
 from handlers.turn import Turn
 from handlers.voting.casting.ballot_call import add_own_ballot
 from handlers.voting.conference.chair_view import show_chair_screen
@@ -26,22 +28,28 @@ from models.voting.queries.open_votes import (
     load_vote_board,
 )
 from models.voting.queries.results import result_for
-from models.voting.tables import ReviewSession
+from models.voting.tables import Motion, MotionState, ReviewSession
 
 
-def find_chair_screen(turn: Turn, session_id: int) -> Screen | None:
+def find_chair_screen(turn: Turn, session_id: int, receipt: Markup = NO_WORDS) -> Screen | None:
     """Return the chair's screen if the reader is chairing this session's meeting now."""
     review = session_for(turn.session, turn.me, session_id)
     if review.meeting_id is None or not may(turn.me, review.cluster_id, Right.RUN, review.year):
         return None
     meeting = turn.session.get_one(Meeting, review.meeting_id)
-    return show_chair_screen(turn, review.meeting_id) if is_running(meeting, turn.now) else None
+    return show_chair_screen(turn, meeting.id, receipt) if is_running(meeting, turn.now) else None
 
 
 def follow_vote(turn: Turn, motion_id: int) -> Screen:
     """Show the chair's screen during a meeting, and otherwise the vote."""
     session_id = motion_for(turn.session, turn.me, motion_id).session_id
     return find_chair_screen(turn, session_id) or show_vote(turn, motion_id)
+
+
+def follow_opened_vote(turn: Turn, motion: Motion) -> Screen:
+    """Show a vote that has just been opened; the chair's reply begins by saying so."""
+    receipt = turn.t("✅ The vote is open.") if motion.state is MotionState.OPEN else NO_WORDS
+    return find_chair_screen(turn, motion.session_id, receipt) or show_vote(turn, motion.id)
 
 
 def follow_session(turn: Turn, session_id: int) -> Screen:

@@ -24,7 +24,7 @@ from handlers.voting.corrections import revote_plan as plans
 from handlers.voting.corrections.correction_words import describe_corrections, state_reason
 from handlers.voting.corrections.revote_buttons import name_revote, offer_reopening
 from handlers.voting.corrections.revote_plan import ALL_UNITS, SAME_UNIT, EarlierVote, Mistake
-from handlers.voting.next_screen import follow_vote
+from handlers.voting.next_screen import follow_opened_vote
 from handlers.voting.open_votes.decided_matter_view import render_reason_question
 from handlers.voting.open_votes.opening import (
     DEFAULT_DAYS,
@@ -292,7 +292,7 @@ def open_revote(turn: Turn, motion_id: int, name: str, choice: str = "") -> Scre
         return warning
     if revote.form is VotingForm.PAPER:
         return send_ballots(turn, revote.session_id)
-    return follow_vote(turn, revote.id)
+    return follow_opened_vote(turn, revote)
 
 
 @on.show("revote.reason")

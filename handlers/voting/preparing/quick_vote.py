@@ -11,7 +11,7 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.casting.ballot import show_ballot
 from handlers.voting.conference.chair_view import list_attendance_warnings
-from handlers.voting.next_screen import follow_vote
+from handlers.voting.next_screen import follow_opened_vote
 from handlers.voting.open_votes.opening import open_or_warn
 from handlers.voting.preparing import quick_vote_view as view
 from handlers.voting.preparing.quick_vote_view import QuickQuestion
@@ -208,4 +208,4 @@ def open_vote(turn: Turn, cluster_id: int, stamp: str, minutes: int, is_secret: 
             turn.session, turn.me, cluster_id, content, title, stamp, turn.now, minutes
         )
     warning = open_or_warn(turn, motion.session_id, [motion.id], minutes, until=until)
-    return warning or follow_vote(turn, motion.id)
+    return warning or follow_opened_vote(turn, motion)

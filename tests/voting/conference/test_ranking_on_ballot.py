@@ -1,8 +1,7 @@
 """The ballot on the score table shows the ranking that it approves."""
 
 from models.voting.rules.motion import MotionKind, VotingForm
-from tests.voting.conference.sitting_helpers import Sitting, score_units
-from tests.voting.room import Room
+from tests.voting.conference.sitting_helpers import Sitting
 from tests.zalo.zalo_chat_helpers import join_without_page, notified
 
 
@@ -17,11 +16,10 @@ async def test_the_ballot_lists_every_unit_with_its_rank_and_total(either_stage)
     assert voter.last.count("Hạng 3 · ") == 6
 
 
-async def test_a_table_that_is_not_open_to_all_is_not_on_the_ballot(stage):
+async def test_a_ballot_on_another_matter_shows_no_scores(stage):
     (voter,) = await join_without_page(stage, "Hải quan")
-    score_units(stage)
-    room = Room(stage)
-    room.open(room.add(MotionKind.SCORE_TABLE, VotingForm.OPEN))
+    room = Sitting(stage)
+    room.open(room.add(form=VotingForm.OPEN))
     await notified(stage)
 
     assert "Không đồng ý" in voter.last

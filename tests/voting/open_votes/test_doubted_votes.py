@@ -63,3 +63,14 @@ async def test_the_chair_sees_a_doubt_that_is_newer_than_her_screen(stage):
         await head.tap(label)
 
     assert room.motion(motion).state is MotionState.CLOSED
+
+
+async def test_an_early_request_for_the_count_names_the_doubt_and_the_missing(stage):
+    head, _, room, motion = await open_named(stage)
+    room.cast(motion, "Kho bạc", "no")
+    doubt(stage, room, motion)
+    await head.send("kiểm phiếu đi")
+
+    assert "Chưa kiểm phiếu được" in head.card
+    assert "nhắn thêm" in head.card
+    assert head.buttons[0] == "Bỏ phiếu của đơn vị mình"
