@@ -315,3 +315,14 @@ async def test_a_conference_later_today_can_still_be_called_by_invitation(stage)
 
     (meeting,) = stage.rows(Meeting)
     assert (meeting.starts_at, meeting.roll_opened_at) == (at("25/12 10:00"), None)
+
+
+async def test_the_head_starts_in_words_a_conference_that_only_the_calendar_has(stage):
+    head = await adopt(stage)
+    move_clock(stage, "07/01 08:00")
+    await head.send("/start")
+    await head.send("Bắt đầu họp nhé")
+    await head.tap("Bắt đầu")
+
+    (meeting,) = stage.rows(Meeting)
+    assert meeting.roll_opened_at is not None

@@ -3,7 +3,8 @@
 import re
 from datetime import timedelta
 
-from models.meetings.tables import Presence
+from models.meetings.actions.invitation_reply import InvitationAnswer
+from models.meetings.tables import Presence, Reply
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import MotionState
 from tests.meetings.meetings import Gathering
@@ -82,6 +83,27 @@ async def test_a_roll_call_is_amended_before_it_is_stored_and_a_latecomer_afterw
     assert "Kho bạc Nhà nước đã được ghi có mặt" in reply
     assert "7/8, vắng Cục Hải quan." in reply
     assert RECORD not in reply
+
+
+async def test_an_excused_unit_is_absent_until_the_chair_says_that_it_has_come(stage):
+    chair, meeting = await start_meeting(stage)
+    meeting.answer("Kho bạc", InvitationAnswer(Reply.EXCUSED, why="đi công tác"))
+
+    assert "Kho bạc Nhà nước (đã tính vắng)" in await chair.send("bắt đầu họp")
+    assert "6/8, vắng Kho bạc Nhà nước và Cục Hải quan." in await chair.send("vắng Hải quan")
+    assert "7/8, vắng Cục Hải quan." in await chair.send("Kho bạc có mặt")
+
+    await chair.send("điểm danh")
+
+    assert meeting.unit("Kho bạc") in list_present(stage)
+
+
+async def test_only_the_office_reports_attendance_from_its_home_screen(stage):
+    chair, member = await join_without_page(stage, "Cục Thuế", "Hải quan")
+    Gathering(stage, starts_at=stage.clock() + timedelta(minutes=5))
+
+    assert RECORD in await chair.send("có mặt đủ, vắng Kho bạc")
+    assert RECORD not in await member.send("có mặt đủ, vắng Kho bạc")
 
 
 async def test_divided_hands_take_two_messages_and_enter_one_item(stage):
