@@ -76,7 +76,7 @@ def describe_ballot(state: BallotState, line: RollLine, t: Translator) -> Layout
             _describe_repeat(state, t),
         ),
         # On the page this stands below the choices, which a long ranking would push off a phone.
-        footnote=join_paragraphs(describe_ranking(state, line.unit_id, t), privacy),
+        footnote=join_paragraphs(privacy, describe_ranking(state, line.unit_id, t)),
         ends_at=state.closes_at,
     )
 
