@@ -31,6 +31,7 @@ from models.people.tables import (
     Person,
     Role,
     UnitName,
+    awaits_next_head,
     ended_lately,
     has_account,
     identify_channel,
@@ -102,12 +103,14 @@ class Right(Enum):
     SEE_POINTS = auto()
     REMIND = auto()
     RUN = auto()
-    """Open periods, move deadlines, return sheets, publish, link the group."""
+    """Move deadlines, return sheets, publish, link the group."""
     INVITE = auto()
     PREPARE = auto()
     """Put motions on an agenda, enter written opinions; opening and closing is RUN."""
     RESPELL = auto()
     """Correct how a name is written. An outgoing head may, for the papers that she signs."""
+    OPEN_SCORING = auto()
+    """Open a period, and postpone or stop one that would open by itself."""
 
 
 _OFFICES: dict[Right, frozenset[Office]] = {
@@ -118,6 +121,7 @@ _OFFICES: dict[Right, frozenset[Office]] = {
     Right.INVITE: frozenset({Office.HEAD}),
     Right.PREPARE: frozenset({Office.HEAD, Office.SECRETARY}),
     Right.RESPELL: frozenset({Office.HEAD}),
+    Right.OPEN_SCORING: frozenset({Office.HEAD, Office.DEPUTY}),
 }
 
 
@@ -220,7 +224,7 @@ _SEATS = (
         (col(OfficeTerm.cluster_id) == Mandate.cluster_id)
         & (col(OfficeTerm.unit_id) == Mandate.unit_id)
         & (col(OfficeTerm.from_on) <= TODAY)
-        & ((col(OfficeTerm.to_on) >= TODAY) | ended_lately(TODAY)),
+        & ((col(OfficeTerm.to_on) >= TODAY) | ended_lately(TODAY) | awaits_next_head(TODAY)),
     )
     .order_by(col(Mandate.id))
 )
