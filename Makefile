@@ -36,7 +36,7 @@ FETCHED = || { echo "The libraries could not be fetched: check the network, then
 PYTEST = $(BIN)/python -m pytest -n auto --dist loadfile --no-loadscope-reorder \
   $(SUBJECT:%=--subject=%) $(WITHOUT:%=--without=%) $(SEEDS:%=--seeds=%) \
   $(STEPS:%=--steps=%) $(DURATIONS:%=--durations=%) $(if $(GUARDS),-p tests.guards)
-FEATURES := practices movements announcements consultation pledges reports meetings honours elections dossier
+FEATURES := practices movements announcements consultation pledges reports meetings honours elections dossier autopilot
 CONVERSATIONS := $(addprefix tests/,home people criteria scoring year voting reminders record $(FEATURES))
 
 .DEFAULT_GOAL := help

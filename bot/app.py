@@ -22,6 +22,7 @@ from bot.clock import Clock, system_clock
 from bot.database import TRANSIENT, Database
 from bot.disk_space import is_full
 from bot.files.store import Store
+from bot.jobs.calendar_run import CalendarJob
 from bot.jobs.clock_steps import PAUSE_AFTER_STEP, ClockRepair
 from bot.jobs.dead_processes import find_jobs_with_work
 from bot.jobs.issued_papers import PaperKeeper
@@ -250,6 +251,10 @@ class App:
         )
         settle_votes = partial(settle_unattended_votes, self.database, self.clock)
         self.jobs.add_job("terms", settle_votes, CronTrigger(minute="*/10", timezone="UTC"))
+        calendars = CalendarJob(self.database, self.clock)
+        self.jobs.add_job(
+            "calendar", calendars.run_calendars, CronTrigger(minute="*/5", timezone="UTC")
+        )
         self.jobs.start()
 
     def _add_watched_job(self, name: str, job: Job, trigger: BaseTrigger | None = None) -> None:

@@ -3,6 +3,8 @@
 # ruff: noqa: F401, PLC0414
 
 from handlers.announcements import announcement
+from handlers.autopilot import notices as autopilot_notices
+from handlers.autopilot import settings as autopilot_settings
 from handlers.consultation import answering, commenting, drafting, rewording
 from handlers.criteria import criteria, outline, table_rules, transcript
 from handlers.dossier import dossier, dossier_details, report_draft
@@ -12,7 +14,6 @@ from handlers.home import (
     feature_switches,
     home,
     menus,
-    next_year,
     recent_decisions,
     silent_channel,
     standing_body,

@@ -66,6 +66,7 @@ OWN = frozenset(
 )
 """Tables about the person. Rows in other tables are work done for a unit."""
 _COUNTED_UNDER = {
+    "autopilot": "year",
     "practices": "year",
     "movements": "year",
     "announcements": "year",

@@ -8,6 +8,7 @@ from sqlmodel import Session, SQLModel, col
 from models.admin import tables as admin
 from models.announcements import tables as announcements
 from models.announcements.tables import Announcement
+from models.autopilot import tables as autopilot
 from models.consultation import tables as consultation
 from models.consultation.tables import ConsultedDraft
 from models.criteria import tables as criteria
@@ -45,6 +46,7 @@ TABLES = (
     record,
     scoring,
     year,
+    autopilot,
     voting,
     practices,
     movements,

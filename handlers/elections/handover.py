@@ -36,7 +36,7 @@ from models.people.refusals import NotForYou
 from models.people.rules.invitation_expiry import VALID_FOR
 from models.shared.refusals import UnknownButton
 from models.voting.tables import MotionState
-from models.year.queries.calendar import is_calendar_in_force, load_coming_term
+from models.year.queries.calendar import load_coming_term
 
 
 @on.show("handover.show")
@@ -76,16 +76,12 @@ def _load_outlook(turn: Turn, cluster_id: int, year: int) -> Outlook:
 
 
 def _offer_next_year(turn: Turn, cluster_id: int, year: int, head_id: int) -> Button | None:
-    """Return the button with which the next year's head begins that year, until it has begun."""
+    """Return the button that leads the next year's head to that year's calendar."""
     is_head = may(turn.me, cluster_id, Right.RUN) and speaks_for(turn.me, cluster_id, head_id)
-    if (
-        not is_head
-        or year + 1 < turn.today.year
-        or is_calendar_in_force(turn.session, cluster_id, year + 1)
-    ):
+    if not is_head or year + 1 < turn.today.year:
         return None
-    label = turn.t("Begin the year %(year)s", year=year + 1)
-    return button(label, "year.start", cluster_id, year + 1, style="primary")
+    label = turn.t("Calendar of the year %(year)s", year=year + 1)
+    return button(label, "calendar.show", cluster_id, year + 1, style="primary")
 
 
 @on.show("handover.successor")

@@ -69,7 +69,7 @@ def render_scoring_menu(ways: MenuFacts, t: Translator) -> Screen:
         buttons.append(button(t("📊 Progress board"), "board.show", board.period.period_id))
         if board.may_appraise and has_right(ways.seat, Right.SEE_POINTS, board.period.year):
             buttons.append(button(t("⚖️ Appraisal"), "appraisal.show", board.period.period_id))
-    if runs:
+    if has_right(ways.seat, Right.OPEN_SCORING):
         buttons.append(button(t("🗓 Open a self-scoring period"), "period.new", ways.cluster_id))
     criteria = "criteria.show" if runs else "criteria.table"
     buttons.append(button(t("📑 Criteria table"), criteria, ways.cluster_id))

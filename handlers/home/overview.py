@@ -165,8 +165,9 @@ def describe_next_calendar_step(here: Situation) -> str:
     step, t = here.find_coming_step(), here.t
     if step is None:
         return ""
+    day = t.day(step.at, here.now)
     return t(
         "Coming: %(what)s, %(when)s",
         what=name_calendar_step(step.step, t),
-        when=t.day(step.at, here.now),
+        when=t("expected %(day)s", day=day) if step.is_suggested else day,
     )

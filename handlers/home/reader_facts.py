@@ -75,9 +75,8 @@ class Situation:
             return False
         if self.period.year < self.turn.today.year and self.is_head:
             return self.period.year < self.calendar.year or self.period.stage.is_fixed
-        planned = self.survey.records.planned if self.survey.has.calendar else ()
-        years = (row.year for row in planned if row.cluster_id == self.cluster_id)
-        return self.period.stage.is_fixed and any(year > self.period.year for year in years)
+        is_past = self.period.stage.is_fixed and self.period.year < self.turn.today.year
+        return is_past and self.survey.has.calendar and self.period.year < self.calendar.year
 
     @cached_property
     def _unit_names(self) -> dict[int, tuple[str, str]]:
@@ -106,7 +105,7 @@ class Situation:
 
     @cached_property
     def calendar(self) -> YearCalendar:
-        """The year that the cluster works on, whether or not its calendar is in force."""
+        """The year that the cluster works on."""
         year = find_year_at_hand(self.survey.records, self.cluster_id, self.turn.today)
         in_force = self.survey.calendars.get((self.cluster_id, year))
         return in_force or build_calendar(self.survey.records, self.cluster_id, year, self.now)

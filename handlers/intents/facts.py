@@ -91,7 +91,7 @@ class Facts:
     def look_up(self, name: str) -> object:
         """Return a fact; it is false where the thing does not exist or is not allowed."""
         if name in RIGHTS:
-            year = None if name in ("in_office", "invite") else self.year
+            year = None if name in ("in_office", "invite", "open_scoring") else self.year
             return self.seat is not None and has_right(self.seat, RIGHTS[name], year)
         if name in FEATURES:
             return FEATURES[name] in self._features

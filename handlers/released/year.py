@@ -13,9 +13,9 @@ from handlers.consultation.commenting_view import add_progress, list_verdicts
 from handlers.consultation.first_draft import list_criteria_articles
 from handlers.consultation.words import lay_out_heading as lay_out_consultation_heading
 from handlers.consultation.words import name_article
-from handlers.formatting import bold
+from handlers.formatting import bold, quote
 from handlers.i18n import Translator
-from handlers.layout import Layout
+from handlers.layout import Entry, Layout, warn
 from handlers.meetings.meeting_letters_view import (
     fold_programme,
     lay_out_invitation,
@@ -29,10 +29,29 @@ from handlers.navigation import make_back_row
 from handlers.pledges.registration_view import lay_out_heading, list_honours, list_targets
 from handlers.practices.practice_view import _lay_out_practice
 from handlers.reports.report import _check_half
-from handlers.screen import Button, Screen, compose, join_lines
+from handlers.route import pack
+from handlers.screen import (
+    Button,
+    Screen,
+    button,
+    compose,
+    join_lines,
+    join_paragraphs,
+)
 from handlers.turn import Turn
 from handlers.year.calendar import load_visible_calendar
-from handlers.year.calendar_view import _lay_out_heading
+from handlers.year.calendar_view import (
+    _lay_out_heading,
+    get_calendar_key,
+    list_disorder,
+    render_issue_letter,
+)
+from handlers.year.calendar_words import (
+    explain_day_off,
+    format_step_date,
+    name_calendar_step,
+    warn_of_days_off,
+)
 from handlers.year.review_deadlines_view import (
     _lay_out_deadlines,
     ask_conference_day,
@@ -54,6 +73,7 @@ from models.year.queries.calendar import StepState, YearCalendar
 from models.year.queries.half_years import Half
 from models.year.refusals import StepHasMeeting
 from models.year.rules.review_deadlines import Schedule
+from models.year.rules.steps import Copied
 
 NUMBERS, LABEL = 7, 40
 MAX_NAME_SHOWN = 24
@@ -266,3 +286,73 @@ def refer_to_meeting(calendar: YearCalendar, state: StepState, t: Translator) ->
     """Explain that the step's date is changed on its meeting's screen."""
     body = StepHasMeeting(state.at).said(t)
     return compose(Layout(state.step.said(t), context=calendar.cluster_name, body=body))
+
+
+def confirm_issuing_calendar(
+    calendar: YearCalendar, people: int, now: datetime, t: Translator
+) -> Screen:
+    """Ask before the calendar is put in force, and preview the message that everybody gets."""
+    key = get_calendar_key(calendar)
+    past_count = sum(state.at <= now and not state.done for state in calendar.steps)
+    days_off = (
+        warn(
+            sentence.removeprefix("⚠️ "),
+            t("Move the date"),
+            pack("calendar.move", *key, state.step.value),
+        )
+        for state in calendar.steps
+        if state.at > now
+        for sentence in warn_of_days_off([(state.step, state.at)], t)
+    )
+    layout = replace(
+        _lay_out_heading(calendar, t),
+        body=join_paragraphs(
+            t.n(
+                "%(count)s person will receive this message:",
+                "%(count)s people will receive this message:",
+                people,
+            ),
+            quote(render_issue_letter(calendar, now, t).text),
+        ),
+        entries=(*days_off, *list_disorder(calendar, now, t)),
+        footnote=join_lines(
+            t(
+                "Everybody of the cluster will see this calendar, and whoever has to do a step "
+                "will be reminded in time."
+            ),
+            past_count
+            and t.n(
+                "%(count)s step lies in the past; nobody is reminded of it.",
+                "%(count)s steps lie in the past; nobody is reminded of them.",
+                past_count,
+            ),
+        ),
+    )
+    confirm = button(t("✅ Put the calendar in force"), "calendar.made", *key, style="primary")
+    rows = ((confirm,), make_back_row(t, "calendar.show", *key))
+    return compose(layout, rows, route=pack("calendar.making", *key), is_dialog=True)
+
+
+def confirm_copying_last_year_dates(
+    calendar: YearCalendar, copies: Sequence[Copied], t: Translator
+) -> Screen:
+    """List last year's dates, and ask before they are taken over."""
+    key = get_calendar_key(calendar)
+    layout = Layout(
+        t("Dates of %(last)s for the year %(year)s", last=calendar.year - 1, year=calendar.year),
+        entries=tuple(_make_copied_entry(copied, t) for copied in copies),
+        footnote=t("The other steps keep their dates. Every date can still be moved afterwards."),
+    )
+    confirm = button(t("✅ Take these dates"), "calendar.copied", *key, style="primary")
+    rows = ((confirm,), make_back_row(t, "calendar.show", *key))
+    return compose(layout, rows, route=pack("calendar.copying", *key), is_dialog=True)
+
+
+def _make_copied_entry(copied: Copied, t: Translator) -> Entry:
+    entry = Entry(name_calendar_step(copied.step, t), format_step_date(copied.at, t))
+    if (day := copied.instead_of) is None:
+        return entry
+    note = t(
+        "the working day before %(day)s (%(why)s)", day=t.date(day), why=explain_day_off(day, t)
+    )
+    return replace(entry, note=note)

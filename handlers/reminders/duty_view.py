@@ -16,13 +16,6 @@ from handlers.formatting import (
 )
 from handlers.i18n import Translator
 from handlers.layout import Figure, Layout, ProgressBar, Status
-from handlers.reminders.forewarning_view import (
-    find_expected_route,
-    format_upcoming_review_title,
-    label_upcoming_review_button,
-    lay_out_expected,
-    say_expected_day,
-)
 from handlers.screen import LABEL_LIMIT, Button, button, join_lines, to_plain_text
 from handlers.year.calendar_step_view import TASK_ROUTES
 from handlers.year.calendar_words import name_calendar_step
@@ -54,8 +47,6 @@ NO_NAMES = Names({})
 
 def name_duty(duty: Duty, names: Names, t: Translator) -> Markup:
     """Name a duty by a noun phrase."""
-    if duty.is_expected:
-        return format_upcoming_review_title(duty, t)
     return {
         DutyKind.SHEET: _name_sheet,
         DutyKind.APPRAISAL: _name_appraisal,
@@ -144,6 +135,9 @@ def _name_invitation(duty: Duty, _names: Names, t: Translator) -> Markup:
 
 
 def _name_meeting(duty: Duty, _names: Names, t: Translator) -> Markup:
+    if duty.is_expected:
+        name = name_calendar_step(duty.about["conference"], t)
+        return t("%(conference)s of %(year)s", conference=name, year=duty.about["year"])
     return t("Attend “%(title)s”", title=duty.about["title"])
 
 
@@ -200,8 +194,6 @@ def _name_ballot(duty: Duty, _names: Names, t: Translator) -> Markup:
 
 def lay_out_duty(duty: Duty, names: Names, now: datetime, t: Translator) -> Layout:
     """Lay a duty out as a card: what, how far, by when, and whether it is overdue."""
-    if duty.is_expected:
-        return lay_out_expected(duty, names.clusters.get(duty.cluster_id, ""), now, t)
     status = Status(t("To be done"), "waiting")
     when = t("Due: %(when)s", when=t.moment(duty.due_at))
     if duty.kind is DutyKind.MEETING:
@@ -252,6 +244,11 @@ def describe_cutoff(duty: Duty, now: datetime, t: Translator) -> Markup | str:
     """Say what ends a duty: the meeting or, from its due day on, the last moment for a sheet."""
     if duty.is_optional:
         return t("If the unit agrees with its points, it can skip this.")
+    if duty.is_expected:
+        unconfirmed = t(
+            "This year's day is not confirmed in the calendar yet; the invitation decides."
+        )
+        return unconfirmed if duty.is_suggested else t("Time and place are as in the invitation.")
     if duty.kind is DutyKind.INVITATION and duty.until:
         return t("The meeting begins at %(when)s.", when=t.moment(duty.until))
     if duty.kind is not DutyKind.SHEET or duty.until is None or days_between(now, duty.due_at) > 0:
@@ -268,8 +265,10 @@ def describe_cutoff(duty: Duty, now: datetime, t: Translator) -> Markup | str:
 
 def format_duty_deadline(duty: Duty, now: datetime, t: Translator) -> Markup:
     """Format a duty's deadline and the time left; for a meeting, its start."""
+    if duty.is_expected and duty.is_suggested:
+        return format_deadline(duty.due_at, now, t, is_suggested=True)
     if duty.is_expected:
-        return say_expected_day(duty, now, t)
+        return t("In the year's calendar: %(day)s", day=t.day(duty.due_at, now))
     if duty.kind is DutyKind.MEETING:
         return t("Begins at %(when)s", when=t.moment(duty.due_at))
     if duty.is_suggested and duty.about.get("begin") == Begin.MEETING:
@@ -281,9 +280,7 @@ def make_duty_button(duty: Duty, names: Names, t: Translator, *, first: bool) ->
     """Make the button that opens a duty. It names the duty, so that no two are alike."""
     style = "primary" if first else ""
     cluster = names.clusters.get(duty.cluster_id, "")
-    label = (
-        label_upcoming_review_button(duty, t) if duty.is_expected else _label_action(duty, names, t)
-    )
+    label = t("See the calendar") if duty.is_expected else _label_action(duty, names, t)
     if cluster:
         if len(to_plain_text(label, 1000)) + len(cluster) + 3 > LABEL_LIMIT:
             cluster = names.short.get(duty.cluster_id, cluster)
@@ -328,8 +325,8 @@ def find_duty_route(duty: Duty) -> tuple[str, ...]:
         }[duty.about["what"]]
     if "report" in duty.about:
         return ("report.show", str(duty.cluster_id), *duty.ref.split(":"), str(duty.unit_id))
-    if duty.kind is DutyKind.DOCUMENT:
-        return find_expected_route(duty) if duty.is_expected else _find_step_route(duty)
+    if duty.kind is DutyKind.DOCUMENT or duty.is_expected:
+        return _find_step_route(duty)
     if duty.kind in (DutyKind.INVITATION, DutyKind.MEETING):
         return ("invited.show", duty.ref, "0", str(duty.unit_id))  # at any version, for that unit
     motion = duty.about.get("motion") if duty.kind is DutyKind.BALLOT else None
@@ -342,6 +339,8 @@ _TEXTS = {"agreement": "agreement.show", "consultation": "consult.show"}
 
 def _find_step_route(duty: Duty) -> tuple[str, ...]:
     begin, cluster = duty.about.get("begin"), str(duty.cluster_id)
+    if duty.is_expected:
+        return ("calendar.step", cluster, *duty.ref.split(":"))
     for key, route in _TEXTS.items():
         if key in duty.about:
             return (route, duty.ref)
@@ -351,6 +350,11 @@ def _find_step_route(duty: Duty) -> tuple[str, ...]:
         year, code = str(duty.about["year"]), duty.about["code"]
         task = TASK_ROUTES.get(YearStep(code))
         return (task, cluster, year) if task else ("calendar.step", cluster, year, code)
+    return _find_beginning_route(duty, begin)
+
+
+def _find_beginning_route(duty: Duty, begin: str) -> tuple[str, ...]:
+    cluster = str(duty.cluster_id)
     if begin == Begin.PERIOD:
         return ("period.due", cluster, str(duty.about["year"]), _find_period_to_open(duty).value)
     if begin == Begin.MEETING:

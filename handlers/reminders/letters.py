@@ -20,6 +20,7 @@ from models.shared.refusals import Refusal
 
 _SUBJECTS = {
     "handlers.announcements.": N_("Announcement"),
+    "handlers.autopilot.": N_("The year's calendar"),
     "handlers.consultation.": N_("Comments on drafts"),
     "handlers.elections.": N_("Handover of the head's office"),
     "handlers.home.account": N_("Devices"),

@@ -50,9 +50,7 @@ def _describe_task(
 ) -> Markup:
     owing = {duty.unit_id for duty in duties}
     names = [name for unit_id, name in public.units.items() if unit_id in owing]
-    if duties[0].is_expected:
-        missing = t("The units can already gather their figures and evidence.")
-    elif len(names) == len(public.units):
+    if len(names) == len(public.units):
         missing = t("This concerns all units.")
     else:
         missing = t.n(

@@ -32,6 +32,7 @@ from handlers.screen import (
 )
 from handlers.year.calendar_words import describe_step_task
 from handlers.year.layout_parts import join_parts
+from models.reminders.duties.head_duties import Begin
 from models.reminders.rules.group_reminders import is_public
 from models.reminders.rules.plan import ReminderItem, find_most_urgent_tone, sort_by_urgency
 from models.reminders.rules.schedule import SNOOZE_HOURS, Tone, find_next_morning
@@ -126,7 +127,7 @@ def _lay_out_own(duty: Duty, names: Names, now: datetime, t: Translator) -> Layo
             period=period_name(duty.about["code"], duty.about["year"], t),
         )
     is_meeting = duty.kind is DutyKind.MEETING  # its start does not say how many days are left
-    if not (duty.is_expected or (duty.kind is DutyKind.INVITATION and duty.is_overdue(now))):
+    if not (duty.kind is DutyKind.INVITATION and duty.is_overdue(now)):
         card = replace(
             card,
             status=None,
@@ -150,6 +151,11 @@ def _explain_duty(duty: Duty, t: Translator) -> str:
     """Say where a meeting is held, or what the head does in a step of the calendar."""
     if place := duty.about.get("place"):
         return Markup("{}: {}").format(t("Venue"), place)
+    if duty.about.get("begin") == Begin.MEETING and duty.until:
+        return t(
+            "The meeting is planned for %(day)s. If the invitations have gone, ignore this.",
+            day=t.day(duty.until),
+        )
     if duty.is_members or not duty.thing.startswith("step:"):
         return ""
     if duty.about["code"] == YearStep.SIGNING:
@@ -300,7 +306,7 @@ def join_unit_names(units: Sequence[str], t: Translator) -> str:
 
 def _make_rows(state: Reminder, now: datetime, t: Translator) -> Iterable[tuple[Button, ...]]:
     if state.items[0].own:
-        yield (make_duty_button(state.own[0], state.names, t, first=True),)
+        yield (make_duty_button(state.own[0], state.names, t, first=not state.own[0].is_expected),)
     if state.behind:
         duty = next(iter(state.behind.values()))[0]
         style = "" if state.items[0].own else "primary"

@@ -42,7 +42,7 @@ from models.year.queries.calendar import MEETING_OF, PERIOD_OF, LinkKind, StepSt
 from models.year.rules.steps import MoveMode, StepMove, YearStep
 
 TASK_ROUTES: Mapping[YearStep, str] = {
-    YearStep.PLAN: "year.start",
+    YearStep.PLAN: "criteria.show",
     YearStep.SIGNING: "agreement.year",
     YearStep.REGISTRATION: "registration.year",
     YearStep.DOSSIER: "dossier.show",
@@ -117,7 +117,7 @@ def _find_task(
     if reader.may_run or state.done:
         labels[YearStep.DOSSIER] = t("🗂 Dossier")
         if not state.done:
-            labels[YearStep.PLAN] = t("Begin the year %(year)s", year=calendar.year)
+            labels[YearStep.PLAN] = t("📑 Criteria table")
     if state.step in labels:
         return button(labels[state.step], TASK_ROUTES[state.step], *get_calendar_key(calendar))
     if state.link is not None and state.link.kind is LinkKind.MEETING:
@@ -152,7 +152,7 @@ def _list_other_buttons(
     if not reader.may_run:
         return
     # The guidance is a letter outside the product, so only the head knows that it has gone.
-    if state.step is YearStep.GUIDANCE and calendar.planned_at is not None:
+    if state.step is YearStep.GUIDANCE:
         if not state.done:
             yield button(t("✅ It is done"), "calendar.done", *args, 1)
         elif state.done_by:
@@ -275,13 +275,7 @@ def _describe_effects(calendar: YearCalendar, changes: Sequence[StepMove], t: Tr
         ),
         LinkKind.ROUND in kinds
         and t("Cross-scoring is open: its deadline moves with this date, and the units are told."),
-        (
-            t("Those whose step this is will be told.")
-            if calendar.planned_at is not None
-            else t("The calendar is not in force yet, so nobody is told.")
-        )
-        if None in links
-        else "",
+        None in links and t("Those whose step this is will be told."),
     )
 
 

@@ -2,13 +2,13 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from datetime import date, datetime
+from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import office_name, quote
+from handlers.formatting import office_name
 from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status, warn
+from handlers.layout import Entry, Layout, Status
 from handlers.navigation import home_button, make_back_row
 from handlers.route import pack
 from handlers.screen import (
@@ -20,17 +20,13 @@ from handlers.screen import (
     button,
     compose,
     join_lines,
-    join_paragraphs,
 )
 from handlers.year.calendar_words import (
-    announce_next_head_term,
-    explain_day_off,
     format_short_date,
     format_step_date,
     format_units_done,
     name_calendar_step,
     name_step_owner,
-    warn_of_days_off,
     warn_of_disorder,
 )
 from handlers.year.layout_parts import join_parts, list_warnings, make_rows
@@ -41,7 +37,7 @@ from models.shared.topic_names import cluster_topic
 from models.year.queries.calendar import LinkKind, StepState, YearCalendar, find_listed_date
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.review_deadlines import Milestone
-from models.year.rules.steps import Copied, YearStep
+from models.year.rules.steps import YearStep
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,10 +49,6 @@ class CalendarReader:
     """The units that they represent in the cluster, that of the current seat first."""
     first_year: int
     last_year: int
-    carries_over: bool = False
-    """They would begin the year with last year's dates, which differ from the draft's."""
-    heads_from: date | None = None
-    """The day of this year on which their term as head will begin."""
 
     def has_done(self, state: StepState) -> bool:
         """Return whether all of the reader's units have done the step."""
@@ -79,35 +71,21 @@ def get_calendar_key(calendar: YearCalendar) -> tuple[int, int]:
 def render_calendar(
     calendar: YearCalendar, reader: CalendarReader, now: datetime, t: Translator
 ) -> Screen:
-    """List the steps and the reviews' deadlines by date. Only the head sees a draft's steps."""
-    is_visible = reader.may_run or calendar.planned_at is not None
-    steps = calendar.steps if is_visible else ()
+    """List the steps and the reviews' deadlines by date."""
+    steps = calendar.steps
     lines = [_make_step_line(calendar, state, reader, now, t) for state in steps]
     lines = sorted((*lines, *_list_deadline_lines(calendar, steps, t)), key=lambda line: line.at)
     meetings = ((review, review.find_next_meeting(now)) for review in calendar.reviews.values())
     overruns = list_warnings(warn_of_overrun(review, at, t) for review, at in meetings if at)
-    disorder = list_warnings([warn_of_disorder(calendar, now, t)]) if is_visible else ()
+    disorder = list_warnings([warn_of_disorder(calendar, now, t)])
     warnings = (*(list_disorder(calendar, now, t) if reader.may_run else disorder), *overruns)
-    if is_visible:
-        body = t("Today: %(day)s", day=t.day(now, get_reference_day(calendar)))
-    elif reader.heads_from:
-        body = announce_next_head_term(reader.heads_from, calendar.year, t)
-    else:
-        body = t(
-            "The head of the cluster has not put the calendar of %(year)s in force yet. A message"
-            " will be sent when it is.",
-            year=calendar.year,
-        )
     layout = replace(
         _lay_out_heading(calendar, t),
-        body=join_lines(body, _describe_draft(calendar, reader, t)),
+        body=t("Today: %(day)s", day=t.day(now, get_reference_day(calendar))),
         entries=(*warnings, *(line.entry for line in lines)),
-        footnote=t("In force since %(day)s.", day=t.date(calendar.planned_at))
-        if calendar.planned_at
-        else "",
     )
     rows = make_rows(
-        *(_list_action_rows(calendar, reader, now, t) if is_visible else ()),
+        *_list_action_rows(calendar, reader, now, t),
         not reader.may_run
         and button(t("Criteria table"), "criteria.table", calendar.cluster_id, role="link"),
         _make_year_row(calendar, reader),
@@ -190,14 +168,6 @@ def _lay_out_heading(calendar: YearCalendar, t: Translator) -> Layout:
     )
 
 
-def _describe_draft(calendar: YearCalendar, reader: CalendarReader, t: Translator) -> Markup:
-    if calendar.planned_at is not None or not reader.may_run:
-        return Markup()
-    if reader.carries_over:
-        return t("These are the usual dates. Putting the calendar in force offers last year's.")
-    return t("A draft: the units see it once it is put in force.")
-
-
 def find_next_step(
     calendar: YearCalendar, reader: CalendarReader | None, now: datetime
 ) -> StepState | None:
@@ -244,6 +214,8 @@ def _describe_date(calendar: YearCalendar, state: StepState, t: Translator) -> s
     if calendar.is_undated(state):
         return t("No date chosen")
     day = format_short_date(state.at, t, get_reference_day(calendar))
+    if state.is_suggested:
+        day = t("expected %(day)s", day=day)
     if not state.done or (state.link and state.link.kind is LinkKind.MEETING):
         return " · ".join(filter(None, (day, name_holiday(local_date(state.at), t.locale))))
     was_due = state.link or (
@@ -261,7 +233,7 @@ def _offer_deadlines(calendar: YearCalendar, now: datetime, t: Translator) -> Bu
     """Offer to count the deadlines back from the next conference, or first to give its day."""
     for code, review in REVIEW_OF.items():
         state = calendar.state(review.conference)
-        if calendar.is_dated(state) and state.starts_at > now:
+        if calendar.scores(code) and calendar.is_dated(state) and state.starts_at > now:
             return make_replan_button(calendar.cluster_id, code, state.starts_at, t)
     return button(t("📅 Set the day of the conference"), "schedule.day", calendar.cluster_id)
 
@@ -269,12 +241,13 @@ def _offer_deadlines(calendar: YearCalendar, now: datetime, t: Translator) -> Bu
 def _list_action_rows(
     calendar: YearCalendar, reader: CalendarReader, now: datetime, t: Translator
 ) -> Rows:
-    key, is_drafting = get_calendar_key(calendar), reader.may_run and calendar.planned_at is None
-    route = "year.start" if reader.carries_over else "calendar.making"
+    key = get_calendar_key(calendar)
     return make_rows(
-        is_drafting and button(t("✅ Put the calendar in force"), route, *key, style="primary"),
         reader.may_run and replace(_offer_deadlines(calendar, now, t), role="link"),
-        is_drafting and button(t("Take last year's dates"), "calendar.copying", *key, role="link"),
+        reader.may_run
+        and button(
+            t("What the bot does by itself"), "autopilot.show", calendar.cluster_id, role="link"
+        ),
         (
             button(t("Plan as a file"), "basis.plan", *key, role="link"),
             button(t("Download (.ics)"), "calendar.file", *key, role="link"),
@@ -296,52 +269,7 @@ def _make_year_row(calendar: YearCalendar, reader: CalendarReader) -> tuple[Butt
     )
 
 
-# -- issuing the calendar, last year's dates, letters ----------------------------------------------
-
-
-def confirm_issuing_calendar(
-    calendar: YearCalendar, people: int, now: datetime, t: Translator
-) -> Screen:
-    """Ask before the calendar is put in force, and preview the message that everybody gets."""
-    key = get_calendar_key(calendar)
-    past_count = sum(state.at <= now and not state.done for state in calendar.steps)
-    days_off = (
-        warn(
-            sentence.removeprefix("⚠️ "),
-            t("Move the date"),
-            pack("calendar.move", *key, state.step.value),
-        )
-        for state in calendar.steps
-        if state.at > now
-        for sentence in warn_of_days_off([(state.step, state.at)], t)
-    )
-    layout = replace(
-        _lay_out_heading(calendar, t),
-        body=join_paragraphs(
-            t.n(
-                "%(count)s person will receive this message:",
-                "%(count)s people will receive this message:",
-                people,
-            ),
-            quote(render_issue_letter(calendar, now, t).text),
-        ),
-        entries=(*days_off, *list_disorder(calendar, now, t)),
-        footnote=join_lines(
-            t(
-                "Everybody of the cluster will see this calendar, and whoever has to do a step "
-                "will be reminded in time."
-            ),
-            past_count
-            and t.n(
-                "%(count)s step lies in the past; nobody is reminded of it.",
-                "%(count)s steps lie in the past; nobody is reminded of them.",
-                past_count,
-            ),
-        ),
-    )
-    confirm = button(t("✅ Put the calendar in force"), "calendar.made", *key, style="primary")
-    rows = ((confirm,), make_back_row(t, "calendar.show", *key))
-    return compose(layout, rows, route=pack("calendar.making", *key), is_dialog=True)
+# -- letters ---------------------------------------------------------------------------------------
 
 
 def format_issue_text(calendar: YearCalendar, now: datetime, t: Translator) -> Markup:
@@ -391,31 +319,6 @@ def render_move_letter(calendar: YearCalendar, steps: Sequence[YearStep], t: Tra
         ),
     )
     return _render_letter(calendar, layout, t)
-
-
-def confirm_copying_last_year_dates(
-    calendar: YearCalendar, copies: Sequence[Copied], t: Translator
-) -> Screen:
-    """List last year's dates, and ask before they are taken over."""
-    key = get_calendar_key(calendar)
-    layout = Layout(
-        t("Dates of %(last)s for the year %(year)s", last=calendar.year - 1, year=calendar.year),
-        entries=tuple(_make_copied_entry(copied, t) for copied in copies),
-        footnote=t("The other steps keep their dates. Every date can still be moved afterwards."),
-    )
-    confirm = button(t("✅ Take these dates"), "calendar.copied", *key, style="primary")
-    rows = ((confirm,), make_back_row(t, "calendar.show", *key))
-    return compose(layout, rows, route=pack("calendar.copying", *key), is_dialog=True)
-
-
-def _make_copied_entry(copied: Copied, t: Translator) -> Entry:
-    entry = Entry(name_calendar_step(copied.step, t), format_step_date(copied.at, t))
-    if (day := copied.instead_of) is None:
-        return entry
-    note = t(
-        "the working day before %(day)s (%(why)s)", day=t.date(day), why=explain_day_off(day, t)
-    )
-    return replace(entry, note=note)
 
 
 def ask_theme(calendar: YearCalendar, limit: int, t: Translator) -> Screen:

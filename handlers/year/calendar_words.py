@@ -120,11 +120,10 @@ def warn_of_disorder(
 
 
 def announce_next_head_term(first_day: date, year: int, t: Translator) -> Markup:
-    """Tell the next head when the term begins, and what will be asked then."""
+    """Tell the next head when the term begins, and what the year begins with."""
     return t(
-        "Your unit's term as head begins on <b>%(day)s</b>. You will then be asked to begin "
-        "%(year)s by one confirmation, which carries over the criteria table, honours and "
-        "calendar.",
+        "Your unit's term as head begins on <b>%(day)s</b>. %(year)s keeps the criteria table "
+        "and the dates until you change them.",
         day=t.date(first_day),
         year=year,
     )

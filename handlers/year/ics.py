@@ -43,6 +43,7 @@ class CalendarEvent:
     url: str = ""
     sequence: int = 0
     stamped_at: datetime | None = None
+    is_tentative: bool = False
 
 
 def render_calendar_file(
@@ -75,7 +76,8 @@ def _build_component(event: CalendarEvent, organizer: str, *, cancelled: bool) -
     component.add("uid", _clean_line(event.uid))
     component.add("dtstamp", (event.stamped_at or event.starts_at).astimezone(UTC))
     component.add("sequence", event.sequence)
-    component.add("status", "CANCELLED" if cancelled else "CONFIRMED")
+    status = "TENTATIVE" if event.is_tentative else "CONFIRMED"
+    component.add("status", "CANCELLED" if cancelled else status)
     component.add("transp", "TRANSPARENT" if cancelled else "OPAQUE")
     component.add("organizer", ORGANIZER, parameters={"cn": _clean_line(organizer)})
     component.add("summary", _clean_line(event.title))
@@ -128,6 +130,7 @@ def build_step_events(
             says=describe_step_task(state.step, t).striptags(),
             sequence=sequence,
             stamped_at=now,
+            is_tentative=state.is_suggested,
         )
         for state in calendar.steps
     )

@@ -57,6 +57,10 @@ def render_proposed_deadlines(
         bool(proposal.leaving)
         and t("No longer members on that day: %(units)s.", units=t.joined(proposal.leaving)),
     )
+    remarks = {
+        PeriodCode.YEAR_END: t("The dossier is sent after the conference."),
+        PeriodCode.MID_YEAR: t("At mid-year, appraisal and objections are optional."),
+    }
     layout = _lay_out_deadlines(proposal.year, code, Schedule(at, proposal.deadlines), t)
     layout = replace(
         layout,
@@ -67,11 +71,7 @@ def render_proposed_deadlines(
             and t("The open period takes these deadlines; extensions beyond them end with them."),
         ),
         footnote=join_lines(
-            code is PeriodCode.YEAR_END and t("The dossier is sent after the conference."),
-            code is PeriodCode.MID_YEAR
-            and t("At mid-year, appraisal and objections are optional."),
-            proposal.issues_calendar
-            and t("The year's calendar comes into force; past steps bind nobody."),
+            bool(proposal.deadlines) and remarks[code],
             t("The units will be told. For another day or hour, type it."),
         ),
     )

@@ -102,3 +102,7 @@ class HandoverOpen(Refusal):
         "Some lines of the list are neither handed over nor explained. Please complete them before "
         "confirming."
     )
+
+
+class OfficeNotVacant(Refusal):
+    words = "The cluster has a head, or is electing one, so none can be named."

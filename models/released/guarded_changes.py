@@ -13,12 +13,12 @@ from models.criteria.tables import CriteriaSet, SetState
 from models.elections.actions.election import record_elected_term
 from models.honours.actions.honours import record_award_refusal
 from models.honours.queries.honours import proposal_for
-from models.next_year.actions import carry_over
 from models.people.access import Actor
 from models.people.actions.consent import call_for_second_office
 from models.people.refusals import ConsentNeeded, NotForYou, NotYourCluster
 from models.people.rules.consent import ConsentKind
 from models.people.rules.unit_change import UnitRequest
+from models.released.year_start import carry_over
 from models.scoring.access import period_for
 from models.scoring.actions.cancelling import cancel_period
 from models.scoring.actions.score_table.departures import set_unranked

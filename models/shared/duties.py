@@ -56,7 +56,7 @@ class Duty:
     person_id: int | None = None
     """The only person who can do it; None if any representative of the unit can."""
     is_suggested: bool = False
-    """Whether `due_at` comes from a default date that nobody chose."""
+    """Whether `due_at` is only expected or advised, and so is no deadline."""
 
     def is_overdue(self, now: datetime) -> bool:
         """Say whether its deadline has passed. A suggested date is no deadline."""
@@ -64,8 +64,8 @@ class Duty:
 
     @property
     def is_expected(self) -> bool:
-        """Whether it only forewarns of a review that nobody has opened: nothing is due yet."""
-        return "expected" in self.about
+        """Whether it is about a conference that stands in the calendar, and was not called."""
+        return "conference" in self.about
 
     @property
     def is_optional(self) -> bool:

@@ -1,17 +1,26 @@
 """Setting a cluster up in the browser, inviting its people, removing and archiving it."""
 
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 from io import BytesIO
 
 import pytest
 from pypdf import PdfReader
 from sqlalchemy import func, select
+from sqlmodel import update
 
 from bot.files.import_export import export_roster_data
 from models.criteria.tables import CriteriaSet, SetState
 from models.people.rules.consent import ESTABLISHED_AFTER
 from models.people.rules.roster_check import check_roster
-from models.people.tables import Cluster, ConsentRequest, Invitation, Mandate, Unit, UnitName
+from models.people.tables import (
+    Cluster,
+    ConsentRequest,
+    Invitation,
+    Mandate,
+    OfficeTerm,
+    Unit,
+    UnitName,
+)
 from models.schema import METADATA
 from models.shared.messaging_tables import Letter, LetterState
 from tests.admin.clerk import CODE, NAME, UNITS
@@ -54,7 +63,7 @@ async def test_the_head_of_a_cluster_set_up_here_only_has_to_open_the_period(eit
 async def test_a_cluster_can_begin_at_any_time_of_the_year(admin, month, year, day):
     admin.stage.moment = datetime(2027, month, 4, 3, tzinfo=UTC)
     await admin.sign_in()
-    head = await join(admin.stage, (await set_up(admin, day, year=year))[0])
+    head = await join(admin.stage, (await set_up(admin, day))[0])
     await head.send("/start")
     await head.tap("Mở đợt")
     await head.tap("✅ Mở đợt")
@@ -62,9 +71,11 @@ async def test_a_cluster_can_begin_at_any_time_of_the_year(admin, month, year, d
     assert admin.stage.period(CODE).year == int(year)
 
 
-async def test_a_conference_about_a_year_before_the_cluster_is_refused(admin):
+async def test_a_conference_about_a_year_before_a_cluster_with_its_own_terms_is_refused(admin):
     admin.stage.moment = datetime(2027, 1, 4, 3, tzinfo=UTC)
-    await admin.create(year="2027")
+    await admin.create()
+    two_years = update(OfficeTerm).values(to_on=date(2028, 12, 31))
+    admin.stage.do(lambda session: session.execute(two_years).rowcount)
     await admin.press("Ngày hội nghị")
     await admin.press("Tiếp tục", day="29/01")
     await admin.press("Chọn ngày này")

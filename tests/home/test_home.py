@@ -6,10 +6,13 @@ import pytest
 from sqlmodel import select
 
 from bot.files.import_export import import_criteria
-from models.people.tables import Membership, Office, OfficeTerm, Role
+from models.people.tables import Membership, Office, OfficeTerm, OpeningMode, Role
 from models.reminders.duties import calendar
 from models.scoring.tables import PeriodCode
+from models.shared.dates import end_of_day
 from models.shared.messaging_tables import Letter
+from models.year.rules.steps import YearStep
+from tests.autopilot.calendar_helpers import change_cluster
 from tests.criteria.rules.criteria_tables import small_document
 from tests.databases import CLUSTER, OTHER_CLUSTER, SEEDED_AT
 from tests.home.home_helpers import JANUARY, begins
@@ -117,9 +120,9 @@ async def test_a_new_head_sees_what_the_year_needs_and_opens_the_next_of_it(stag
 
     assert "4/8 đơn vị đã tham gia · Xong một phần" in head.card
 
-    await head.tap("Lập lịch năm")
+    await head.tap("Chọn ngày hội nghị")
 
-    assert "Lịch thi đua năm 2026" in head.card
+    assert "Ngày hội nghị" in head.card
 
 
 async def test_the_head_reads_which_step_the_year_has_come_to(stage):
@@ -142,11 +145,16 @@ def test_a_step_is_due_before_its_day_until_it_is_begun(kind, request):
 
     year.in_force_with_preparatory()
 
+    assert begins(year).keys() == {"mid_review", "year_review"}, "scoring opens by itself"
+
+    change_cluster(stage, opening_mode=OpeningMode.MANUAL)
+    year.moves(YearStep.PREPARATORY, end_of_day(date(2026, 12, 9)))
+
     assert begins(year) == {
         "mid_report": date(2026, 6, 1),
         "mid_review": date(2026, 7, 3),
         "year_report": date(2026, 10, 30),
-        "preparatory": date(2026, 12, 3),
+        "preparatory": date(2026, 12, 2),
         "year_review": date(2027, 1, 8),
     }
 

@@ -12,6 +12,7 @@ from handlers import routing_tables
 from handlers.i18n import translator
 from handlers.reminders.letters import find_letter_subject, write_letter
 from handlers.reminders.notification_text import sum_up_letters
+from handlers.reminders.reminders import RETIRED_LETTERS
 from handlers.route import unpack
 from models.dossier.tables import Dossier
 from models.people.queries.members import unit_names
@@ -34,6 +35,7 @@ DATED = """
     meeting-observed meeting-observed-soon meeting-papers moved movement objected opened pass-on
     period-restored plan-made plan-moved registration remind reminder returned roll-open schedule
     stage:opened-table stage:reopened time-asked time-declined time-granted timer-set withdrawn
+    calendar-question opening-planned
     own-reminder units-reminder absence backup-restored
 """
 """The letters that tell of a deadline or a meeting."""
@@ -51,11 +53,9 @@ UNDATED = """
     stage:agreed stage:closed stage:published standing-notice table-changed table-corrected
     table-swapped tellers-called unit-changed unit-respelled units-changed unreachable
     voter-admitted voter-named voter-registered voter-released witness-asked wrong-pins
-    year-to-begin meeting-checkpoint consent-overdue vote-interrupted
+    head-acts-on head-appointed meeting-checkpoint consent-overdue vote-interrupted
 """
 """The letters that need not name a date."""
-RETIRED = {"week"}
-"""Only earlier versions queue these, and they are dropped."""
 
 TOLD = r"Địa điểm: .+|Đơn vị mình đạt [\d,.]+ điểm"
 NOON = "2026-11-09T05:00:00+00:00"
@@ -74,7 +74,12 @@ UNQUEUED = {
             "own-reminder units-reminder",
             {"text": WORDS, "promised": NOON, "cluster": 1, "things": [], "reminded": [2]},
         ),
-        (1, "year-to-begin", {"cluster": 1, "year": 2027}),
+        (1, "head-appointed", {"cluster": 1, "year": 2026, "unit": 2}),
+        (
+            1,
+            "calendar-question",
+            {"cluster": 1, "year": 2026, "code": "TK", "question": "conference"},
+        ),
     ],
     "troubles": [
         (1, "barred channel-silent", {"cluster": 1, "chat": -1, "limit": NEARLY_FULL}),
@@ -125,6 +130,12 @@ def play_troubles(play):
     play.database.do(spoil)
 
 
+def play_year_without_successor(play):
+    play.unqueued = [(2, "head-acts-on", {"cluster": 1})]
+    play.wait(days=500)
+    play.database.do(play.inspect)
+
+
 def play_second_election(play):
     SCENARIOS["corrections"](play)
     cast_votes(play, 2, lambda _unit: 1)
@@ -137,6 +148,7 @@ PLAYED = {
     for name, scenario in {
         **SCENARIOS,
         "troubles": play_troubles,
+        "acting_head": play_year_without_successor,
         "corrections": play_second_election,
     }.items()
     if name not in ("chair", "mid_year", "midyear")  # long, and without a letter of their own
@@ -216,7 +228,9 @@ def wordings(tmp_path_factory):
 
 
 def test_every_kind_of_letter_is_worded(wordings):
-    assert {name.partition(":")[0] for name in wordings} == routing_tables.LETTERS.keys() - RETIRED
+    assert {
+        name.partition(":")[0] for name in wordings
+    } == routing_tables.LETTERS.keys() - RETIRED_LETTERS
 
 
 def test_every_kind_of_letter_is_declared_dated_or_undated(wordings):

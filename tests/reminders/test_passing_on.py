@@ -2,7 +2,7 @@
 
 import re
 from dataclasses import replace
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
 
@@ -11,9 +11,10 @@ from models.people.queries.members import member_units
 from models.people.tables import Role
 from models.reminders import queries
 from models.reminders.actions.due_reminders import STAMP
-from models.shared.dates import local_date
+from models.shared.dates import end_of_day, local_date
 from models.shared.duties import DutyKind
 from models.shared.messaging_tables import Letter
+from models.year.rules.steps import YearStep
 from tests.people.consents import actor
 from tests.reminders.passing_on_helpers import moves_to_the_page, passed_on
 from tests.reminders.reminding_helpers import DUE_IN, until
@@ -91,8 +92,8 @@ async def test_units_that_never_joined_are_passed_on_once_for_each_duty(stage):
 async def test_the_heads_own_duty_is_never_passed_on(stage):
     moves_to_the_page(stage, await stage.head())
     stage.open_period(days=60)
-    Year(stage, 2026).in_force_with_preparatory()
-    for _ in range(26):  # to the day after the preparatory meeting was to be called
+    Year(stage, 2026).moves(YearStep.PREPARATORY, end_of_day(date(2026, 12, 11)))
+    for _ in range(20):  # past her reminder to call that meeting
         await stage.later(days=1)
 
     assert stage.rows(Letter, kind="remind")

@@ -19,6 +19,7 @@ from models.people.tables import (
     NotificationAddress,
     Office,
     OfficeTerm,
+    OpeningMode,
 )
 from models.reminders.actions.due_reminders import queue_due_reminders, set_alarms
 from models.reminders.queries import list_all_duties
@@ -59,6 +60,7 @@ class Year(QuickPlay):
         session.delete(former)
         session.delete(session.exec(select(Mandate).filter_by(person_id=8, unit_id=1)).one())
         session.get_one(Cluster, 1).features = ""
+        session.get_one(Cluster, 1).opening_mode = OpeningMode.MANUAL
         session.add_all(
             NotificationAddress(person_id=number, kind=AddressKind.MAIL, address=reader)
             for number, reader in READERS.items()

@@ -13,8 +13,6 @@ from models.year.queries.calendar import year_calendar
 from models.year.rules.steps import MoveMode, YearStep
 from tests.databases import CLUSTER
 
-IN_FORCE = "✅ Ban hành lịch năm"
-
 
 class Year:
     """A cluster's year behind the screens."""

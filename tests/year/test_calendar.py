@@ -13,6 +13,7 @@ from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import EmulationYear, Office, Role
 from models.pledges.actions.agreement import publish_agreement
 from models.pledges.rules.agreement import AgreementItem
+from models.released.year_start import copy_year, list_copyable_dates
 from models.reminders.duties.calendar import list_duties
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import CrossRound, Period
@@ -23,7 +24,6 @@ from models.year.actions import calendar as act
 from models.year.queries.calendar import find_working_year
 from models.year.refusals import (
     CalendarInForce,
-    CalendarNotMade,
     DateOutsideYear,
     NothingToCopy,
     StepHasMeeting,
@@ -35,7 +35,7 @@ from models.year.rules.steps import MoveMode, StepMove, YearStep
 from models.year.tables import CalendarStep, StepDone
 from tests.databases import OTHER_CLUSTER
 from tests.scoring.sheets.submission_helpers import presses
-from tests.year.calendar_helpers import IN_FORCE, Year, opens
+from tests.year.calendar_helpers import Year, opens
 
 SECOND_OF_TET = date(2027, 2, 7)
 
@@ -44,40 +44,35 @@ def line(phone, name):
     return next(row for row in phone.card.splitlines() if name in row)
 
 
-async def test_the_head_puts_the_year_in_force_and_everybody_is_told_once(stage):
-    year = Year(stage)
-    head, member = await stage.head(), await stage.joins("Cục Hải quan")
-    await opens(member, year)
-
-    assert "chưa ban hành lịch thi đua năm 2027" in member.card
-
-    await opens(head, year)
-
-    assert "Lịch thi đua năm 2027" in head.card
-    assert "thứ Sáu 26/02" in line(head, "Kế hoạch"), "28/02 is a Sunday"
-    assert "14/01/2028" in line(head, "11. Hội nghị tổng kết")
-    assert head.card.index("Hôm nay") < head.card.index("Kế hoạch")
-
-    await head.tap(IN_FORCE)
-
-    assert "1 người sẽ nhận được tin sau" in head.card
-    assert "không phải ngày làm việc" not in head.card
-
-    preview, data = head.card, head.data(IN_FORCE)
-    await head.tap(IN_FORCE)
-    await presses(head, data)
-    letters = [text for text in member.texts if "trân trọng thông báo lịch" in text]
-
-    assert "Đã ban hành ngày 09/11/2026" in head.card
-    assert len(letters) == 1
-    assert letters[0] in preview, "what was shown is what they get, word for word"
-
-    await member.tap("Xem lịch năm")
+async def test_everybody_sees_the_expected_dates_although_the_head_has_done_nothing(stage):
+    member = await stage.joins("Cục Hải quan")
+    await opens(member, Year(stage))
 
     assert "Tiếp theo" in line(member, "Kế hoạch")
-    assert "thứ Sáu 26/02" in line(member, "Kế hoạch")
-    assert not any(label.isdigit() for label in member.buttons)
+    assert "dự kiến thứ Sáu 26/02" in line(member, "Kế hoạch"), "28/02 is a Sunday"
+    assert "14/01/2028" in line(member, "11. Hội nghị tổng kết")
     assert "Đổi ngày" not in "".join(member.buttons)
+
+
+async def test_a_held_button_still_issues_the_calendar_and_everybody_is_told_once(stage):
+    head = await stage.head()
+    member = await stage.joins("Cục Hải quan")
+    for _ in range(2):
+        await presses(head, "calendar.made:1:2027")
+
+    assert sum("trân trọng thông báo lịch" in text for text in member.texts) == 1
+    assert "dự kiến" not in head.card
+
+
+@pytest.mark.parametrize(
+    "payload", ["year.start:1:2027", "year.begin:1:2027:0a1b2c3d", "calendar.copied:1:2027"]
+)
+async def test_a_held_button_that_began_the_year_leads_to_its_calendar(stage, payload):
+    head = await stage.head()
+    await presses(head, payload)
+
+    assert "Không cần bước này nữa" in head.card
+    assert "Lịch thi đua năm 2027" in head.card
 
 
 async def test_every_step_opens_from_the_calendar(stage):
@@ -179,7 +174,7 @@ async def test_only_this_one_is_moved_where_the_head_says_so(stage):
     await head.send("10/03/2027")
     await head.tap("Chỉ đổi bước này")
 
-    assert [row.code for row in stage.rows(CalendarStep)] == ["plan"]
+    assert [row.code for row in stage.rows(CalendarStep) if row.by] == ["plan"]
     assert not stage.rows(Letter, kind="plan-moved"), "it is not in force"
 
 
@@ -298,7 +293,6 @@ async def test_nobody_but_the_head_changes_anything_and_forged_buttons_gain_noth
     assert not stage.rows(CalendarStep)
     assert not stage.rows(StepDone)
     assert not stage.rows(EmulationYear, year=2027)
-    assert not member.files
 
     head = await stage.head()
     await opens(head, year)
@@ -330,14 +324,13 @@ async def test_the_actions_refuse_for_themselves(stage):
 
     refuses(NotForYou, lambda s, _: act.put_in_force(s, year.member(s), *key, now))
     refuses(NotForYou, lambda s, _: moved(s, year.member(s)))
-    refuses(NotForYou, lambda s, _: act.copy_year(s, year.member(s), *key, now))
+    refuses(NotForYou, lambda s, _: copy_year(s, year.member(s), *key, now))
     refuses(NotForYou, lambda s, _: act.set_theme(s, year.member(s), *key, "x", now))
     refuses(DateInPast, lambda s, me: moved(s, me, at=now - timedelta(days=1)))
     refuses(DateOutsideYear, lambda s, me: moved(s, me, at=end_of_day(date(2028, 7, 1))))
     refuses(StepMovedMeanwhile, lambda s, me: moved(s, me, shown=()))
     refuses(TextTooLong, lambda s, me: act.set_theme(s, me, *key, "x" * 501, now))
-    refuses(NothingToCopy, lambda s, me: act.copy_year(s, me, *key, now))
-    refuses(CalendarNotMade, lambda s, me: _tick(s, me, year, YearStep.PLAN))
+    refuses(NothingToCopy, lambda s, me: copy_year(s, me, *key, now))
     refuses(UnknownButton, lambda s, me: _tick(s, me, year, YearStep.CROSS))
     late, step = end_of_day(date(2027, 11, 20)), YearStep.MID_REPORT
     passing = year.does(
@@ -347,7 +340,7 @@ async def test_the_actions_refuse_for_themselves(stage):
     other = Year(stage, cluster=OTHER_CLUSTER)
     refuses(NotYourCluster, lambda s, _: act.put_in_force(s, other.head(s), *key, now))
     year.in_force()
-    refuses(CalendarInForce, lambda s, me: act.copy_year(s, me, *key, now))
+    refuses(CalendarInForce, lambda s, me: copy_year(s, me, *key, now))
 
 
 def _tick(session, me, year, step, *, done=True):
@@ -362,7 +355,8 @@ async def test_the_report_is_due_with_the_open_period_and_moves_it(stage):
     year, head = Year(stage, 2026), await stage.head()
     member = await stage.joins("Cục Hải quan")
     year.in_force_with_preparatory()
-    await head.seeks("Mở đợt tự chấm điểm Tổng kết năm 2026")
+    await opens(head, year, "step", "year_report")
+    await head.tap("Mở đợt tự chấm")
 
     assert head.buttons[0] == "Theo lịch năm: thứ Sáu 13/11"
 
@@ -415,7 +409,7 @@ async def test_cross_scoring_moves_with_its_step_and_is_done_when_it_is_closed(s
     year.moves(YearStep.CROSS, at, along=False)
 
     assert stage.rows(CrossRound)[0].due_at == at
-    assert not stage.rows(CalendarStep)
+    assert not stage.rows(CalendarStep, code="cross")
 
 
 @pytest.mark.by_page_too
@@ -474,19 +468,10 @@ async def test_the_head_is_led_to_what_a_step_is_about(stage):
 async def test_last_years_dates_are_taken_over_on_working_days(stage):
     last, year = Year(stage, 2026), Year(stage)
     last.moves(YearStep.YEAR_REVIEW, datetime(2027, 1, 22, 1, 0, tzinfo=UTC))
-    last.moves(YearStep.DOSSIER, end_of_day(date(2026, 12, 26)))
     head = await stage.head()
     await opens(head, year)
-    await head.tap("Lấy theo lịch năm trước")
 
-    assert "Hội nghị tổng kết: 08:00 thứ Sáu 21/01/2028 · ngày làm việc trước" in head.card
-    assert "Hồ sơ gửi cơ quan thường trực: thứ Sáu 24/12/2027" in head.card
-
-    await head.tap("✅ Lấy các ngày này")
-    dates = {row.code: row.at for row in stage.rows(CalendarStep, year=2027)}
-
-    assert dates["year_review"] == datetime(2028, 1, 21, 1, 0, tzinfo=UTC)
-    assert len(dates) == len(stage.rows(CalendarStep, year=2026))
+    assert "dự kiến 08:00 thứ Sáu 21/01/2028" in line(head, "Hội nghị tổng kết")
 
 
 async def test_the_theme_of_the_year_is_typed_by_the_head_and_seen_by_all(stage):
@@ -562,7 +547,7 @@ async def test_last_years_dates_are_taken_over_around_what_this_year_has_already
     year.moves(YearStep.YEAR_REVIEW, end_of_day(date(2028, 1, 29)))
 
     with pytest.raises(NothingToCopy):
-        year.does(lambda s, _: act.list_copyable_dates(s, year.cluster_id, 2027, stage.clock()))
+        year.does(lambda s, _: list_copyable_dates(s, year.cluster_id, 2027, stage.clock()))
 
 
 async def test_a_person_who_has_just_seen_the_calendar_is_not_reminded_of_it_at_once(stage):
@@ -672,12 +657,12 @@ async def test_last_years_calendar_stays_at_hand_until_its_last_step_is_over(sta
     assert [at_hand(date(2027, 1, 29)), at_hand(date(2027, 1, 30))] == [2026, 2027]
 
 
-async def test_an_officer_of_the_head_may_put_in_force_and_turn_to_the_years_beside(stage):
+async def test_an_officer_of_the_head_may_change_the_calendar_and_turn_to_the_years_beside(stage):
     year = Year(stage)
     officer = await stage.joins("Cục Thuế", Role.OFFICER)
     await opens(officer, year)
 
-    assert IN_FORCE in officer.buttons
+    assert "Việc bot tự làm" in officer.buttons
     assert "◀️ 2026" in officer.buttons
 
     await officer.tap("◀️ 2026")
@@ -728,7 +713,7 @@ async def test_an_old_tick_leads_to_the_task_and_completes_nothing(stage):
     year, head = Year(stage), await stage.head()
     year.in_force()
     for step, route in (
-        ("plan", "year.start"),
+        ("plan", "criteria.show"),
         ("signing", "agreement.year"),
         ("dossier", "dossier.show"),
         ("handover", "handover.show"),

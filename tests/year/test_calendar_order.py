@@ -12,8 +12,7 @@ from models.shared.dates import end_of_day, local_date
 from models.year.rules.steps import YearStep, at_hour
 from models.year.tables import CalendarStep
 from tests.home.home_helpers import begins
-from tests.year.calendar_helpers import IN_FORCE, Year, opens
-from tests.year.following import press_main
+from tests.year.calendar_helpers import Year, opens
 
 WARNING = "cần diễn ra trước “Hồ sơ gửi cơ quan thường trực”"
 
@@ -71,14 +70,12 @@ async def test_a_dossier_before_the_only_review_is_warned_of(stage):
         assert head.data("⚠️ Đổi ngày") == f"calendar.move:{year.at('dossier')}"
 
 
-async def test_putting_the_calendar_in_force_offers_last_years_dates_in_order(stage):
+async def test_a_new_year_has_last_years_dates_in_order(stage):
     last, year, head = Year(stage, 2026), Year(stage), await stage.head()
     last.moves(YearStep.YEAR_REVIEW, end_of_day(date(2026, 12, 22)))
     await opens(head, year)
-    await head.tap(IN_FORCE)
 
-    assert "Hội nghị tổng kết: thứ Tư 22/12/2027" in head.card
-    assert await press_main(head) == "year.begin"
+    assert "dự kiến thứ Tư 22/12" in head.card
     review, dossier, _ = read_days(year)
     assert review == date(2027, 12, 22) < dossier < date(2028, 1, 10)
 

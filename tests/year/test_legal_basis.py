@@ -109,11 +109,11 @@ async def test_the_head_types_the_basis_and_papers_begin_with_it(stage):
     assert {row.basis for row in stage.rows(EmulationYear, cluster_id=cluster)} == {""}
 
 
-async def test_members_read_the_plan_once_it_is_in_force_and_never_change_it(stage):
+async def test_members_read_the_plan_and_never_change_it(stage):
     member = await stage.joins("Kho bạc")
     cluster = stage.rows(Cluster, code=CLUSTER)[0].id
-    for data in (f"basis.show:{cluster}:2026", f"basis.plan:{cluster}:2027"):
-        await member.tap_data(data)
+    await member.tap_data(f"basis.show:{cluster}:2026")
+    assert "do Cụm trưởng" in member.card + member.toast
 
-        assert "⚠️" in member.card + member.toast
-    assert member.files == []
+    await member.tap_data(f"basis.plan:{cluster}:2027")
+    assert len(member.files) == 1

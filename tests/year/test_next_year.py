@@ -1,4 +1,4 @@
-"""From the handover into the next year, with a head who presses the main button or does nothing."""
+"""From the handover into the next year, with heads who press the main button."""
 
 import re
 from datetime import date
@@ -8,41 +8,28 @@ from sqlalchemy import delete
 
 from models.criteria.actions import store_draft
 from models.criteria.queries import find_current, read_table_document
-from models.criteria.tables import CriteriaSet
 from models.dossier.tables import Dossier
 from models.elections.actions.succession import name_successor
 from models.elections.refusals import ElectionFirst
 from models.elections.tables import Handover
-from models.next_year.actions import carry_over
-from models.next_year.queries import plan_carry_over
 from models.people import access
 from models.people.refusals import NotForYou
-from models.people.tables import EmulationYear, Office, OfficeTerm, Role
-from models.scoring.tables import Period, PeriodCode
+from models.people.tables import Office, OfficeTerm
+from models.released.year_start import carry_over, plan_carry_over
 from models.shared.dates import end_of_day, is_working, local_date
-from models.shared.messaging_tables import Letter
 from models.shared.refusals import StaleCard
 from models.year.queries.calendar import find_review_year, year_calendar
 from models.year.rules.steps import YearStep
-from models.year.tables import CalendarStep
+from tests.autopilot.calendar_helpers import run_on
 from tests.home.walking import draw
 from tests.pledges.agreement_helpers import NINE
 from tests.year.calendar_helpers import Year
-from tests.year.following import find_main, follow_main, jump_to, live_until, press_main
+from tests.year.following import find_main, follow_main, jump_to, press_main
 from tests.year.next_year_helpers import MEMBER, NEW, OLD, finish_year, pass_office_to
 
 
 def load_calendar(stage):
     return stage.do(lambda session: year_calendar(session, 1, 2027, stage.clock()))
-
-
-def list_forewarnings(phone, review):
-    return [text for text in phone.texts if f"Chuẩn bị {review}" in text]
-
-
-def list_reminded_days(stage, phone):
-    letters = stage.rows(Letter, kind="remind", chat_id=phone.user_id)
-    return [local_date(letter.sent_at) for letter in letters]
 
 
 # -- the handover -------------------------------------------------------------------------------
@@ -55,43 +42,18 @@ async def test_the_main_button_leads_both_heads_into_the_next_year(either_stage)
     jump_to(stage, 2027, 1, 8)
 
     assert await follow_main(stage, old, 3) == ["handover.show", "handover.all", "handover.give"]
-    assert await follow_main(stage, new, 3) == ["handover.show", "handover.take", "year.start"]
-    assert "Dùng lại bảng năm 2026" in new.card
-    assert new.card.count("Tự chấm điểm cuối năm: thứ Ba 23/11/2027") == 1
-    assert not stage.rows(CriteriaSet, year=2027), "nothing happens before she confirms"
+    assert await follow_main(stage, new, 3) == ["handover.show", "handover.take", "calendar.show"]
+    assert "dự kiến thứ Ba 23/11" in new.card
 
-    payload = new.data("Xác nhận, bắt đầu")
-    await press_main(new)
-    await new.tap_data(payload)
-    await stage.later(seconds=5)
+    await run_on(stage, 2027, 1, 18)
     calendar = load_calendar(stage)
 
-    assert [criteria_set.state for criteria_set in stage.rows(CriteriaSet, year=2027)] == [
-        "adopted"
-    ]
     assert calendar.plan[YearStep.YEAR_REPORT] == end_of_day(date(2027, 11, 23))
     assert all(is_working(local_date(at)) for at in calendar.plan.values())
-    assert calendar.state(YearStep.PLAN).done
-    assert sum("thông báo lịch công tác thi đua năm 2027" in text for text in member.texts) == 1
     for phone in (old, new, member):
         assert "ranking." not in str(draw(stage, phone, "home.show").rows)
     assert find_main(stage, new, "period.new:1") == "period.due:1:2027:SK6"
     assert "2026" not in str(draw(stage, new, "period.new:1").rows)
-
-
-@pytest.mark.parametrize("has_begun", [False, True])
-async def test_the_new_head_is_asked_to_begin_her_year_unless_she_has(stage, has_begun):
-    old, new = await stage.head(), await stage.joins(NEW)
-    finish_year(stage)
-    jump_to(stage, 2027, 1, 8)
-    await follow_main(stage, old, 3)
-    await follow_main(stage, new, 4 if has_begun else 2)
-
-    await live_until(stage, 2027, 1, 12)
-    await stage.later(hours=1)
-
-    (letter,) = stage.rows(Letter, kind="year-to-begin")
-    assert letter.state == ("dropped" if has_begun else "sent")
 
 
 async def test_before_his_term_the_next_head_reads_when_it_begins_and_has_no_right(stage):
@@ -101,26 +63,20 @@ async def test_before_his_term_the_next_head_reads_when_it_begins_and_has_no_rig
     await follow_main(stage, old, 3)
     await follow_main(stage, new, 2)
 
-    for route in ("home.show", "handover.show:1:2026", "calendar.show:1:2027"):
+    for route in ("home.show", "handover.show:1:2026"):
         screen = draw(stage, new, route)
         assert "01/01/2027" in screen.text, route
-        assert "một lần xác nhận" in screen.text
-        assert "year.start" not in str(screen.rows)
-        assert "một lần xác nhận" not in draw(stage, member, route).text
+        assert "dùng tiếp bảng tiêu chí" in screen.text
+        assert "dùng tiếp bảng tiêu chí" not in draw(stage, member, route).text
     with pytest.raises(NotForYou):
         draw(stage, new, "year.start:1:2027")
-
-    jump_to(stage, 2027, 1, 4)
-    assert find_main(stage, new) == "year.start:1:2027"
 
 
 async def test_a_unit_that_stays_head_goes_straight_to_the_next_year(stage):
     head = await stage.head()
     finish_year(stage, OLD)
 
-    assert find_main(stage, head, "handover.show:1:2026") == "year.start:1:2027"
-    assert await follow_main(stage, head, 2) == ["year.start", "year.begin"]
-    assert load_calendar(stage).planned_at
+    assert find_main(stage, head, "handover.show:1:2026") == "calendar.show:1:2027"
     assert not stage.rows(Handover)
 
 
@@ -136,7 +92,7 @@ async def test_the_outgoing_head_invites_a_successor_that_has_not_joined(stage):
     await new.send(re.search(r"\b\w{5}-\w{5}\b", old.text)[0])
     await press_main(new)
 
-    assert await follow_main(stage, new, 3) == ["handover.show", "handover.take", "year.start"]
+    assert await follow_main(stage, new, 3) == ["handover.show", "handover.take", "calendar.show"]
 
 
 async def test_the_new_head_notes_the_signature_of_a_unit_that_has_not_joined(stage):
@@ -154,7 +110,7 @@ async def test_the_new_head_notes_the_signature_of_a_unit_that_has_not_joined(st
     assert len(new.files) == 2
 
 
-@pytest.mark.parametrize(("unit", "then"), [(OLD, "year.start"), (NEW, "handover.all")])
+@pytest.mark.parametrize(("unit", "then"), [(OLD, "calendar.show"), (NEW, "handover.all")])
 async def test_without_an_election_the_head_records_who_follows(stage, unit, then):
     head, member = await stage.head(), await stage.joins(MEMBER)
     finish_year(stage, elected=None)
@@ -193,7 +149,7 @@ async def test_a_successor_from_the_roster_gets_a_list_too(stage):
     assert await follow_main(stage, old, 3) == ["handover.show", "handover.begin", "handover.all"]
 
 
-# -- carrying over ------------------------------------------------------------------------------
+# -- scripts carry a year over ------------------------------------------------------------------
 
 
 def test_the_new_years_draft_is_preferred_and_only_what_was_shown_is_carried_over(flat):
@@ -226,72 +182,6 @@ def test_dates_that_the_head_has_chosen_stay(flat):
     year.does(lambda s, head: carry_over(s, head, 1, 2027, shown, now))
 
     assert load_calendar(flat).plan[YearStep.MID_REPORT] == at
-
-
-# -- a head who does nothing --------------------------------------------------------------------
-
-
-async def test_an_idle_head_and_then_the_units_are_reminded_of_both_reviews(stage):
-    new, member = await stage.joins(NEW), await stage.joins(MEMBER, Role.OFFICER)
-    finish_year(stage)
-    jump_to(stage, 2027, 5, 1)
-    await live_until(stage, 2027, 6, 9)
-
-    assert "Dự kiến nộp bảng tự chấm khoảng thứ Ba 15/06 (theo thông lệ)" in member.text
-    assert "chưa có hạn nộp" in member.text
-    await member.tap("Xem bảng tiêu chí năm 2026")
-    assert "điểm" in member.card
-
-    await live_until(stage, 2027, 7, 20)
-    jump_to(stage, 2027, 10, 10)
-    await live_until(stage, 2027, 11, 17)
-
-    assert "khoảng thứ Ba 23/11 (như năm trước)" in member.text
-    days = [(day.month, day.day) for day in list_reminded_days(stage, new)]
-    assert days == [(5, 25), (6, 4), (6, 18), (6, 29), (11, 2), (11, 12)]
-    days = [(day.month, day.day) for day in list_reminded_days(stage, member)]
-    assert days == [(6, 8), (7, 2), (11, 16)]
-    for table in (Period, CriteriaSet, CalendarStep, EmulationYear):
-        assert not stage.rows(table, year=2027), "nothing is adopted on a guess"
-
-
-async def test_the_reminder_leads_to_an_open_period_with_a_table(stage):
-    await stage.head()
-    new, member = await stage.joins(NEW), await stage.joins(MEMBER)
-    finish_year(stage)
-    jump_to(stage, 2027, 5, 20)
-    await live_until(stage, 2027, 5, 25)
-    await new.tap("Chuẩn bị Sơ kết")
-    routes = [await press_main(new) for _ in range(4)]
-
-    assert routes == ["year.begin", "period.due", "period.preview", "period.open"]
-    [period] = stage.rows(Period, year=2027)
-    assert (period.code, local_date(period.due_at)) == (PeriodCode.MID_YEAR, date(2027, 6, 15))
-
-    await live_until(stage, 2027, 6, 9)
-    assert not list_forewarnings(member, "Sơ kết")
-
-
-async def test_a_cluster_that_begins_after_the_usual_day_is_reminded_of_the_conference(stage):
-    jump_to(stage, 2026, 12, 1)
-    head, member = await stage.head(), await stage.joins(MEMBER)
-    await stage.later(seconds=5)
-    assert not stage.rows(Letter, kind="remind"), "nothing past is made up for"
-
-    await live_until(stage, 2027, 1, 20)
-
-    assert list_reminded_days(stage, head) == [date(2026, 12, 25), date(2027, 1, 5)]
-    assert list_reminded_days(stage, member) == [date(2027, 1, 8)]
-
-
-async def test_home_leads_on_in_every_month_of_an_idle_year(stage):
-    await stage.head()
-    new = await stage.joins(NEW)
-    finish_year(stage)
-    for month in range(1, 13):
-        jump_to(stage, 2027, month, 20)
-        assert find_main(stage, new) == "year.start:1:2027", month
-    assert find_main(stage, new, "period.due:1:2027:TK") == "year.start:1:2027"
 
 
 # -- the agreement and the dossier at the turn of the year ----------------------------------------

@@ -103,7 +103,7 @@ async def test_the_review_of_the_old_year_goes_on_across_new_year(stage):
     owed = stage.do(lambda session: list_all_duties(session, [meeting.cluster_id], stage.clock()))
 
     after = {duty.about["code"] for duty in owed if duty.due_at > meeting.starts_at}
-    assert after == {"dossier", "handover"}
+    assert after == {"dossier"}, "nothing is handed over without a successor"
 
     way.open(days=1)
     move_clock(stage, "07/01 14:00")

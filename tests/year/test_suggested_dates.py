@@ -56,7 +56,7 @@ async def test_ignored_defaults_are_neither_overdue_nor_done(empty_url, tmp_path
         await wait_until(cluster, date(2026, 3, 9))
         assert "Kính nhắc: Ký kết giao ước" in await read_everything(cluster)
 
-        for day in (date(2026, 4, 30), date(2026, 7, 6), date(2026, 10, 26)):
+        for day in (date(2026, 4, 30), date(2026, 6, 10), date(2026, 7, 6), date(2026, 10, 26)):
             await wait_until(cluster, day)
             text = await read_everything(cluster)
             assert "quá hạn" not in text.lower()

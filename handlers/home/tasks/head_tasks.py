@@ -37,7 +37,8 @@ def find_upcoming_review(here: Situation) -> tuple[PeriodCode, datetime, Schedul
     for code, review in REVIEW_OF.items():
         state = calendar.state(review.conference)
         coming = not state.done and (state.link is not None or state.at > here.now)
-        if coming and state.step in calendar.scheduled:
+        is_scored = calendar.scores(code) or calendar.reviews[code].deadlines
+        if coming and is_scored and state.step in calendar.scheduled:
             return code, state.at, calendar.reviews[code]
     return None
 

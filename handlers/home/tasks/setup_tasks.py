@@ -14,14 +14,18 @@ from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, ProgressBar, Status
 from handlers.screen import Button, button
 from models.people.queries.logins import list_unrepresented_units
-from models.reminders.duties.forewarnings import list_scored_periods
 from models.scoring.actions.period import DEFAULT_GRACE_DAYS
 from models.scoring.tables import PeriodCode
-from models.year.queries.calendar import STEP_OF, build_calendar, is_year_over, propose_dates
+from models.year.queries.calendar import (
+    STEP_OF,
+    YearCalendar,
+    is_year_over,
+)
 from models.year.queries.progress import find_succession
 from models.year.queries.review_deadlines import REVIEW_OF
+from models.year.queries.scored_periods import list_scored_periods
 from models.year.rules.review_deadlines import Milestone, Schedule
-from models.year.rules.steps import YearStep
+from models.year.rules.steps import DateSource, YearStep
 
 HALF = 6
 """The last month in which a year is still planned."""
@@ -32,23 +36,27 @@ REVIEW_NEAR = timedelta(days=28)
 
 
 def list_start_tasks(here: Situation) -> Iterator[Task]:
-    """List the first thing that the year lacks: its beginning, or a review that is near."""
-    year, today = here.calendar.year, here.turn.today
-    is_late = (today.year, today.month) > (year, HALF)
-    is_fresh = not here.get_records(year).periods
-    coming = year + 1 if _heads_next_year(here) else year
-    if _can_carry_over(here, coming, is_late=is_late and coming == year):
-        label = here.t("Begin the year %(year)s", year=coming)
-        body = here.t("One confirmation carries over the criteria table, honours and calendar.")
-        yield make_task_from_button(button(label, "year.start", here.cluster_id, coming), body=body)
-    elif is_fresh and not is_late and not _awaits_comments(here, year):
+    """List the first thing that the year lacks: its set-up, or a review that is near."""
+    calendar = here.calendar
+    today = here.turn.today
+    is_late = (today.year, today.month) > (calendar.year, HALF)
+    is_fresh = not here.get_records(calendar.year).periods
+    scores = calendar.scores(PeriodCode.YEAR_END)
+
+    if is_fresh and not (is_late and scores) and not _awaits_comments(here, calendar.year):
         yield from list_year_setup_tasks(here)
-    if coming > year:
+    if _heads_next_year(here):
         return
     if code := _find_near_review(here):
         yield make_setup_task(here, code, Schedule())
-    elif is_fresh and is_late and here.calendar.planned_at is None:
+    elif is_fresh and is_late and scores and not _has_dates(calendar):
         yield make_setup_task(here, PeriodCode.YEAR_END, Schedule())
+
+
+def _has_dates(calendar: YearCalendar) -> bool:
+    """Say whether the cluster has chosen a date, for this year or an earlier one."""
+    inherits = any(state.source is DateSource.LAST_YEAR for state in calendar.steps)
+    return inherits or calendar.planned_at is not None
 
 
 def _heads_next_year(situation: Situation) -> bool:
@@ -59,42 +67,22 @@ def _heads_next_year(situation: Situation) -> bool:
     return is_mine and is_year_over(records, situation.cluster_id, year, situation.now)
 
 
-def _has_earlier_table(situation: Situation, year: int) -> bool:
-    tables = situation.survey.records.criteria
-    return any(row.cluster_id == situation.cluster_id and row.year < year for row in tables)
-
-
 def _awaits_comments(situation: Situation, year: int) -> bool:
     """Say whether the year has a calendar, and its table may be waiting for a consultation."""
     return bool(situation.survey.has.consultation and situation.get_records(year).planned)
 
 
-def _can_carry_over(situation: Situation, year: int, *, is_late: bool) -> bool:
-    """Say whether the year lacks what the last one can give; a late one needs only the table."""
-    records = situation.get_records(year)
-    lacks = not records.criteria or not (records.planned or is_late)
-    is_open = not records.periods and not _awaits_comments(situation, year)
-    return lacks and is_open and _has_earlier_table(situation, year)
-
-
 def _find_near_review(situation: Situation) -> PeriodCode | None:
     """Return the review that is near or overdue without a period."""
-    calendar, records = situation.calendar, situation.survey.records
+    calendar = situation.calendar
     if calendar.state(YearStep.YEAR_REPORT).link or situation.get_records(calendar.year).dossiers:
         return None
-    last = build_calendar(records, situation.cluster_id, calendar.year - 1, situation.now)
-    dates = propose_dates(last, calendar)
     for code, review in REVIEW_OF.items():
         sheets, conference = calendar.state(STEP_OF[code]), calendar.state(review.conference)
-        is_missed = code is PeriodCode.MID_YEAR and dates[conference.step] < situation.now
-        if (
-            sheets.link
-            or conference.done
-            or is_missed
-            or situation.now < dates[sheets.step] - REVIEW_NEAR
-        ):
+        is_missed = code is PeriodCode.MID_YEAR and conference.at < situation.now
+        if sheets.link or conference.done or is_missed or situation.now < sheets.at - REVIEW_NEAR:
             continue
-        own = records.split_by_cluster()[situation.cluster_id]
+        own = situation.survey.records_by_cluster[situation.cluster_id]
         if code in list_scored_periods(situation.turn.session, own, calendar.year):
             return code
     return None
@@ -103,24 +91,20 @@ def _find_near_review(situation: Situation) -> PeriodCode | None:
 def list_year_setup_tasks(here: Situation) -> Iterator[Task]:
     """List what comes first in a year that is begun in good time."""
     t, calendar = here.t, here.calendar
-    year, is_planned = calendar.year, calendar.planned_at is not None
-    planning = button(t("🗓 Calendar of the year"), "calendar.show", here.cluster_id, year)
-    steps = (
-        _check_table(here),
-        _check_invitations(here),
-        (is_planned, t("Calendar"), planning),
-    )
+    year = calendar.year
+    dating = button(t("📅 Set the day of the conference"), "schedule.day", here.cluster_id)
+    steps = [_check_invitations(here), (_has_dates(calendar), t("Day of the conference"), dating)]
+    if calendar.scores(PeriodCode.YEAR_END):
+        steps.insert(0, _check_table(here))
     if action := next((link for done, _, link in steps if not done), None):
         yield _make_checklist(t("Preparing %(year)s", year=year), steps, action, t=t)
 
 
 def _check_table(situation: Situation) -> Check:
     year = situation.calendar.year
-    has_table = bool(situation.get_records(year).criteria)
-    route = (
-        "year.start" if not has_table and _has_earlier_table(situation, year) else "criteria.show"
-    )
-    action = button(situation.t("📑 Criteria table"), route, situation.cluster_id, year)
+    tables = situation.survey.records_by_cluster[situation.cluster_id].criteria
+    has_table = any(row.year <= year for row in tables)
+    action = button(situation.t("📑 Criteria table"), "criteria.show", situation.cluster_id, year)
     return has_table, situation.t("Criteria table"), action
 
 
@@ -169,13 +153,15 @@ def make_setup_task(here: Situation, code: PeriodCode, schedule: Schedule) -> Ta
     opening = button(t("🗓 Open a self-scoring period"), "period.due", cluster_id, year, code.value)
     sheets, conference = calendar.state(STEP_OF[code]), calendar.state(REVIEW_OF[code].conference)
     dating = button(t("📅 Set the day of the conference"), "schedule.day", cluster_id)
-    if (conference.is_chosen or conference.link) and conference.starts_at > turn.now:
-        if calendar.planned_at:
+    if conference.source is not DateSource.USUAL and conference.starts_at > turn.now:
+        if sheets.source is not DateSource.USUAL:
             schedule = replace(schedule, conference_at=conference.starts_at)
-        else:  # adopting the deadlines puts the calendar in force
+        else:
             args = (cluster_id, code.value, conference.starts_at)
             dating = button(t("Look at the deadlines"), "schedule.propose", *args)
-    typed_due = sheets.at if sheets.is_chosen and sheets.at > turn.now else None
+    typed_due = (
+        sheets.at if sheets.source is not DateSource.USUAL and sheets.at > turn.now else None
+    )
     if due_at := schedule.get_planned(Milestone.SCORING, turn.now) or typed_due:
         grace = schedule.fit_grace_days(due_at, DEFAULT_GRACE_DAYS)
         opening = button(

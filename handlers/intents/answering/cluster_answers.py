@@ -17,6 +17,7 @@ from models.meetings.queries.meeting import meeting_for
 from models.people.queries.members import list_representatives
 from models.people.tables import Office, Role
 from models.year.queries.calendar import MEETING_OF
+from models.year.rules.steps import DateSource
 
 Answer = tuple[Markup, Button]
 MAX_NAMED = 8
@@ -81,8 +82,7 @@ def tell_meeting(facts: Facts) -> Answer:
             )
             for state in calendar.steps
             if state.step in MEETING_OF and state.at > turn.now and not state.done
-            if not calendar.is_optional(state)
-            and (calendar.is_dated(state) or (calendar.planned_at and not state.is_suggested))
+            if not calendar.is_optional(state) and state.source is not DateSource.USUAL
         ]
         sentence = join_lines(
             t("No meeting has been called."),

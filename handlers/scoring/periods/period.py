@@ -1,4 +1,4 @@
-"""The head opens a self-scoring period and moves its deadline."""
+"""The head or the deputy opens a self-scoring period; the head moves its deadline."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
@@ -16,8 +16,11 @@ from handlers.scoring.periods import period_view as view
 from handlers.scoring.periods.schedule_words import warn_of_conference_conflict
 from handlers.screen import Screen
 from handlers.turn import Turn
+from models.autopilot.actions.opening import keep_last_table
+from models.autopilot.queries.criteria import find_standing_table
 from models.criteria.actions import store_draft
-from models.criteria.queries import current_set, find_current, get_cached_table
+from models.criteria.queries import find_current, get_cached_table
+from models.criteria.refusals import NoCriteria
 from models.criteria.rules.editing.settings import move_to_year
 from models.criteria.rules.points import closes_at
 from models.people import access
@@ -58,7 +61,7 @@ STILL_TIMELY = timedelta(days=45)
 @on.show("period.new")
 def ask_period(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     """Ask which period to open; a quarter or a month is offered once it has begun."""
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require(turn.me, cluster_id, Right.OPEN_SCORING)
     year = turn.today.year
     offered = {year: _list_openable(turn, cluster_id, year)}
     if turn.today.month <= LATEST_SCHOOL_MONTH:
@@ -109,7 +112,7 @@ def _list_openable(turn: Turn, cluster_id: int, year: int) -> list[PeriodCode]:
 
 def _list_period_codes(turn: Turn, cluster_id: int, year: int) -> Sequence[PeriodCode]:
     """Return the periods of the year's criteria table, or both reviews while it has none."""
-    criteria = find_current(turn.session, cluster_id, year)
+    criteria = find_standing_table(turn.session, cluster_id, year)
     if criteria is None:
         return REVIEWS
     return periods_in(get_cached_table(turn.session, criteria.id, criteria.content_hash).table)
@@ -133,11 +136,15 @@ def list_periods(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
 @on.show("period.due")
 def ask_deadline(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> Screen:
     """Ask for the deadline, unless the year lacks criteria or the period adds up shorter ones."""
-    access.require(turn.me, cluster_id, Right.RUN, year)
-    if find_current(turn.session, cluster_id, year) is None:
+    access.require(turn.me, cluster_id, Right.OPEN_SCORING, year)
+    is_head = access.may(turn.me, cluster_id, Right.RUN, year)
+    if find_standing_table(turn.session, cluster_id, year) is None:
+        if not is_head:
+            raise NoCriteria(year)
         return view.prompt_for_missing_criteria(cluster_id, year, code, turn.t)
     parts = load_source_periods(turn.session, cluster_id, year, code)
     if parts is not None:
+        access.require(turn.me, cluster_id, Right.RUN, year)
         return view.render_component_periods(cluster_id, year, code, parts, turn.t)
     if code not in _list_period_codes(turn, cluster_id, year):
         raise PeriodNotInTable
@@ -150,7 +157,7 @@ def ask_deadline(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> Sc
         for at in usual
         if not warn_of_conference_conflict(schedule, Milestone.SCORING, at, turn.now, turn.t)
     ]
-    cancelled_id = find_cancelled(turn.session, cluster_id, year, code)
+    cancelled_id = find_cancelled(turn.session, cluster_id, year, code) if is_head else None
     return view.ask_due(cluster_id, year, code, offers, turn.t, planned, cancelled_id)
 
 
@@ -180,7 +187,7 @@ def add_up_periods(
 @on.text("period.due", kind=ForOthers())
 def read_deadline(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> Screen:
     """Preview the period with the typed deadline."""
-    access.require(turn.me, cluster_id, Right.RUN, year)
+    access.require(turn.me, cluster_id, Right.OPEN_SCORING, year)
     return preview_period(turn, cluster_id, year, code, parse_moment(turn.text, turn.written))
 
 
@@ -194,20 +201,23 @@ def preview_period(
     grace_days: int | None = None,
 ) -> Screen:
     """Show the terms of the period to be opened, and the message that everybody will get."""
-    access.require(turn.me, cluster_id, Right.RUN, year)
+    access.require(turn.me, cluster_id, Right.OPEN_SCORING, year)
     if grace_days is None:
         grace_days = _propose_grace_days(turn, cluster_id, year, code, due_at)
     else:
         _check_grace_days(grace_days)
     parts = load_source_periods(turn.session, cluster_id, year, code)
     if parts is not None:
+        access.require(turn.me, cluster_id, Right.RUN, year)
         return view.render_component_periods(cluster_id, year, code, parts, turn.t)
     if due_at <= turn.now:
         raise DateInPast(due_at)
     if code.value in opened_codes(turn.session, cluster_id, year):
         raise PeriodExists
-    criteria = current_set(turn.session, cluster_id, year)
-    per_day, cap = act.late_terms(turn.session, cluster_id, year)
+    criteria = find_standing_table(turn.session, cluster_id, year)
+    if criteria is None:
+        raise NoCriteria(year)
+    per_day, cap = act.late_terms(turn.session, cluster_id, criteria.year)
     units = member_units(turn.session, cluster_id, turn.today)
     people = list_representatives(turn.session, cluster_id, turn.today)
     joined = {person.unit_id for person in people if person.joined}
@@ -225,6 +235,7 @@ def preview_period(
         units=len(units),
         people=len(joined_people(turn.session, cluster_id, turn.today)),
         missing=tuple(unit.short_name for unit in units if unit.unit_id not in joined),
+        is_head=access.may(turn.me, cluster_id, Right.RUN, year),
     )
     warning = _warn_of_deadline(turn, plan, due_at, plan.closes_at)
     return view.render_preview(plan, turn.now, turn.t, warning)
@@ -259,8 +270,10 @@ def open_period(
     turn: Turn, cluster_id: int, year: int, code: PeriodCode, due_at: datetime, grace_days: int
 ) -> Screen:
     """Open the period. A second press opens no second one."""
-    access.require(turn.me, cluster_id, Right.RUN, year)
+    access.require(turn.me, cluster_id, Right.OPEN_SCORING, year)
     _check_grace_days(grace_days)
+    if abs(year - turn.today.year) <= 1:
+        keep_last_table(turn.session, cluster_id, year, turn.now)
     act.open_period(turn.session, turn.me, cluster_id, year, code, due_at, grace_days, turn.now)
     period = latest_period(turn.session, cluster_id)
     if period is None:

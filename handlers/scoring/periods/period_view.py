@@ -49,6 +49,8 @@ class PeriodPlan:
     people: int
     missing: tuple[str, ...]
     """Units of which nobody has joined yet."""
+    is_head: bool = True
+    """False for the deputy, who can neither invite nor change the criteria."""
 
 
 CHOICES = 8
@@ -108,7 +110,7 @@ def prompt_for_missing_criteria(
             "The units score themselves by a criteria table, and %(year)s has none yet.", year=year
         ),
     )
-    table = button(t("📑 Criteria table"), "year.start", cluster_id, year, style="primary")
+    table = button(t("📑 Criteria table"), "criteria.show", cluster_id, year, style="primary")
     args = (cluster_id, year, code.value)
     sample = button(t("Start from a sample instead"), "period.sample", *args)
     return compose(layout, ((table,), (sample,), make_home_row(t)), route=pack("period.due", *args))
@@ -239,10 +241,14 @@ def render_preview(
                 action=change,
             ),
             Entry(
-                t("Criteria table"), note=plan.criteria_title, to=pack("criteria.show", *args[:2])
+                t("Criteria table"),
+                note=plan.criteria_title,
+                to=pack("criteria.show", *args[:2]) if plan.is_head else "",
             ),
             *list_warnings(
-                unjoined, action=t("Invite them"), to=pack("people.show", plan.cluster_id)
+                unjoined,
+                action=t("Invite them") if plan.is_head else "",
+                to=pack("people.show", plan.cluster_id) if plan.is_head else "",
             ),
         ),
         details=Details(t("The announcement"), join_lines(recipients, announcement)),

@@ -27,6 +27,7 @@ from models.scoring.tables import PeriodCode
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.topic_names import cluster_topic
+from models.year.actions.first_year import find_movable_year, move_first_year
 
 
 class OfferOutcome(Enum):
@@ -87,6 +88,9 @@ def offer_conference(
         seat = Seat(0, cluster_id, "", None, Role.OFFICER, frozenset({Office.HEAD}))
         me = Actor(by, ADMINISTRATOR, "vi", loud=False, seat=seat, seats=(seat,))
         proposal = propose_schedule(session, me, cluster_id, code, at, now)
+        first_year = find_movable_year(session, cluster_id)
+        if code is PeriodCode.YEAR_END and first_year and first_year != proposal.year:
+            move_first_year(session, cluster_id, first_year, proposal.year, now)
         if not member_units(session, cluster_id, date(proposal.year, 12, 31)):
             raise ConferenceOfOtherYear(proposal.year)
         adopt_schedule(session, me, cluster_id, code, at, proposal.fingerprint, now)

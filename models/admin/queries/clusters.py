@@ -10,6 +10,7 @@ from sqlmodel import Session, SQLModel, col, select
 
 from models.admin.refusals import NoSuchCluster
 from models.criteria.queries import find_current
+from models.elections.queries.vacancy import is_office_vacant
 from models.people.queries.consent import list_past_holders
 from models.people.queries.logins import map_unused_code_expiries
 from models.people.queries.members import MemberUnit, Speaker, list_representatives, member_units
@@ -69,6 +70,8 @@ class Setup:
     head_invites: bool = False
     conference: YearStep = YearStep.YEAR_REVIEW
     """The conference that is held at `conference_at`."""
+    is_office_vacant: bool = False
+    """Nobody has a term as head or is being elected, so the administrator may name one."""
 
 
 def require_cluster(session: Session, code: str, *, archived_too: bool = False) -> Cluster:
@@ -119,6 +122,7 @@ def load_setup(session: Session, cluster_id: int, now: datetime) -> Setup:
         removable=not has_history(session, cluster_id),
         head_invites=does_head_invite(session, cluster_id, today),
         conference=REVIEW_OF[choose_review(schedules, cluster_id, year, now)].conference,
+        is_office_vacant=is_office_vacant(session, cluster_id, today),
     )
 
 

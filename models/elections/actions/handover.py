@@ -4,7 +4,7 @@ If nobody of one unit has joined, the other also does its part, from minutes tha
 """
 
 from collections.abc import Mapping, Sequence
-from datetime import date, datetime, timedelta
+from datetime import datetime
 
 from sqlmodel import Session, col, delete, select
 
@@ -27,20 +27,18 @@ from models.elections.tables import Handover, HandoverItem
 from models.people.access import Actor, speaks_for
 from models.people.actions.audit_log import log_action
 from models.people.outbox import (
-    enqueue_letter_at,
     enqueue_letters,
     invalidate_screens,
     recheck_reminders,
 )
 from models.people.queries.members import joined_people, list_other_people, map_unit_codes
 from models.people.refusals import NotForYou
-from models.people.tables import Office, OfficeTerm
 from models.record.actions import append_entry
-from models.shared.dates import local_date, working_day_from
+from models.shared.dates import local_date
 from models.shared.tables import insert_all_new, insert_new
 from models.shared.text import one_line
 from models.shared.topic_names import cluster_topic
-from models.year.rules.steps import YearStep, at_hour
+from models.year.rules.steps import YearStep
 from models.year.tables import StepDone
 
 TITLE_AT_MOST = 200
@@ -58,7 +56,6 @@ def begin_handover(
     cluster_id, year = key
     if outgoing == incoming:
         _end_step(session, me, cluster_id, year, outgoing, now)
-        _invite_to_next_year(session, cluster_id, year + 1, incoming, now)
         return
     made = insert_new(
         session,
@@ -265,7 +262,6 @@ def _finish(session: Session, me: Actor, row: Handover, now: datetime) -> None:
     }
     append_entry(session, row.cluster_id, row.year, "handover", facts, now, me)
     _end_step(session, me, row.cluster_id, row.year, row.outgoing_id, now)
-    _invite_to_next_year(session, row.cluster_id, row.year + 1, row.incoming_id, now)
     people = list_other_people(session, me, row.cluster_id, local_date(now))
     enqueue_letters(session, now, "handover-done", str(row.id), people, handover=row.id)
     _mark(session, me, row)
@@ -279,22 +275,6 @@ def _end_step(
     step = {"code": YearStep.HANDOVER.value, "unit_id": unit_id}
     where = {"cluster_id": cluster_id, "year": year}
     insert_new(session, StepDone, **where, **step, by=me.person_id, at=now)
-
-
-def _invite_to_next_year(
-    session: Session, cluster_id: int, year: int, unit_id: int, now: datetime
-) -> None:
-    """Queue the message that asks the next head to begin her year, for when she is in office."""
-    today = local_date(now)
-    terms = select(col(OfficeTerm.from_on)).where(
-        OfficeTerm.cluster_id == cluster_id,
-        OfficeTerm.unit_id == unit_id,
-        OfficeTerm.office == Office.HEAD,
-    )
-    day = working_day_from(max(today + timedelta(days=1), date(year, 1, 1), *session.exec(terms)))
-    key, params = f"{cluster_id}:{year}", {"cluster": cluster_id, "year": year}
-    for person_id in joined_people(session, cluster_id, today, unit_id=unit_id):
-        enqueue_letter_at(session, now, at_hour(day), "year-to-begin", key, person_id, params)
 
 
 def _note(session: Session, me: Actor, row: Handover, verb: str, now: datetime) -> None:

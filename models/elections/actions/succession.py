@@ -25,10 +25,12 @@ from models.elections.queries.succession import (
     find_revocable_naming,
     list_election_states,
 )
+from models.elections.queries.vacancy import is_office_vacant
 from models.elections.refusals import (
     ElectionFirst,
     ElectionOpen,
     NamingStands,
+    OfficeNotVacant,
     SameUnitTwice,
     WinnerLeft,
 )
@@ -39,10 +41,16 @@ from models.people.actions.audit_log import log_action
 from models.people.actions.mandates import create_invitation, create_seat
 from models.people.actions.units import build_term, end_term
 from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
-from models.people.queries.members import list_other_people, map_unit_codes
+from models.people.queries.members import (
+    joined_people,
+    list_other_people,
+    map_unit_codes,
+    member_units,
+)
 from models.people.refusals import NotForYou
 from models.people.tables import Cluster, Office, OfficeTerm, Role
 from models.record.actions import append_entry
+from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.refusals import StaleCard
 from models.shared.topic_names import cluster_topic
@@ -83,13 +91,7 @@ def name_successor(
     begin_handover(session, me, (cluster_id, year), succession.outgoing_id, unit_id, now)
     logged = {"unit_id": unit_id, "old": former_ends, "new": added}
     log_action(session, me, cluster_id, f"year:{cluster_id}:{year + 1}", NAMED, now, **logged)
-    facts = {
-        "office": Office.HEAD.value,
-        "unit": map_unit_codes(session, [unit_id])[unit_id],
-        "from": days[0].isoformat(),
-        "to": days[1].isoformat(),
-        "ballot": "",
-    }
+    facts = _describe_naming(session, unit_id, days)
     entry = append_entry(session, cluster_id, year, "elected", facts, now, me)
     people = list_other_people(session, me, cluster_id, today)
     key = f"{cluster_id}:{year}:{entry.seq}"
@@ -97,6 +99,64 @@ def name_successor(
     enqueue_daytime_letters(session, now, "head-named", key, people, **params)
     invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
     recheck_reminders(session, cluster_id, now)
+
+
+def appoint_head(session: Session, cluster_id: int, unit_id: int, by: int, now: datetime) -> None:
+    """Make a unit the head from today until the end of the year.
+
+    Who: the administrator, whose person id is `by`. When: nobody has a term as head or is being
+    elected. Does: the other offices go on; the record and a letter to everybody say that there was
+    no vote. A second time changes nothing. Refuses: OfficeNotVacant, WinnerLeft, SameUnitTwice.
+    """
+    session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
+    today = local_date(now)
+    if not is_office_vacant(session, cluster_id, today):
+        head = find_office_holder(session, cluster_id, Office.HEAD, today)
+        if head is not None and head.unit_id == unit_id:
+            return
+        raise OfficeNotVacant
+    if all(unit.unit_id != unit_id for unit in member_units(session, cluster_id, today)):
+        raise WinnerLeft
+
+    days = (today, date(today.year, 12, 31))
+    _add_terms(session, cluster_id, unit_id, days, today)
+    write_audit_entry(
+        session,
+        now,
+        "appointed-head",
+        f"cluster:{cluster_id}",
+        person_id=by,
+        cluster_id=cluster_id,
+        unit_id=unit_id,
+    )
+    facts = _describe_naming(session, unit_id, days)
+    entry = append_entry(session, cluster_id, today.year, "elected", facts, now)
+
+    people = joined_people(session, cluster_id, today)
+    key = f"{cluster_id}:{today.year}:{entry.seq}"
+    enqueue_daytime_letters(
+        session,
+        now,
+        "head-appointed",
+        key,
+        people,
+        cluster=cluster_id,
+        year=today.year,
+        unit=unit_id,
+    )
+    invalidate_screens(session, cluster_topic(cluster_id))
+    recheck_reminders(session, cluster_id, now)
+
+
+def _describe_naming(session: Session, unit_id: int, days: tuple[date, date]) -> dict[str, str]:
+    """Return the record's facts about a head's term that no ballot gave."""
+    return {
+        "office": Office.HEAD.value,
+        "unit": map_unit_codes(session, [unit_id])[unit_id],
+        "from": days[0].isoformat(),
+        "to": days[1].isoformat(),
+        "ballot": "",
+    }
 
 
 def withdraw_naming(session: Session, me: Actor, cluster_id: int, year: int, now: datetime) -> None:

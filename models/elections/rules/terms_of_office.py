@@ -19,10 +19,6 @@ LEEWAY = timedelta(days=31)
 """By how much the head alone may postpone or shorten an elected term."""
 
 
-DUE_FOR = timedelta(days=14)
-"""How long a due term is recorded by itself: past a holiday, but never for a forgotten election."""
-
-
 def usual_term(year: int, today: date) -> tuple[date, date]:
     """Return the first and last day of the term that follows an emulation year.
 
@@ -33,9 +29,12 @@ def usual_term(year: int, today: date) -> tuple[date, date]:
 
 
 def is_term_due(year: int, elected_on: date, today: date) -> bool:
-    """Tell whether an election of this emulation year can wait no longer for its term."""
+    """Tell whether an election of this emulation year can wait no longer for its term.
+
+    It stays due while that term could begin, because the last head would otherwise act on.
+    """
     due_on = max(date(year, 12, 31), elected_on + timedelta(days=1))
-    return due_on <= today <= due_on + DUE_FOR
+    return due_on <= today < date(year + 1, 12, 31)
 
 
 def check_term(from_on: date, to_on: date, today: date) -> None:

@@ -25,8 +25,9 @@ from models.year.actions.calendar import (
     invalidate_year_screens,
     lock_year,
     log_year_change,
-    store_working_days,
+    start_calendar,
 )
+from models.year.actions.first_year import find_movable_year, move_first_year
 from models.year.queries.calendar import YearCalendar, year_calendar
 from models.year.queries.review_deadlines import FIRST_OPEN, REVIEW_OF
 from models.year.refusals import (
@@ -41,7 +42,7 @@ from models.year.rules.review_deadlines import (
     ScheduleProposal,
     propose_deadlines,
 )
-from models.year.rules.steps import DAYS_FOR_DOSSIER, YearStep, first_and_last_day
+from models.year.rules.steps import DAYS_FOR_DOSSIER, DateSource, YearStep, first_and_last_day
 from models.year.tables import CalendarStep
 
 
@@ -70,13 +71,17 @@ def propose_schedule(
     link = calendar.state(review.conference).link
     called = lock_editable_meeting(session, me, link.ref, now) if link else None
     period = find_period(session, cluster_id, year, code)
+    deadlines: Deadlines = {}
+    if period or calendar.scores(code):
+        scoring_session = _find_scoring_session(calendar, code, conference_at, now)
+        deadlines = _propose_remaining(period, scoring_session, now)
     day = local_date(conference_at)
     me_then = access.load_person_as_actor(session, me.person_id, day)
     staying = {unit.unit_id for unit in member_units(session, cluster_id, day)}
     return ScheduleProposal(
         year,
         conference_at,
-        _propose_remaining(period, _find_scoring_session(calendar, code, conference_at, now), now),
+        deadlines,
         moves_meeting=called is not None and called.starts_at != conference_at,
         moves_period=period is not None,
         issues_calendar=calendar.planned_at is None,
@@ -121,13 +126,15 @@ def adopt_schedule(
     """Adopt the proposed deadlines whose fingerprint was `shown`.
 
     Who: the cluster's head. When: it is still what `propose_schedule` gives. Does: writes the dates
-    into the year's calendar and puts that in force; moves a called conference and the limits of a
+    into the year's calendar; moves a called conference and the limits of a
     running period; tells everybody. A second time changes nothing. Refuses: ScheduleOutdated, and
     what `propose_schedule` refuses.
     """
     review = REVIEW_OF[code]
     year = propose_schedule(session, me, cluster_id, code, conference_at, now).year
-    row = lock_year(session, cluster_id, year)
+    if find_movable_year(session, cluster_id) == year + 1:
+        move_first_year(session, cluster_id, year + 1, year, now)
+    lock_year(session, cluster_id, year)
     if period := find_period(session, cluster_id, year, code):
         period = lock_period_with_right(session, me, period.id, Right.RUN)
     proposal = propose_schedule(session, me, cluster_id, code, conference_at, now)  # now locked
@@ -143,13 +150,15 @@ def adopt_schedule(
         )
     if not _store_dates(session, me, calendar, _list_dates(calendar, code, proposal), now):
         return
-    if row.planned_at is None:
-        store_working_days(session, me, cluster_id, year, now)
-        row.planned_at, row.is_tentative = now, True
+    start_calendar(session, cluster_id, year, now)
     people = list_other_people(session, me, cluster_id, local_date(now))
     key = f"{cluster_id}:{shown}:{now.isoformat()}"
     facts = {"cluster": cluster_id, "year": year, "code": code.value, "at": now.isoformat()}
-    if is_soon([conference_at], now):
+    if not proposal.deadlines:
+        session.get_one(CalendarStep, (cluster_id, year, review.conference.value)).is_chosen = True
+        steps = [[review.conference.value, conference_at.isoformat()]]
+        enqueue_daytime_letters(session, now, "plan-moved", key, people, **facts, steps=steps)
+    elif is_soon([conference_at], now):
         enqueue_letters(session, now, "schedule", key, people, **facts)
     else:
         enqueue_daytime_letters(session, now, "schedule", key, people, **facts)
@@ -183,7 +192,7 @@ def _list_dates(
     if Milestone.SCORING in deadlines:
         deadlines.setdefault(Milestone.LATE, deadlines[Milestone.SCORING])
     steps = {review.conference: proposal.conference_at}
-    if code is PeriodCode.YEAR_END:
+    if code is PeriodCode.YEAR_END and deadlines:
         last = end_of_day(first_and_last_day(calendar.year, YearStep.DOSSIER)[1])
         dossier = min(end_of_working_day(proposal.conference_at, DAYS_FOR_DOSSIER), last)
         plan = calendar.plan
@@ -209,7 +218,7 @@ def _store_dates(
     """Write and log the dates; return False if the calendar has them all already."""
     cluster_id, year = calendar.cluster_id, calendar.year
     rows = (session.get(CalendarStep, (cluster_id, year, code)) for code in dates)
-    before = {row.code: row.at for row in rows if row}
+    before = {row.code: row.at for row in rows if row and row.source is DateSource.CALENDAR}
     if before == dates:
         return False
     for code, at in dates.items():

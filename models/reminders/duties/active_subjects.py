@@ -169,9 +169,14 @@ class Survey:
         return build_schedules(self.records.dates, self.records.meetings, self.records.planned)
 
     @cached_property
+    def records_by_cluster(self) -> dict[int, YearRecords]:
+        """Each cluster's part of `records`."""
+        return self.records.split_by_cluster()
+
+    @cached_property
     def calendars(self) -> dict[tuple[int, int], YearCalendar]:
-        """The calendars in force, by cluster and year. Duties take their dates from these."""
-        clusters = self.records.split_by_cluster()
+        """The calendars with dates, by cluster and year. Duties take their dates from these."""
+        clusters = self.records_by_cluster
         keys = ((row.cluster_id, row.year) for row in self.records.planned)
         return {key: build_calendar(clusters[key[0]], *key, self.now) for key in keys}
 

@@ -15,6 +15,8 @@ from models.shared.dates import end_of_day, local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, TODAY, YEARS, fetch_prepared, select_columns
 from models.year.queries.calendar import StepState, YearCalendar
+from models.year.queries.calendar_rows import YearRecords
+from models.year.queries.progress import find_succession
 from models.year.rules.steps import YearStep, due_for
 
 ASKED_AFTER = timedelta(days=30)
@@ -43,7 +45,7 @@ _HANDOVERS = select_columns(
 def list_duties(
     session: Session, cluster_ids: Sequence[int], now: datetime, survey: Survey | None = None
 ) -> list[Duty]:
-    """List the duties for the unfinished steps of the calendars that are in force."""
+    """List the duties for the unfinished steps of the calendars that have dates."""
     survey = survey or Survey(session, cluster_ids, now)
     if not survey.has.calendar:
         return []
@@ -70,6 +72,7 @@ def list_duties(
         for calendar in survey.calendars.values()
         for state in calendar.steps
         if _is_owed(calendar, state, now)
+        and _has_subject(survey.records_by_cluster[calendar.cluster_id], calendar, state)
         for unit_id, due_at in map_deadlines(calendar, state).items()
     ]
 
@@ -80,6 +83,20 @@ def _is_owed(calendar: YearCalendar, state: StepState, now: datetime) -> bool:
         return False
     ends = max(state.at, calendar.state(YearStep.HANDOVER).at)
     return (calendar.planned_at or now) < state.at and now <= ends + ASKED_AFTER
+
+
+def _has_subject(records: YearRecords, calendar: YearCalendar, state: StepState) -> bool:
+    """Say whether there is anything to do in a step; a date chosen for this year says so."""
+    if not calendar.reminds_of_reviews:
+        return False
+    if not state.is_suggested:
+        return True
+    if state.step is YearStep.HANDOVER:
+        succession = find_succession(records, calendar.year)
+        return succession is not None and succession.incoming_id is not None
+    if state.step is YearStep.DOSSIER:
+        return calendar.state(YearStep.YEAR_REPORT).done
+    return state.step is not YearStep.PLAN  # last year's table and dates stand
 
 
 def _duty(calendar: YearCalendar, state: StepState, unit_id: int, due_at: datetime) -> Duty:

@@ -12,11 +12,11 @@ from typing import Any
 from sqlalchemy import Row, case, func
 from sqlmodel import Session, col
 
-from models.criteria.queries import get_cached_table
-from models.people.tables import Office
+from models.autopilot.rules import UNITS_SCORE
+from models.people.tables import Office, OpeningMode
 from models.reminders.duties.active_subjects import Survey
 from models.reminders.duties.calendar import ASKED_AFTER, list_responsible_heads
-from models.scoring.queries.period import periods_in
+from models.scoring.queries.period import is_self_scored
 from models.scoring.queries.sheet_deadlines import accepted_until
 from models.scoring.rules.periods import A_WEEK, find_period_days, usual_due
 from models.scoring.rules.stages import Stage
@@ -35,13 +35,14 @@ from models.scoring.tables import (
 from models.shared.dates import end_of_day, end_of_working_day, local_date, working_day_by
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, YEARS, fetch_prepared, select_columns
-from models.year.queries.calendar import MEETING_OF, PERIOD_OF, Key, YearCalendar
+from models.year.queries.calendar import PERIOD_OF, StepState, YearCalendar
+from models.year.queries.calendar_rows import YearRecords
+from models.year.queries.coming_meetings import list_uncalled_meetings
 from models.year.queries.review_deadlines import find_deadline
+from models.year.queries.scored_periods import find_latest_table, list_scored_periods
 from models.year.rules.review_deadlines import Milestone, Schedule
-from models.year.rules.steps import YearStep
+from models.year.rules.steps import DateSource, YearStep
 
-UNITS_SCORE = timedelta(days=14)
-"""The time that units need for self-scoring; a period opens this long before its deadline."""
 UNITS_ARE_CALLED = timedelta(days=7)
 """How long before a conference the units should be invited."""
 
@@ -114,23 +115,12 @@ def list_duties(
     if not survey.has.calendar and not periods:
         return []
     planned = [row for row in survey.records.planned if row.year <= this]
-    scored = _scored(session, survey.records.criteria) if planned else {}
     duties: list[Duty] = []
     for row in planned:
         key = (row.cluster_id, row.year)
         opened = {x.code: x.due_at for x in periods if (x.cluster_id, x.year) == key}
-        duties += _list_openings(survey, row, scored.get(key, REVIEWS), opened)
+        duties += _list_openings(survey, row, opened)
     return [*duties, *(duty for row in periods for duty in _of_period(survey, row))]
-
-
-def _scored(session: Session, criteria: Sequence[Row[Any]]) -> dict[Key, Sequence[PeriodCode]]:
-    newest = {
-        (row.cluster_id, row.year): row for row in sorted(criteria, key=lambda row: row.version)
-    }
-    return {
-        key: periods_in(get_cached_table(session, row.id, row.content_hash).table)
-        for key, row in newest.items()
-    }
 
 
 _GOING_ON = _PERIODS.where(col(Period.stage).in_((Stage.SCORING, Stage.REVIEW)))
@@ -158,66 +148,87 @@ def _last_moment(row: Row[Any]) -> datetime:
 
 
 def _list_openings(
-    survey: Survey,
-    row: Row[Any],
-    scored: Sequence[PeriodCode],
-    opened: Mapping[PeriodCode, datetime],
+    survey: Survey, row: Row[Any], opened: Mapping[PeriodCode, datetime]
 ) -> Iterator[Duty]:
-    """Yield the duties to open the periods and call the conferences that a year in force lacks."""
+    """Yield the duties to call a year's conferences, and to open what does not open by itself."""
     calendar = survey.calendars[row.cluster_id, row.year]
-    missing = (
-        *_list_missing_steps(calendar, row.planned_at, scored, survey.now),
-        *_list_missing_periods(row, scored, opened),
-    )
-    for code, due_at, at in missing:
-        what = Begin.MEETING if code in MEETING_OF else Begin.PERIOD
-        is_step = isinstance(code, YearStep)
+    if not calendar.reminds_of_reviews:
+        return
+    records = survey.records_by_cluster[row.cluster_id]
+    scored = list_scored_periods(survey.session, records, row.year)
+
+    def address(
+        what: Begin, code: str, due_at: datetime, until: datetime, *, is_suggested: bool
+    ) -> Iterator[Duty]:
         for unit_id in list_responsible_heads(survey.list_heads(row.cluster_id, row.year), due_at):
             yield Duty(
                 kind=DutyKind.DOCUMENT,
-                thing=f"begin:{row.year}:{code.value}",
-                ref=f"{row.year}:{code.value}",
+                thing=f"begin:{row.year}:{code}",
+                ref=f"{row.year}:{code}",
                 cluster_id=row.cluster_id,
                 unit_id=unit_id,
                 due_at=due_at,
-                until=at + ASKED_AFTER,
-                about={"year": row.year, "code": code.value, "begin": what.value},
+                until=until,
+                about={"year": row.year, "code": code, "begin": what.value},
                 since=row.planned_at,
-                is_suggested=calendar.state(YearStep(code)).is_suggested
-                if is_step
-                else row.is_tentative,
+                is_suggested=is_suggested,
             )
 
+    for state in list_uncalled_meetings(records, calendar, survey.now):
+        if state.source is not DateSource.USUAL:
+            due_at = _count_back(calendar, state, UNITS_ARE_CALLED)
+            # Only advice, because the invitations may have gone on paper.
+            yield from address(
+                Begin.MEETING, state.step.value, due_at, state.starts_at, is_suggested=True
+            )
 
-_Missing = tuple[YearStep | PeriodCode, datetime, datetime]
-"""What has to be begun, by when, and its own date."""
-
-
-def _list_missing_steps(
-    calendar: YearCalendar, planned_at: datetime, scored: Sequence[PeriodCode], now: datetime
-) -> Iterator[_Missing]:
-    conference = calendar.state(YearStep.YEAR_REVIEW)
-    is_reviewed = conference.link is not None and conference.at <= now
-    for step in (*(step for step, code in PERIOD_OF.items() if code in scored), *MEETING_OF):
+    for step, code in PERIOD_OF.items():
         state = calendar.state(step)
-        is_spare = calendar.is_optional(state) or (step is YearStep.PREPARATORY and is_reviewed)
-        if state.link or is_spare or state.at <= planned_at:
-            continue
-        is_mid_year = step in (YearStep.MID_REPORT, YearStep.MID_REVIEW)
-        review = calendar.reviews[PeriodCode.MID_YEAR if is_mid_year else PeriodCode.YEAR_END]
-        needed = UNITS_SCORE if step in PERIOD_OF else UNITS_ARE_CALLED
-        # Nothing is overdue on the day on which it is planned.
-        day = max(
-            working_day_by(local_date(state.at - needed)),
-            local_date(review.adopted_at or planned_at),
+        is_awaited = code in scored and state.link is None and state.at > row.planned_at
+        if is_awaited and _is_left_to_head(survey.session, records, calendar, state):
+            due_at = _count_back(calendar, state, UNITS_SCORE)
+            yield from address(
+                Begin.PERIOD,
+                step.value,
+                due_at,
+                state.at + ASKED_AFTER,
+                is_suggested=state.is_suggested,
+            )
+
+    for code, due_at, at in _list_missing_periods(row, scored, opened):
+        yield from address(
+            Begin.PERIOD, code.value, due_at, at + ASKED_AFTER, is_suggested=row.is_tentative
         )
-        yield step, min(end_of_day(day), state.at), state.at
+
+
+def _is_left_to_head(
+    session: Session, records: YearRecords, calendar: YearCalendar, sheets: StepState
+) -> bool:
+    """Say whether a review has a date and a table, and the clock will not open it."""
+    table = find_latest_table(session, records, calendar.year)
+    if table is None or sheets.source is DateSource.USUAL:
+        return False
+    is_automatic = calendar.opening_mode is OpeningMode.AUTOMATIC
+    return not (is_automatic and is_self_scored(table, PERIOD_OF[sheets.step]))
+
+
+def _count_back(calendar: YearCalendar, state: StepState, needed: timedelta) -> datetime:
+    """Return by when a step has to be begun. Nothing is overdue on the day that it is planned."""
+    is_mid_year = state.step in (YearStep.MID_REPORT, YearStep.MID_REVIEW)
+    review = calendar.reviews[PeriodCode.MID_YEAR if is_mid_year else PeriodCode.YEAR_END]
+    day = working_day_by(local_date(state.at - needed))
+    if planned_at := review.adopted_at or calendar.planned_at:
+        day = max(day, local_date(planned_at))
+    return min(end_of_day(day), state.at)
 
 
 def _list_missing_periods(
     row: Row[Any], scored: Sequence[PeriodCode], opened: Mapping[PeriodCode, datetime]
-) -> Iterator[_Missing]:
-    """Yield the quarters and months, and the week after the last one opened, which may lapse."""
+) -> Iterator[tuple[PeriodCode, datetime, datetime]]:
+    """Yield the quarters and months, and the week after the last one opened, which may lapse.
+
+    Each comes with the day by which it should be opened, and with its own deadline.
+    """
     for last, following in reversed([*pairwise(code for code in scored if code.is_week)]):
         if last in opened and following not in opened:
             yield following, opened[last] + A_WEEK, opened[last] + A_WEEK
@@ -271,7 +282,12 @@ def _next_stage(row: Row[Any], schedule: Schedule, now: datetime) -> tuple[Begin
         if row.missing and now <= last:
             return None
         complete_at = max(row.due_at, row.submitted_at or row.due_at)
-        return Begin.CLOSE, end_of_working_day(last if row.missing else complete_at, 1)
+        ended_at = last if row.missing else complete_at
+        due_at = end_of_working_day(ended_at, 1)
+        appraisal_at = schedule.deadlines.get(Milestone.APPRAISAL, schedule.appraisal_at)
+        if appraisal_at and appraisal_at > ended_at:  # appraising begins with the closing
+            due_at = min(due_at, appraisal_at)
+        return Begin.CLOSE, due_at
     if row.stage is Stage.APPRAISAL and row.closed_at and not row.to_appraise:
         return Begin.OPEN, find_deadline(schedule, Milestone.TABLE, row) or now
     if row.stage is Stage.REVIEW and row.review_due_at and not row.objections:

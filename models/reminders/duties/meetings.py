@@ -115,6 +115,7 @@ def _meeting(row: Row[Any]) -> Duty:
         due_at=row.starts_at,
         until=row.starts_at,
         about=_about(row.title, row.starts_at) | {"place": row.place},
+        since=row.called_at,
     )
 
 

@@ -67,6 +67,8 @@ def find_next_duty_times(
 def _list_reports(survey: Survey) -> Iterator[tuple[YearCalendar, StepState, PeriodCode]]:
     """Yield the reports that the calendars in force ask for."""
     for calendar in survey.calendars.values():
+        if not calendar.reminds_of_reviews:
+            continue
         if Feature.REPORTS in calendar.features and calendar.year <= local_date(survey.now).year:
             for step, code in PERIOD_OF.items():
                 if calendar.planned_at and calendar.planned_at < calendar.state(step).at:

@@ -21,12 +21,18 @@ class PlannedPost(NamedTuple):
 
 def is_public(duty: Duty) -> bool:
     """Say whether every member may know that a unit owes this. An appraiser's question is not."""
+    if duty.is_expected:  # a called meeting has posts of its own
+        return True
     return duty.is_members and duty.kind not in (DutyKind.ANSWER, DutyKind.MEETING)
 
 
 def find_topic(duty: Duty) -> PostTopic:
     """Return the kind of post that reminds of a duty."""
-    topics = {DutyKind.INVITATION: PostTopic.MEETINGS, DutyKind.BALLOT: PostTopic.VOTES}
+    topics = {
+        DutyKind.INVITATION: PostTopic.MEETINGS,
+        DutyKind.MEETING: PostTopic.MEETINGS,
+        DutyKind.BALLOT: PostTopic.VOTES,
+    }
     return topics.get(duty.kind, PostTopic.REMINDERS)
 
 
@@ -40,7 +46,7 @@ def _plan_for_duty(
     book: ReminderSnapshot, duty: Duty, since: datetime, now: datetime
 ) -> Iterator[PlannedPost]:
     zone = min(book.zones)
-    if duty.kind in (DutyKind.INVITATION, DutyKind.MEETING):
+    if duty.kind in (DutyKind.INVITATION, DutyKind.MEETING) and not duty.is_expected:
         starts = datetime.fromisoformat(duty.about["starts"])
         schedule = book.schedules.get(DutyKind.MEETING, USUAL[DutyKind.MEETING])
         for eve in list_reminder_times(schedule, starts, zone)[-1:]:

@@ -11,9 +11,7 @@ from models.criteria.rules.settings import WEEKS
 from models.people.rules.quiet_hours import skip_quiet_hours
 from models.reminders.refusals import ReminderGone
 from models.reminders.rules.schedule import (
-    HEAD_FOREWARNED,
     UNIT,
-    UNITS_FOREWARNED,
     USUAL,
     Audience,
     ReminderSchedule,
@@ -34,8 +32,6 @@ JUST_TOLD = timedelta(hours=12)
 """No reminder is sent this soon after a duty arose, because everybody was just told."""
 JUST_TOLD_IF_CALM = timedelta(days=2)
 """The same for a calm step, whose deadline is far off."""
-FOREWARNED_FOR = timedelta(days=2)
-"""How long after its step a forewarning is included in reminders of real duties."""
 AT_LEAST = timedelta(days=7)
 """The longest interval between two checks of a cluster, even if nothing is due."""
 
@@ -104,8 +100,6 @@ class ReminderSnapshot:
 
     def _steps(self, duty: Duty, zone: str) -> tuple[ReminderTime, ...]:
         schedule = self.schedules.get(duty.kind, USUAL[duty.kind])
-        if duty.is_expected:
-            schedule = UNITS_FOREWARNED if duty.is_members else HEAD_FOREWARNED
         duty_slots = list_reminder_times(schedule, duty.due_at, zone)
         if duty.is_optional:
             duty_slots = list_last_call(duty.due_at, zone)
@@ -115,8 +109,14 @@ class ReminderSnapshot:
             duty_slots = _add_late_steps(duty, duty_slots, list_last_call(duty.until, zone))
         elif duty.until and duty.kind is DutyKind.INVITATION:  # it lasts until the meeting begins
             meeting = self.schedules.get(DutyKind.MEETING, USUAL[DutyKind.MEETING])
-            eve = list_reminder_times(meeting, duty.until, zone)[-1:]
-            duty_slots = _add_late_steps(duty, duty_slots, eve)
+            before_meeting = list_reminder_times(meeting, duty.until, zone)
+            duty_slots = _add_late_steps(duty, duty_slots, before_meeting)
+            if (
+                duty_slots
+                and before_meeting
+                and days_between(before_meeting[0].at, duty_slots[0].at) > 0
+            ):
+                duty_slots = (before_meeting[0], *duty_slots)
         if (since := duty.since) and duty_slots and duty_slots[0].at < since + JUST_TOLD_IF_CALM:
             duty_slots = tuple(
                 slot
@@ -125,6 +125,9 @@ class ReminderSnapshot:
             )
         if schedule is USUAL[DutyKind.BALLOT] and since:
             return fit_to_vote(duty_slots, since, duty.due_at, zone)
+        if duty.is_suggested:  # never overdue, and the head needs to hear of it only once
+            in_time = tuple(slot for slot in duty_slots if slot.days >= 0)
+            duty_slots = in_time if duty.is_members else in_time[:1]
         if duty.about.get("code") in WEEKS:  # the next one comes in seven days: once is enough
             return tuple(slot for slot in duty_slots if slot.days >= 0)[-1:]
         return duty_slots
@@ -184,8 +187,9 @@ def _add_late_steps(
 
 
 def _find_present(duty: Duty, steps: Sequence[ReminderTime], now: datetime) -> ReminderTime | None:
-    slot = find_last_due_reminder(steps, now)
-    return None if slot and duty.is_expected and now > slot.at + FOREWARNED_FOR else slot
+    if duty.is_suggested and now > duty.due_at:
+        return None
+    return find_last_due_reminder(steps, now)
 
 
 def _find_due_step(

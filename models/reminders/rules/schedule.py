@@ -137,7 +137,9 @@ USUAL: Mapping[DutyKind, ReminderSchedule] = {
     DutyKind.ANSWER: ReminderSchedule(_QUICK, 5),
     DutyKind.CROSS: ReminderSchedule(_SHORT, 5),
     DutyKind.INVITATION: ReminderSchedule(_SHORT, 3),
-    DutyKind.MEETING: ReminderSchedule(_make_steps((3, Tone.CALM, UNIT), (1, Tone.PLAIN, UNIT)), 0),
+    DutyKind.MEETING: ReminderSchedule(
+        _make_steps((7, Tone.PLAIN, UNIT), (1, Tone.PLAIN, UNIT)), 0
+    ),
     DutyKind.DOCUMENT: ReminderSchedule(_PAPER, 5),
     DutyKind.MOVEMENT: ReminderSchedule(_PAPER, 3),
     DutyKind.BALLOT: ReminderSchedule(
@@ -145,9 +147,6 @@ USUAL: Mapping[DutyKind, ReminderSchedule] = {
     ),
 }
 """The schedules that a cluster has until its head changes them."""
-HEAD_FOREWARNED = ReminderSchedule(_make_steps((21, Tone.PLAIN, UNIT), (10, Tone.PLAIN, UNIT)), 0)
-UNITS_FOREWARNED = ReminderSchedule(_make_steps((7, Tone.PLAIN, UNIT)), 0)
-"""The units' reminder before the expected date of a review that nobody has opened."""
 LAST_CALL = ReminderSchedule(_make_steps((1, Tone.PLAIN, UNIT), (0, Tone.PLAIN, UNIT)), 0)
 """Before a right lapses, the last of these steps that leaves `TIME_TO_ACT` is taken."""
 TIME_TO_ACT = timedelta(hours=6)

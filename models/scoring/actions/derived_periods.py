@@ -7,8 +7,7 @@ from decimal import Decimal
 from sqlalchemy import func
 from sqlmodel import Session, select
 
-from models.criteria.actions import serialize_table
-from models.criteria.queries import current_set, read_table_document
+from models.criteria.queries import current_set, read_table_document, serialize_table
 from models.criteria.rules.answers import Answer, to_json
 from models.criteria.rules.derived_periods import table_of_periods
 from models.criteria.rules.settings import AVERAGE

@@ -88,6 +88,11 @@ def is_rejected(session: Session, draft: CriteriaSet) -> bool:
     return bool(votes) and not read_count(votes[-1].result).passed
 
 
+def is_vote_on_criteria_open(session: Session, version: CriteriaSet) -> bool:
+    """Tell whether the units are voting on the criteria of a version's year."""
+    return any(vote.state is MotionState.OPEN for vote in _list_motions(session, version))
+
+
 def find_base_version(session: Session, version: CriteriaSet) -> CriteriaSet:
     """Find the table that the units know: the one they last passed, or else an earlier year's."""
     for vote in reversed(_list_passed_votes(session, version.cluster_id, version.year)):

@@ -28,15 +28,10 @@ from models.year.queries.calendar import (
     MEETING_OF,
     LinkKind,
     YearCalendar,
-    copy_dates,
-    is_calendar_in_force,
     year_calendar,
 )
 from models.year.refusals import (
-    CalendarInForce,
-    CalendarNotMade,
     DateOutsideYear,
-    NothingToCopy,
     StepHasMeeting,
     StepIsDone,
     StepMovedMeanwhile,
@@ -44,7 +39,7 @@ from models.year.refusals import (
 )
 from models.year.rules.steps import (
     USUAL,
-    Copied,
+    DateSource,
     MoveMode,
     StepMove,
     Who,
@@ -88,18 +83,51 @@ def invalidate_year_screens(session: Session, me: Actor, cluster_id: int) -> Non
     invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
 
 
-def put_in_force(session: Session, me: Actor, cluster_id: int, year: int, now: datetime) -> None:
-    """Put the year's calendar in force; do nothing if it is already.
+def start_calendar(session: Session, cluster_id: int, year: int, now: datetime) -> None:
+    """Store the dates that a year shows, so that its steps are owed from now on.
 
-    Who: the cluster's head. Does: from now on everybody sees it, is told once, and is reminded of
-    what lies ahead. Refuses: NotForYou, NotYourCluster.
+    The first chosen date does this, and so does the clock for a year that inherits dates. A second
+    time changes nothing.
     """
-    access.require(me, cluster_id, Right.RUN, year)
+    session.flush()  # the calendar is read with the dates that were just set
     row = lock_year(session, cluster_id, year)
     if row.planned_at is not None:
         return
-    store_working_days(session, me, cluster_id, year, now)
+
+    calendar = year_calendar(session, cluster_id, year, now)
+    for state in (*calendar.steps, *calendar.hidden):
+        # A linked step falls back on this date if its period or meeting is cancelled.
+        at = state.at if state.is_suggested else state.usual_at
+        source = state.source if state.is_suggested else DateSource.USUAL
+        if source is DateSource.LAST_YEAR or at != usual_moment(state.step, year):
+            insert_new(
+                session,
+                CalendarStep,
+                cluster_id=cluster_id,
+                year=year,
+                code=state.step.value,
+                at=at,
+                set_at=now,
+                is_chosen=False,
+                source=source,
+            )
     row.planned_at = now
+    row.is_tentative = True
+    session.flush()  # the caller may read the calendar again
+
+
+def put_in_force(session: Session, me: Actor, cluster_id: int, year: int, now: datetime) -> None:
+    """Accept all dates of a calendar as they stand; do nothing if they are accepted already.
+
+    Who: the cluster's head. Does: expected dates bind from now on, and everybody is told once.
+    Refuses: NotForYou, NotYourCluster.
+    """
+    access.require(me, cluster_id, Right.RUN, year)
+    row = lock_year(session, cluster_id, year)
+    if row.planned_at is not None and not row.is_tentative:
+        return
+    start_calendar(session, cluster_id, year, now)
+    row.is_tentative = False
     log_year_change(session, me, (cluster_id, year), "planned", now)
     told = list_other_people(session, me, cluster_id, local_date(now))
     enqueue_letters(
@@ -123,64 +151,13 @@ def set_date(
             cluster_id=cluster_id, year=year, code=step.value, at=at, by=me.person_id, set_at=now
         )
         session.add(row)
-    row.at, row.by, row.set_at = at, me.person_id, now
+    row.at = at
+    row.by = me.person_id
+    row.set_at = now
+    row.source = DateSource.CALENDAR
 
 
-def store_working_days(
-    session: Session, me: Actor, cluster_id: int, year: int, now: datetime
-) -> None:
-    """Store the default dates that the draft calendar showed, if not the fixed usual ones.
-
-    The caller has checked the head's right, has locked the year, and is about to put it in force.
-    """
-    session.flush()  # the draft is read with the dates that were just set
-    draft = year_calendar(session, cluster_id, year, now)
-    for step in YearStep:
-        at = draft.state(step).usual_at
-        chosen = session.get(CalendarStep, (cluster_id, year, step.value))
-        if chosen is None and at != usual_moment(step, year):
-            set_date(session, me, (cluster_id, year), step, at, now)
-
-
-# -- copying last year, and the theme --------------------------------------------------------------
-
-
-def list_copyable_dates(
-    session: Session, cluster_id: int, year: int, now: datetime
-) -> tuple[Copied, ...]:
-    """Return last year's non-default dates that can be copied, as dates of this year.
-
-    Raises CalendarInForce, NothingToCopy.
-    """
-    calendar = year_calendar(session, cluster_id, year, now)
-    if calendar.planned_at is not None:
-        raise CalendarInForce(year)
-    last = year_calendar(session, cluster_id, year - 1, now)
-    copied_dates = copy_dates(last, calendar)
-    if not copied_dates:
-        raise NothingToCopy
-    return copied_dates
-
-
-def copy_year(
-    session: Session, me: Actor, cluster_id: int, year: int, now: datetime
-) -> tuple[Copied, ...]:
-    """Copy last year's dates into this year's calendar, and return them.
-
-    Who: the cluster's head. When: this year's calendar is not in force. Does: sets the dates that
-    were not the usual ones. Repeating it gives the same dates. Refuses: NotForYou, NotYourCluster,
-    CalendarInForce, NothingToCopy.
-    """
-    access.require(me, cluster_id, Right.RUN, year)
-    lock_year(session, cluster_id, year)
-    copied_dates = list_copyable_dates(session, cluster_id, year, now)
-    for copied_date in copied_dates:
-        set_date(session, me, (cluster_id, year), copied_date.step, copied_date.at, now)
-    dates = {copied_date.step.value: copied_date.at.isoformat() for copied_date in copied_dates}
-    log_year_change(session, me, (cluster_id, year), "copied-year", now, new=dates)
-    invalidate_year_screens(session, me, cluster_id)
-    recheck_reminders(session, cluster_id, now)  # an appraisal is due by its step, in force or not
-    return copied_dates
+# -- the theme -------------------------------------------------------------------------------------
 
 
 def set_theme(
@@ -238,13 +215,11 @@ def set_done(
 ) -> None:
     """Mark a unit's part of a step as done or not done; `unit_id` picks one of the actor's units.
 
-    Who: the head's people for the head's steps, each unit's for the units' steps. When: the
-    calendar is in force. Does: stores the mark, which stops or resumes the reminders. Repeating it
-    changes nothing. Refuses: NotForYou, NotYourCluster, CalendarNotMade, UnknownButton.
+    Who: the head's people for the head's steps, each unit's for the units' steps. Does: stores
+    the mark, which stops or resumes the reminders. Repeating it changes nothing. Refuses:
+    NotForYou, NotYourCluster, UnknownButton.
     """
     unit_id = require_seat_for_step(me, cluster_id, step, unit_id, year).unit_id or 0
-    if not is_calendar_in_force(session, cluster_id, year):
-        raise CalendarNotMade(year)
     if not store_step_mark(session, me, (cluster_id, year, step, unit_id), done=done, now=now):
         return
     verb = "step-done" if done else "step-undone"
@@ -360,12 +335,12 @@ def move_step(
 
     Who: the cluster's head. When: the step is not done, the new date lies ahead, and `shown` is
     still what would change. Does: moves the step and the followers shown, and with them the
-    deadline of an open period or round; tells those concerned if the calendar is in force.
+    deadline of an open period or round; tells those concerned.
     Repeating it changes nothing. Refuses: NotForYou, NotYourCluster, StepIsDone, StepHasMeeting,
     DateInPast, DateOutsideYear, StepsOutOfOrder, StepMovedMeanwhile.
     """
     access.require(me, cluster_id, Right.RUN, year)
-    row = lock_year(session, cluster_id, year)
+    lock_year(session, cluster_id, year)
     calendar = year_calendar(session, cluster_id, year, now)
     if shown and all(calendar.plan[change.step] == change.new for change in shown):
         return ()
@@ -381,8 +356,8 @@ def move_step(
     session.flush()  # a step that had its usual date has only just got a row
     if stored := session.get(CalendarStep, (cluster_id, year, step.value)):
         stored.is_chosen = True
-    if row.planned_at is not None:
-        _tell(session, me, calendar, step, changes, now)
+    start_calendar(session, cluster_id, year, now)
+    _tell(session, me, calendar, step, changes, now)
     invalidate_year_screens(session, me, cluster_id)
     recheck_reminders(session, cluster_id, now)
     return changes

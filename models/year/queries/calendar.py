@@ -12,7 +12,7 @@ from sqlmodel import Session, col, select
 
 from models.meetings.tables import MeetingKind
 from models.people.rules.features import Feature, read_features
-from models.people.tables import ClusterKind, EmulationYear, Office
+from models.people.tables import ClusterKind, EmulationYear, Office, OpeningMode, ScoringScope
 from models.scoring.rules.periods import end_of_week, usual_due
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode, Sheet
@@ -25,6 +25,7 @@ from models.year.queries.review_deadlines import (
     build_schedules,
     find_deadline,
 )
+from models.year.queries.scored_periods import is_in_scope
 from models.year.queries.suggested_dates import list_suggested_steps
 from models.year.rules.review_deadlines import Milestone, Schedule
 from models.year.rules.steps import (
@@ -32,6 +33,7 @@ from models.year.rules.steps import (
     LATER,
     USUAL,
     Copied,
+    DateSource,
     StepMove,
     UsualDate,
     Who,
@@ -66,6 +68,7 @@ STEP_OF: Mapping[PeriodCode, YearStep] = MappingProxyType(
 _FEATURE_OF = {YearStep.REGISTRATION: Feature.REGISTRATION, YearStep.CROSS: Feature.CROSS}
 _STEP_CODES = frozenset(step.value for step in YearStep)
 _SCORED = (Stage.SCORING, Stage.APPRAISAL)
+_AFTER_SHEETS = (YearStep.APPRAISAL, YearStep.CROSS, YearStep.PREPARATORY, YearStep.DOSSIER)
 _SKIPPABLE = (YearStep.GUIDANCE, YearStep.CROSS)
 _A_MEETING_LASTS = timedelta(hours=12)
 """A meeting that nobody has closed counts as over this long after its start."""
@@ -103,11 +106,12 @@ class StepState:
     is_skipped: bool = False
     """Whether it counts as done only because the year has gone on without it."""
     is_suggested: bool = False
-    """Whether its date is a default that nobody chose, and so is never overdue."""
+    """Whether its date is only expected, as nobody chose it for this year. It is never overdue."""
     is_chosen: bool = False
     """Whether the head has typed its date."""
     is_sent: bool = False
     """Whether its date is that of an agreement which the units were sent."""
+    source: DateSource = DateSource.CALENDAR
 
     @property
     def starts_at(self) -> datetime:
@@ -159,9 +163,16 @@ class YearCalendar:
     """The conferences from which deadlines were counted backwards."""
     features: frozenset[Feature] = frozenset(Feature)
     hidden: tuple[StepState, ...] = ()
-    """Steps that do not apply: of disabled features, or a preparatory meeting never held."""
+    """Steps that do not apply: see `_list_hidden_steps`."""
     reviews: Mapping[PeriodCode, Schedule] = field(default_factory=dict)
     """Each review's meetings, and the dates that bind in its unfinished stages."""
+    scoring_scope: ScoringScope = ScoringScope.ALL
+    opening_mode: OpeningMode = OpeningMode.AUTOMATIC
+    reminds_of_reviews: bool = True
+
+    def scores(self, code: PeriodCode) -> bool:
+        """Say whether the cluster has not chosen to do without scoring in that period."""
+        return is_in_scope(self.scoring_scope, code)
 
     def is_optional(self, state: StepState) -> bool:
         """Return whether the year goes on without this step unless the head dates or begins it."""
@@ -324,8 +335,8 @@ def year_calendar(
     session: Session, cluster_id: int, year: int, now: datetime, unit_id: int | None = None
 ) -> YearCalendar:
     """Load a cluster's calendar as it stands at `now`; with `unit_id`, with that unit's limits."""
-    records = load_records(session, [cluster_id], [year], local_date(now))
-    periods = [row.id for row in records.periods]
+    records = load_records(session, [cluster_id], [year - 1, year], local_date(now))
+    periods = [row.id for row in records.periods if row.year == year]
     own = select(Sheet).where(Sheet.unit_id == unit_id, col(Sheet.period_id).in_(periods))
     return build_calendar(
         records, cluster_id, year, now, session.exec(own).all() if unit_id else ()
@@ -335,7 +346,43 @@ def year_calendar(
 def build_calendar(
     records: YearRecords, cluster_id: int, year: int, now: datetime, sheets: Sequence[Sheet] = ()
 ) -> YearCalendar:
-    """Derive a cluster's calendar from records that include that year, and a unit's `sheets`."""
+    """Derive a cluster's calendar from records of that year and the last, and a unit's `sheets`.
+
+    Until the year's dates are stored, it shows those that it will inherit.
+    """
+    calendar = _build_stored_calendar(records, cluster_id, year, now, sheets)
+    if calendar.planned_at is not None:
+        return calendar
+
+    last = records.narrow(cluster_id, year - 1)
+    if not (last.planned or last.dates or last.periods or last.meetings):
+        return calendar
+    return _inherit_dates(_build_stored_calendar(last, cluster_id, year - 1, now), calendar)
+
+
+def _inherit_dates(last: YearCalendar, calendar: YearCalendar) -> YearCalendar:
+    """Give last year's dates to the steps for which nobody has chosen one."""
+    dates = _shift_plan(last, calendar)
+
+    def inherit(state: StepState) -> StepState:
+        if not state.is_suggested:
+            return state
+        before = last.state(state.step)
+        was_used = before.source is not DateSource.USUAL and not last.is_optional(before)
+        source = DateSource.LAST_YEAR if was_used else DateSource.USUAL
+        return replace(state, at=dates[state.step], source=source)
+
+    steps = [inherit(state) for state in calendar.steps]
+    return replace(
+        calendar,
+        steps=tuple(sorted(steps, key=lambda state: find_listed_date(state, steps))),
+        hidden=tuple(inherit(state) for state in calendar.hidden),
+    )
+
+
+def _build_stored_calendar(
+    records: YearRecords, cluster_id: int, year: int, now: datetime, sheets: Sequence[Sheet] = ()
+) -> YearCalendar:
     records = records.narrow(cluster_id, year)
     schedules = build_schedules(records.dates, records.meetings, records.planned)
     reviews = {code: schedules[cluster_id, year, code] for code in REVIEW_OF}
@@ -344,21 +391,23 @@ def build_calendar(
     for period in (row for row in records.periods if row.period in reviews):
         reviews[period.period] = apply_period(reviews[period.period], period, own.get(period.id))
     cluster, row = records.clusters[0], next(iter(records.years), None)
+    opened = {period.period for period in records.periods}
+    for code in REVIEW_OF:
+        if code not in opened and not is_in_scope(cluster.scoring_scope, code):
+            reviews[code] = replace(reviews[code], deadlines={})
     units = {member.unit_id: member.short_name for member in records.members}
     heads = {term.unit_id for term in records.offices if term.office is Office.HEAD}
     steps = sorted(steps, key=lambda state: find_listed_date(state, steps))
     features = read_features(cluster.features)
-    hidden = {step for step, feature in _FEATURE_OF.items() if feature not in features}
-    states = {state.step: state for state in steps}
-    if states[YearStep.YEAR_REVIEW].done and states[YearStep.PREPARATORY].link is None:
-        hidden.add(YearStep.PREPARATORY)
+    planned_at = row.planned_at if row else None
+    hidden = _list_hidden_steps(steps, features, cluster.scoring_scope, planned_at)
     return YearCalendar(
         cluster_id=cluster_id,
         cluster_name=cluster.name,
         kind=cluster.cluster_kind,
         year=year,
         theme=(row.theme or "") if row else "",
-        planned_at=row.planned_at if row else None,
+        planned_at=planned_at,
         steps=tuple(state for state in steps if state.step not in hidden),
         units=units,
         heads=frozenset(heads & units.keys()),
@@ -366,7 +415,36 @@ def build_calendar(
         features=features,
         hidden=tuple(state for state in steps if state.step in hidden),
         reviews=reviews,
+        scoring_scope=cluster.scoring_scope,
+        opening_mode=cluster.opening_mode,
+        reminds_of_reviews=cluster.reminds_of_reviews,
     )
+
+
+def _list_hidden_steps(
+    steps: Iterable[StepState],
+    features: Collection[Feature],
+    scope: ScoringScope,
+    planned_at: datetime | None,
+) -> set[YearStep]:
+    """List the steps of what the cluster does without, and of meetings that it never held."""
+    states = {state.step: state for state in steps}
+    hidden = {step for step, feature in _FEATURE_OF.items() if feature not in features}
+
+    for sheets, code in PERIOD_OF.items():
+        if is_in_scope(scope, code) or states[sheets].link:
+            continue
+        if Feature.REPORTS not in features:  # reports share the sheets' date
+            hidden.add(sheets)
+        if code is PeriodCode.YEAR_END:
+            hidden.update(step for step in _AFTER_SHEETS if not states[step].link)
+
+    if states[YearStep.YEAR_REVIEW].done and states[YearStep.PREPARATORY].link is None:
+        hidden.add(YearStep.PREPARATORY)
+    if planned_at and states[YearStep.MID_REVIEW].at < planned_at:
+        mid_year = (YearStep.MID_REPORT, YearStep.MID_REVIEW)
+        hidden.update(step for step in mid_year if states[step].source is DateSource.USUAL)
+    return hidden
 
 
 def find_listed_date(state: StepState, steps: Iterable[StepState]) -> datetime:
@@ -385,7 +463,9 @@ def _steps(records: YearRecords, key: Key, year_end: Schedule, now: datetime) ->
     for row in records.reports:
         told.setdefault(STEP_OF[row.period], set()).add(row.unit_id)
     finished, suggested = list_done_steps(records, year), list_suggested_steps(records, *key)
-    states, typed = [], records.chosen
+    inherited = {row.code for row in records.dates if row.source is DateSource.LAST_YEAR}
+    typed = records.chosen
+    states = []
     for step in YearStep:
         link, at, over = _linked(step, periods, meetings, now)
         scored = link is not None and step in PERIOD_OF  # then the sheets say who has done it
@@ -401,11 +481,29 @@ def _steps(records: YearRecords, key: Key, year_end: Schedule, now: datetime) ->
         is_skipped = done and step in _SKIPPABLE and link is None and step not in told
         done_by = frozenset(done_units) & units
         is_chosen = (*key, step.value) in typed
+        source = DateSource.CALENDAR
+        if is_suggested:
+            source = DateSource.LAST_YEAR if step in inherited else DateSource.USUAL
         state = StepState(
-            step, at, usual_at, done, done_by, link, is_skipped, is_suggested, is_chosen
+            step,
+            at,
+            usual_at,
+            done,
+            done_by,
+            link,
+            is_skipped,
+            is_suggested,
+            is_chosen,
+            source=source,
         )
         if step is YearStep.SIGNING and records.agreements:
-            state = replace(state, at=records.agreements[-1].sign_by, is_sent=True)
+            state = replace(
+                state,
+                at=records.agreements[-1].sign_by,
+                is_sent=True,
+                is_suggested=False,
+                source=DateSource.CALENDAR,
+            )
         states.append(state)
     return _date_dossier(states, chosen, year, planned=planned)
 
@@ -461,7 +559,7 @@ def planned_due(
 ) -> datetime | None:
     """Return the calendar's deadline for a period's sheets; None if it has passed.
 
-    A review has such a deadline only if the calendar is in force. A quarter or a month is not a
+    A review has such a deadline only if the cluster has dates. A quarter or a month is not a
     step of the calendar, and gets its usual day. A week is due at the end of the current week.
     """
     if code.is_week:
@@ -483,7 +581,7 @@ def load_coming_term(
 
 
 def is_calendar_in_force(session: Session, cluster_id: int, year: int) -> bool:
-    """Return whether the head has put the year's calendar in force."""
+    """Return whether the year has dates of its own, chosen or inherited."""
     row = session.get(EmulationYear, (cluster_id, year))
     return row is not None and row.planned_at is not None
 
@@ -510,10 +608,14 @@ def find_year_at_hand(records: YearRecords, cluster_id: int, today: date) -> int
         row.period is PeriodCode.YEAR_END and not row.stage.is_fixed for row in last.periods
     ):
         return year
-    if (last.dossiers or this.planned) and _is_reviewed(last, year, today):
+    has_moved_on = any(not row.is_tentative for row in this.planned) or any(
+        row.source is DateSource.CALENDAR for row in this.dates
+    )
+    if (last.dossiers or has_moved_on) and _is_reviewed(last, year, today):
         return today.year
     if not last.planned:
-        return year if today.month == 1 and last.years and not this.years else today.year
+        is_set_up = has_moved_on or (this.years and not this.planned)
+        return year if today.month == 1 and last.years and not is_set_up else today.year
     ends = _latest(group_dates(last.dates).get((cluster_id, year), {}), year)
     return year if today <= ends else today.year
 
@@ -533,6 +635,8 @@ def is_year_over(records: YearRecords, cluster_id: int, year: int, now: datetime
     review = build_calendar(own, cluster_id, year, now).state(YearStep.YEAR_REVIEW)
     if review.link is not None:
         return review.done
+    if year < today.year and local_date(review.at) < today:  # held without the bot, if at all
+        return True
     sent = bool(own.dossiers) and _is_reviewed(own, year, today)
     return sent or year < find_year_at_hand(records, cluster_id, today)
 
@@ -572,14 +676,8 @@ def _is_in_year(copy: Copied, calendar: YearCalendar) -> bool:
     return first <= local_date(copy.at) <= last
 
 
-def propose_dates(last: YearCalendar, calendar: YearCalendar) -> dict[YearStep, datetime]:
-    """Return the dates that a year would begin with: the head's, else last year's, else the usual.
-
-    A calendar that is in force, or in which the head has chosen a date, stays as it is.
-    """
-    steps = (*calendar.steps, *calendar.hidden)
-    if calendar.planned_at or any(state.at != state.usual_at and not state.link for state in steps):
-        return calendar.plan
+def _shift_plan(last: YearCalendar, calendar: YearCalendar) -> dict[YearStep, datetime]:
+    """Return a date for every step: last year's, else the one that it has."""
     copies = {copied_date.step: copied_date.at for copied_date in copy_dates(last, calendar)}
     plan = calendar.plan | copies
     has_preparatory = last.has_preparatory or calendar.has_preparatory

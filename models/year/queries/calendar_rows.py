@@ -49,10 +49,12 @@ class YearRecords:
     agreements: Rows = ()
     heads: Rows = ()
     """Every term as head, past and future."""
+    cancelled: Rows = ()
+    """The meetings that were called, and then called off."""
 
     @property
     def planned(self) -> Rows:
-        """The years whose calendar is in force."""
+        """The years that have dates of their own, chosen or inherited."""
         return [row for row in self.years if row.planned_at]
 
     @property
@@ -61,6 +63,10 @@ class YearRecords:
         return frozenset(
             (row.cluster_id, row.year, row.code) for row in self.dates if row.is_chosen
         )
+
+    def has_year(self, year: int) -> bool:
+        """Say whether the one cluster of these records existed in that year."""
+        return min((row.year for row in self.years), default=year) <= year
 
     def narrow(self, cluster_id: int, year: int) -> "YearRecords":
         """Return the records of one cluster and year."""
@@ -128,7 +134,12 @@ _EXPLAINED_BY = select_columns(func.max(col(Sheet.explain_until))).where(
     col(Sheet.period_id) == Period.id, col(Period.stage) == Stage.APPRAISAL
 )
 DATES = _select_yearly(
-    CalendarStep, CalendarStep.code, CalendarStep.at, CalendarStep.set_at, CalendarStep.is_chosen
+    CalendarStep,
+    CalendarStep.code,
+    CalendarStep.at,
+    CalendarStep.set_at,
+    CalendarStep.is_chosen,
+    CalendarStep.source,
 )
 CALLED = _select_yearly(
     Meeting, Meeting.id, Meeting.kind, Meeting.starts_at, Meeting.closed_at, Meeting.roll_until
@@ -139,6 +150,9 @@ _PARTS = {
         Cluster.name,
         col(Cluster.kind).label("cluster_kind"),
         Cluster.features,
+        Cluster.scoring_scope,
+        Cluster.opening_mode,
+        Cluster.reminds_of_reviews,
     ).where(col(Cluster.id).in_(CLUSTERS)),
     "members": select_columns(
         Membership.cluster_id,
@@ -174,6 +188,9 @@ _PARTS = {
     .outerjoin(CrossRound, col(CrossRound.period_id) == Period.id)
     .where(NOT_CANCELLED),
     "meetings": CALLED,
+    "cancelled": _select_yearly(Meeting, Meeting.kind, col(Meeting.cancelled_at).label("at")).where(
+        col(Meeting.called_at).is_not(None), col(Meeting.cancelled_at).is_not(None)
+    ),
     "reports": _select_yearly(
         UnitReport, col(UnitReport.code).label("period"), UnitReport.unit_id
     ).where(col(UnitReport.handed_in_at).is_not(None)),

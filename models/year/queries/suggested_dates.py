@@ -4,16 +4,24 @@ from models.meetings.tables import MeetingKind
 from models.year.queries.calendar_rows import YearRecords
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.review_deadlines import Milestone
-from models.year.rules.steps import YearStep, find_unordered, is_usual, place_dossier, usual_plan
+from models.year.rules.steps import (
+    DateSource,
+    YearStep,
+    find_unordered,
+    is_usual,
+    place_dossier,
+    usual_plan,
+)
 
 
 def list_suggested_steps(records: YearRecords, cluster_id: int, year: int) -> frozenset[YearStep]:
-    """Return the steps whose date is only a default; none once the head has issued the calendar.
+    """Return the steps whose date nobody chose for this year; none in an accepted calendar.
 
     The steps that follow the conference bind nobody either, if it is called for after their dates.
     """
     key = (cluster_id, year)
-    stored = {row.code: row.at for row in records.dates if (row.cluster_id, row.year) == key}
+    rows = [row for row in records.dates if (row.cluster_id, row.year) == key]
+    stored = {row.code: row.at for row in rows}
     plan = {step: stored.get(step.value, at) for step, at in usual_plan(year).items()}
     overtaken = frozenset(
         step
@@ -32,6 +40,8 @@ def list_suggested_steps(records: YearRecords, cluster_id: int, year: int) -> fr
         suggested.add(YearStep.HANDOVER)
     if plan[YearStep.GUIDANCE] == plan[YearStep.YEAR_REPORT]:
         suggested.add(YearStep.GUIDANCE)
+    suggested |= {YearStep(row.code) for row in rows if row.source is not DateSource.CALENDAR}
+    suggested -= {YearStep(row.code) for row in rows if row.is_chosen}
     for review in REVIEW_OF.values():
         if review.get_code(Milestone.OBJECTIONS) in stored:  # the head has adopted its deadlines
             suggested -= {review.conference, *review.steps.values()}

@@ -19,12 +19,14 @@ def play_calendar(play):
     head.type("basis.show:1:2026")
     head.press("basis.usual:1:2026", "calendar.done:1:2026:guidance:1")
     head.type("calendar.move:1:2026:year_review", "28/12/2026")
-    play.attempt("calendar.making:1:2027")
-    head.press("calendar.moved:*", "calendar.copying:1:2027", "calendar.copied:1:2027")
+    head.press("calendar.moved:*", "calendar.copied:1:2027")
     head.type("schedule.day:1", "18/12/2026 8:00")
     head.press("schedule.adopt:*")
     head.type("calendar.move:1:2026:preparatory", "17/12/2026 14:00")
-    head.press("calendar.moved:*", "calendar.undate:1:2026", "year.start:1:2027", "year.begin:*")
+    head.press("calendar.moved:*", "calendar.undate:1:2026", "year.begin:1:2027:0a1b2c3d")
+    head.press("autopilot.opening:1:0", "autopilot.opening:1:1")
+    head.press("autopilot.show:1", "autopilot.postpone:*")
+    head.press("autopilot.scoring:1:none", "autopilot.reminders:1:0")
 
 
 def play_meeting(play):

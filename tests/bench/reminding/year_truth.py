@@ -28,7 +28,7 @@ LADDERS = {
     "appraisal": (_SHORT, 10),
     "cross": (_SHORT, 5),
     "invitation": (_SHORT, 3),
-    "meeting": (((3, 9, "ol"), (1, 9, "ol")), 0),
+    "meeting": (((7, 9, "ol"), (1, 9, "ol")), 0),
     "document": (_PAPER, 5),
     "movement": (_PAPER, 3),
 }
@@ -97,6 +97,10 @@ def steps_of(debt, span, person):
         days = {step[0].astimezone(VIETNAM).date() for step in debt_steps}
         if call > due and call.astimezone(VIETNAM).date() not in days:
             debt_steps = sorted([*debt_steps, (call, False, "ol")])
+    if debt.kind == "invitation" and until:
+        week_before = steps("meeting", False, until, person.zone)[0]
+        if week_before[0] < debt_steps[0][0]:
+            debt_steps = [week_before, *debt_steps]
     if debt.told_at is None:
         return debt_steps
     is_usual_sheet = debt.kind == "sheet" and not debt.unit.cluster.own_ladder

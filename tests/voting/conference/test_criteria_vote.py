@@ -2,12 +2,13 @@
 
 import pytest
 
+from models.autopilot.actions.opening import keep_last_table
 from models.criteria.actions import add_version, adopt_version
 from models.criteria.tables import SetState
 from models.meetings.tables import Meeting, MeetingKind
-from models.next_year.queries import TableSource, plan_carry_over
 from models.people.refusals import ConsentNeeded
 from models.released.guarded_changes import adopt_criteria, begin_next_year
+from models.released.year_start import plan_carry_over
 from models.voting.actions import witnessing
 from models.voting.actions.opening import repeat_motion
 from models.voting.actions.show_of_hands import enter_remaining_hands
@@ -85,14 +86,24 @@ def test_an_edit_during_the_vote_is_another_version(either_stage, marks, state):
     assert list_versions(either_stage)[0].content == voted.content
 
 
-def test_a_rejected_table_does_not_begin_the_year(stage):
+@pytest.mark.parametrize(
+    ("is_revised", "states"), [(False, ["draft"]), (True, ["draft", "adopted"])]
+)
+def test_last_years_table_is_kept_unless_the_units_reject_that_very_table(
+    stage, is_revised, states
+):
     votes = SessionDriver(stage)
+    if is_revised:
+        stage.do(lambda session: add_version(session, 1, make_table("Bảng khác"), stage.clock()))
     motion_id = open_vote(votes)
+    stage.do(lambda session: keep_last_table(session, 1, 2027, stage.clock()))
+    assert list_states(stage) == ["draft"], "the vote is still open"
+
     votes.cast_all(motion_id, *NO)
     votes.close_early(motion_id)
+    stage.do(lambda session: keep_last_table(session, 1, 2027, stage.clock()))
 
-    plan = stage.do(lambda session: plan_carry_over(session, 1, 2027, stage.clock()))
-    assert plan.source is TableSource.EARLIER
+    assert list_states(stage) == states
 
 
 def test_the_vote_prevails_over_a_table_adopted_meanwhile(stage):

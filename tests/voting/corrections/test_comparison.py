@@ -12,12 +12,11 @@ from handlers.i18n import translator
 from handlers.people import second_office
 from models.criteria.actions import add_version, adopt_version
 from models.elections.actions.election import record_elected_term
-from models.next_year.actions import carry_over
-from models.next_year.queries import plan_carry_over
 from models.people.actions.consent import record_consent
 from models.people.refusals import NotForYou, NotYoursToConfirm
 from models.people.tables import ConsentRequest, OfficeTerm
 from models.record.tables import RecordEntry
+from models.released.year_start import carry_over, plan_carry_over
 from models.scoring.actions.score_table.correcting import ask_correction
 from models.scoring.actions.time_limits import end_timer
 from models.scoring.queries.time_limits import Timer

@@ -1,0 +1,1 @@
+"""What the calendar tells and asks by itself, and the settings for that."""

@@ -1,0 +1,181 @@
+"""The wording of the letters that the calendar sends by itself."""
+
+from collections.abc import Sequence
+
+from markupsafe import Markup
+
+from handlers.autopilot.view import (
+    describe_opening,
+    make_mode_button,
+    make_scope_button,
+    offer_postponement,
+)
+from handlers.formatting import office_name, period_name
+from handlers.i18n import Translator
+from handlers.layout import Layout
+from handlers.navigation import home_button
+from handlers.screen import Button, Screen, button, compose, join_lines
+from handlers.year.layout_parts import make_rows
+from models.autopilot.queries.reviews import Opening, Review
+from models.people.access import Seat
+from models.people.tables import Office, ScoringScope
+from models.scoring.tables import PeriodCode
+
+
+def render_opening_notice(
+    review: Review, opening: Opening, t: Translator, *, is_head: bool
+) -> Screen:
+    """Announce an opening, which needs no answer."""
+    cluster_id = review.calendar.cluster_id
+    year = review.calendar.year
+    choices = [
+        *offer_postponement(review, opening, t),
+        make_mode_button(cluster_id, t, automatic=False),
+    ]
+    if is_head:
+        choices.append(
+            button(
+                t("Change the deadline"),
+                "calendar.move",
+                cluster_id,
+                year,
+                review.sheets.step.value,
+            )
+        )
+        choices.append(button(t("Change the criteria"), "criteria.show", cluster_id, year))
+    else:
+        choices.append(button(t("See the calendar"), "calendar.show", cluster_id, year))
+    body = join_lines(
+        describe_opening(review, opening, t), t("If that is right, you need not do anything.")
+    )
+    return _render_letter(review, t("Self-scoring opens soon"), body, choices)
+
+
+def ask_for_table(review: Review, t: Translator) -> Screen:
+    """Ask whether a cluster without usable criteria scores at all."""
+    cluster_id = review.calendar.cluster_id
+    year = review.calendar.year
+    body = t(
+        "%(year)s has no adopted criteria table, so the bot cannot open self-scoring.", year=year
+    )
+    choices = [
+        button(t("Yes, set up the criteria"), "criteria.show", cluster_id, year, style="primary"),
+        make_scope_button(cluster_id, ScoringScope.NONE, t),
+    ]
+    return _render_letter(review, t("Does the cluster score its units?"), body, choices)
+
+
+def ask_for_conference(review: Review, t: Translator, *, is_head: bool) -> Screen:
+    """Ask for the day of a conference that the cluster has never dated."""
+    title = t(
+        "%(conference)s of %(year)s has no day yet",
+        conference=review.conference.step.said(t),
+        year=review.calendar.year,
+    )
+    body = t(
+        "Until you choose one, the units are reminded of %(day)s as the expected day.",
+        day=t.day(review.conference.at, review.now),
+    )
+    choices = [
+        button(
+            t("📅 Set the day of the conference"),
+            "schedule.day",
+            review.calendar.cluster_id,
+            style="primary",
+        )
+    ]
+    if review.awaits_opening and review.table:
+        body = join_lines(body, t("The deadline for self-scoring is counted from that day."))
+        if is_head:
+            choices.append(_offer_no_scoring(review, t))
+    return _render_letter(review, title, body, choices)
+
+
+def ask_for_deadline(review: Review, t: Translator, *, is_head: bool) -> Screen:
+    """Say that scoring cannot open by itself, because no deadline leaves the units time."""
+    calendar = review.calendar
+    title = t(
+        "Self-scoring is not open: %(period)s", period=period_name(review.code, calendar.year, t)
+    )
+    body = t(
+        "The calendar has no deadline that leaves the units enough time. Please choose one and "
+        "open it."
+    )
+    choices = [
+        button(
+            t("🗓 Open a self-scoring period"),
+            "period.due",
+            calendar.cluster_id,
+            calendar.year,
+            review.code.value,
+            style="primary",
+        )
+    ]
+    if is_head:
+        choices.append(_offer_no_scoring(review, t))
+    return _render_letter(review, title, body, choices)
+
+
+def ask_for_consent(review: Review, t: Translator, *, is_head: bool, was_unused: bool) -> Screen:
+    """Ask whether scoring may open by itself, now and in later reviews."""
+    calendar = review.calendar
+    body = join_lines(
+        was_unused and t("Last time no unit submitted a sheet."),
+        t(
+            "By the calendar, sheets for %(period)s are expected on %(day)s.",
+            period=period_name(review.code, calendar.year, t),
+            day=t.day(review.sheets.at, review.now),
+        ),
+        t("Without your answer, the bot opens nothing."),
+    )
+    choices = [
+        make_mode_button(calendar.cluster_id, t, automatic=True),
+        make_mode_button(calendar.cluster_id, t, automatic=False),
+    ]
+    if is_head:
+        choices.append(_offer_no_scoring(review, t))
+    choices.append(
+        button(t("See the calendar"), "calendar.show", calendar.cluster_id, calendar.year)
+    )
+    return _render_letter(
+        review, t("May the bot open self-scoring by the calendar?"), body, choices
+    )
+
+
+def _offer_no_scoring(review: Review, t: Translator) -> Button:
+    scope = ScoringScope.NOT_MID_YEAR if review.code is PeriodCode.MID_YEAR else ScoringScope.NONE
+    return make_scope_button(review.calendar.cluster_id, scope, t)
+
+
+def _render_letter(
+    review: Review, title: Markup, body: Markup, choices: Sequence[Button]
+) -> Screen:
+    layout = Layout(title, context=review.calendar.cluster_name, body=body)
+    return compose(layout, make_rows(*choices))
+
+
+def render_acting_head(seat: Seat, unit: str, year: int, t: Translator, *, is_head: bool) -> Screen:
+    """Say who acts as the head; she herself can record a successor."""
+    layout = Layout(
+        t("No new %(head)s yet", head=office_name(Office.HEAD, seat.cluster_kind, t)),
+        context=seat.cluster_name,
+        body=t("%(unit)s acts on until a successor is elected or named.", unit=unit),
+    )
+    record = button(
+        t("🏛 Record the head of %(year)s", year=year),
+        "handover.show",
+        seat.cluster_id,
+        year - 1,
+        style="primary",
+    )
+    return compose(layout, make_rows(record if is_head else home_button(t)))
+
+
+def render_appointment(seat: Seat, unit: str, year: int, t: Translator) -> Screen:
+    """Say which unit the administrator has named."""
+    layout = Layout(
+        t("Head in %(year)s: %(unit)s", year=year, unit=unit),
+        context=seat.cluster_name,
+        body=t("The administrator has named this unit, because the cluster had no new head."),
+    )
+    return compose(layout, make_rows(home_button(t)))

@@ -1,0 +1,159 @@
+"""The calendar's work in one cluster, on each working day. It never appraises or publishes."""
+
+from datetime import datetime
+
+from sqlalchemy import func
+from sqlmodel import Session, col, select
+
+from models.autopilot.actions.opening import (
+    announce_opening,
+    claim_notice,
+    list_openers,
+    open_scoring,
+)
+from models.autopilot.queries.reviews import (
+    Question,
+    Review,
+    find_unused_period,
+    list_running_calendars,
+)
+from models.autopilot.rules import NOTICE
+from models.autopilot.tables import CalendarNotice
+from models.criteria.queries import find_previous_adopted_table
+from models.elections.queries.vacancy import find_acting_term
+from models.people.actions.audit_log import log_action
+from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
+from models.people.queries.members import joined_people, office_people
+from models.people.tables import Cluster, OpeningMode
+from models.scoring.tables import REVIEWS, PeriodCode
+from models.shared.dates import days_between, local_date
+from models.shared.topic_names import cluster_topic
+from models.year.actions.calendar import lock_year, start_calendar
+from models.year.queries.calendar import YearCalendar, year_calendar
+from models.year.rules.steps import DateSource, YearStep
+
+
+def run_calendar(session: Session, cluster_id: int, now: datetime) -> None:
+    """Do what a cluster's dates call for. Any number of processes may repeat this."""
+    calendars = list_running_calendars(session, cluster_id, now)
+    for calendar in calendars:
+        _inherit_dates(session, calendar, now)
+        for code in REVIEWS:
+            if Review(session, calendar, code, now).is_near:
+                _prepare_review(session, cluster_id, calendar.year, code, now)
+
+    # Last year's conference may still elect a successor.
+    if not any(_awaits_conference(calendar, now) for calendar in calendars[:-1]):
+        _announce_acting_head(session, cluster_id, now)
+
+
+def _awaits_conference(calendar: YearCalendar, now: datetime) -> bool:
+    return local_date(now) <= local_date(calendar.state(YearStep.YEAR_REVIEW).at)
+
+
+def _inherit_dates(session: Session, calendar: YearCalendar, now: datetime) -> None:
+    """Store last year's dates as this year's, from which the next year inherits in turn."""
+    inherits = any(state.source is DateSource.LAST_YEAR for state in calendar.steps)
+    if inherits and calendar.planned_at is None:
+        start_calendar(session, calendar.cluster_id, calendar.year, now)
+        invalidate_screens(session, cluster_topic(calendar.cluster_id))
+        recheck_reminders(session, calendar.cluster_id, now)
+
+
+def _prepare_review(
+    session: Session, cluster_id: int, year: int, code: PeriodCode, now: datetime
+) -> None:
+    """Open the review's scoring, announce that, or ask for what is missing."""
+    lock_year(session, cluster_id, year)
+    review = Review(session, year_calendar(session, cluster_id, year, now), code, now)
+    opening = review.opening
+
+    if opening is None:
+        _ask_next_question(review)
+    elif opening.is_announced:
+        if now >= opening.opens_at:
+            open_scoring(review)
+    elif not _pause_after_unused_period(review) and now >= opening.notice_at:
+        announce_opening(review)
+
+
+def _pause_after_unused_period(review: Review) -> bool:
+    """Ask for consent, once, if nobody handed in last time; return whether it did."""
+    session = review.session
+    cluster_id = review.calendar.cluster_id
+    unused = find_unused_period(session, cluster_id)
+    if unused is None or not claim_notice(session, cluster_id, f"unused:{unused.id}", review.now):
+        return False
+
+    session.get_one(Cluster, cluster_id).opening_mode = OpeningMode.UNDECIDED
+    log_action(session, None, cluster_id, f"cluster:{cluster_id}", "paused-opening", review.now)
+    claim_notice(session, cluster_id, _make_question_key(review, Question.CONSENT), review.now)
+
+    _send_question(review, Question.CONSENT)
+    recheck_reminders(session, cluster_id, review.now)
+    return True
+
+
+def _ask_next_question(review: Review) -> None:
+    """Put the first question that was never asked, but not more than one in a week."""
+    session = review.session
+    cluster_id = review.calendar.cluster_id
+    last_asked = select(func.max(CalendarNotice.at)).where(
+        CalendarNotice.cluster_id == cluster_id, col(CalendarNotice.key).startswith("ask:")
+    )
+    asked_at = session.scalar(last_asked)
+    if asked_at and 0 <= days_between(asked_at, review.now) < NOTICE.days:
+        return
+
+    for question in review.list_questions():
+        key = _make_question_key(review, question)
+        if _list_asked(review, question) and claim_notice(session, cluster_id, key, review.now):
+            _send_question(review, question)
+            return
+
+
+def _make_question_key(review: Review, question: Question) -> str:
+    """Return what a question is asked once for: the cluster as such, or this review."""
+    calendar = review.calendar
+    never_scored = question is Question.TABLE and not find_previous_adopted_table(
+        review.session, calendar.cluster_id, calendar.year + 1
+    )
+    if never_scored or question is Question.CONSENT:
+        return f"ask:{question.value}"
+    return f"ask:{question.value}:{calendar.year}:{review.code.value}"
+
+
+def _list_asked(review: Review, question: Question) -> set[int]:
+    """Return the ids of the people who have the right to answer a question."""
+    if question in (Question.CONSENT, Question.DEADLINE):
+        return list_openers(review)
+    year = review.calendar.year if question is Question.CONFERENCE else None
+    return set(
+        office_people(review.session, review.calendar.cluster_id, local_date(review.now), year=year)
+    )
+
+
+def _send_question(review: Review, question: Question) -> None:
+    calendar = review.calendar
+    enqueue_daytime_letters(
+        review.session,
+        review.now,
+        "calendar-question",
+        f"{calendar.cluster_id}:{calendar.year}:{review.code.value}:{question.value}",
+        _list_asked(review, question),
+        cluster=calendar.cluster_id,
+        year=calendar.year,
+        code=review.code.value,
+        question=question.value,
+    )
+
+
+def _announce_acting_head(session: Session, cluster_id: int, now: datetime) -> None:
+    """Tell everybody once that the head's term has ended, and that she acts on."""
+    today = local_date(now)
+    term = find_acting_term(session, cluster_id, today)
+    if term is not None and claim_notice(session, cluster_id, f"acting:{term.id}", now):
+        people = joined_people(session, cluster_id, today)
+        enqueue_daytime_letters(
+            session, now, "head-acts-on", str(term.id), people, cluster=cluster_id
+        )

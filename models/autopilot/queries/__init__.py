@@ -1,0 +1,1 @@
+"""What the calendar is about to do, and what keeps it from doing so."""

@@ -1,0 +1,213 @@
+"""For each coming review: when its scoring would open, or what the head has to be asked."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import datetime
+from enum import StrEnum
+from functools import cached_property
+
+from sqlmodel import Session, col, select
+
+from models.autopilot.queries.criteria import find_standing_table
+from models.autopilot.rules import (
+    NOTICE,
+    SHORTEST_EXPECTED_PERIOD,
+    SHORTEST_PERIOD,
+    UNITS_SCORE,
+    find_earliest_opening,
+    find_morning_before,
+)
+from models.autopilot.tables import CalendarNotice
+from models.criteria.queries import get_cached_table
+from models.criteria.tables import CriteriaSet
+from models.people.tables import OpeningMode
+from models.scoring.queries.period import find_cancelled, is_self_scored
+from models.scoring.tables import NOT_CANCELLED, REVIEWS, Period, PeriodCode, Sheet, SheetState
+from models.shared.dates import local_date
+from models.voting.queries.voted_criteria import is_rejected
+from models.year.queries.calendar import STEP_OF, StepState, YearCalendar, build_calendar
+from models.year.queries.calendar_rows import load_records
+from models.year.queries.review_deadlines import REVIEW_OF
+from models.year.rules.steps import DateSource, YearStep, review_year
+from models.year.tables import CalendarStep
+
+ASKED_AHEAD = UNITS_SCORE + 2 * NOTICE
+"""How long before a date the head is asked for what it lacks: a week before the usual notice."""
+
+
+class Question(StrEnum):
+    """What only the head can tell the calendar."""
+
+    TABLE = "table"
+    """Whether the cluster scores, and by which criteria."""
+    CONFERENCE = "conference"
+    DEADLINE = "deadline"
+    CONSENT = "consent"
+    """Whether scoring may open by itself."""
+
+
+@dataclass(frozen=True, slots=True)
+class Opening:
+    """A review's self-scoring as the clock would open it."""
+
+    opens_at: datetime
+    due_at: datetime
+    table_year: int
+    notice_key: str
+    """Changes with the planned dates, so that new ones are announced again."""
+    is_announced: bool
+
+    @property
+    def notice_at(self) -> datetime:
+        """When the head and the deputy should hear of it."""
+        return find_morning_before(self.opens_at, NOTICE)
+
+
+@dataclass(frozen=True)
+class Review:
+    """Cached reads about a mid-year or year-end review. Make a new one after any change."""
+
+    session: Session
+    calendar: YearCalendar
+    code: PeriodCode
+    now: datetime
+
+    @property
+    def sheets(self) -> StepState:
+        """The calendar's step for handing in the sheets."""
+        return self.calendar.state(STEP_OF[self.code])
+
+    @property
+    def conference(self) -> StepState:
+        """The calendar's step for the conference."""
+        return self.calendar.state(REVIEW_OF[self.code].conference)
+
+    @property
+    def postponement_code(self) -> str:
+        """The `CalendarStep.code` under which a later day for the opening is stored."""
+        return f"{self.code.value}:opening"
+
+    @property
+    def is_ahead(self) -> bool:
+        """Whether the calendar still has to lead to it."""
+        if not self.calendar.reminds_of_reviews or self.conference.done:
+            return False
+        if self.code is PeriodCode.MID_YEAR and self.calendar.state(YearStep.YEAR_REPORT).link:
+            return False
+        return self.now < max(self.sheets.at, self.conference.starts_at)
+
+    @property
+    def is_near(self) -> bool:
+        """Whether it is time to prepare it."""
+        first_date = min(self.sheets.at, self.conference.at)
+        return self.is_ahead and self.now >= find_morning_before(first_date, ASKED_AHEAD)
+
+    @cached_property
+    def table(self) -> CriteriaSet | None:
+        """The criteria by which the clock may open it."""
+        table = find_standing_table(self.session, self.calendar.cluster_id, self.calendar.year)
+        return None if table is None or is_rejected(self.session, table) else table
+
+    @cached_property
+    def awaits_opening(self) -> bool:
+        """Whether the units are to score themselves, and nobody has opened or cancelled that."""
+        calendar = self.calendar
+        if not (self.is_ahead and calendar.scores(self.code)) or self.sheets.link:
+            return False
+        if find_cancelled(self.session, calendar.cluster_id, calendar.year, self.code):
+            return False
+        if self.table is None:
+            return True
+        loaded = get_cached_table(self.session, self.table.id, self.table.content_hash)
+        return is_self_scored(loaded.table, self.code)
+
+    @cached_property
+    def possible_opening(self) -> Opening | None:
+        """The opening that its table and dates allow, whether or not the head wants it."""
+        if not self.awaits_opening or self.table is None or self.sheets.source is DateSource.USUAL:
+            return None
+        due_at = self.sheets.at
+        if self.conference.source is not DateSource.USUAL and due_at > self.conference.at:
+            return None
+
+        planned_at = self._find_planned_opening()
+        key = f"opening:{self.code.value}:{planned_at:%Y%m%d}:{due_at:%Y%m%d%H%M}"
+        notice = self.session.get(CalendarNotice, (self.calendar.cluster_id, key))
+        opens_at = max(planned_at, find_earliest_opening(notice.at if notice else self.now))
+
+        shortest = SHORTEST_EXPECTED_PERIOD if self.sheets.is_suggested else SHORTEST_PERIOD
+        if local_date(self.now) > local_date(opens_at):  # the bot was away on that day
+            opens_at = self.now
+        if opens_at + shortest > due_at or self.now >= due_at:
+            return None
+        return Opening(opens_at, due_at, self.table.year, key, notice is not None)
+
+    @property
+    def opening(self) -> Opening | None:
+        """The opening that the clock will carry out."""
+        is_automatic = self.calendar.opening_mode is OpeningMode.AUTOMATIC
+        return self.possible_opening if is_automatic else None
+
+    def _find_planned_opening(self) -> datetime:
+        usual = find_morning_before(self.sheets.at, UNITS_SCORE)
+        key = (self.calendar.cluster_id, self.calendar.year, self.postponement_code)
+        postponed = self.session.get(CalendarStep, key)
+        return postponed.at if postponed and usual < postponed.at < self.sheets.at else usual
+
+    def list_questions(self) -> Iterator[Question]:
+        """Yield what the head should be asked by now, the most basic question first."""
+        if not self.is_near:
+            return
+        if self.awaits_opening and self.table is None:
+            yield Question.TABLE
+        if self.possible_opening and self.calendar.opening_mode is OpeningMode.UNDECIDED:
+            yield Question.CONSENT
+
+        lacks_deadline = self.awaits_opening and self.table and not self.possible_opening
+        if self.conference.source is DateSource.USUAL:
+            if lacks_deadline or self.now >= self.conference.at - ASKED_AHEAD:
+                yield Question.CONFERENCE
+        elif lacks_deadline and (
+            self.calendar.opening_mode is OpeningMode.AUTOMATIC
+            or self.sheets.source is DateSource.USUAL
+        ):
+            yield Question.DEADLINE
+
+
+def list_running_calendars(session: Session, cluster_id: int, now: datetime) -> list[YearCalendar]:
+    """Load this year's calendar, after last year's while that may still be under review."""
+    today = local_date(now)
+    years = range(review_year(today), today.year + 1)
+    records = load_records(session, [cluster_id], [years.start - 1, *years], today)
+    return [
+        build_calendar(records, cluster_id, year, now) for year in years if records.has_year(year)
+    ]
+
+
+def list_coming_reviews(session: Session, cluster_id: int, now: datetime) -> list[Review]:
+    """List the reviews of the running years that lie ahead, the next one first."""
+    reviews = (
+        Review(session, calendar, code, now)
+        for calendar in list_running_calendars(session, cluster_id, now)
+        for code in REVIEWS
+    )
+    return [review for review in reviews if review.is_ahead]
+
+
+def find_last_review_period(session: Session, cluster_id: int) -> Period | None:
+    """Return the mid-year or year-end period that was opened last."""
+    query = select(Period).where(
+        Period.cluster_id == cluster_id, col(Period.code).in_(REVIEWS), NOT_CANCELLED
+    )
+    return session.exec(query.order_by(col(Period.id).desc())).first()
+
+
+def find_unused_period(session: Session, cluster_id: int) -> Period | None:
+    """Return the last review's period if no unit has handed in a sheet in it."""
+    period = find_last_review_period(session, cluster_id)
+    if period is None:
+        return None
+    handed_in = select(Sheet.id).where(
+        Sheet.period_id == period.id, Sheet.state != SheetState.DRAFT
+    )
+    return None if session.exec(handed_in).first() else period

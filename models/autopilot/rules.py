@@ -1,0 +1,49 @@
+"""When self-scoring opens by itself, and when the head hears of it."""
+
+from datetime import datetime, timedelta
+
+from models.shared.dates import (
+    is_working,
+    local_date,
+    to_local_time,
+    working_day_by,
+    working_day_from,
+    working_days_after,
+)
+from models.year.rules.steps import at_hour
+
+UNITS_SCORE = timedelta(days=14)
+"""The time that units need for self-scoring; a period opens this long before its deadline."""
+NOTICE = timedelta(days=7)
+"""How long before an opening the head and the deputy hear of it."""
+SHORTEST_PERIOD = timedelta(hours=8)
+"""With less time left until a deadline that the head chose, the clock opens nothing."""
+SHORTEST_EXPECTED_PERIOD = timedelta(days=3)
+"""The same for last year's deadline, which the units have not been told."""
+ACTIVE_HOURS = range(8, 20)
+NOON = 12
+
+
+def is_active_time(now: datetime) -> bool:
+    """Say whether the calendar may act: by day, and not on a day off."""
+    return is_working(local_date(now)) and to_local_time(now).hour in ACTIVE_HOURS
+
+
+def find_morning_before(at: datetime, span: timedelta) -> datetime:
+    """Return the morning of the last working day that lies at least `span` before a moment."""
+    return at_hour(working_day_by(local_date(at - span)))
+
+
+def find_earliest_opening(told_at: datetime) -> datetime:
+    """Return the first morning that leaves the head a working day to object."""
+    days = 1 if to_local_time(told_at).hour < NOON else 2
+    return at_hour(working_days_after(local_date(told_at), days))
+
+
+def propose_postponement(opens_at: datetime, due_at: datetime) -> datetime | None:
+    """Return an opening a week later, else a day later; None if the deadline allows neither."""
+    for delay in (NOTICE, timedelta(days=1)):
+        later = at_hour(working_day_from(local_date(opens_at + delay)))
+        if later + SHORTEST_EXPECTED_PERIOD <= due_at:
+            return later
+    return None

@@ -1,1 +1,0 @@
-"""Begin a year with the criteria table and the dates of the last one."""

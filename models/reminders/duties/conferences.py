@@ -1,0 +1,63 @@
+"""Remind of the conferences in the calendar to which no invitation has gone through the bot.
+
+The invitations may have gone on paper. These duties ask for no answer, so they are on no list.
+"""
+
+from collections.abc import Iterator, Sequence
+from datetime import datetime, timedelta
+
+from sqlmodel import Session
+
+from models.shared.dates import local_date
+from models.shared.duties import Duty, DutyKind
+from models.year.queries.calendar import MEETING_OF, build_calendar
+from models.year.queries.calendar_rows import YearRecords, load_records
+from models.year.queries.coming_meetings import list_uncalled_meetings
+from models.year.rules.steps import YearStep, review_year, usual_moment
+
+LOOKED_AHEAD = timedelta(days=40)
+"""Long enough for a cluster's weekly check to come before the first reminder, even around Tết."""
+_CONFERENCES = (YearStep.MID_REVIEW, YearStep.YEAR_REVIEW)
+
+
+def list_uncalled_conferences(
+    session: Session, cluster_ids: Sequence[int], now: datetime
+) -> list[Duty]:
+    """List each unit's duty to attend the near conferences that nobody has called."""
+    today = local_date(now)
+    years = range(review_year(today), today.year + 1)
+    records = load_records(session, cluster_ids, [years.start - 1, *years], today)
+    return [
+        duty
+        for cluster in records.split_by_cluster().values()
+        for year in years
+        if cluster.has_year(year) and _has_near_date(cluster, year, now)
+        for duty in _list_for_year(cluster, year, now)
+    ]
+
+
+def _has_near_date(records: YearRecords, year: int, now: datetime) -> bool:
+    """Tell from the rows alone whether the year's calendar is worth building."""
+    dates = {step.value: usual_moment(step, year) for step in _CONFERENCES}
+    dates |= {x.code: x.at for x in records.dates if x.year == year and x.code in MEETING_OF}
+    return any(now < at <= now + LOOKED_AHEAD for at in dates.values())
+
+
+def _list_for_year(records: YearRecords, year: int, now: datetime) -> Iterator[Duty]:
+    calendar = build_calendar(records, records.clusters[0].cluster_id, year, now)
+    for state in list_uncalled_meetings(records, calendar, now):
+        code = state.step.value
+        set_at = next((x.set_at for x in records.dates if (x.year, x.code) == (year, code)), None)
+        for unit_id in calendar.units:
+            yield Duty(
+                kind=DutyKind.MEETING,
+                thing=f"conference:{year}:{code}",
+                ref=f"{year}:{code}",
+                cluster_id=calendar.cluster_id,
+                unit_id=unit_id,
+                due_at=state.starts_at,
+                until=state.starts_at,
+                about={"year": year, "conference": code},
+                since=None if state.is_suggested else set_at,
+                is_suggested=state.is_suggested,
+            )

@@ -1,0 +1,38 @@
+"""The periods in which a cluster scores its units."""
+
+from collections.abc import Sequence
+
+from sqlmodel import Session
+
+from models.criteria.queries import get_cached_table
+from models.criteria.rules.table import CriteriaTable
+from models.people.tables import ScoringScope
+from models.scoring.queries.period import periods_in
+from models.scoring.tables import REVIEWS, PeriodCode
+from models.year.queries.calendar_rows import YearRecords
+
+
+def is_in_scope(scope: ScoringScope, code: PeriodCode) -> bool:
+    """Say whether a cluster with this setting scores in that period."""
+    if scope is ScoringScope.NOT_MID_YEAR:
+        return code is not PeriodCode.MID_YEAR
+    return scope is ScoringScope.ALL
+
+
+def find_latest_table(session: Session, records: YearRecords, year: int) -> CriteriaTable | None:
+    """Return the last table that one cluster has adopted up to that year, among its records."""
+    tables = [row for row in records.criteria if row.year <= year]
+    if not tables:
+        return None
+    newest = max(tables, key=lambda row: (row.year, row.version))
+    return get_cached_table(session, newest.id, newest.content_hash).table
+
+
+def list_scored_periods(session: Session, records: YearRecords, year: int) -> Sequence[PeriodCode]:
+    """Return the periods that one cluster's setting leaves of its latest table up to that year.
+
+    Without a table, both reviews are assumed.
+    """
+    table = find_latest_table(session, records, year)
+    codes = periods_in(table) if table else REVIEWS
+    return tuple(code for code in codes if is_in_scope(records.clusters[0].scoring_scope, code))
