@@ -36,13 +36,16 @@ async def show_form(visit: Visit) -> Response:
     """Show the first step; after a refusal, the step that was refused, as it was typed."""
     if visit.get("step") == "create":
         return _show_units(visit, UnitForm.restore(visit.typed))
-    return visit.page("new_cluster", council=COUNCIL, years=_list_years(visit))
+    return visit.page("new_cluster", council=COUNCIL)
 
 
-def _list_years(visit: Visit) -> list[str]:
-    """List this year and, in the first quarter, last year, which may still be reviewed."""
+def _read_year(visit: Visit) -> int:
+    """Return this year, which the conference's date may change. An earlier form names its own."""
     today = local_date(visit.now)
-    return [str(year) for year in range(today.year, review_year(today) - 1, -1)]
+    year = visit.get("year") or str(today.year)
+    if year not in (str(today.year), str(review_year(today))):
+        raise UnknownButton
+    return int(year)
 
 
 def _show_units(visit: Visit, form: UnitForm) -> Response:
@@ -53,8 +56,7 @@ def _show_units(visit: Visit, form: UnitForm) -> Response:
 async def take_form(visit: Visit) -> Response:
     """Read the list, or create the cluster."""
     name, council = (one_line(visit.get(field), NAME_LIMIT) for field in ("name", "council"))
-    if visit.get("year") not in _list_years(visit):
-        raise UnknownButton
+    year = _read_year(visit)
     if visit.get("step") != "create":
         if namesake := await visit.run(partial(find_namesake, name=name)):
             raise ClusterNameTaken(namesake.name)
@@ -67,7 +69,7 @@ async def take_form(visit: Visit) -> Response:
         return _show_units(visit, form)
     named = add_short_names(list(form.units.values()))
     units = [_check_unit(visit, unit) for unit in named]
-    new = NewCluster(name, council, int(visit.get("year")), units, visit.t.locale)
+    new = NewCluster(name, council, year, units, visit.t.locale)
     return redirect_to(f"/cum/{await visit.run(partial(create_cluster, new=new, now=visit.now))}")
 
 

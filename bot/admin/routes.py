@@ -11,6 +11,7 @@ from bot.admin import (
     connection_trial,
     criteria,
     dossiers,
+    head_appointment,
     invitations,
     new_cluster,
     settings,
@@ -31,6 +32,7 @@ PAGES = (
     AdminPage("/cum/{code}/moi", clusters.show_cluster, invitations.create_invitations),
     AdminPage("/cum/{code}/nhac-moi", clusters.show_cluster, invitations.ask_head),
     AdminPage("/cum/{code}/in", clusters.show_cluster, invitations.print_codes),
+    _admins_only("/cum/{code}/cum-truong", clusters.show_cluster, head_appointment.name_head),
     AdminPage("/cum/{code}/xoa", clusters.confirm_removal, clusters.remove_or_archive),
     AdminPage(
         "/cum/{code}/ho-so/{year}", dossiers.show_dossier, dossiers.receive_or_return_dossier
