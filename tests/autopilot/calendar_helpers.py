@@ -1,0 +1,38 @@
+"""Give the sample cluster dates, and let its calendar act."""
+
+from datetime import date, datetime
+
+from models.autopilot.actions.daily_run import run_calendar
+from models.meetings.actions.review_deadlines import adopt_schedule, propose_schedule
+from models.people.tables import Cluster
+from models.scoring.tables import PeriodCode
+from models.shared.dates import ZONE
+from models.year.rules.steps import at_hour
+from tests.year.calendar_helpers import Year
+
+
+async def run_on(stage, *day, hour=10):
+    """Run the calendar twice on that day, as two processes would, and send what is due."""
+    stage.clock.advance(datetime(*day, hour, tzinfo=ZONE) - stage.clock())
+    for _ in range(2):
+        stage.do(lambda session: run_calendar(session, 1, stage.clock()))
+    await stage.later(seconds=5)
+
+
+def set_conference(stage, day=date(2027, 1, 13), code=PeriodCode.YEAR_END):
+    """Adopt the deadlines for a conference. By default, sheets are due on 21 December."""
+
+    def adopt(session, head):
+        now = stage.clock()
+        shown = propose_schedule(session, head, 1, code, at_hour(day), now).fingerprint
+        adopt_schedule(session, head, 1, code, at_hour(day), shown, now)
+
+    Year(stage).does(adopt)
+
+
+def change_cluster(stage, **values):
+    stage.do(lambda session: session.get_one(Cluster, 1).sqlmodel_update(values))
+
+
+def count_texts(phone, words):
+    return sum(words in text for text in phone.texts)

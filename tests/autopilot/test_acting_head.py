@@ -1,0 +1,91 @@
+"""The last head acts on until a successor is elected, or named by her or the administrator."""
+
+import pytest
+
+from bot.jobs.unattended_votes import settle_unattended_votes
+from models.elections.actions.succession import appoint_head
+from models.elections.refusals import OfficeNotVacant, WinnerLeft
+from models.people.queries.members import member_units
+from models.people.tables import Cluster, Office
+from models.shared.dates import local_date
+from models.shared.messaging_tables import Letter
+from models.voting.rules.motion import MotionKind
+from tests.admin.clerk import Clerk, served
+from tests.autopilot.calendar_helpers import count_texts, run_on
+from tests.elections.election_helpers import Elections
+from tests.year.following import jump_to
+
+ACTS_ON = "tiếp tục điều hành"
+
+
+def find_head(stage):
+    units = stage.do(lambda session: member_units(session, 1, local_date(stage.clock())))
+    [head] = [unit for unit in units if Office.HEAD in unit.offices]
+    return head
+
+
+def appoint(stage, unit_id):
+    stage.do(lambda session: appoint_head(session, 1, unit_id, 1, stage.clock()))
+
+
+async def test_she_acts_on_and_all_are_told_once_after_the_conference(either_stage):
+    stage = either_stage
+    head = await stage.head()
+    member = await stage.joins("Bảo hiểm")
+    await run_on(stage, 2027, 1, 15)
+    assert count_texts(member, ACTS_ON) == 0
+
+    await run_on(stage, 2027, 1, 18)
+    await head.tap("năm 2027")
+    assert any("Bảo hiểm" in label for label in head.buttons)
+
+    await run_on(stage, 2028, 8, 1)
+    assert count_texts(member, ACTS_ON) == 1
+    assert "Cục Thuế" in find_head(stage).name
+    await head.tap_data("schedule.day:1")
+    assert "Ngày hội nghị" in head.card
+
+
+async def test_an_election_takes_effect_however_long_the_bot_was_away(stage):
+    Elections(stage).elected(MotionKind.HEAD, "Kho bạc")
+    await run_on(stage, 2027, 3, 1)
+
+    assert stage.rows(Letter, kind="head-acts-on") == []
+    with pytest.raises(OfficeNotVacant):
+        appoint(stage, 5)
+
+    await settle_unattended_votes(stage.database, stage.clock)
+    jump_to(stage, 2027, 3, 2)
+    assert "Kho bạc" in find_head(stage).name
+
+
+async def test_only_a_member_is_named_and_only_once_the_term_has_ended(stage):
+    member = await stage.joins("Bảo hiểm")
+    with pytest.raises(OfficeNotVacant):
+        appoint(stage, 5)
+    jump_to(stage, 2027, 8, 2)
+    with pytest.raises(WinnerLeft):
+        appoint(stage, 999)
+
+    appoint(stage, 5)
+    appoint(stage, 5)
+    await stage.later(seconds=5)
+
+    assert find_head(stage).unit_id == 5
+    assert count_texts(member, "Quản trị viên đã chỉ định") == 1
+
+
+async def test_the_administrator_names_a_head_on_the_clusters_page(stage, tmp_path):
+    await stage.head()
+    jump_to(stage, 2027, 8, 2)
+    page = f"/cum/{stage.rows(Cluster)[0].code}"
+    async with served(stage, tmp_path) as url:
+        admin = await Clerk(stage, url).sign_in()
+        await admin.open(page)
+        await admin.press("Chỉ định đơn vị này", unit="")
+        assert "Cục Thuế" in find_head(stage).name
+
+        await admin.press("Chỉ định đơn vị này", unit="5")
+
+    assert find_head(stage).unit_id == 5
+    assert "Chỉ định đơn vị này" not in admin.words
