@@ -183,7 +183,7 @@ class LetterPlay(QuickPlay):
         if keep:
             super().step(player, table, payload, sent, case=case)
             return
-        route, args = unpack(payload)
+        route, args = (payload, ()) if table == "COMMANDS" else unpack(payload)
         request = {**sent, "args": args, "kept": player.card.kept}
         with suppress(Refusal):
             self._send(player.role, getattr(routing_tables, table)[route], request)
