@@ -191,6 +191,7 @@ class TooManyCodes(Refusal):
     words = "Too many codes have been sent today. Please try again after %(until)s."
 
 
+@dataclass(eq=False)
 class TooManyMails(Refusal):
     """This person has had too many papers mailed, and must wait until `until`."""
 

@@ -7,6 +7,7 @@ from zipfile import ZipFile
 
 import pytest
 from pypdf import PdfReader
+from sqlalchemy import update
 
 from models.people.access import load_actor
 from models.people.actions.channels.paper_mails import (
@@ -16,8 +17,11 @@ from models.people.actions.channels.paper_mails import (
     request_paper_mail,
 )
 from models.people.refusals import TooManyMails
-from models.people.tables import AddressKind, MailedPaper, NotificationAddress, PaperMail
+from models.people.tables import AddressKind, MailedPaper, Mandate, NotificationAddress, PaperMail
+from models.personal_data import erase_person
+from tests.documents.sample_files import picture
 from tests.honours.honour_years import reach_honours
+from tests.meetings.meetings import Gathering
 from tests.notifications.smtp_helpers import Handler, mailing
 from tests.scoring.sheets.proxy_helpers import Absent
 from tests.scoring.sheets.submission_helpers import presses
@@ -88,6 +92,20 @@ async def test_without_mail_the_signed_copy_says_who_has_the_sheet(stage):
     assert "Cần bản in, đồng chí nhờ Cục Thuế" in reply
     assert "Đồng chí gửi ảnh chụp vào đây" in reply
     assert "thư điện tử" not in reply
+
+
+async def test_an_invitation_says_who_has_its_papers(stage):
+    member = await join(stage)
+    meeting = Gathering(stage)
+    await notified(stage)
+    assert "tệp kèm theo" not in await member.send("xem giấy mời")
+
+    head = await stage.head()
+    await presses(head, f"meeting.papers:{meeting.id}")
+    await head.send_file("tai-lieu.jpg", picture())
+    await notified(stage)
+
+    assert "Cần xem tệp kèm theo, đồng chí nhờ Cục Thuế" in await member.send("xem giấy mời")
 
 
 async def test_a_sheet_is_mailed_once_to_the_address_that_was_read_back(either_stage, mailbox):
@@ -172,6 +190,21 @@ def test_ten_different_mails_a_day_are_taken(flat):
     assert len(flat.rows(PaperMail)) == MOST_MAILS + 1
 
 
+async def test_the_address_is_exported_and_erased_with_its_person(stage, mailbox):
+    await ask_for_sheet(stage, mailbox)
+    (mail,) = stage.rows(PaperMail)
+    now = stage.clock()
+
+    def leave_and_erase(session):
+        session.execute(
+            update(Mandate).filter_by(person_id=mail.person_id).values(to_on=now.date())
+        )
+        return erase_person(session, mail.person_id, "Ẩn danh", now + timedelta(days=2))
+
+    assert stage.do(leave_and_erase).paper_addresses == (ADDRESS,)
+    assert stage.rows(PaperMail) == []
+
+
 async def test_a_member_reads_the_decisions_and_has_the_minutes_mailed(stage, mailbox):
     member = await (await start(stage)).join("Kho bạc")
     await hold_conference(stage)
@@ -195,7 +228,8 @@ async def test_a_member_reads_the_decisions_and_has_the_minutes_mailed(stage, ma
 async def test_the_head_downloads_the_groups_papers_at_once(stage):
     head = (await hold_conference(stage)).phone
 
-    await presses(head, "chair.bundle:1")
+    await presses(head, "chair.show:1")
+    await head.tap("Tải bộ văn bản gửi nhóm")
 
     names = ZipFile(BytesIO(head.files[-1][1])).namelist()
     assert [name.split("_")[1] for name in names] == [

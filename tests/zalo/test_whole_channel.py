@@ -229,4 +229,4 @@ async def test_asking_for_a_closed_meetings_minutes_is_told_where_files_are(stag
     stage.clock.advance(EIGHT - stage.clock())
     meeting.opened().doing(rollcall.end_meeting, "Cục Thuế")
 
-    assert "không làm được qua Zalo" in await member.send("cho tôi xin biên bản")
+    assert "Cần bản in, đồng chí nhờ Cục Thuế" in await member.send("cho tôi xin biên bản")

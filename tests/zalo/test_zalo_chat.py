@@ -281,7 +281,9 @@ async def test_only_photos_are_fetched_and_only_from_zalos_picture_hosts(stage, 
     chat = await at_first_item(stage, kind)
     host = chat.platform.pictures
 
-    assert f"{PAGE}/s/sheet.item" in await chat.send()  # a document
+    # Without content, the bot's imitation sends a document, and the account's a recording.
+    advice = f"{PAGE}/s/sheet.item" if kind is AddressKind.ZALO_BOT else "tin nhắn thoại"
+    assert advice in await chat.send()
 
     origin, host.origin = host.origin, "https://photos.example"
 
