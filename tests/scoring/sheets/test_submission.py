@@ -151,7 +151,10 @@ async def test_two_of_a_unit_who_submit_at_once_make_one_submission(either_stage
 async def test_an_empty_sheet_is_refused(stage):
     phone = await at_item(stage, 1)
     await to_check(phone)
-    await phone.tap(SUBMIT)
+    assert SUBMIT not in phone.buttons
+
+    sheet_id = phone.data("Xem lại cả bảng").split(":")[1]
+    await phone.tap_data(f"sheet.submit:{sheet_id}:0")  # an older message still has the button
 
     assert "Chưa chấm điểm nội dung nào" in phone.card
     assert not submissions(stage, phone)
