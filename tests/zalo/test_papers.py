@@ -120,7 +120,7 @@ async def test_a_sheet_is_mailed_once_to_the_address_that_was_read_back(either_s
     assert stage.rows(PaperMail) == []
 
     assert f"Đang gửi tới {ADDRESS}" in await member.send("GỬI")
-    await member.send("GỬI")
+    assert f"Đang gửi tới {ADDRESS}" in await member.send("GỬI")
     await stage.restart()
     await stage.later(seconds=5)
     await stage.later(minutes=6)
