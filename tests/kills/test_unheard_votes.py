@@ -171,7 +171,7 @@ async def test_a_line_that_stays_dead_is_named_in_result_record_and_minutes(eith
     line = await ZaloLine(stage).connect(MEMBER)
     vote = Vote(stage)
     line.fault = "gateway"
-    await vote.run_until(-MINUTE)
+    await vote.run_until(-2 * MINUTE)
     await run_for(stage, end_of_working_day(stage.clock(), 1) - stage.clock() - MINUTE)
     assert (vote.is_open, count(head.texts, CHOICE)) == (True, 1)
 
@@ -315,7 +315,7 @@ async def lose_line(vote, line, rng, fault):
         before_end = rng.randint(5, 100) * SECOND
         await vote.run_until(before_end)
         line.fault = fault
-        await run_for(vote.stage, before_end + rng.choice([10, 90, 2000]) * SECOND)
+        await run_for(vote.stage, before_end + rng.choice([10, 150, 2000]) * SECOND)
         await line.mend()
     return ends == 2
 

@@ -41,8 +41,8 @@ from models.voting.queries.interruptions import (
 from models.voting.queries.motion import list_units_in_room, motion_for
 from models.voting.tables import Motion
 
-DEAD_AFTER = timedelta(minutes=1)
-"""How long a count waits for a channel before the head is asked."""
+DEAD_AFTER = timedelta(minutes=2)
+"""How long a count waits before the head is asked. A poll that hangs takes one minute to fail."""
 _SECOND = timedelta(seconds=1)
 
 
