@@ -1,7 +1,7 @@
 """Calls that were written for 0.3.0 give right results, and their forms of 0.4.0 still do."""
 
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from markupsafe import Markup
@@ -29,8 +29,10 @@ from models.people.actions.channels import notification_addresses, zalo_group
 from models.people.queries.features import load_features
 from models.people.rules.features import Feature
 from models.people.tables import AddressKind, NotificationAddress
+from models.reminders.actions import absence
 from models.shared.dates import local_date
 from models.shared.refusals import UnknownButton
+from models.voting.actions import open_votes as open_vote_actions
 from models.voting.queries import motion as motion_queries
 from models.voting.queries.open_votes import load_vote_board
 from models.voting.queries.tellers import load_written_opinions
@@ -41,7 +43,7 @@ from tests.home.walking import list_buttons
 from tests.honours.honours_helpers import FLAG, PROVINCE, TWO, Honours
 from tests.pledges.agreement_helpers import put_up
 from tests.voting.room import Room
-from tests.voting.sessions import USUAL
+from tests.voting.sessions import USUAL, SessionDriver
 
 T = translator("vi")
 
@@ -370,3 +372,27 @@ async def test_a_script_redraws_a_card_through_the_dispatcher(stage):
     delivery = stage.do(lambda session: dispatcher.redraw(session, chat_id, now, below=True))
 
     assert delivery.chat_id == chat_id
+
+
+async def test_a_script_makes_up_for_an_absence_and_stops_restored_votes(stage):
+    sitting = SessionDriver(stage)
+    motion = sitting.add()
+    sitting.open(motion, minutes=15)
+    since = stage.clock()
+    now = since + timedelta(hours=1)
+
+    stage.do(lambda session: absence.make_up_for_absence(session, since, now))
+    stage.do(lambda session: open_vote_actions.extend_interrupted_votes(session, since, now))
+
+    assert sitting.motion(motion).closes_at == now + timedelta(minutes=16)
+    assert stage.do(lambda session: open_vote_actions.stop_restored_secret_votes(session, now)) == 1
+
+
+async def test_a_script_tells_the_upkeep_whether_telegram_answers(stage):
+    upkeep = stage.app.upkeep
+    await upkeep.beat()
+    upkeep.unheard()
+    assert upkeep.is_telegram_silent()
+
+    upkeep.heard()
+    assert not upkeep.is_telegram_silent()

@@ -183,8 +183,9 @@ class ZaloBot:
         """
         try:
             if is_awaited and self.receiving is Receiving.WEBHOOK:
-                await self.test_webhook()
-            elif self.receiving:
+                with suppress(ChannelError):  # a refused test says nothing of the webhook
+                    await self.test_webhook()
+            if self.receiving:
                 await self._call("getMe")
         except ChannelError:
             return False

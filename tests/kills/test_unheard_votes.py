@@ -23,6 +23,7 @@ from models.voting.queries.minutes import count_minutes
 from models.voting.refusals import VoteRestored
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import Motion, MotionState, OpenVote
+from tests.admin.clerk import Clerk, served
 from tests.kills.absence_helpers import (
     FAULTS,
     HOUR,
@@ -256,7 +257,7 @@ async def test_a_sheets_deadline_on_a_dead_line_is_put_to_the_head(stage, line):
     assert count((await stage.head()).texts, "không nộp được") == 1
 
 
-async def test_the_operator_sees_a_channel_that_is_not_heard(stage):
+async def test_the_operator_sees_a_channel_that_is_not_heard(stage, tmp_path):
     line = await TelegramLine(stage).connect(MEMBER)
     config = Config(
         _env_file=None,
@@ -279,6 +280,9 @@ async def test_the_operator_sees_a_channel_that_is_not_heard(stage):
     line.fault = "hangs"
     await run_for(stage, 2 * MINUTE)
     assert await look() == (True, True, True)
+    async with served(stage, tmp_path, telegram_token=stage.bot.token) as url:
+        admin = await Clerk(stage, url).sign_in()
+        assert "Telegram: mất kết nối từ 08:30" in admin.words
 
     await line.mend()
     assert await look() == (False, False, False)
