@@ -273,8 +273,10 @@ def declare_void(
     readers = result_readers(session, motion, now)
     for kind in ("hands-entered", "witness-asked"):
         keep_hand_messages(session, motion, readers, kind)
+    # An alert would interrupt the head while she opens a restored vote again.
+    author = me if motion.void_why == RESTORED else None
     record_void(session, motion, why, now, me)
-    announce_result(session, motion, now)
+    announce_result(session, motion, now, author)
 
 
 def record_void(
