@@ -169,19 +169,9 @@ class UnitForm:
         """Offer to divide a name at each comma, and at “và” while units are missing."""
         unit, key = self.units.get(line.slot), f"kind.{line.slot}"
         is_short = len(self.units) < (self.stated or 0)
-        divisions = (
-            list_divisions(unit.name, is_short=is_short) if unit and line.is_doubtful else []
-        )
-        if not divisions:
+        fixes = _offer_divisions(unit.name, key, t, at_and=is_short) if unit else []
+        if not (fixes and line.is_doubtful):
             return None
-        fixes = [
-            Fix(
-                t("Divide before “%(name)s”", name=shorten_cell(second, GLIMPSE)).unescape(),
-                key,
-                f"{_DIVIDE}{len(first)}",
-            )
-            for first, second in divisions
-        ]
         whole = Fix(str(t("It is one unit")), key, _WHOLE)
         return GridQuestion(str(t("Is this one unit, or several?")), (*fixes, whole))
 
@@ -257,5 +247,19 @@ class UnitForm:
                     "", "name", control=control, question=question if field == "name" else None
                 )
             )
-        kind = offer_choice(key, label, labels[_UNIT], labels)
+        divisions = {
+            fix.value: fix.label for fix in _offer_divisions(unit.name, key, t, at_and=True)
+        }
+        kind = offer_choice(key, label, labels[_UNIT], {**labels, **divisions})
         return GridRow(kind, tuple(cells), attention="open" if question else "")
+
+
+def _offer_divisions(name: str, key: str, t: Translator, *, at_and: bool) -> list[Fix]:
+    return [
+        Fix(
+            t("Divide before “%(name)s”", name=shorten_cell(second, GLIMPSE)).unescape(),
+            key,
+            f"{_DIVIDE}{len(first)}",
+        )
+        for first, second in list_divisions(name, is_short=at_and)
+    ]

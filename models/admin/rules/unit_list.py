@@ -245,6 +245,8 @@ def _list_members(rows: Sequence[Cells], units: Sequence[ListedUnit], first: int
     """Leave out titles and signatures: what stands around a numbered list, or names the cluster."""
 
     def is_title(at: int) -> bool:
+        if first and _UNIT_HEADING.fullmatch(fold_text(units[at].name)):
+            return True  # a further table or page repeats the headings
         text = next(filter(_has_letters, rows[at]))
         introduces = text.endswith(":") or _NO_UNIT.match(fold_text(_drop_numbering(text)))
         return bool(introduces) and not _sounds_like_unit(units[at].name)

@@ -274,3 +274,26 @@ def test_a_count_in_words_is_held_against_the_list():
     form = UnitForm.read(split_pasted("Cụm có năm xã: Tân Phú, An Lạc, Long Hải và Phú Mỹ."))
 
     assert form.build_grid(T).status.label == "Đọc được 4 đơn vị, danh sách ghi 5"
+
+
+def test_repeated_headings_are_no_unit():
+    text = "TT\tĐơn vị\n1\tSở Y tế\n2\tSở Nội vụ\nTT\tĐơn vị\n1\tThanh tra tỉnh"
+    units = UnitForm.read(split_pasted(text)).units.values()
+
+    assert [unit.name for unit in units] == ["Sở Y tế", "Sở Nội vụ", "Thanh tra tỉnh"]
+
+
+def test_any_row_offers_to_divide_its_name():
+    text = "VKSND, Tòa án, Sở Tư pháp và Trại giam An Bình, Trại giam Hòa Sơn"
+    form = UnitForm.read(split_pasted(text))
+    kind = form.build_grid(T).sections[0].rows[3].kind
+    values = {label: value for value, label in kind.options}
+    form.apply_changes({kind.key: values["Tách riêng “Trại giam An Bình”"]})
+
+    assert [unit.short_name for unit in form.units.values()] == [
+        "VKSND",
+        "Tòa án",
+        "Sở Tư pháp",
+        "Trại giam An Bình",
+        "Trại giam Hòa Sơn",
+    ]
