@@ -234,7 +234,7 @@ _DAYS = frozenset({"from", "to", "until", "above"})
 def describe_fault(fault: Fault, t: Translator) -> Markup:
     """Describe a fault after its path, with entries counted from 1: "units › 3 › name: …"."""
     sentence = fill_fault_message(_SENTENCES[fault.code], fault, t)
-    if not fault.path:
+    if not fault.path or fault.code in ("too_many_rows", "too_many_parts"):  # of the whole table
         return sentence
     return t("%(place)s: %(sentence)s", place=_format_path(fault), sentence=sentence)
 

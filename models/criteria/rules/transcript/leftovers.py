@@ -34,6 +34,7 @@ from models.criteria.rules.transcript.wording import (
     find_reference,
     is_bonus_or_deduction,
     list_point_mentions,
+    qualifies_points,
     states_condition,
     states_rate,
 )
@@ -392,6 +393,8 @@ class _Audit:
         if items and all(item.max for item in items):  # these stop at 0 by themselves
             words = _FLOOR.sub("§", words)
         if self._is_level(sentence, entries):
+            if qualifies_points(sentence.text):
+                return True
             words = _NOTHING.sub("§", words)
         if not uses.steps:
             words = _ONCE.sub("§", words)

@@ -106,6 +106,8 @@ _OUTCOME = re.compile(
     rf"\s*{_N}\s*(?:điểm|đ)?[.;]?$",
     re.IGNORECASE,
 )
+_QUALIFIED = re.compile(rf"\w\W+{_POINTS}\W+(?!nếu|khi|đối với)[^\W\d]", re.IGNORECASE)
+"""Words on both sides of the points. A condition that follows them is the level's own name."""
 _DEGREE = re.compile(
     r"trở lên|\b(?:từ|dưới|trên|mức|đạt) [0-9]|[<>≤≥] ?[0-9]|[0-9%] đến "
     r"|\b(?:xuất sắc|giỏi|khá|trung bình|yếu)\b"
@@ -338,7 +340,14 @@ def parse_level(clause: str) -> Priced | None:
     if _EACH.search(clause) or _AT_MOST.search(clause) or not words:
         return None
     points = parse_amount(match[1])
-    return None if points is None else Priced(words, points)
+    if points is None:
+        return None
+    return Priced(clause if qualifies_points(clause) else words, points)
+
+
+def qualifies_points(level: str) -> bool:
+    """Tell whether a level goes on after its points: “không gửi: 0 điểm cho toàn bộ tiêu chí”."""
+    return _QUALIFIED.search(level) is not None and not _OUTCOME.search(level)
 
 
 def most_in(text: str) -> Decimal | None:

@@ -212,3 +212,11 @@ def test_typed_points_settle_an_item_whose_rule_is_read_as_a_row_below_it():
     ).correct(("role.0.1", "group"), ("role.0.2", "name"))
 
     assert (owner.is_ticked, owner.list_kinds()[0]) == (True, "points")
+
+
+@pytest.mark.parametrize("words", ["", " cho toàn bộ tiêu chí", " (cả phần I)"])
+def test_words_after_a_levels_points_are_asked_about(words):
+    levels = f"Có gửi: 20 điểm; không gửi: 0 điểm{words}"
+    owner = Owner(*(" | ".join(row).replace(TABLE[3][3], levels) for row in TABLE))
+
+    assert owner.causes == ([IssueCause.WORDS] if words else [])
