@@ -17,6 +17,7 @@ from handlers.home.groups import telegram_group
 from handlers.intents.conversation import interpret_text, is_text_doubtful
 from handlers.intents.conversation_keys import CONVERSATION_KEYS, hide_conversation
 from handlers.intents.current_screen import Reply, TypingPlace
+from handlers.intents.disputed_proposals import demote_disputed_proposal
 from handlers.intents.fields.read_back import mark_as_guessed
 from handlers.intents.fields.unconfirmed_text import (
     join_pending_text,
@@ -87,7 +88,7 @@ class HandlerResult:
 def handle_event(turn: Turn, event: Event, card: Card) -> HandlerResult:
     """Call the event's handler. Raises Refusal, or DownloadNeeded for a file not yet here."""
     if event.kind == "text" and (result := _handle_typed_request(turn, event, card)):
-        return result
+        return replace(result, screen=heed_correction(turn, event, card, result.screen))
     if event.kind == "command" and (result := _handle_command_as_request(turn, event, card)):
         return result
     turn = hide_conversation(turn, {"tap": event.text, "text": card.asks}.get(event.kind, ""))
@@ -126,6 +127,16 @@ def render_card_route(turn: Turn, card: Card) -> Screen:
         return keep_way_back(shown, keep_conversation(strip_return_route(shown), screen))
     except Refusal:
         return home.show_home(turn)
+
+
+def heed_correction(turn: Turn, event: Event, card: Card, screen: Screen) -> Screen:
+    """Stop urging the card's proposal if a text has failed to correct it.
+
+    In Zalo any such reply covers the read-back, which its verb then only shows again.
+    """
+    if event.kind != "text" or turn.by_zalo or not screen.notice or is_encrypted(card.screen):
+        return screen
+    return demote_disputed_proposal(event.text, restore_buttons(card.screen), screen)
 
 
 def _handle_tap(turn: Turn, event: Event, card: Card) -> HandlerResult:
@@ -257,7 +268,7 @@ def _handle_text(turn: Turn, event: Event, card: Card) -> HandlerResult:
     is_doubtful = is_text_doubtful(in_conversation, card.asks)
     typed = replace(typed, text=join_pending_text(in_conversation, card.asks))
     screen = submit_text(typed, card.route, card.asks, is_doubtful=is_doubtful)
-    return HandlerResult(screen, below=False, taken=True)
+    return HandlerResult(heed_correction(turn, event, card, screen), below=False, taken=True)
 
 
 def _handle_form(turn: Turn, event: Event, card: Card) -> HandlerResult:

@@ -23,6 +23,7 @@ from handlers.intents.parsing.dates_and_times import TIMES
 from handlers.intents.parsing.periods import PERIOD, read_period_key
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import THEM
+from handlers.intents.period_requests import link_named_period
 from handlers.intents.rulebook.questions import NO_ARTICLE, RuleTopic, link_rules
 from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.route import get_route_name
@@ -154,11 +155,23 @@ def read_as_intent(facts: Facts, sentence: Sentence, last: LastQuestion, intent:
     _note_slots(facts, sentence, last, intent)
     if links := link_rules(facts, sentence, last, intent):
         return replace(plain, offers=links, is_sure=not links[1:], is_question=True)
+    return _offer_target(facts, sentence, plain, intent, guide)
+
+
+def _offer_target(
+    facts: Facts, sentence: Sentence, plain: Request, intent: str, guide: Button | None
+) -> Request:
+    """Complete a request with its intent's screen or guide, or with the reason why it is barred."""
     target = facts.find_target(intent)
     if target is None:
         plainest = load_intents()[intent].targets[-1]
         return replace(plain, barred=(plainest, facts.find_lack(plainest)))
     link = guide if guide and not facts.named_item else facts.make_button(target)
+    if link.to.startswith("period.new") and (
+        named := link_named_period(facts, sentence, link.label)
+    ):
+        link, unused = named
+        return replace(plain, offers=(link,), is_sure=True, unused=tuple(unused))
     if link.to.startswith("sheet.item") and sentence.find(_EDITS_ITEM):
         link = button(link.label, *link.to.split(":"), *TO_EDIT)
     dictated = _quote_after_item(sentence) if link.to.startswith(_DICTATED_TO) else ""

@@ -52,6 +52,8 @@ def serve_on_quick_vote(turn: Turn, place: TypingPlace) -> Reply:
     rest = sentence.drop(f"để|thôi|đi|luôn|này|{FILLERS}")
     if rest.find(_GIVING_UP):
         return _render_dropped(turn)
+    if rest.find("^(?:vẫn )?mở$"):  # it is no new wording, even while the preview asks for one
+        return place.route
     usual = f"{_TIME}|{EVERYBODY}|{ABOUT_DEADLINE}|biểu quyết|bỏ phiếu|trả lời|mở|:"
     question, is_marked = read_draft(turn, place.asks), sentence.find(MARKS_DEADLINE)
     if rest.drop(usual).tokens or not (rest.find(_TIME) and (question or is_marked)):
@@ -81,7 +83,10 @@ def change_command(turn: Turn, asked: str = "") -> Screen | None:
     slots = tuple(
         slot for slot in slots if slot in confirmation.list_slots(command) and slot != asked
     )
-    corrected = correct_command(facts, command, mark_slots(facts, turn.text), slots)
+    sentence = mark_slots(facts, turn.text)
+    if asked == CommandSlot.UNITS and sentence.find(UNIT):
+        return None  # the field takes the units, and any time beside them
+    corrected = correct_command(facts, command, sentence, slots)
     if (
         corrected is None
         or confirmation.find_unmet_precondition(facts, corrected)

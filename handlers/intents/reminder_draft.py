@@ -1,6 +1,7 @@
 """The draft of a requested reminder: the questions that complete it, and their buttons."""
 
 import json
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import asdict, dataclass, field, replace
 from datetime import datetime, timedelta
@@ -11,11 +12,13 @@ from markupsafe import Markup
 from handlers import on
 from handlers.formatting import quote
 from handlers.intents.conversation_keys import CONVERSATION_KEYS, REMINDER
+from handlers.intents.facts import Facts
 from handlers.intents.fields.unconfirmed_text import (
     hash_typed_text,
     keep_conversation,
     render_question,
 )
+from handlers.intents.reminder_addressee import ask_for_addressee
 from handlers.intents.reply_view import add_reply, render_reply
 from handlers.layout import Layout
 from handlers.reminders import requested
@@ -24,6 +27,7 @@ from handlers.reminders.requested import format_reminder_time
 from handlers.reminders.timing_view import ask_day_of_rhythm, say_how_to_stop
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines
 from handlers.turn import Turn
+from models.people import access
 from models.reminders.actions import requested as act
 from models.reminders.actions.schedules import Snooze, find_snooze_end, snooze_duties_until
 from models.reminders.queries import own_duties
@@ -31,6 +35,7 @@ from models.reminders.refusals import OtherRhythm
 from models.reminders.requested import (
     Addressees,
     Matter,
+    get_needed_right,
     list_duties_to_snooze,
     list_pending_reminders,
 )
@@ -75,6 +80,18 @@ class Draft:
     stored_timing: dict[str, Any] = field(default_factory=dict)
     matter: str = ""
     """The `Matter` of the `things`, by which a standing reminder finds them anew when it is due."""
+    lacks_addressee: bool = False
+    """She has yet to say whether the words are for herself or for units."""
+
+    def for_units(self, turn: Turn, unit_ids: Sequence[int]) -> Self:
+        """Return the draft with its words addressed to these units; without any, to all."""
+        cluster_id = turn.seat.cluster_id
+        access.require(turn.me, cluster_id, get_needed_right(self.text))
+
+        text = self.text and turn.t("Reminder: %(what)s", what=self.text).unescape()
+        return replace(
+            self, text=text, cluster=cluster_id, units=[*unit_ids], lacks_addressee=False
+        )
 
     def with_time(self, at: datetime | None, timing: Timing | None = None) -> Self:
         """Return the draft with its first or only time, and the rule that gave it."""
@@ -103,6 +120,7 @@ class Draft:
     def digest(self) -> str:
         """The short name that ties the confirming button to what was read back."""
         fields = asdict(self)
+        del fields["lacks_addressee"]
         if not (self.stored_timing or self.matter):  # as in the buttons that 0.7.0 has sent
             del fields["stored_timing"], fields["matter"]
         return hash_typed_text(json.dumps(fields, sort_keys=True))
@@ -124,7 +142,7 @@ def advance_draft(turn: Turn, draft: Draft) -> Screen:
     """Set the writer's own reminder if it is complete; otherwise ask what is still open."""
     draft = _compute_first_time(turn, draft)
     session, at = turn.session, draft.moment
-    if at is None or at <= turn.now or draft.cluster or draft.is_repeated:
+    if at is None or at <= turn.now or draft.cluster or draft.is_repeated or draft.lacks_addressee:
         return ask_about_draft(turn, draft)
     is_snooze = not (draft.text or draft.timing)
     duties = list_duties_to_snooze(session, turn.me, at, turn.now) if is_snooze else []
@@ -200,7 +218,7 @@ def load_draft(turn: Turn) -> Draft:
 
 
 def ask_about_draft(turn: Turn, draft: Draft) -> Screen:
-    """Ask for the time, for the words, or for the press that schedules a reminder for units."""
+    """Ask for the time, the addressee or the words, or for the press that reminds units."""
     t, at = turn.t, draft.moment
     whom = draft.cluster and requested.describe_addressees(turn, draft.addressees)
     body = join_lines(whom, draft.text and quote(draft.text))
@@ -228,6 +246,8 @@ def ask_about_draft(turn: Turn, draft: Draft) -> Screen:
             (button(format_reminder_time(turn, end), "ask.when", end, role="choice"),)
             for end in _suggest_times(turn, at)
         )
+    elif draft.lacks_addressee:
+        layout, rows = ask_for_addressee(turn, draft.text, when)
     elif draft.cluster:
         warnings = requested.warn_of_delivery(turn, draft.addressees, at)
         timing = requested.explain_timing(turn, draft.timing, at, is_for_units=True)
@@ -274,6 +294,20 @@ def confirm_sending_now(turn: Turn) -> Screen:
     return ask_about_draft(turn, at_once.with_time(turn.now))
 
 
+@on.act("ask.whom", light=True)
+def choose_addressee(turn: Turn, is_for_units: bool, unit_id: int = 0) -> Screen:
+    """Set the reminder for its writer, or read it back for one unit or for all."""
+    draft = load_draft(turn)
+    if not draft.lacks_addressee:
+        raise StaleCard
+    if not is_for_units:
+        return advance_draft(turn, replace(draft, lacks_addressee=False))
+
+    if unit_id and all(unit.unit_id != unit_id for unit in Facts(turn).units):
+        raise StaleCard
+    return advance_draft(turn, draft.for_units(turn, [unit_id] if unit_id else []))
+
+
 @on.show("ask.resume")
 def leave_reminder(turn: Turn) -> Screen:
     """Drop the draft of a reminder, and go back to what it interrupted."""
@@ -307,7 +341,8 @@ def schedule_for_units(turn: Turn, digest: str) -> Screen:
     )
     when = format_reminder_time(turn, draft.moment)
     receipt = turn.t("⏰ The reminder will go out at <b>%(when)s</b>.", when=when)
-    sentence = join_lines(receipt, _say_how_it_goes_on(turn, draft, draft.moment), replaced)
+    whom = requested.describe_addressees(turn, draft.addressees)
+    sentence = join_lines(receipt, whom, _say_how_it_goes_on(turn, draft, draft.moment), replaced)
     return reply_at_origin(turn, replace(draft, letter_id=letter_id), sentence, [])
 
 

@@ -8,14 +8,17 @@ from dataclasses import asdict, replace
 from datetime import datetime, timedelta
 
 from handlers.intents.answering.small_talk import Remark, reply_to_remark
-from handlers.intents.commands.command import Verb
+from handlers.intents.commands.command import Verb, explain_unknown_name
+from handlers.intents.commands.free_text import EVERYBODY
 from handlers.intents.conversation_keys import COMMAND, CONVERSATION_KEYS, REMINDER
 from handlers.intents.current_screen import Reply, TypingPlace
+from handlers.intents.definitions import UNIT
 from handlers.intents.facts import Facts
 from handlers.intents.fields.unconfirmed_text import is_readable
 from handlers.intents.parsing import dates_and_times as times
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing import reminders as parsing
+from handlers.intents.parsing.names import STRANGER, mark_units
 from handlers.intents.parsing.reminders import ReminderRequest
 from handlers.intents.parsing.rhythms import read_rhythm
 from handlers.intents.parsing.sentence import Sentence
@@ -37,13 +40,11 @@ from handlers.reminders.requested import format_reminder_time
 from handlers.route import unpack
 from handlers.screen import Screen, button, join_lines
 from handlers.turn import Turn
-from models.people import access
 from models.reminders.actions import requested as act
 from models.reminders.requested import (
     Addressees,
     PendingReminder,
     find_text_just_reminded,
-    get_needed_right,
     list_duties_to_snooze,
     list_owed_things,
     list_pending_reminders,
@@ -51,7 +52,7 @@ from models.reminders.requested import (
 from models.reminders.rules.timing import Frequency, ReviewOffset, Rhythm
 from models.scoring.rules.clauses import decides_points, read_clauses
 from models.shared.leftovers import refuse_leftovers
-from models.shared.refusals import Refusal
+from models.shared.refusals import Refusal, TextTooLong
 from models.shared.text import fold_text
 from models.voting.queries.secrecy import has_open_secret, is_open_secret
 from models.year.refusals import NothingPending
@@ -68,8 +69,14 @@ def serve_reminder_request(
     What follows a slash command never answers the screen. Raises WordsLeftOver.
     """
     if len(turn.text) > _LONGEST:
+        start = parsing.read_reminder_request(turn.text[:_LONGEST], lambda: Facts(turn).units)
+        if start and (start.is_explicit or start.is_for_units) and not place.asks:
+            raise TextTooLong(act.LONGEST_TEXT)
         return None
+
     sentence = Sentence.read(turn.text)
+    if addressed := _take_addressee(turn, place, sentence):
+        return addressed
     if _speaks_of_set_reminders(turn, sentence):
         return None if _may_be_answer(turn, place) else _manage_reminders(turn, place, sentence)
     if request := parsing.read_reminder_request(turn.text, lambda: Facts(turn).units):
@@ -77,6 +84,23 @@ def serve_reminder_request(
             return _begin_reminder(turn, place, request)
     elif not is_command:
         return _amend_draft(turn, place, sentence) or _offer_snooze(turn, place, sentence)
+    return None
+
+
+def _take_addressee(turn: Turn, place: TypingPlace, sentence: Sentence) -> Screen | None:
+    """Take a text that only names the writer or units for the answer to “whom?”."""
+    if place.route != QUESTION_ROUTE or not turn.kept.get(REMINDER, {}).get("lacks_addressee"):
+        return None
+
+    draft = load_draft(turn)
+    named = mark_units(sentence, Facts(turn).units).drop("nhắc|cho|chỉ|thôi|và|nhé|ạ|[,;]")
+    if named.find("^(?:tôi|mình|me)$"):
+        return advance_draft(turn, replace(draft, lacks_addressee=False))
+    if named.find(f"^(?:{EVERYBODY}|{UNIT}(?: {UNIT})*)$"):
+        return advance_draft(turn, draft.for_units(turn, named.list_values(UNIT)))
+    if named.find(f"^{STRANGER}$"):
+        doubt = explain_unknown_name(Facts(turn), named.typed)
+        return ask_about_draft(turn, draft).with_notice(doubt)
     return None
 
 
@@ -204,6 +228,7 @@ def _move_reminder(
         things=[*whom.things],
         matter=whom.matter or "",
         letter_id=reminder.letter_id,
+        lacks_addressee=False,
     )
     return apply_time(turn, draft, when)
 
@@ -225,22 +250,37 @@ def _begin_draft(turn: Turn, place: TypingPlace, request: ReminderRequest) -> Dr
     if request.text or request.is_for_units:  # a new request takes no rhythm from the open one
         draft = draft.with_time(None)
     if not request.is_for_units:
-        text = request.text or ("" if draft.cluster else draft.text)
-        text = text or find_text_just_reminded(turn.session, turn.me.person_id, turn.now)
-        if REMINDER in turn.kept and Sentence.read(turn.text).find("^(?:à )?nhầm|^à không"):
-            earlier = load_draft(turn)
-            if not earlier.cluster:
-                return replace(earlier, text=text or earlier.text)
-        return replace(draft, text=text, cluster=0)
-    cluster_id = turn.seat.cluster_id
-    access.require(turn.me, cluster_id, get_needed_right(request.text))
-    things = _list_things(turn, request)
-    text, text_if_now = (
-        words and turn.t("Reminder: %(what)s", what=words).unescape()
-        for words in (request.text, request.text_if_now)
+        return _begin_own_draft(turn, draft, request)
+
+    draft = replace(draft, text=request.text).for_units(turn, request.units)
+    words = request.text_if_now
+    return replace(
+        draft,
+        things=_list_things(turn, request),
+        matter=request.matter or "",
+        text_if_now=words and turn.t("Reminder: %(what)s", what=words).unescape(),
     )
-    draft = replace(draft, text_if_now=text_if_now, matter=request.matter or "")
-    return replace(draft, text=text, cluster=cluster_id, units=[*request.units], things=things)
+
+
+def _begin_own_draft(turn: Turn, draft: Draft, request: ReminderRequest) -> Draft:
+    """Begin a reminder that names no unit, or go on with the one that the request corrects."""
+    sentence = Sentence.read(turn.text)
+    corrects = sentence.find("^(?:à )?nhầm|^à không") or (
+        sentence.find("^thôi") and not request.text
+    )
+    if corrects and REMINDER in turn.kept and not load_draft(turn).cluster:
+        draft = load_draft(turn)
+
+    text = request.text or ("" if draft.cluster else draft.text)
+    is_still_open = draft.lacks_addressee and not (request.text or sentence.find("tôi|mình|me"))
+    return replace(
+        draft,
+        text=text or find_text_just_reminded(turn.session, turn.me.person_id, turn.now),
+        cluster=0,
+        things=[],
+        matter="",
+        lacks_addressee=request.lacks_addressee or is_still_open,
+    )
 
 
 def _note_origin(turn: Turn, place: TypingPlace) -> Draft:

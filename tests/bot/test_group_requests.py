@@ -9,8 +9,10 @@ from bot.playground.telegram.state import DEFAULT_TOKEN, World
 from bot.telegram.channel import make_bot
 from bot.telegram.service import set_commands
 from bot.turns.group_requests import read_question, read_request
+from models.announcements.tables import AnnouncementUnit
 from models.people.rules.zalo_posts import GroupQuestion
 from tests.bot.group_helpers import Group, linked
+from tests.reminders.reminding_helpers import until
 from tests.voting.sessions import SessionDriver
 
 BOT = "@thidua_playground_bot"
@@ -76,15 +78,22 @@ async def test_reminders_are_set_in_the_writers_own_chat(stage):
     await stage.settle()
     await group.says(member, f"{BOT} 9h mai nhắc tôi gửi báo cáo")
 
-    assert "Sẽ nhắc lúc 09:00 thứ Ba 10/11" in member.card
+    assert "Sẽ nhắc đồng chí lúc 09:00 thứ Ba 10/11" in member.card
     assert "tin nhắn riêng" in group.last
 
     await group.says(member, "/remind 8h mai gửi báo cáo")
     await group.says(head, f"{BOT} 9h mai nhắc cả nhóm mang dấu")
 
-    assert "Sẽ nhắc lúc 08:00 thứ Ba 10/11" in member.card
-    assert "mang dấu" in head.card
+    assert "Sẽ nhắc đồng chí lúc 08:00 thứ Ba 10/11" in member.card
+    assert "Gửi đến: các đơn vị" in head.card
     assert [post for post in group.posts if "mang dấu" in post.data["text"]] == []
+
+    await head.tap("Hẹn nhắc")
+    await until(stage, 10, 9, 1)
+    await stage.later(minutes=1)
+
+    assert len(stage.rows(AnnouncementUnit)) == 8
+    assert sum("Kính nhắc: mang dấu" in text for text in member.texts) == 1
 
 
 async def test_a_bot_that_is_no_admin_hears_replies_but_no_mention_and_says_so(stage):

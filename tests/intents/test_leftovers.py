@@ -223,7 +223,7 @@ async def test_a_reminder_waits_only_until_the_secret_ballot_has_ended(stage):
     await stage.later(minutes=5)
     await member.send("3h chiều thứ sáu nhắc tôi xin chữ ký")
 
-    assert "Sẽ nhắc lúc 15:00 thứ Sáu 13/11" in member.card
+    assert "Sẽ nhắc đồng chí lúc 15:00 thứ Sáu 13/11" in member.card
 
 
 def test_a_courtesy_is_not_taken_from_a_choice_that_ends_like_one():
@@ -454,7 +454,7 @@ async def test_yes_or_no_to_the_offer_of_a_note_is_no_result(stage, period, word
 
     await member.send("không")
 
-    assert "Ghi 0 điểm" in member.card
+    assert "Không đọc được số “không”" in member.card
 
 
 async def test_a_quick_vote_on_the_score_table_points_to_the_real_one(stage, period):

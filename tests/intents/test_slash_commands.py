@@ -41,7 +41,7 @@ async def test_commands_do_what_they_say(stage):
         (member, "/nhacviec", "Việc cần làm"),
         (member, "/ketqua", "Thứ hạng sẽ có khi"),
         (member, "/xyz", "Bot chưa hiểu"),
-        (head, "/remind 9h mai nộp báo cáo", "Sẽ nhắc lúc 09:00 thứ Ba 10/11"),
+        (head, "/remind 9h mai nộp báo cáo", "Sẽ nhắc đồng chí lúc 09:00 thứ Ba 10/11"),
     ]:
         await phone.send(command)
         assert words in phone.card

@@ -91,7 +91,7 @@ async def test_a_person_who_put_it_off_is_reminded_again_then_and_only_if_it_is_
     message = officer.from_bot[-1].id
     await officer.tap("Nhắc sau 3 giờ", message_id=message)
 
-    assert "Sẽ nhắc lúc 12:00 thứ Sáu 20/11" in officer.card
+    assert "Sẽ nhắc đồng chí lúc 12:00 thứ Sáu 20/11" in officer.card
 
     await officer.tap("Nhắc sau 3 giờ", message_id=message)
     await until(stage, 20, 11, 59)

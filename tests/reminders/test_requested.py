@@ -32,7 +32,7 @@ async def test_own_words_come_back_once_after_a_restart_even_at_night(either_sta
     for _ in range(2):
         await member.send("3h chiều thứ sáu nhắc tôi xin <b>chữ</b> ký")
 
-    assert "Sẽ nhắc lúc 15:00 thứ Sáu 13/11" in member.card
+    assert "Sẽ nhắc đồng chí lúc 15:00 thứ Sáu 13/11" in member.card
 
     await member.send("à nhầm, 10h tối")
     await stage.restart()
@@ -90,7 +90,7 @@ async def test_a_draft_survives_a_request_and_may_itself_speak_of_reminding(stag
 async def test_zalo_keeps_the_item_open_and_gets_promised_and_early_reminders(stage):
     chat = await at_first_item(stage)
 
-    assert "Sẽ nhắc lúc 09:00 thứ Ba 10/11" in await chat.send("sáng mai nhắc tôi")
+    assert "Sẽ nhắc đồng chí lúc 09:00 thứ Ba 10/11" in await chat.send("sáng mai nhắc tôi")
 
     await chat.send("/remind 10h mai xin chữ ký")
     await chat.send("95")
@@ -160,12 +160,12 @@ async def test_putting_off_the_reminder_to_units_sets_none_for_the_head(stage):
     await head.send("nhắc các đơn vị chưa nộp")
     await head.send("thôi để mai hẵng nhắc")
 
-    assert "Sẽ nhắc lúc" not in head.card
+    assert "Sẽ nhắc đồng chí lúc" not in head.card
 
     await head.send("nhắc các đơn vị chưa nộp")
     await head.send("sáng mai nhắc tôi")
 
-    assert "Sẽ nhắc lúc 09:00 thứ Ba 10/11" in head.card
+    assert "Sẽ nhắc đồng chí lúc 09:00 thứ Ba 10/11" in head.card
 
 
 async def test_the_head_in_zalo_is_asked_for_the_time_and_confirms_by_a_verb(stage):
@@ -190,7 +190,7 @@ async def test_a_snooze_rests_the_schedule_unless_the_deadline_would_pass(stage)
     await stage.settle()
     await early.send("thôi để ngày 18 làm tiếp")
     await early.tap("Nhắc lúc 09:00 thứ Tư 18/11")
-    assert "⏰ Sẽ nhắc lúc 09:00 thứ Tư 18/11." in early.card
+    assert "⏰ Sẽ nhắc đồng chí lúc 09:00 thứ Tư 18/11." in early.card
     await late.send("ngày 25 nhắc tôi")
     await until(stage, 16, 9)
     assert (len(reminded(early)), len(reminded(late))) == (0, 1)
@@ -293,6 +293,7 @@ async def test_words_about_the_sheet_come_with_their_day_its_deadline_and_its_bu
     assert "Nhắc lúc 09:00 thứ Bảy 21/11?" in head.card
 
     await head.send("Tôi đi công tác hết tuần, chiều mai hãy nhắc tự chấm điểm")
+    await head.tap("Chỉ nhắc tôi")
     await until(stage, 10, 14)
 
     (text,) = list_own_reminders(head)

@@ -128,7 +128,7 @@ async def test_a_reminder_and_its_postponement_are_short(stage):
         "Hạn: 23:59 ngày 23/11/2026 (còn 3 ngày)."
     )
     reply = await member.send("15 giờ nhắc lại tôi")
-    assert reply.split("\n\n")[0] == "⏰ Sẽ nhắc lúc 15:00 thứ Sáu 20/11."
+    assert reply.split("\n\n")[0] == "⏰ Sẽ nhắc đồng chí lúc 15:00 thứ Sáu 20/11."
 
 
 def invite(session, office, mandate_id):

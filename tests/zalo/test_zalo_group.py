@@ -456,7 +456,7 @@ async def test_a_reminder_asked_for_in_the_group_is_set_in_the_writers_own_chat(
 
     assert "tin nhắn riêng" in answer
     assert "báo cáo" not in answer
-    assert "Sẽ nhắc lúc 09:00 thứ Ba 10/11" in chat.last
+    assert "Sẽ nhắc đồng chí lúc 09:00 thứ Ba 10/11" in chat.last
 
 
 @settings(max_examples=60, derandomize=True)

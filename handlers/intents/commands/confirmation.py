@@ -19,7 +19,7 @@ from handlers.layout import Layout
 from handlers.route import decode_moment, pack
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines, split_into_rows
 from handlers.turn import Turn
-from handlers.voting.preparing.quick_vote import preview_question
+from handlers.voting.preparing.quick_vote import ask_change, preview_question
 from handlers.voting.preparing.quick_vote_view import QuickQuestion
 from models.meetings.rules import suggest_start_times
 from models.people.refusals import NotForYou
@@ -130,6 +130,8 @@ def _preview_quick_vote(turn: Turn, command: Command) -> Screen:
     question = QuickQuestion(command.cluster, command.text, "", is_secret=bool(command.title))
     until = command.moment if command.at else None
     screen = preview_question(turn, question, command.minutes, until)
+    if command.remarks:  # her deadline could not be used
+        screen = ask_change(replace(turn, kept=screen.kept), command.cluster, 0, is_wording=False)
     later = command.then and turn.t("Please type “%(text)s” again afterwards.", text=command.then)
     notice = join_lines(*command.remarks, later)
     return screen.with_notice(notice) if notice else screen

@@ -24,6 +24,7 @@ from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import FILLERS, OWN_UNIT, LastQuestion
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.dates_and_times import HOUR, TIMES, mark_bare_day
+from handlers.intents.parsing.names import STRANGER
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.rulebook.subjects import find_item_subject
@@ -88,6 +89,8 @@ def _read_value(facts: Facts, command: Command, slot: CommandSlot, sentence: Sen
         command = replace(command, verb=Verb.MOVE_DEADLINE, units=(), text="")
     elif slot is CommandSlot.UNITS:
         command = fill_units(facts, command, sentence, LastQuestion())
+    else:
+        refuse_leftovers((), _list_unused_names(facts, command, sentence))
     return fill_time(facts, command, sentence)
 
 
@@ -164,10 +167,21 @@ def _change_units_or_time(
     rest = sentence.drop("|".join((UNIT, *TIMES, FILLERS, _CORRECTING)))
     if not (has_time or units) or not _asks_nothing_new(command, sentence, rest, slots):
         return None
-    refuse_leftovers(rest.list_runs())
+    refuse_leftovers(rest.list_runs(), _list_unused_names(facts, command, sentence, units))
     if units:
         command = replace(command, units=_combine_units(command.units, units, sentence))
     return fill_time(facts, command, sentence) if has_time else command
+
+
+def _list_unused_names(
+    facts: Facts, command: Command, sentence: Sentence, used: tuple[int, ...] = ()
+) -> list[str]:
+    """List the bodies that a correction names, and that the command will not be about."""
+    known = {*used, *command.units}
+    if command.verb is Verb.ASK_TIME:
+        known.add(facts.unit or 0)
+    names = (token for token in sentence.tokens if token.word in (UNIT, STRANGER))
+    return [sentence.text[name.start : name.end] for name in names if name.value not in known]
 
 
 def _replace_figure(text: str, sentence: Sentence) -> str:

@@ -26,7 +26,7 @@ from handlers.intents.parsing.dates_and_times import (
     mark_bare_day,
     read_moment,
 )
-from handlers.intents.parsing.names import STRANGER
+from handlers.intents.parsing.names import OFFICE_HOLDER, STRANGER
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import THEM
 from handlers.intents.rulebook.subjects import find_item_subject
@@ -86,7 +86,21 @@ def read_command(
     command = replace(command, cluster=facts.cluster, stamp=facts.turn.draft_id, intent=intent)
     if command.verb in _ABOUT_CALLED_MEETING:
         command = _fill_named_meeting(facts, command, wording.frame)
-    return command, _list_leftovers(facts, command, wording.frame)
+    leftovers = _list_leftovers(facts, command, wording.frame)
+    return command, leftovers or _list_other_subjects(facts, command, sentence)
+
+
+def _list_other_subjects(facts: Facts, command: Command, sentence: Sentence) -> list[str]:
+    """List the other units that a command for the writer's own unit speaks of.
+
+    In “Long Châu gọi báo vắng” it is Long Châu that stays away. In “bận họp với Long Châu” that
+    unit only plays a part in the reason.
+    """
+    if command.verb not in (Verb.ATTEND, Verb.SUBSTITUTE, Verb.EXCUSE, Verb.ASK_TIME):
+        return []
+    subject = sentence.drop("(?:vì(?<!đơn vi)|do|bận|với|ở|tại|chờ|cử) [^,;]+")
+    others = tuple(token for token in subject.tokens if token.value != facts.unit)
+    return replace(subject, tokens=others).list_typed(UNIT, STRANGER)
 
 
 def _fill_named_meeting(facts: Facts, command: Command, frame: Sentence) -> Command:
@@ -238,7 +252,10 @@ def _read_reminder(facts: Facts, wording: Wording, last: LastQuestion) -> Comman
     sentence, frame = wording.sentence, wording.frame
     command = fill_units(facts, Command(Verb.REMIND), frame if frame.find(_WHO) else sentence, last)
     is_for_all = sentence.find(rf"{EVERYBODY}|hết|ai|mấy|những")
-    if not (command.units or sentence.find(STRANGER)):
+    names_person = sentence.find(
+        f"(?:nhắc|nhở|giục|đốc) (?:{OFFICE_HOLDER}|anh|chị|ông|bà|đồng chí)"
+    )
+    if not (command.units or sentence.find(STRANGER) or (names_person and not is_for_all)):
         command = replace(command, units=(not is_for_all and last.units) or tuple(facts.owing))
     command = replace(command, text=wording.quote(FreeTextKind.TEXT)).drop_text(facts.turn.t)
     if frame.find("báo cáo(?! tự)|giao ước|đăng ký|góp ý"):

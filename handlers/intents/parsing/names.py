@@ -15,6 +15,7 @@ from models.shared.text import fold_text, is_syllable
 
 STRANGER = "xstranger"
 """The word that stands for the name of a body that is not in the cluster, or fits several."""
+OFFICE_HOLDER = "(?:cụm|khối) (?:trưởng|phó)|thư ký"
 
 _KIND_OF_BODY = re.compile(
     r"^(?:(?:chi cuc|tong cuc|cuc|so|ban|phong|hoi|tinh|thanh pho|ubnd|uy ban nhan dan|uy ban"

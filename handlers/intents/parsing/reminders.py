@@ -10,13 +10,13 @@ from dataclasses import dataclass, replace
 from handlers.intents.definitions import UNIT
 from handlers.intents.parsing import dates_and_times as times
 from handlers.intents.parsing import grammar
-from handlers.intents.parsing.names import mark_units
+from handlers.intents.parsing.names import OFFICE_HOLDER, STRANGER, mark_units
 from handlers.intents.parsing.review_distances import mark_other_distances, mark_review_distances
 from handlers.intents.parsing.rhythms import mark_rhythms
 from handlers.intents.parsing.sentence import Sentence, compile_pattern
 from models.people.queries.members import MemberUnit
 from models.reminders.requested import Matter
-from models.shared.leftovers import find_leftovers
+from models.shared.leftovers import find_leftovers, list_second_thoughts
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,6 +38,8 @@ class ReminderRequest:
     """Words that may change the time or the addressees, and were not used for them."""
     asides: tuple[str, ...] = ()
     """The parts of `text` that the verb does not govern, and that may be requests of their own."""
+    lacks_addressee: bool = False
+    """It has words, and names neither its writer nor units."""
 
 
 _ME = (
@@ -65,10 +67,11 @@ _KIND_OF_UNIT = (
 _EVERYBODY = (
     rf"(?:(?:(?:tất cả|toàn bộ|toàn thể|các|những|mấy|mọi|hết|[0-9]+) )+{_KIND_OF_UNIT}|đơn vị"
     rf"|{_KIND_OF_UNIT}(?= nào| chưa| còn))(?: thành viên| nào| trong cụm| trong khối)*"
-    r"|(?:cả|toàn) (?:cụm|khối)|tất cả|(?:các )?anh (?:chị )?em|(?:những )?ai"
+    r"|(?:cả|toàn) (?:cụm|khối|nhóm)|tất cả|(?:các )?anh (?:chị )?em|(?:những )?ai"
     r"|everyone|everybody|(?:all |the )+units"
 )
 _ADDRESSEES = rf"^(?:tới |đến )?(?:{_EVERYBODY}|(?:bên )?{UNIT}(?: (?:, |và |với )?{UNIT})*)"
+_SOMEBODY_ELSE = rf"^(?:{OFFICE_HOLDER}|{STRANGER}|{UNIT}|anh|chị|ông|bà|đồng chí)"
 _MISSING = (
     r"^(?:(?:mà|nếu|đến|tới|lúc|khi|đó|đấy|ấy|vẫn|còn|nào|ai|đơn vị|,) )*"
     r"(?:chưa|thiếu|nợ|chậm|còn lại)"
@@ -200,7 +203,14 @@ def _read_parts(
         is_for_me = bool(
             before.find(rf"nhớ$|{times.DAY} \S+ thì$") or _is_pause(before)
         ) and not _quote_words(after)
-    return _read_own(before, verb, after, is_for_me=is_for_me)
+
+    request = _read_own(before, verb, after, is_for_me=is_for_me)
+    if request is None or not request.text or (is_for_me and verb.find("tôi|mình|me")):
+        return request
+    # An alarm or a bare `/remind` is the writer's, and so is “nhắc chị”, but not “nhắc chị thư ký”.
+    words = mark_units(Sentence.read(request.text), load_units())
+    needs_addressee = not is_for_me and verb.find("nhắc|đôn đốc|giục|thông báo|nhắn|remind")
+    return replace(request, lacks_addressee=bool(needs_addressee or words.find(_SOMEBODY_ELSE)))
 
 
 def _split_at_verb(sentence: Sentence) -> tuple[Sentence, Sentence, Sentence] | None:
@@ -293,7 +303,7 @@ def _list_leftovers(when: Sentence, before: Sentence, words: Sentence) -> tuple[
         doubts += words.drop(f"(?:{_OF_OTHER_TIME}) {_TIME_PHRASE}").list_typed(times.DAY)
     other_days = times.list_other_days(words) if when.tokens else []
     doubts += [x for x in other_days if not has_day or x.lower() in ("âm lịch", "am lich")]
-    return tuple(dict.fromkeys(doubts))
+    return tuple(dict.fromkeys(doubts or list_second_thoughts(words.typed)))
 
 
 def _is_direct(before: Sentence) -> bool:

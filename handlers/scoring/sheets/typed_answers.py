@@ -108,7 +108,12 @@ def _open_item(turn: Turn, sheet_id: int, listed: int) -> Screen:
     sheet = load_sheet(turn, sheet_id)
     item = find_meant_item(sheet.loaded, _ITEM_WORD.sub("", turn.text).strip(" ."), listed)
     if item is None:
-        raise UnknownItem(turn.text)
+        code = _ITEM_WORD.sub("", turn.text).partition(" ")[0]
+        if code not in sheet.items or code.isdecimal():
+            raise UnknownItem(turn.text)
+        unread = turn.t("I am not sure of a result in that, so nothing was saved.")
+        return render_item(turn, sheet, code).with_notice(unread)
+
     # A number that is not in the list may be a slip, which must not replace an answer unasked.
     is_listed = not listed or find_page(sheet, item.code) == find_page(
         sheet, get_item_code(sheet, listed)

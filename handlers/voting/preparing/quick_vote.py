@@ -20,6 +20,7 @@ from models.people.access import Right
 from models.people.queries.members import member_units, name_head_unit
 from models.shared.dates import end_of_day
 from models.shared.refusals import StaleCard, UnknownButton
+from models.voting.actions.open_votes import LONGEST
 from models.voting.actions.quick_vote import add_quick_vote
 from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.asked_votes import list_asked_votes
@@ -27,17 +28,20 @@ from models.voting.queries.ballot import ballot_state, votes_to_cast
 from models.voting.queries.conferences.conference import load_conference
 from models.voting.queries.quick_vote import find_quick_vote, read_question
 from models.voting.queries.secret_ballot_access import must_use_paper
-from models.voting.refusals import HeadOpensVotes, NothingToVoteOn
+from models.voting.refusals import ClosingTooLate, HeadOpensVotes, NothingToVoteOn
 from models.voting.rules.motion import VotingForm
 from models.voting.rules.motion_edits import MotionContent, MotionPart, edit_content
 from models.voting.rules.quick_vote import (
     add_alternatives,
     amend_question,
     convert_to_poll,
+    has_unclear_options,
     split_off_deadline,
     split_off_duration,
+    split_off_missed_deadline,
     split_off_poll_request,
 )
+from models.voting.rules.stated_terms import split_off_terms
 from models.year.rules.steps import review_year
 
 
@@ -95,9 +99,14 @@ def ask_change(turn: Turn, cluster_id: int, minutes: int, is_wording: bool) -> S
     question = _find_question(turn, cluster_id)
     if question is None:
         return ask_question(turn, cluster_id)
-    meeting = find_running_meeting(turn.session, cluster_id, turn.now)
-    spans = view.AT_MEETING if meeting else view.REMOTE
-    return view.ask_change(question, minutes, () if is_wording else spans, turn.t)
+    if is_wording:
+        return view.ask_change(question, minutes, (), turn.t)
+    return _ask_deadline(turn, question, minutes)
+
+
+def _ask_deadline(turn: Turn, question: QuickQuestion, minutes: int) -> Screen:
+    meeting = find_running_meeting(turn.session, question.cluster_id, turn.now)
+    return view.ask_change(question, minutes, view.AT_MEETING if meeting else view.REMOTE, turn.t)
 
 
 def _read_question(turn: Turn, cluster_id: int, _minutes: int = 0, is_new: bool = False) -> str:
@@ -114,7 +123,10 @@ def preview_typed_question(
     if split_off_poll_request(turn.text) == ("", True):
         return choose_answer_count(turn, cluster_id, minutes, is_poll=True)
 
-    text = amend_question(earlier.text, turn.text)
+    is_only_terms = not split_off_terms(turn.text).text
+    text = (
+        f"{earlier.text}\n{turn.text}" if is_only_terms else amend_question(earlier.text, turn.text)
+    )
     if text is None:
         notice = turn.t("The question is unchanged. To change it, send the whole question.")
         return ask_question(turn, cluster_id, minutes).with_notice(notice)
@@ -124,17 +136,30 @@ def preview_typed_question(
 def preview_question(
     turn: Turn, question: QuickQuestion, minutes: int, until: datetime | None = None
 ) -> Screen:
-    """Read back a question under a new stamp; a deadline at its end is taken out of it."""
+    """Read back a question under a new stamp; the terms that it states are taken out of it."""
     access.require(turn.me, question.cluster_id, Right.RUN, review_year(turn.today))
-    text, asks_for_poll = split_off_poll_request(question.text)
+    terms = split_off_terms(question.text)
+    text, asks_for_poll = split_off_poll_request(terms.text)
     text, duration = split_off_duration(text)
     text, deadline = split_off_deadline(text, turn.now)
-    question = question._replace(text=add_alternatives(text), stamp=_make_stamp(turn))
+    text, missed = split_off_missed_deadline(text, turn.now)
+
+    question = question._replace(
+        text=add_alternatives(text),
+        stamp=_make_stamp(turn),
+        is_secret=terms.is_secret or question.is_secret,
+        majority=terms.majority or question.majority,
+    )
     if asks_for_poll and not question.is_secret:  # only a press gives up a wish for secrecy
         question = question._replace(is_poll=True)
+    until = deadline or until
+    if until and until > turn.now + LONGEST:  # a day that has just passed is read as next year's
+        missed = ClosingTooLate(LONGEST.days)
+    if missed:
+        return _ask_deadline(turn, question, minutes).with_notice(missed.said(turn.t))
     if duration:
         minutes = duration
-    elif until := deadline or until:
+    elif until:
         question, minutes = question._replace(until=encode_moment(until)), 0
     return _render_preview(turn, question, minutes)
 
@@ -152,6 +177,8 @@ def _read_content(turn: Turn, question: QuickQuestion, form: VotingForm) -> Moti
     content = read_question(turn.session, question.cluster_id, question.text, form, turn.now)
     if question.is_poll and content.options:
         return convert_to_poll(content)
+    if question.majority:
+        content = edit_content(content, MotionPart.SHARE, question.majority)
     return edit_content(content, MotionPart.QUORUM, question.quorum) if question.quorum else content
 
 
@@ -172,6 +199,9 @@ def _render_preview(turn: Turn, question: QuickQuestion, minutes: int) -> Screen
         until = end_of_day(turn.today + timedelta(minutes=minutes))
         question, minutes = question._replace(until=encode_moment(until)), 0
     content = _read_content(turn, question, VotingForm.OPEN)
+    if has_unclear_options(question.text):
+        return view.ask_for_options(question, minutes, turn.t)
+
     meeting = find_running_meeting(turn.session, question.cluster_id, turn.now)
     conference = load_conference(turn.session, meeting, turn.now) if meeting else None
     return view.render_question_preview(

@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
+from handlers.formatting import quote
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout
 from handlers.navigation import back_button, make_home_row
@@ -26,6 +27,7 @@ from handlers.voting.preparing.motion_rules_view import QUORUMS
 from handlers.voting.words import as_links, describe_voting_duration, name_absent_rule
 from models.shared.text import fold_text
 from models.voting.rules.motion_edits import MotionContent
+from models.voting.rules.stated_terms import list_unbound_terms
 
 AT_MEETING: tuple[int, ...] = (5, 10, 30)
 REMOTE = (60, 24 * 60, 3 * 24 * 60)
@@ -49,6 +51,8 @@ class QuickQuestion(NamedTuple):
     """The typed deadline, encoded as in a payload. It holds while no minutes are chosen."""
     is_poll: bool = False
     """If it has options, each unit may choose several."""
+    majority: str = ""
+    """A typed share such as `2/3` in place of more than half."""
 
     @property
     def closes_at(self) -> datetime | None:
@@ -68,6 +72,25 @@ def render_question_prompt(cluster_id: int, t: Translator) -> Screen:
     )
     route, asks = pack("quick.new", cluster_id), pack("quick.typed", cluster_id)
     return compose(layout, (make_home_row(t),), route=route, asks=asks, expects="text")
+
+
+def ask_for_options(question: QuickQuestion, minutes: int, t: Translator) -> Screen:
+    """Ask for a question again whose options cannot be told apart; its terms are kept."""
+    layout = Layout(
+        t("Which are the options?"),
+        body=quote(question.text),
+        question=t("Send the question again, and below it only the options, one on each line."),
+        footnote=t("For a yes or no vote, ask “Do you agree …?”."),
+        section=t("Quick vote"),
+    )
+    return compose(
+        layout,
+        (make_home_row(t),),
+        route=pack("quick.new", question.cluster_id, minutes),
+        asks=pack("quick.typed", question.cluster_id, minutes, 1),
+        expects="text",
+        kept={"quick": list(question)},
+    )
 
 
 def render_question_preview(
@@ -116,7 +139,26 @@ def render_question_preview(
         layout, rows = replace(layout, entries=(warning, *warnings)), ((real,), *rows)
     route, asks = pack("quick.new", cluster_id, minutes), pack("quick.typed", cluster_id, minutes)
     kept = {"quick": list(question), "quick_minutes": minutes}
+    if unbound := list_unbound_terms(content, is_secret=question.is_secret):
+        layout = replace(layout, question=_ask_about_terms(unbound, t))
+        rows = _prefer_rewording(rows, pack("quick.edit", cluster_id, minutes, 1))
     return compose(layout, rows, route=route, asks=asks, kept=kept)
+
+
+def _ask_about_terms(words: Sequence[str], t: Translator) -> Markup:
+    return t(
+        "⚠️ “%(words)s” is only wording: the vote will not follow it. Change the question, or open "
+        "it as it is?",
+        words="”, “".join(words),
+    )
+
+
+def _prefer_rewording(rows: Rows, route: str) -> Rows:
+    """Make the button to `route` the main one, in place of that which opens the vote."""
+    return tuple(
+        tuple(replace(link, style="primary" if link.to == route else "") for link in row)
+        for row in rows
+    )
 
 
 def _describe_majority(content: MotionContent, units: int, t: Translator) -> Markup:
@@ -134,11 +176,13 @@ def _describe_majority(content: MotionContent, units: int, t: Translator) -> Mar
 def _warn_of_unmet_wishes(
     question: QuickQuestion, content: MotionContent, t: Translator
 ) -> list[Entry]:
-    """Say why a question will not take several answers, or will not be secret."""
+    """Say why a question will not take several answers, be secret or need its majority."""
     if question.is_poll and not content.options:
         warning = t("For several answers, send the question again with each option on a line.")
     elif question.is_poll and question.is_secret:
         warning = t("A vote with several answers is held by name: it is not secret.")
+    elif question.is_poll and question.majority:
+        warning = t("I could not use “%(words)s” here.", words=question.majority)
     else:
         return []
     return [Entry(warning, warns=True)]

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from decimal import Decimal
 
-from models.criteria.refusals import NotAssignable, ResultNeeded
+from models.criteria.refusals import NotAssignable, ResultNeeded, YesOrNoNeeded
 from models.criteria.rules.answers import (
     IN_POINTS,
     LINE_LIMIT,
@@ -16,7 +16,11 @@ from models.criteria.rules.answers import (
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.kinds.rule import DEDUCTIONS, Compared, Working, cap_points
 from models.criteria.rules.kinds.violations import list_violation_costs
-from models.criteria.rules.sentence_answers.answers import is_asked, read_worded_answer
+from models.criteria.rules.sentence_answers.answers import (
+    is_asked,
+    is_double_denial,
+    read_worded_answer,
+)
 from models.criteria.rules.spoken_answers import read_spoken, strip_wording
 from models.criteria.rules.table import Item
 from models.shared.points import MINUS, ZERO, parse_points, round_points
@@ -76,6 +80,9 @@ def _state_points(item: Item, figure: str) -> Answer:
 
 def _read(item: Item, line: str, assigned_target: Decimal | None) -> Answer:
     """Read the line as it stands, or else as speech; a refusal quotes what was typed."""
+    if is_double_denial(item, line):
+        raise YesOrNoNeeded(line)
+
     try:
         return item.rule.read(item, line, assigned_target)
     except Refusal:

@@ -10,7 +10,7 @@ from models.criteria.rules.settings import BallotRules
 from models.scoring.rules.appraiser_replies import is_confirmation
 from models.shared.dates import parse_moment
 from models.shared.leftovers import NAME
-from models.shared.refusals import Refusal
+from models.shared.refusals import NotADate, Refusal
 from models.shared.text import allow_bare_letters, fold_text
 from models.voting.refusals import SingleOption
 from models.voting.rules.motion import (
@@ -24,11 +24,15 @@ from models.voting.rules.motion import (
     usual_terms,
 )
 from models.voting.rules.motion_edits import MotionContent, MotionPart, edit_content, with_lines
+from models.voting.rules.stated_terms import split_off_terms
 from models.voting.rules.typed_choice import read_opinion
 
 _BULLET = re.compile(r"^\s*(?:[-–+*•]|[0-9]{1,2}[.)])\s+(?=\S)")
 _BETWEEN_OPTIONS = re.compile(r"[;|]| / ")
 _BETWEEN_NAMES = re.compile(r", | hay | hoặc ")
+_ANY_DIVIDER = re.compile(r"[;|]|,(?![0-9])|(?<![0-9])/| [-–] | (?:hay|hoặc|và) ")
+_YES_OR_NO = re.compile(r"\b(?:khong|ko|chua)(?: a)?\W*$")
+_CLOSING_LINE = re.compile(r"(?:xin )?(?:tran trong(?: cam on)?|cam on(?: \w+){0,3})\W*")
 _ALTERNATIVES = re.compile(
     r"(?:.*?, (?=[^,]*\b(?:ở|tại|đi|chọn) ))?"
     r"(?P<options>.+(?<!cách làm)(?<!mô hình)(?<!don vi)(?<!sáng kiến) (?:hay|hoặc(?= [A-ZĐ0-9])) "
@@ -93,20 +97,20 @@ class ChoiceOrder(NamedTuple):
 
 
 def read_choice_order(message: str) -> ChoiceOrder | None:
-    """Read an order that is followed by a question and its options; None for any other message."""
+    """Read an order that is followed by a question with options or terms; else None."""
     order = _ORDER.match(message)
     if order is None:
         return None
 
     text = message[order.end() :]
-    bare, is_poll = split_off_poll_request(text)
-    question, *options = split_vote_lines(_DEADLINE.sub("", bare).rstrip(",;")) or [""]
+    terms = split_off_terms(text)
+    bare, is_poll = split_off_poll_request(terms.text)
+    bare = _DEADLINE.sub("", bare).rstrip(",;")
+    question, *options = split_vote_lines(bare) or [""]
     asked = fold_text(question)
-    if (
-        not options[1:]
-        or _FURTHER_TERMS.search(asked)
-        or not (is_poll or _ASKS_WHICH.search(asked))
-    ):
+    is_choice = options[1:] and (is_poll or _ASKS_WHICH.search(asked))
+    is_plain = (is_choice or terms.text != text) and not _FURTHER_TERMS.search(asked)
+    if not (question and (is_plain or has_unclear_options(add_alternatives(bare)))):
         return None
     return ChoiceOrder(question, text[:1].upper() + text[1:], bool(order["secret"]))
 
@@ -183,6 +187,18 @@ def split_off_deadline(text: str, now: datetime) -> tuple[str, datetime | None]:
     return text, None
 
 
+def split_off_missed_deadline(text: str, now: datetime) -> tuple[str, Refusal | None]:
+    """Split off a deadline that has passed or does not exist, and return what is wrong with it."""
+    if clause := _DEADLINE.search(text.rstrip()):
+        try:
+            parse_moment(f"hạn{clause['words']}", now)
+        except NotADate:  # “hạn chế …” belongs to the question
+            return text, None
+        except Refusal as refusal:
+            return text[: clause.start()].rstrip(",;\n"), refusal
+    return text, None
+
+
 def split_off_duration(text: str) -> tuple[str, int]:
     """Split “Góp 2 triệu, hạn 10 phút” into question and minutes; 0 if it names none."""
     clause = _DEADLINE.search(text.rstrip())
@@ -195,7 +211,7 @@ def split_off_duration(text: str) -> tuple[str, int]:
 def add_alternatives(text: str) -> str:
     """Put the alternatives of “Họp ở Huế hay Vinh?” below it."""
     match = _ALTERNATIVES.fullmatch(text.strip())
-    if match is None or split_vote_lines(text)[1:]:
+    if match is None or split_vote_lines(text)[1:] or _has_doubtful_commas(match["options"]):
         return text
     lead, *options = re.split(r",? (?:hay|hoặc)(?: là)?(?: ở| tại| vào)? |, ", match["options"])
     # The first one is as long as the next, unless a name or a word such as “ở” shows its start.
@@ -210,10 +226,12 @@ def add_alternatives(text: str) -> str:
 def split_vote_lines(text: str) -> list[str]:
     """Split a text into lines. In a single one, options may follow a question mark or a colon."""
     lines = [line for line in text.splitlines() if line.strip()]
+    if lines[1:] and _CLOSING_LINE.fullmatch(fold_text(lines[-1])):
+        lines.pop()
     if len(lines) != 1:
         return lines
 
-    question, mark, rest = text.partition("?")
+    question, mark, rest = lines[0].partition("?")
     options = _split_options(rest.strip().removeprefix(": "))
     if len(options) > 1:
         return [question + mark, *options]
@@ -225,11 +243,11 @@ def _split_at_colon(line: str) -> list[str]:
     question, _, rest = line.rpartition(": ")
     asked = fold_text(question)
     is_choice = _ASKS_WHICH.search(asked) or " / " in rest
-    is_yes_or_no = re.search(r"\b(?:khong|ko|chua)\W*$", fold_text(rest))
+    is_yes_or_no = _YES_OR_NO.search(fold_text(rest))
     if not (question and is_choice) or is_yes_or_no or _PROPOSES.search(asked):
         return [line]
 
-    options = _split_options(rest.rstrip(".")) or _BETWEEN_NAMES.split(rest.rstrip(".?"))
+    options = _split_options(rest.rstrip(".")) or _split_names(rest.rstrip(".?"))
     mark = "?" if line.endswith("?") else ""
     names = [option[:1].upper() + option[1:] for option in options]
     return [question + mark, *names] if len(names) > 1 else [line]
@@ -242,11 +260,40 @@ def _split_options(text: str) -> list[str]:
     elif _BETWEEN_OPTIONS.search(text):
         parts = _BETWEEN_OPTIONS.split(text)
     else:
-        parts = _BETWEEN_NAMES.split(text)
+        parts = _split_names(text)
         beginnings = {part.lower().partition(" ")[0] for part in parts}
         if len(beginnings) > 1 and any(part[:1].islower() for part in parts):
             return []
     return [option for part in parts if (option := part.strip(" ,;?"))]
+
+
+def _split_names(text: str) -> list[str]:
+    return [] if _has_doubtful_commas(text) else _BETWEEN_NAMES.split(text)
+
+
+def _has_doubtful_commas(text: str) -> bool:
+    """Say whether a comma may lie within an option: “Sở Văn hóa, Thể thao và Du lịch”."""
+    is_mixed = re.search(r",[^\d ]|, .* và | (?:hay|hoặc) .*, (?!hay|hoặc)", text)
+    dates_weekday = re.search(r"\b(?:thu \w+|chu nhat), (?:ngay )?[0-9]", fold_text(text))
+    return bool(is_mixed or dates_weekday)
+
+
+def has_unclear_options(text: str) -> bool:
+    """Say whether a text offers a choice whose options could only be guessed."""
+    first, *lines = split_vote_lines(text) or [""]
+    if lines:
+        _, options = _split_question([first, *lines])
+        listed = lines[len(lines) - len(options) :]
+        return len({bool(_BULLET.match(line)) for line in listed}) > 1
+
+    question, _, rest = first.rstrip("? ").partition("?")
+    if not rest:
+        question, _, rest = first.partition(": ")
+    asked = fold_text(question)
+    if _YES_OR_NO.search(fold_text(first)) or _YES_OR_NO.search(asked) or _PROPOSES.search(asked):
+        return False
+    has_list = _ASKS_WHICH.search(asked) and _ANY_DIVIDER.search(rest)
+    return bool(has_list or " / " in first or _ALTERNATIVES.fullmatch(first))
 
 
 def _split_question(lines: list[str]) -> tuple[str, list[str]]:

@@ -135,6 +135,9 @@ def play_reminders(play):
     play.leader.press("ask.reminder", "ask.when:*")
     play.leader.press("ask.unremind:*", keep=False)
     play.leader.press("reminders.pending", "reminders.cancel:*")
+    draft = {"text": "in tài liệu", "lacks_addressee": True, "at": "2026-12-01T01:00:00+00:00"}
+    play.leader.card = replace(play.leader.card, kept={REMINDER: draft})
+    play.leader.press("ask.reminder", "ask.whom:0")
     draft = {"text": "mang dấu", "cluster": 1, "at": "2026-12-01T01:00:00+00:00"}
     head.card = replace(head.card, kept={REMINDER: draft})
     head.press("ask.reminder", "ask.schedule:*")

@@ -50,6 +50,7 @@ __all__ = [
     "Reading",
     "is_asked",
     "is_bare_answer",
+    "is_double_denial",
     "list_choices",
     "list_figures",
     "read_worded_answer",
@@ -81,6 +82,10 @@ _HEDGE = re.compile(
 _UNKNOWN = re.compile(
     r"\b(khong|chua) (biet|ro|nho|chac|hieu|nam|thong ke|tong hop|co (so lieu|ket qua))\b"
 )
+_LACKS_FIGURES = re.compile(
+    r"\b(chua|thieu|dang cho|doi|khong (co|du))( \w+){0,3} so lieu\b"
+    r"|\bso lieu( \w+){0,6} (chua|thieu|khong (co|du))\b"
+)
 _YES = re.compile(
     r"\b(ok|vang|co|dat|roi|dung|xong|hoan thanh|du|dam bao|bao dam|tot|nghiem"
     r"|(da|van) \w+)\b|^duoc\b"
@@ -89,7 +94,6 @@ _NO_FAULT = re.compile(
     r"\b(khong|chua) (co |ai |bi |de )*"
     r"(vi pham|khieu nai|van de|sai|xay|loi|thieu|sot|(?P<thing>\w+ \w+) nao)"
 )
-_LOSS = re.compile(r"\b(bi|tru|mat)\b")
 _SLIP = re.compile(r"[0-9](?![hg])[a-zA-Z][0-9]")
 _NO_FIGURE = re.compile(rf"[0-9%] đâu\b\D*$|{_SLIP.pattern}")
 """A figure that is denied, or has a typing slip in it."""
@@ -130,7 +134,7 @@ def read_worded_answer(item: Item, text: str, *, is_supposed: bool = False) -> R
         sentence = standardize_sentence(item, text, is_supposed=is_supposed)
     except Refusal:
         return None
-    if sentence is None:
+    if sentence is None or _lacks_figures(item, text) or is_double_denial(item, text):
         return None
     line = sentence.line
     is_question = is_asked(text) and not is_supposed
@@ -143,6 +147,29 @@ def read_worded_answer(item: Item, text: str, *, is_supposed: bool = False) -> R
     is_doubtful = is_asked(text) or THOUSANDS.search(text) or _RETORT.search(fold_text(text))
     is_stated = sentence.is_whole and not is_doubtful
     return Reading(reading.figures, reading.is_sure and is_stated and _is_plain(item, line))
+
+
+def _lacks_figures(item: Item, text: str) -> bool:
+    """Say whether a text tells that figures are missing, and has given none before that."""
+    words = fold_text(text)
+    remark = _LACKS_FIGURES.search(words)
+    if remark is None or any("so lieu" in fold_text(fault.vi) for fault in item.counted):
+        return False
+    return not any(map(str.isdigit, words[: remark.start()]))
+
+
+def is_double_denial(item: Item, text: str) -> bool:
+    """Say whether a “không có” may mean met or not met, as it does for “Không có đơn thư”."""
+    if item.tiers:
+        is_met_or_not = not NEGATION.match(fold_text(item.tiers[0].vi))
+    else:
+        is_met_or_not = item.kind is RuleKind.BINARY
+    if not (
+        is_met_or_not and re.search(r"(^|, )khong\b", fold_text(item.name_vi.partition(" (")[0]))
+    ):
+        return False
+    denial = r"khong (co|phat sinh)\b"
+    return bool(re.match(denial, strip_wording(text))) and not _NO_FAULT.search(fold_text(text))
 
 
 def _read_comparison(item: Item, text: str) -> Reading | None:
@@ -170,10 +197,6 @@ def _denies_something_else(item: Item, line: str, reading: Reading) -> bool:
     """Say whether a zero comes only from a “không” that is not about the item."""
     if reading.figures != "0" or list_amounts(line) or not NEGATION.search(line):
         return False
-    if item.is_given:  # “không bị trừ điểm” is the opposite of no points
-        denies_loss = _NO_FAULT.search(line.partition("diem")[0]) or _LOSS.search(line)
-        is_about_points = _is_plain(item, line) or re.search(r"\bdiem\b", line)
-        return bool(denies_loss) or not is_about_points
     faults = standardize_name(" ".join(fault.vi for fault in item.counted)).split()
     shared = {*pairwise(faults)}.intersection(pairwise(line.split()))
     is_named = any(not USUAL_WORDS.issuperset(pair) and "khong" not in pair for pair in shared)
@@ -240,7 +263,8 @@ def is_bare_answer(item: Item, text: str) -> bool:
     That is a label as it stands, or a figure that no word but a lead-in precedes: “thứ hai” and
     “lần 2” count nothing. Words of the item's name do not count: “kế hoạch 10 bài” is no result.
     """
-    if is_asked(text) or len(text) > _LONGEST or _YEAR.search(fold_text(text)):
+    is_unclear = len(text) > _LONGEST or is_asked(text) or is_double_denial(item, text)
+    if is_unclear or _YEAR.search(fold_text(text)):
         return False
     if says_not_assigned(strip_wording(text)) or _is_label(item, text):
         return True

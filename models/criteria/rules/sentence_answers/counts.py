@@ -113,7 +113,8 @@ def _read_points_idiom(item: Item, line: str) -> Reading | None:
         return None if NEGATION.search(line) or left < 0 else Reading(write_figure(left), False)
     if re.search(r"\bnua (so )?diem", line):
         return Reading(write_figure(item.max / 2), False)
-    return Reading("0", False) if NEGATION.search(line) else None
+    # Only the points themselves can be denied: “không có” may be just what the item asks for.
+    return Reading("0", False) if re.search(r"\bkhong (duoc )?diem( nao)?$", line) else None
 
 
 def read_count(item: Item, line: str) -> Reading | None:

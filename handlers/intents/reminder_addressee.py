@@ -1,0 +1,50 @@
+"""Ask for whom a reminder is, if its request names neither the writer nor a unit."""
+
+from handlers.formatting import office_name, quote
+from handlers.intents.commands.command import name_units
+from handlers.intents.facts import Facts
+from handlers.intents.parsing.names import STRANGER, list_namesakes, mark_units
+from handlers.intents.parsing.sentence import Sentence
+from handlers.layout import Layout
+from handlers.screen import Rows, button
+from handlers.turn import Turn
+from models.people import access
+from models.reminders.requested import get_needed_right
+from models.shared.text import fold_text
+
+
+def ask_for_addressee(turn: Turn, words: str, when: str) -> tuple[Layout, Rows]:
+    """Offer the writer and, if she may remind them, the units. None of them is preselected."""
+    t = turn.t
+    facts = Facts(turn)
+    choices = [button(t("Remind only me"), "ask.whom", 0)]
+    question = t("Not set yet. I can send these words only to you, not to anybody else.")
+
+    if facts.cluster and access.may(turn.me, facts.cluster, get_needed_right(words)):
+        likely = [
+            button(name_units(facts, (unit_id,)), "ask.whom", 1, unit_id)
+            for unit_id in _list_likely_units(facts, words)
+        ]
+        choices = [*likely, *choices, button(t("All units"), "ask.whom", 1)]
+        question = t("Not set yet. I can remind you, or units. Choose, or type a unit's name.")
+
+    title = t("Whom shall I remind at %(when)s?", when=when)
+    layout = Layout(title, body=quote(words), question=question)
+    return layout, tuple((choice,) for choice in choices)
+
+
+def _list_likely_units(facts: Facts, words: str) -> list[int]:
+    """List the units that share a name in the words, or else hold the office that begins them."""
+    names = mark_units(Sentence.read(words), facts.units).list_values(STRANGER)
+    if names:
+        return list(list_namesakes(names[0], facts.units))
+
+    turn = facts.turn
+    return [
+        unit.unit_id
+        for unit in facts.units
+        for office in unit.offices
+        if fold_text(words).startswith(
+            fold_text(office_name(office, turn.seat.cluster_kind, turn.t))
+        )
+    ]

@@ -1,0 +1,215 @@
+"""Where a message leaves something open, the bot asks. The messages are model-written."""
+
+from dataclasses import replace
+
+import pytest
+
+from handlers.intents.parsing.reminders import read_reminder_request
+from models.announcements.tables import AnnouncementUnit
+from models.criteria.actions import add_version, adopt_version
+from models.criteria.rules.kinds import RuleKind
+from models.criteria.rules.partial_answers import is_answer
+from models.criteria.rules.sentence_answers.answers import read_worded_answer
+from models.criteria.rules.table import read_table
+from models.criteria.rules.transcript.structure.tables import find_criteria_tables
+from models.meetings.tables import Invitee, Reply
+from models.people.queries.members import MemberUnit
+from models.scoring.tables import Entry, Period, PeriodCode
+from models.shared.dates import local_date
+from models.shared.messaging_tables import Letter
+from tests.criteria.rules.own_rows import make_rows, write_document
+from tests.intents.commands_helpers import TREASURY, confirm, has_main_button, route_of, running
+from tests.meetings.meetings import Gathering
+from tests.reminders.reminding_helpers import until
+from tests.scoring.way import PeriodDriver
+from tests.zalo.zalo_chat_helpers import join_without_page
+
+POLICE = [
+    MemberUnit(1, "Công an xã An Hòa", "Công an xã An Hòa", frozenset()),
+    MemberUnit(2, "Công an xã Bắc An Hòa", "Công an xã Bắc An Hòa", frozenset()),
+]
+DISCIPLINE = """
+TT | Nội dung | Điểm chuẩn | Cách chấm
+I | Kỷ luật, kỷ cương | 60 |
+1 | Không có đơn thư vượt cấp | 20 |
+2 | Không để xảy ra cháy nổ | 20 | Đạt: 20 điểm; không đạt: 0 điểm
+3 | An toàn giao thông | 20 | Mỗi vụ vi phạm trừ 1 điểm
+"""
+
+
+@pytest.fixture(scope="module")
+def document():
+    return write_document(*find_criteria_tables(make_rows(DISCIPLINE)))[0] | {"year": 2026}
+
+
+@pytest.mark.parametrize(
+    ("whom", "is_asked"),
+    [
+        ("cụm phó", True),
+        ("thư ký", True),
+        ("chị thư ký", True),
+        ("anh Nam", True),
+        ("An Hòa", True),
+        ("lái xe", True),
+        ("Bắc An Hòa", False),
+        ("cả nhóm", False),
+        ("tôi", False),
+        ("chị", False),
+    ],
+)
+def test_an_unknown_addressee_is_not_the_writer(whom, is_asked):
+    request = read_reminder_request(f"8h mai nhắc {whom} mang con dấu", lambda: POLICE)
+
+    assert request.lacks_addressee is is_asked
+
+
+async def test_a_reminder_for_the_deputy_reaches_only_the_deputy(stage):
+    head = await stage.head()
+    deputy = await stage.joins("Quản lý thị trường")
+    other = await stage.joins("Kho bạc")
+    await head.send("8h mai nhắc cụm phó chuẩn bị hội trường")
+    await head.tap("Quản lý thị trường")
+    await head.tap("Hẹn nhắc")
+
+    assert "Gửi đến: Cục Quản lý thị trường" in head.card
+    assert stage.rows(Letter, kind="own-reminder") == []
+
+    await until(stage, 10, 8, 1)
+    await stage.later(minutes=1)
+
+    assert sum("chuẩn bị hội trường" in text for text in deputy.texts) == 1
+    assert sum("chuẩn bị hội trường" in text for text in other.texts) == 0
+
+
+async def test_in_zalo_a_typed_name_says_whom_to_remind(stage):
+    head, _ = await join_without_page(stage, "Cục Thuế", "Kho bạc")
+    for text in ("8h mai nhắc anh Nam gửi báo cáo", "Kho bạc", "nhắc"):
+        await head.send(text)
+    await until(stage, 10, 8, 1)
+
+    assert [row.unit_id for row in stage.rows(AnnouncementUnit)] == [TREASURY]
+    assert stage.rows(Letter, kind="own-reminder") == []
+
+
+async def test_a_member_can_choose_only_herself(stage):
+    member = await stage.joins("Kho bạc")
+    await member.send("8h mai nhắc thư ký in tài liệu")
+    await member.tap_data("ask.whom:1")
+
+    assert "chỉ gửi được cho chính đồng chí" in member.card
+    assert stage.rows(Letter, kind="own-reminder") == []
+
+    await member.tap("Chỉ nhắc tôi")
+
+    assert "Sẽ nhắc đồng chí lúc 08:00" in member.card
+
+    await member.tap_data("ask.whom:0")
+
+    assert len(stage.rows(Letter, kind="own-reminder")) == 1
+
+
+async def test_a_reminder_is_not_set_for_a_stranger_or_against_second_thoughts(stage):
+    head = await stage.head()
+    await head.send("8h mai nhắc anh Nam gửi báo cáo")
+    await head.tap_data("ask.whom:1:999")
+
+    assert "Nhắc ai lúc" in head.card
+
+    await head.send("9h mai nhắc tôi gọi điện, à thôi khỏi")
+    await head.send("9h mai nhắc tôi " + "gọi điện " * 200)
+
+    assert "300" in head.card
+    assert stage.rows(Letter, kind="own-reminder") == []
+
+    await head.send("9h mai nhắc tôi gọi điện")
+    await head.send("thôi, 10h mai hãy nhắc tôi")
+    await head.send("lời nhắc của tôi")
+
+    assert "10:00" in head.card
+    assert "09:00" not in head.card
+
+
+async def test_a_denial_is_asked_for_its_points(stage, document):
+    now = stage.clock()
+    stage.do(lambda session: adopt_version(session, add_version(session, 1, document, now), now))
+    sheet_id = PeriodDriver(stage).sheet_of("Hải quan")
+    phone = await stage.joins("Hải quan")
+    await phone.tap_data(f"sheet.part:{sheet_id}:0:0")
+    for text in (
+        "I.1 không áp dụng",
+        "không có",
+        "không có đơn thư vượt cấp",
+        "không phát sinh",
+        "không được giao",
+    ):
+        await phone.send(text)
+
+        assert "Được bao nhiêu điểm?" in phone.card
+
+    await phone.send("20")
+    await phone.tap_data(f"sheet.item:{sheet_id}:2")
+    await phone.send("không có")
+
+    assert route_of(stage, phone).startswith("sheet.item")
+
+    await phone.send("đơn thư 18, giao thông số liệu chưa về")
+
+    assert route_of(stage, phone).startswith("sheet.item")
+    assert [float(entry.answer["actual"]) for entry in stage.rows(Entry)] == [20]
+
+
+def test_none_does_not_fail_an_item_that_asks_for_none(document):
+    item = replace(read_table(document).item("I.1"), kind=RuleKind.BINARY)
+
+    assert not is_answer(item, "không có", None)
+    assert is_answer(item, "không đạt", None)
+    assert is_answer(replace(item, name_vi="Có sáng kiến"), "không có", None)
+
+
+@pytest.mark.parametrize("text", ["chưa đủ số liệu", "số liệu chưa về", "thiếu số liệu của 2 xã"])
+def test_missing_figures_answer_no_item(document, text):
+    assert [read_worded_answer(item, text) for item in read_table(document).items] == [None] * 3
+
+
+@pytest.mark.parametrize(
+    "correction", ["à không, riêng Kho bạc đến 29/11 thôi", "à không, để qua đợt kiểm toán"]
+)
+async def test_an_unread_correction_changes_nothing_and_takes_the_main_button(stage, correction):
+    head, _ = await running(stage)
+    await head.send("lùi hạn nộp đến 28/11")
+    await head.send("ai chưa nộp?")
+
+    assert has_main_button(head)
+
+    await head.send(correction)
+
+    assert not has_main_button(head)
+
+    await confirm(stage, head)
+
+    assert [local_date(period.due_at).day for period in stage.rows(Period)] == [28]
+
+
+async def test_another_units_absence_does_not_excuse_the_writers(stage):
+    head = await stage.head()
+    Gathering(stage)
+    await stage.settle()
+    await head.send("Kho bạc gọi báo vắng họp")
+
+    assert "chưa rõ ý “Kho bạc”" in head.card
+    assert not route_of(stage, head).startswith("ask.command")
+
+    await head.send("tôi xin vắng họp vì bận làm việc với Kho bạc")
+    await confirm(stage, head)
+
+    assert [row.unit_id for row in stage.rows(Invitee, reply=Reply.EXCUSED)] == [1]
+
+
+async def test_a_period_is_opened_with_the_review_and_the_deadline_that_were_named(stage):
+    head = await stage.head()
+    await head.send("bắt đầu tự chấm sơ kết 6 tháng, hạn 15/11")
+    await head.tap("Mở đợt tự chấm điểm")
+    [period] = stage.rows(Period)
+
+    assert period.code == PeriodCode.MID_YEAR
+    assert local_date(period.due_at).isoformat() == "2026-11-15"

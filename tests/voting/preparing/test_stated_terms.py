@@ -1,0 +1,119 @@
+"""A quick vote follows the terms in its question, or asks. The questions are model-written."""
+
+from random import Random
+
+import pytest
+
+from models.shared.dates import to_local_time
+from models.shared.text import fold_text
+from models.voting.rules.motion import USUAL_BALLOT, VotingForm
+from models.voting.rules.quick_vote import add_alternatives, has_unclear_options, parse_question
+from models.voting.rules.stated_terms import list_unbound_terms, split_off_terms
+from models.voting.tables import Motion
+from tests.voting.sessions import SessionDriver
+from tests.zalo.zalo_chat_helpers import join_without_page, notified
+
+
+def parse(text):
+    return parse_question(text, VotingForm.OPEN, USUAL_BALLOT, at_meeting=False)
+
+
+def test_a_clause_binds_wherever_it_stands():
+    rng = Random(5)  # noqa: S311 - seeded
+    places = ["Họp ở đâu? ({})\nHuế\nVinh", "Họp ở đâu?\nHuế\nVinh\n{}", "{}: Họp ở đâu? Huế, Vinh"]
+    for _ in range(100):
+        clauses = rng.sample(["bỏ phiếu kín", "cần 2/3 đồng ý"], rng.choice([1, 2]))
+        spell = rng.choice([str.upper, str.capitalize, fold_text])
+        text = rng.choice(places).format(spell(", ".join(clauses)))
+        terms = split_off_terms(text)
+
+        assert parse(terms.text) == parse("Họp ở đâu?\nHuế\nVinh"), text
+        assert terms.is_secret == ("bỏ phiếu kín" in clauses), text
+        assert terms.majority == ("2/3" if "cần 2/3 đồng ý" in clauses else ""), text
+
+
+@pytest.mark.parametrize(
+    ("text", "words"),
+    [
+        ("Chọn 2 đơn vị tham luận?\nKho bạc\nHải quan\nThống kê", ["Chọn 2 đơn vị"]),
+        ("Bầu thế nào?\nGiơ tay\nBỏ phiếu kín", ["Bỏ phiếu kín"]),
+        ("Góp 2 triệu nếu 75% đơn vị đồng ý?", ["75% đơn vị đồng ý"]),
+        ("Họp ở đâu? (hạn cuối đợt)\nHuế\nVinh", ["hạn cuối đợt"]),
+        ("Họp ngày 2/3, hạn chế khách mời?", []),
+    ],
+)
+def test_other_words_about_the_vote_are_pointed_out(text, words):
+    assert split_off_terms(text) == (text, False, "")
+    assert list_unbound_terms(parse(text), is_secret=False) == words
+
+
+@pytest.mark.parametrize(
+    ("text", "is_unclear"),
+    [
+        ("Họp ngày nào? Thứ Sáu, 18/12 hay Thứ Bảy, 19/12", True),
+        ("Đơn vị nào đăng cai? Sở Văn hóa, Thể thao và Du lịch, Sở Y tế", True),
+        ("Họp ở đâu? Huế,Vinh,Hà Tĩnh", True),
+        ("Họp ở đâu?\n1. Huế\n2. Vinh\nMong sớm trả lời", True),
+        ("Họp ở đâu? Huế, Vinh hay Hà Tĩnh", False),
+        ("Có đồng ý góp 2 triệu / đơn vị không?", False),
+    ],
+)
+def test_options_are_not_guessed(text, is_unclear):
+    assert has_unclear_options(add_alternatives(text)) is is_unclear
+
+
+async def test_five_of_eight_do_not_pass_a_secret_vote_that_needs_two_thirds(stage):
+    head = await stage.head()
+    sitting = SessionDriver(stage)
+    await head.send("/bieuquyet Góp 2 triệu? (bỏ phiếu kín, cần 2/3 đồng ý)")
+    await head.tap(next(iter(head.buttons)))
+    [motion] = stage.rows(Motion)
+    sitting.cast_all(motion.id, *["yes"] * 5, *["no"] * 3)
+    sitting.close_early(motion.id)
+
+    assert motion.title == "Góp 2 triệu?"
+    assert motion.form == VotingForm.SECRET
+    assert sitting.motion(motion.id).result["elected"] == []
+
+
+async def test_in_zalo_unclear_options_and_unbound_seats_are_asked_about(stage):
+    head, voter = await join_without_page(stage, "Cục Thuế", "Kho bạc")
+    SessionDriver(stage)
+    await head.send("/bieuquyet Chọn 2 nơi?\nHuế\nVinh\nHà Tĩnh")
+
+    assert "sửa câu hỏi, hay vẫn mở?" in await head.send("mở")
+
+    await head.send("menu")
+
+    assert "mỗi phương án một dòng" in await head.send("lấy ý kiến: họp ở Huế / Vinh")
+    assert stage.rows(Motion) == []
+
+    await head.send("Họp ở đâu?\n1. Huế\n2. Vinh\nTrân trọng!")
+    await head.send("mở")
+    await notified(stage)
+
+    assert "P1. Huế\nP2. Vinh" in voter.last
+    assert "Trân trọng" not in voter.last
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "/bieuquyet Góp 2 triệu, hạn 7h sáng nay",
+        "/bieuquyet Góp 2 triệu, hạn 5/11",
+        "lấy ý kiến góp 2 triệu, hạn 7h sáng nay",
+    ],
+)
+async def test_a_past_deadline_is_asked_for_again(stage, text):
+    head = await stage.head()
+    SessionDriver(stage)
+    await head.send(text)
+
+    assert "Biểu quyết đến khi nào?" in head.card
+
+    await head.send("17h thứ sáu")
+    await head.tap("công khai")
+    [motion] = stage.rows(Motion)
+
+    assert motion.title == "Góp 2 triệu"
+    assert f"{to_local_time(motion.closes_at):%d/%m %H:%M}" == "13/11 17:00"
