@@ -38,3 +38,14 @@ async def test_in_a_show_of_hands_the_count_asks_for_the_exceptions(stage):
 
     assert marks.pop(room.unit("Hải quan")) == ["no"]
     assert list(marks.values()) == [["yes"]] * 7
+
+
+@pytest.mark.parametrize(
+    ("by_hands", "against", "is_read_back"),
+    [(True, "4", True), (False, "4", False), (True, "x", False)],
+)
+async def test_only_a_show_of_hands_has_a_read_back(stage, by_hands, against, is_read_back):
+    head, _, _, motion = await open_named(stage, by_hands=by_hands)
+    await head.tap_data(f"hands.divided:{motion}:2:{against}")
+
+    assert ("Ghi như trên" in head.buttons) is is_read_back
