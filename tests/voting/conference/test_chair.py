@@ -262,8 +262,9 @@ async def test_a_vote_from_elsewhere_comes_first_and_holds_up_closing(stage, ele
     election.votes.open(election.votes.add(form=VotingForm.OPEN, title="Thông qua quy chế"))
     await election.show()
     assert election.text.startswith("Thông qua quy chế")
-    await election.tap("Cả chương trình", "Bế mạc", "Bế mạc ")
-    assert election.meeting.row.closed_at is None
+    await election.tap("Cả chương trình", "Bế mạc")
+    routes = [button["to"] for row in election.card.screen["rows"] for button in row]
+    assert not any(route.startswith("chair.close") for route in routes)
     await election.tap(BACK)
     await election.vote(*["yes"] * 8)
     assert election.text.startswith(
