@@ -10,7 +10,13 @@ from handlers.people.consent_summary import name_actor
 from handlers.scoring.score_table import correcting_view as view
 from handlers.scoring.score_table.ranking import get_numbered_item, leads_period, show_table
 from handlers.scoring.score_table.stage_changes import load_period_state, load_unit_scores
-from handlers.scoring.typed_points import ANSWER_FIELD, check_reason, load_ruling, read_own_part
+from handlers.scoring.typed_points import (
+    ANSWER_FIELD,
+    check_reason,
+    load_confirmed_ruling,
+    load_ruling,
+    read_own_part,
+)
 from handlers.scoring.typed_points_view import say_unchanged
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -114,8 +120,15 @@ def weigh_proposal(turn: Turn, objection: Objection) -> view.ChangeEffect | None
     return None
 
 
-def load_pressed_ruling(turn: Turn, exchange_id: int, *, is_as_proposed: bool) -> Ruling:
-    """Return the points and reason of a pressed button: an objection's own, or the typed ones."""
+def load_pressed_ruling(
+    turn: Turn, exchange_id: int, stamp: str, *, is_as_proposed: bool
+) -> Ruling:
+    """Return the points and reason of a pressed button: an objection's own, or the typed ones.
+
+    Raises StaleCard if the typed ones are no longer those of the button's `stamp`.
+    """
+    if stamp:
+        return load_confirmed_ruling(turn, stamp)
     objection = find_objection(turn.session, exchange_id, turn.today) if is_as_proposed else None
     return read_proposal(objection) if objection else load_ruling(turn)
 
@@ -193,11 +206,16 @@ def preview_ruling(turn: Turn, sheet_id: int, number: int, ruling: Ruling) -> Sc
 
 @on.act("objections.record")
 def record_change(
-    turn: Turn, sheet_id: int, number: int, exchange_id: int = 0, is_as_proposed: bool = False
+    turn: Turn,
+    sheet_id: int,
+    number: int,
+    exchange_id: int = 0,
+    is_as_proposed: bool = False,
+    stamp: str = "",
 ) -> Screen:
     """Make the change on screen, which needs nobody's approval."""
     opened, _, judged = load_editable_item(turn, sheet_id, number)
-    ruling = load_pressed_ruling(turn, exchange_id, is_as_proposed=is_as_proposed)
+    ruling = load_pressed_ruling(turn, exchange_id, stamp, is_as_proposed=is_as_proposed)
     session, code, t = turn.session, judged.item.code, turn.t
     if exchange_id:
         review.accept_objection(
@@ -214,13 +232,18 @@ def record_change(
 
 @on.act("agreeing.request")
 def send_correction_request(
-    turn: Turn, sheet_id: int, number: int, exchange_id: int = 0, is_as_proposed: bool = False
+    turn: Turn,
+    sheet_id: int,
+    number: int,
+    exchange_id: int = 0,
+    is_as_proposed: bool = False,
+    stamp: str = "",
 ) -> Screen:
     """Ask a second office to confirm the change on screen; with nobody to ask, make it."""
     opened, _, judged = load_editable_item(turn, sheet_id, number)
     if waiting := _show_waiting_request(turn, opened.period):
         return waiting
-    ruling = load_pressed_ruling(turn, exchange_id, is_as_proposed=is_as_proposed)
+    ruling = load_pressed_ruling(turn, exchange_id, stamp, is_as_proposed=is_as_proposed)
     change = (sheet_id, judged.item.code, ruling.value, ruling.reason)
     ask_correction(turn.session, turn.me, *change, turn.now, exchange_id or None)
     period, t = opened.period, turn.t

@@ -232,10 +232,18 @@ def name_approval(change: ChangeEffect, t: Translator) -> Entry | None:
 
 
 def list_change_buttons(
-    change: ChangeEffect, t: Translator, exchange_id: int = 0, *, is_as_proposed: bool = False
+    change: ChangeEffect,
+    t: Translator,
+    exchange_id: int = 0,
+    *,
+    is_as_proposed: bool = False,
+    stamp: str = "",
 ) -> list[Button]:
-    """List the ways to make a change, the usual one first; `exchange_id` is its objection."""
-    args = (*change.item_args, *((exchange_id, int(is_as_proposed)) if exchange_id else ()))
+    """List the ways to make a change, the usual one first; `exchange_id` is its objection.
+
+    `stamp` is that of the typed points and reason, so that a press confirms only these.
+    """
+    args = (*change.item_args, exchange_id, int(is_as_proposed), *([stamp] if stamp else []))
     is_requested = change.needs_approval and change.is_head
     if change.running_vote is MotionKind.SCORE_TABLE and not is_requested:
         return [button(t("Change it and vote again"), "scores.restart", *args)]
@@ -257,7 +265,7 @@ def list_change_buttons(
 
 def preview_request(change: ChangeEffect, ruling: Ruling, t: Translator) -> Screen:
     """Show what a change entails; further text changes its points or reason."""
-    first, *others = list_change_buttons(change, t)
+    first, *others = list_change_buttons(change, t, stamp=ruling.stamp)
     return preview_correction(
         _describe(change, t, name_approval(change, t)),
         first,

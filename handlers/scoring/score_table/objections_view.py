@@ -244,7 +244,9 @@ def confirm_answer(
     )
     others: list[Button] = []
     if change and change.is_head:
-        first, *others = list_change_buttons(change, t, objection.exchange_id)
+        first, *others = list_change_buttons(
+            change, t, objection.exchange_id, stamp=Ruling(typed, why).stamp
+        )
         if change.running_vote or (change.needs_approval and not change.is_alone):
             send = replace(first, style="primary")
     rows = tuple((way,) for way in (send, *others) if why)

@@ -31,11 +31,16 @@ from models.voting.rules.score_motion import ScoreMotion
 
 @on.act("scores.vote", word=Word.OPEN)
 def open_vote_on_change(
-    turn: Turn, sheet_id: int, number: int, exchange_id: int = 0, is_as_proposed: bool = False
+    turn: Turn,
+    sheet_id: int,
+    number: int,
+    exchange_id: int = 0,
+    is_as_proposed: bool = False,
+    stamp: str = "",
 ) -> Screen:
     """Open the vote on the change on screen, in the meeting's manner of voting."""
     opened, _, judged = load_editable_item(turn, sheet_id, number)
-    ruling = load_pressed_ruling(turn, exchange_id, is_as_proposed=is_as_proposed)
+    ruling = load_pressed_ruling(turn, exchange_id, stamp, is_as_proposed=is_as_proposed)
     item, t = judged.item, in_cluster_language(turn, opened.period.cluster_id).t
     effect = weigh_change(turn, opened, item.code, ruling, turn.me)
     unit = to_plain_text(effect.pair_rows()[0][0].name, 150)
@@ -61,14 +66,19 @@ def open_vote_on_change(
 
 @on.act("scores.restart")
 def change_points_and_restart_vote(
-    turn: Turn, sheet_id: int, number: int, exchange_id: int = 0, is_as_proposed: bool = False
+    turn: Turn,
+    sheet_id: int,
+    number: int,
+    exchange_id: int = 0,
+    is_as_proposed: bool = False,
+    stamp: str = "",
 ) -> Screen:
     """Make the change on screen, and hold the running vote on the table again."""
     opened, _, _ = load_editable_item(turn, sheet_id, number)
     meeting = find_scoring_meeting(turn.session, opened.period, turn.now)
     if meeting and (vote := find_open_score_vote(turn.session, meeting)):
         motion_for(turn.session, turn.me, vote.id, Right.RUN, lock=True)  # first, as a count does
-    table = record_change(turn, sheet_id, number, exchange_id, is_as_proposed)
+    table = record_change(turn, sheet_id, number, exchange_id, is_as_proposed, stamp)
     if meeting is None:
         return table
     asked = restart_table_vote(turn, load_meeting_step(turn, meeting.id, StepKind.TABLE))

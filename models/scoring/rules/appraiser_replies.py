@@ -107,6 +107,7 @@ BECAUSE = _compile(_BECAUSE)
 _WORD = _any_of(NUMBER_WORDS)
 _UNIT = r"(?:điểm|diem|đ|d|points?|pts?)(?!\w)"
 _AMOUNT = _compile(
+    r"(?!(?<=để )sau\b)"  # “later”, and not a “sáu” without its accent
     rf"(?<![\w/.-])(?<![0-9][,:])(?P<number>(?>-?[0-9]+(?:[.,][0-9]+)*"
     rf"(?: {_any_of('phẩy')} [0-9]+| {_any_of('rưỡi')})?"
     rf"|{_any_of('không')}(?= {_UNIT}| ph[ẩa]y)(?: {_WORD})*|{_WORD}(?: {_WORD})*))"

@@ -71,3 +71,8 @@ def test_points_are_not_taken_for_a_computed_items_result():
 @given(st.lists(st.sampled_from(["cho", "điểm", "1.250", "rưỡi", "phẩy", "không", "hai", ","])))
 def test_any_words_are_read(words):
     parse_points_and_reason(" ".join(words))
+
+
+@pytest.mark.parametrize(("text", "value"), [("thôi để sau", ""), ("thôi để sáu", "6")])
+def test_later_is_not_six(text, value):
+    assert parse_points_and_reason(text).value == value
