@@ -82,7 +82,11 @@ def set_level(
     lock_dossier(session, me, cluster_id, year)
     if level not in LEVELS:
         raise UnknownButton
-    session.get_one(Cluster, cluster_id).honour_level = level
+    cluster = session.get_one(Cluster, cluster_id)
+    if cluster.honour_level == level:
+        return
+
+    cluster.honour_level = level
     note_honours(session, me, (cluster_id, year), "honour-level", now, new=level)
 
 
