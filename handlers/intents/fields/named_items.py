@@ -19,7 +19,8 @@ from handlers.intents.parsing.splitting import read_message
 from handlers.intents.replies import ScreenOpening
 from handlers.intents.reply_view import add_reply
 from handlers.intents.request import CLEAR, LONGEST
-from handlers.route import get_route_name, unpack
+from handlers.intents.typed_confirmations import TypedPress
+from handlers.route import get_route_name, pack, unpack
 from handlers.scoring.sheets.answer_confirmation_view import OR, TO_EDIT
 from handlers.scoring.sheets.loading import get_item_code, load_sheet
 from handlers.scoring.sheets.next_step import WHOLE_SHEET, PartPage, find_page, list_part_items
@@ -69,13 +70,14 @@ _YES = re.compile(r"\bc[óo] (?!quan\b)", re.IGNORECASE)
 _ENDS_LIKE_QUESTION = re.compile(r"(?:\b(?:em|anh|chi|chau) a|[0-9] sao)$")
 """“em ạ” without its diacritic, and the stars of “3 sao”."""
 _DENIED_FIGURE = re.compile(r"\b(?:khong|ko) phai (?:la )?([0-9]+(?:,[0-9]+)?%?)")
+_PLAIN_POINTS = re.compile(r"(?:duoc |dat |cham )?[0-9]+(?:,[0-9]{1,2})?(?: diem)?")
 _LONGEST_LIST = 30
 _TAKES_BACK = "^không|^sai|nhầm"
 _OF_ANSWERS = frozenset({"item", "correct", "what_if", "score", "rule_item"})
 """The intents for which the classifier takes an item's answer."""
 
 
-def propose_named_items(turn: Turn, place: TypingPlace) -> Reply | None:
+def propose_named_items(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
     """Serve a statement about items of the own sheet; None if it is for the field, or a request."""
     amendment = split_off_rejection(turn.text) if place.route.startswith(_PROPOSALS) else ""
     message = amendment or turn.text
@@ -322,7 +324,7 @@ def _propose(
     clauses: list[Clause],
     *,
     has_rest: bool,
-) -> Reply:
+) -> Reply | TypedPress:
     """Propose all answers, or open the only item that has none. Raises WordsLeftOver."""
     figures, rest, unread = dict(pending.figures), pending.rest, list[Clause]()
     # A second question asks for a target or a count, which must not pass for the result.
@@ -349,9 +351,24 @@ def _propose(
     if has_rest and figures:
         rest = _find_rest(turn, place, sheet, [*figures])
     if len(figures) == 1 and rest is None:
-        link = button("", PROPOSING, sheet.status.sheet_id, *figures.popitem())
-        return ScreenOpening(link, is_explicit=True)
+        sheet_id = sheet.status.sheet_id
+        number, answer = figures.popitem()
+        if turn.by_zalo and len(clauses) == 1 and _is_plain_score(place, sheet, clauses[0]):
+            version = sheet.items[get_item_code(sheet, number)].version
+            listed = place.exchange.beside
+            return TypedPress(pack("sheet.set", sheet_id, number, answer, version, 0, 0, listed))
+        return ScreenOpening(button("", PROPOSING, sheet_id, number, answer), is_explicit=True)
     return propose_answers(sheet, ProposedAnswers(figures, rest), turn.t) or place.redraw()
+
+
+def _is_plain_score(place: TypingPlace, sheet: SheetView, clause: Clause) -> bool:
+    """Say whether a clause says no more than `7=5` would, of a blank item in the list on screen."""
+    item = clause.item
+    if item is None or not item.is_given or sheet.items[item.code].answer or clause.lead:
+        return False
+    is_listed = _find_shown_page(place, sheet, 0) == find_page(sheet, item.code)
+    is_named = bool(clause.code) or fold_text(clause.name) == fold_text(item.name_vi)
+    return is_listed and is_named and bool(_PLAIN_POINTS.fullmatch(fold_text(clause.words)))
 
 
 def _name_other_units(turn: Turn) -> str:

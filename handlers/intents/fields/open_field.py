@@ -8,6 +8,7 @@ from dataclasses import replace
 
 from handlers.field_kinds import ForOthers, OwnDraft, OwnValue
 from handlers.intents.answering.small_talk import Remark
+from handlers.intents.commands.command import Verb
 from handlers.intents.conversation_keys import GUESSED, PROPOSAL, SET_ASIDE
 from handlers.intents.current_screen import Reply, TypingPlace, handle_control_word, reply_aside
 from handlers.intents.facts import Facts
@@ -181,7 +182,8 @@ def _is_for_bot(
         return guards_text or (is_request and bool(read_draft(turn, place.asks)))
     is_stored = isinstance(kind, OwnDraft) and writes
     is_small_talk = is_clear and request.remark not in (None, Remark.CHAT)
-    return is_asked or is_request or (is_stored and (is_order or is_small_talk))
+    is_announcement = request.command is not None and request.command.verb is Verb.ANNOUNCE
+    return is_asked or is_request or (is_stored and (is_order or is_small_talk or is_announcement))
 
 
 def _is_about_grades(request: Request) -> bool:
