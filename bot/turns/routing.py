@@ -145,13 +145,22 @@ def _handle_tap(turn: Turn, event: Event, card: Card) -> HandlerResult:
         raise PrivateOnly
     living = is_current_message(card, event.message_id)
     if name in ACTS:
-        if not living and event.private:
+        if not living and event.private and not _is_still_offered(event, card):
             raise StaleCard
         return HandlerResult(ACTS[name](replace(turn, args=args)), below=False)
     shows = ROUTES.get(name) or IDEMPOTENT_ACTS.get(name)
     if shows is None:
         raise UnknownButton
     return HandlerResult(shows(replace(turn, args=args)), below=not living)
+
+
+def _is_still_offered(event: Event, card: Card) -> bool:
+    """Say whether an old message's button accepts the invitation that the card still shows.
+
+    Refusing it would lose the invitation, since no route draws that question again.
+    """
+    is_shown = any(button.to == event.text for button in restore_buttons(card.screen))
+    return is_shown and get_route_name(event.text) == "join.accept"
 
 
 def _handle_command(turn: Turn, event: Event) -> HandlerResult:
