@@ -7,6 +7,7 @@ from markupsafe import Markup
 from bot.sending.screen_json import restore_buttons
 from bot.turns.routing import render_card_route
 from bot.zalo.keywords import choose_verb
+from bot.zalo.meeting_questions import is_at_chair_screen
 from bot.zalo.option_keys import MOST_LETTERS
 from bot.zalo.stored_prompt import Prompt
 from handlers.formatting import bold
@@ -38,9 +39,13 @@ def read_act_back(turn: Turn, card: Card, route: str, label: str) -> Screen:
 def ask_again(turn: Turn, card: Card) -> Screen:
     """Return a card's whole question as things stand now, with the act that it has read back."""
     screen = render_card_route(turn, card)
-    act = Prompt.from_stored(card.screen).find_act()
+    prompt = Prompt.from_stored(card.screen)
+    act = prompt.find_act()
     main = [get_route_name(button.to) for button in screen.buttons if button.style == "primary"]
-    is_confirmation = act and card.screen.get("dialog") and get_route_name(act) not in main
+    # A notification or a confirmation has only the route of the screen that it is about.
+    is_notification = prompt.is_unasked and not is_at_chair_screen(card)
+    has_other_route = is_notification or card.screen.get("dialog")
+    is_confirmation = act and has_other_route and get_route_name(act) not in main
     if is_confirmation or _is_own_dialog(card):
         screen = restore_screen(card)
     return replace(screen, is_redrawn=False, below=True)

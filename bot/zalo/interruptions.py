@@ -38,7 +38,12 @@ def list_interruptions_with(card: Card, now: datetime) -> list[Interruption]:
     if is_unseen or not prompt.version or any(map(is_code, prompt.options)):
         return list(prompt.interruptions)  # a code works at any time
 
-    keys = Prompt(options=prompt.options, number=prompt.number, version=prompt.version)
+    keys = Prompt(
+        options=prompt.options,
+        number=prompt.number,
+        version=prompt.version,
+        is_unasked=prompt.is_unasked,
+    )
     question = Interruption(
         route=card.route,
         topic=card.topic,

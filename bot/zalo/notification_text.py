@@ -139,7 +139,8 @@ def prepare_message(turn: Turn, card: Card, news: Sequence[News], *, can_reply: 
     called = [item.question for item in reversed(news) if item.question]
     secret = point_to_secret_ballots(turn, called)
     questions = _render_questions(turn, card, before, called) if can_reply else {}
-    if not called and any(map(_is_other_matter, news)):
+    is_only_absent = all(question.startswith("rollcall.") for question in questions)
+    if not called and (is_only_absent or any(map(_is_other_matter, news))):
         # The open questions keep their codes, and are not put again below something else.
         before = replace(before, waiting=[*questions])
         questions = {}

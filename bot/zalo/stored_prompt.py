@@ -16,6 +16,7 @@ from bot.zalo.keywords import (
 from bot.zalo.question_codes import Question
 from bot.zalo.receipts import Receipt
 from handlers.reply_words import Word
+from handlers.route import get_route_name
 from handlers.screen import Button
 from models.shared.stored_screen import StoredScreen
 from models.shared.text import fold_text, strip_courtesies
@@ -127,8 +128,8 @@ class Prompt:
     def choose_order(self, word: Word, act: Button) -> Order:
         """Return the order for the next message's act: one that can mean no other act.
 
-        It is counted up (CHỐT 2) if it has just been sent, or if the bot interrupts a read-back
-        that asks for the same.
+        It is counted up (CHỐT 2) if it has just been sent, or if an interrupted read-back
+        asks for the same.
         """
         taken = set[Order | None]()
         number = act.number
@@ -138,13 +139,26 @@ class Prompt:
                 number = done.number
         if self.order and self.order.word is word and self.options[word][0] == act.to:
             number = self.number
-        elif self.is_unasked and not act.number:
-            earlier = (question.prompt for question in self.interruptions)
-            taken.update(prompt.order for prompt in earlier if prompt.find_act() != act.to)
+        elif not act.number:
+            taken.update(self._list_rival_orders(act.to))
 
         while Order(word, number) in taken:
             number = max(number, 1) + 1
         return Order(word, number)
+
+    def _list_rival_orders(self, route: str) -> list[Order | None]:
+        """Return the orders of interrupted read-backs that could be mistaken for an act's own."""
+        others = [x.prompt for x in self.interruptions if x.prompt.find_act() != route]
+        if self.is_unasked:
+            return [other.order for other in others]
+
+        # She has asked for this act herself, so only CHỐT, which names none, leaves doubt.
+        return [
+            other.order
+            for other in others
+            if Word.CONFIRM in other.options
+            and get_route_name(other.find_act()) != get_route_name(route)
+        ]
 
     def find_key(self, text: str) -> str:
         """Return any letter that a text is, or else the option that it names."""

@@ -59,7 +59,11 @@ def compose_prompt(screen: Screen, before: Prompt, page: str, t: Translator, uns
         body, groups = _write_text(screen, layout, lines), [coded, listed, menu.lettered]
     elif own := [button for button in screen.buttons if button.role == "notice"]:
         alone = Screen(screen.notice, (tuple(own),), route=screen.route, notice=screen.notice)
-        return compose_prompt(alone, before, page, t, unsent)
+        reply = compose_prompt(alone, before, page, t, unsent)
+        if menu.verb is None or reply.order:
+            return reply
+        with_verb = {**reply.options, menu.verb: options[menu.verb]}
+        return replace(reply, options=with_verb, number=number, is_covered=True)
     else:
         # Only the reply to a mere “ok” goes on about the read-back; any other covers it.
         is_covered = bool(menu.verb) and screen.notice != view.say_nothing_done(t)

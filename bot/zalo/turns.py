@@ -368,7 +368,8 @@ def _note_message(turn: Turn, event: Event, card: Card, reply: Screen) -> Prompt
     key = prompt.find_key(event.text)
     is_resumed = view.ask_to_read_again(turn.t) in reply.notice
     is_choice = key in prompt.options and not is_resumed
-    is_replaced_draft = card.route.startswith(_DRAFTS)
+    stays_in_field = card.asks and reply.asks == card.asks
+    is_replaced_draft = card.route.startswith(_DRAFTS) and not stays_in_field
     if has_just_acted or is_choice or is_resumed or fold_text(event.text) in WORDS:
         interruptions = []
     elif is_replaced_draft or _is_unchanged(card, reply):

@@ -74,6 +74,7 @@ def _find_receipt(text: str, prompt: Prompt) -> Receipt | None:
     if (last := prompt.last_receipt) and last.is_repeated_by(text):
         return last
     said = parse_order(text)
-    if said is None or not said.number or said == prompt.order:
+    asked = [prompt.order, *(question.prompt.order for question in prompt.interruptions)]
+    if said is None or not said.number or said in asked:
         return None
     return next((receipt for receipt in prompt.receipts if receipt.order == said), None)

@@ -58,7 +58,7 @@ async def send_in_zalo(page, text, answer):
         shown = await page.locator("#zalo .bubble").count()
         await send(page.locator("#zalo"), text)
         await expect(page.locator("#zalo .bubble").nth(shown + 1)).to_be_attached()
-        if "came for an earlier question" not in await last.inner_text():
+        if not re.search("for an earlier question|look at this again", await last.inner_text()):
             break
         await page.wait_for_timeout(3000)
     await expect(last).to_contain_text(answer)
@@ -88,10 +88,10 @@ async def test_an_english_reader_does_what_each_sentence_says_and_gets_the_minut
         await expect(zalo.frame_locator("iframe").locator("#card")).to_contain_text("Part I")
         await zalo.get_by_role("button", name="Back to the chat").click()
 
-        begin, confirm, submit = await read_bold_words(page, "hand-in")
+        begin, first_part, second_part, submit = await read_bold_words(page, "hand-in")
         await send_in_zalo(page, begin, "Annual plan completed")
-        await send_in_zalo(page, confirm, "Campaign launched")
-        await send_in_zalo(page, confirm, "SUBMIT to submit")
+        await send_in_zalo(page, first_part, "Campaign launched")
+        await send_in_zalo(page, second_part, "SUBMIT to submit")
         await send_in_zalo(page, submit, "Submitted on time")
         await expect(head.locator("#card")).to_contain_text("5/6 units have submitted")
 
@@ -175,7 +175,7 @@ async def test_a_visitor_who_strays_is_led_back_and_her_own_choices_count(url):
 
         await reach_step(page, "hand-in")
         await expect(zalo).to_contain_text("Reminder")
-        await send_in_zalo(page, "Tea or coffee?", "Not counted yet")
+        await send_in_zalo(page, "MENU", "Meet again in March?")
         await expect(page.locator("#jobs p")).to_contain_text("other than the score sheet")
         await lead.click()
         await expect(zalo.locator(".bubble").last).to_contain_text("Annual plan completed")
@@ -208,7 +208,7 @@ async def test_steps_count_in_any_order_and_a_secret_ballot_is_cast_too():
         await helper.play(TourStep.HAND_IN)
         assert (await helper.read_progress()).done == {TourStep.HAND_IN}
         typed = [message.text for message in installation.zalo.arrived() if message.mine]
-        assert typed.count("ALL MET") == 2
+        assert [text for text in typed if "ALL MET" in text] == ["ALL MET", "ALL MET 2"]
 
         await helper.head.open(f"quick.new:{installation.cluster.head.seat.cluster.id}")
         await helper.head.type("Where do we meet?\nHue\nVinh")

@@ -19,6 +19,13 @@ def find_key(message, label):
     return (verb and verb[1]) or (line and line[1])
 
 
+def find_label(message, key):
+    """Return what a message says that a verb, letter, number or code does; else None."""
+    key = re.escape(key)
+    match = re.search(rf"(?:^{key}\.|Nhắn {key} để) (.+)", message, re.MULTILINE)
+    return match and match[1]
+
+
 def find_more(message):
     match = re.search(r"^([A-Z])\. Thêm$", message, re.MULTILINE)
     return match[1] if match else "THÊM" if "THÊM" in message else None

@@ -112,7 +112,7 @@ def test_a_reply_stands_alone_and_its_own_option_replaces_the_earlier_ones():
     assert plain.is_covered
     assert (plain.find_act(), plain.options["A"][0]) == (OPEN.to, LINKS[0].to)
     assert offering.text.startswith("Hạn 20/11.\n\nA. Soạn thông báo\n")
-    assert (offering.find_act(), offering.options["A"][0]) == ("", offer.to)
+    assert (offering.is_covered, offering.options["A"][0]) == (True, offer.to)
 
 
 def test_a_plain_no_is_the_refusal_of_a_proposal():

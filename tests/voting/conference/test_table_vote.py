@@ -1,6 +1,5 @@
 """What happens around the vote on the score table wastes no vote, and leaves nobody behind."""
 
-from datetime import timedelta
 
 import pytest
 
@@ -179,20 +178,16 @@ async def test_the_chair_casts_all_honours_and_her_receipt_leads_back(stage):
     assert "1/8" in hall.text
 
 
-@pytest.mark.parametrize(("seconds", "is_closed"), [(5, False), (15, True)])
-async def test_a_verb_sent_twice_in_zalo_does_not_close_the_meeting(stage, seconds, is_closed):
+async def test_only_its_own_verb_closes_the_meeting_in_zalo(stage):
     (chair,) = await join_without_page(stage, "Cục Thuế")
     room = Sitting(stage)
     skipped = {"skipped_steps": ["table", "honours", "election", "agreement"]}
     stage.do(lambda session: session.get_one(Meeting, room.meeting.id).sqlmodel_update(skipped))
     await notified(stage)
-    stage.mind_reading()
-    assert "CHỐT để bế mạc" in await chair.send("điều hành hội nghị")
+    assert "BẾ MẠC để bế mạc" in await chair.send("điều hành hội nghị")
 
-    stage.clock.advance(timedelta(seconds=seconds))
     await chair.send("CHỐT")
-    assert bool(stage.rows(Meeting)[0].closed_at) == is_closed
-    if not is_closed:
-        stage.clock.advance(timedelta(seconds=5))
-        await chair.send("CHỐT")
+    assert stage.rows(Meeting)[0].closed_at is None
+
+    await chair.send("BẾ MẠC")
     assert stage.rows(Meeting)[0].closed_at is not None

@@ -7,8 +7,8 @@ const VIETNAMESE = {
   jobs: ["Nhắc đơn vị chưa nộp", "Nộp bảng tự chấm điểm", "Biểu quyết", "Nhận biên bản"],
   steps: {
     remind: "Còn hai đơn vị chưa nộp: trên trang của cụm trưởng, bấm *Nhắc 2 đơn vị*.",
-    "hand-in": "Trong Zalo, nhắn *CHẤM* để mở bảng, *ĐẠT HẾT* cho từng phần, rồi *NỘP*.",
-    "on-sheet": "Trong Zalo, nhắn *ĐẠT HẾT* cho từng phần, rồi *NỘP*, và xem bảng của cụm trưởng.",
+    "hand-in": "Trong Zalo, nhắn *CHẤM* để mở bảng, *ĐẠT HẾT* và *ĐẠT HẾT 2* cho hai phần, rồi *NỘP*.",
+    "on-sheet": "Trong Zalo, nhắn *ĐẠT HẾT* và *ĐẠT HẾT 2* cho hai phần, rồi *NỘP*, và xem bảng của cụm trưởng.",
     strayed: "Zalo đang ở việc khác, chưa phải bảng tự chấm điểm.",
     call: "Trên trang của cụm trưởng, nhắn *biểu quyết nhanh*, gõ một câu hỏi, bấm mũi tên để gửi, rồi bấm *Mở biểu quyết công khai*.",
     vote: "Nhắn *P1* trong Zalo, bấm một lựa chọn ở hai nơi còn lại, rồi xem màn chiếu chuyển xanh.",
@@ -44,8 +44,8 @@ const ENGLISH = {
   jobs: ["Send a reminder", "Hand in a score sheet", "Call a vote", "Get the minutes"],
   steps: {
     remind: "Two score sheets are missing: on the head's page, press *Remind 2 units*.",
-    "hand-in": "In Zalo, Vietnam's main chat app, send *SCORE* to open the sheet, *ALL MET* for each part, then *SUBMIT*.",
-    "on-sheet": "In Zalo, send *ALL MET* for each part, then *SUBMIT*, and watch the head's board.",
+    "hand-in": "In Zalo, Vietnam's main chat app, send *SCORE* to open the sheet, *ALL MET* and *ALL MET 2* for its parts, then *SUBMIT*.",
+    "on-sheet": "In Zalo, send *ALL MET* and *ALL MET 2* for the parts, then *SUBMIT*, and watch the head's board.",
     strayed: "The Zalo chat is on something other than the score sheet.",
     call: "On the head's page, send *quick vote*, type any question, press the arrow, then *Open a named vote*.",
     vote: "Send *P1* in Zalo, tap a choice on the other two screens, and watch the hall screen turn green.",
