@@ -35,7 +35,7 @@ FETCHED = || { echo "The libraries could not be fetched: check the network, then
 
 PYTEST = $(BIN)/python -m pytest -n auto --dist loadfile --no-loadscope-reorder \
   $(SUBJECT:%=--subject=%) $(WITHOUT:%=--without=%) $(SEEDS:%=--seeds=%) \
-  $(STEPS:%=--steps=%) $(DURATIONS:%=--durations=%) $(if $(GUARDS),-p tests.guards)
+  $(STEPS:%=--steps=%) $(SLIPS:%=--slips=%) $(DURATIONS:%=--durations=%) $(if $(GUARDS),-p tests.guards)
 FEATURES := practices movements announcements consultation pledges reports meetings honours elections dossier autopilot
 CONVERSATIONS := $(addprefix tests/,home people criteria scoring year voting reminders record $(FEATURES))
 
@@ -79,10 +79,11 @@ test-windows: $(VENV)/bin/python ## from set-up to a restored backup, under Wine
 pages: $(VENV)/.dev ## the conversation tests once more, with everybody on the page
 	$(PYTEST) --page everybody -k 'not postgresql' --ignore-glob='*/rules/*' $(CONVERSATIONS)
 
-release-check: ## lint, test-all, all newcomer seeds, a long exploration, pages, test-install, test-windows
+release-check: ## lint, test-all, all newcomer seeds and slips, a long exploration, pages, test-install, test-windows
 	$(MAKE) lint test-all
 	$(MAKE) test-all SUBJECT=newcomer SEEDS=all
 	$(MAKE) test-all SUBJECT=one_person STEPS=5000
+	$(MAKE) test-all SUBJECT=journeys SLIPS=1
 	$(MAKE) pages
 	$(MAKE) test-install
 	$(MAKE) test-windows

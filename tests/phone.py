@@ -1,6 +1,7 @@
 """Somebody with Telegram: types, presses by label, reads."""
 
 import re
+from copy import deepcopy
 
 from bot.playground.bot_api.params import Upload
 from bot.playground.telegram.user_actions import press_button, send_file, send_user_text
@@ -84,12 +85,20 @@ class Phone:
     async def tap_data(self, data, message_id=None):
         """Press with a payload of one's own making, as a forged client would."""
         post = self.at(message_id or self.card_id)
+        await self.send_press({"message": post.data, "data": data})
+
+    def prepare_press(self, label):
+        """Return what the phone would send for a button, even if its message changes meanwhile."""
+        message_id, button = self._button(label)
+        return {"message": deepcopy(self.at(message_id).data), "data": button["callback_data"]}
+
+    async def send_press(self, query):
+        """Send a press, given as its message and its payload."""
         body = {
             "id": self.stage.world.open_query(self.person, self.chat),
             "from": self.person.user(),
-            "message": post.data,
             "chat_instance": "1",
-            "data": data,
+            **query,
         }
         self.stage.world.updates.push("callback_query", body, ("user", self.user_id))
         await self.stage.settle()

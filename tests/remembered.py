@@ -96,6 +96,21 @@ def remembered_conversation(step):
     return play
 
 
+def take_snapshot(stage):
+    """Return a function that puts a stage back as it is now, as often as it is called."""
+    parts = _list_parts(stage)
+    database = _copy_database(stage)
+    files = _read_files(stage)
+    objects = _dump((_read_memory(parts), None), parts)
+
+    def restore():
+        _restore_database(stage, *database)
+        _restore_files(stage, files)
+        _restore_memory(_list_parts(stage), objects)
+
+    return restore
+
+
 def _may_skip_conversation(stage):
     """Say whether everybody is in Telegram, and nothing watches the bot or runs beside it."""
     return (

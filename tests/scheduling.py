@@ -9,6 +9,7 @@ LONGEST_FIRST = (
     "test_two_years.py",
     "test_late_starter.py",
     "test_explorer.py",
+    "test_slips.py",
     "test_outages.py",
     "test_kills.py",
     "test_demo.py",
@@ -19,7 +20,7 @@ LONGEST_FIRST = (
     "test_year_simulated.py",
 )
 """Begun last, one of these files would leave the other cores idle. `.ci/run` prints durations."""
-SPREAD = ("test_two_years.py", "test_explorer.py")
+SPREAD = ("test_two_years.py", "test_explorer.py", "test_slips.py")
 """Files whose tests are long and share nothing, so that each may go to another worker."""
 MOST_WORKERS = 8
 """Each worker imports the program and collects all tests, which takes some 400 MB."""

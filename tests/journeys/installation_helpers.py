@@ -2,6 +2,7 @@
 
 import asyncio
 from contextlib import AsyncExitStack, asynccontextmanager
+from copy import copy
 from datetime import timedelta
 from functools import partial
 
@@ -18,6 +19,7 @@ from bot.zalo.incoming import Doorway
 from bot.zalo.service import receive_zalo_messages
 from bot.zalo.zalo_bot import ZaloBot
 from tests.inprocess import InProcess
+from tests.remembered import take_snapshot
 from tests.stage import Stage
 from tests.zalo.platforms import TOKEN
 from tests.zalo.zalo_bot_helpers import sees
@@ -46,6 +48,8 @@ class Installation:
 
     async def load_settings(self):
         """Start anew, as the program does whenever its settings change."""
+        await self.polling.aclose()
+        await sees(lambda: not self.zalo.open_polls)
         stage, config = self.stage, Config(_env_file=None).placed(self.folder).with_stored()
         stage.address, stage.talks_in_zalo = config.link_url, True
         stage.notifiers = create_notifiers(config, stage.database, stage.clock)
@@ -70,6 +74,21 @@ class Installation:
                 receive_zalo_messages(stage.notifiers, self.door)
             )
             await sees(lambda: self.zalo.open_polls)
+
+    def take_snapshot(self):
+        """Return a function that puts the program and the platforms back as they are now."""
+        self.stage.world.calls.rows.clear()  # their log would be most of each copy
+        restore_stage = take_snapshot(self.stage)
+        platform = {
+            name: copy(getattr(self.zalo, name)) for name in ("arrivals", "_times", "_spent")
+        }
+
+        def restore():
+            restore_stage()
+            for name, value in platform.items():
+                setattr(self.zalo, name, copy(value))
+
+        return restore
 
     async def write_in_zalo(self, address, text):
         """Send a text, and wait for what comes of it unless Zalo loses it."""

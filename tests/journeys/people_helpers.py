@@ -11,11 +11,72 @@ PATIENCE = 5
 """How often somebody sends a message that gets no reply."""
 
 
-class ZaloUser:
-    """Sends what a message names for a label, and writes again if no reply comes."""
+class Text:
+    """A text that somebody is about to send."""
+
+    def __init__(self, person, text):
+        self.person = person
+        self.text = text
+        question = person.texts[-1] if person.texts else ""
+        self.label = reading_helpers.find_label(question, text)
+        self.is_verb = text == reading_helpers.find_verb(question)
+
+    def __str__(self):
+        return f"{self.person.name} sends {self.text!r} ({self.label})"
+
+    async def deliver(self):
+        await self.person.deliver_text(self.text)
+
+    def find_again(self):
+        """Return what gives the same answer to the newest message; None if that asks otherwise."""
+        if not self.label:
+            return self
+        key = reading_helpers.find_key(self.person.screen, self.label)
+        return key and Text(self.person, key)
+
+
+class Press:
+    """A press in Telegram, from a phone that still shows the message as it is now."""
+
+    is_verb = False
+
+    def __init__(self, person, label):
+        self.person = person
+        self.label = label
+        self.query = person.phone.prepare_press(label)
+
+    def __str__(self):
+        return f"{self.person.name} presses {self.label!r}"
+
+    async def deliver(self):
+        await self.person.phone.send_press(self.query)
+
+    def find_again(self):
+        """Return the press of that button on the newest message; None if it is not there."""
+        return Press(self.person, self.label) if self.person.is_offered(self.label) else None
+
+
+class ChatUser:
+    """Takes time to read before each message. A test may step in there, by `before_message`."""
+
+    before_message = None
 
     def __init__(self, installation, name):
-        self.installation, self.name = installation, name
+        self.installation = installation
+        self.name = name
+
+    def write(self, text):
+        return Text(self, text)
+
+    async def post(self, message):
+        if self.before_message:
+            await self.before_message(message)
+        self.installation.stage.clock.advance(READING)
+        await message.deliver()
+
+
+class ZaloUser(ChatUser):
+    """Sends what a message names for a label, and writes again if no reply comes."""
 
     @property
     def texts(self):
@@ -25,11 +86,13 @@ class ZaloUser:
     def screen(self):
         return self.texts[-1]
 
+    async def deliver_text(self, text):
+        await self.installation.write_in_zalo(self.name, text)
+
     async def send_once(self, text):
         """Send a text, and say whether a reply has come."""
         before = len(self.texts)
-        self.installation.stage.clock.advance(READING)
-        await self.installation.write_in_zalo(self.name, text)
+        await self.post(self.write(text))
         return len(self.texts) > before
 
     async def send(self, text):
@@ -55,12 +118,12 @@ class ZaloUser:
         await self.send("menu")
 
 
-class TelegramUser:
+class TelegramUser(ChatUser):
     """Presses the newest button that has a label."""
 
     def __init__(self, installation, name):
-        self.stage, self.name = installation.stage, name
-        self.phone = self.stage.stranger(name)
+        super().__init__(installation, name)
+        self.phone = installation.stage.stranger(name)
 
     @property
     def texts(self):
@@ -71,7 +134,9 @@ class TelegramUser:
         return self.phone.text
 
     async def send(self, text):
-        self.stage.clock.advance(READING)
+        await self.post(self.write(text))
+
+    async def deliver_text(self, text):
         await self.phone.send(text)
 
     def is_offered(self, label):
@@ -82,8 +147,7 @@ class TelegramUser:
 
     async def choose(self, *labels):
         for label in labels:
-            self.stage.clock.advance(READING)
-            await self.phone.tap(label)
+            await self.post(Press(self, label))
 
     async def confirm_part(self):
         await self.choose(next(x for x in self.phone.buttons if "sheet.rest" in self.phone.data(x)))

@@ -11,6 +11,7 @@ from models.people.tables import AddressKind, Device
 from tests.journeys.installation_helpers import install
 from tests.journeys.people_helpers import OfficePC, TelegramUser, ZaloUser
 from tests.journeys.year_helpers import (
+    chair,
     join,
     let_days_pass,
     open_review_and_call_conference,
@@ -70,14 +71,6 @@ async def appraise(stage, head, deputy, last):
     await last.choose("Xem kết quả thẩm định")
     assert "50 → 45 · thiếu minh chứng" in last.screen
     await last.choose("Không giải trình")
-
-
-async def chair(stage, head, *labels):
-    """Take the conference's next steps, going back to its screen if news has covered it."""
-    for label in labels:
-        if not head.is_offered(label):
-            await take_task(stage, head, "Điều hành")
-        await head.choose(label)
 
 
 async def work_until_first_vote(stage, people):

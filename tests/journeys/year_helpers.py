@@ -57,6 +57,14 @@ async def take_task(stage, person, *labels):
     await person.choose(*labels)
 
 
+async def chair(stage, head, *labels):
+    """Take the conference's next steps, going back to its screen if news has covered it."""
+    for label in labels:
+        if not head.is_offered(label):
+            await take_task(stage, head, "Điều hành")
+        await head.choose(label)
+
+
 async def open_review_and_call_conference(stage, head, members):
     await take_task(stage, head, "Mở đợt", "Mở đợt")
     await take_task(stage, head, "Mời họp", "Theo lịch năm")

@@ -1,0 +1,28 @@
+"""The approved year, with one slip at a time at each message: a double, news, a remark, a restart.
+
+The facts must then be those of the clean run, or else unchanged with the question put again.
+CI tries a seeded sample; `make test-all SUBJECT=journeys SLIPS=1` tries every slip.
+"""
+
+import pytest
+
+from tests.journeys.installation_helpers import install
+from tests.journeys.people_helpers import TelegramUser, ZaloUser
+from tests.journeys.school_year_helpers import UNITS, invite_schools, work_through_year
+from tests.journeys.slip_helpers import SlipTrials
+
+SEED = 1
+
+
+@pytest.mark.parametrize("user", [ZaloUser, TelegramUser], ids=["zalo", "telegram"])
+async def test_a_slip_changes_no_fact(user, empty_url, tmp_path, monkeypatch, pytestconfig):
+    async with install(empty_url, tmp_path, monkeypatch) as installation:
+        people, invitations = await invite_schools(installation, user)
+        trials = SlipTrials(installation, people, UNITS, pytestconfig.getoption("slips"), SEED)
+        for person in people:
+            person.before_message = trials.try_slips
+        await work_through_year(installation.stage, people, invitations)
+    print(f"tried {dict(trials.tried)}; {trials.moved_on} stayed at her own request's screen")
+
+    assert trials.faults == []
+    assert {*+trials.tried} == {*trials.slips, "news that arrived"}
