@@ -179,17 +179,14 @@ def _is_other_matter(item: News) -> bool:
 def _ask_question(
     turn: Turn, card: Card, before: Prompt, question: Screen, news: Sequence[News], secret: Markup
 ) -> Outgoing:
-    """Put a question of the meeting, after a separate message with the news of other matters."""
-    others = [item for item in news if _is_other_matter(item)]
-    lead = join_paragraphs(_join_news(turn, [x for x in news if x not in others]), secret)
-    message = _take_card(turn, card, before, question.with_notice(lead) if lead else question)
-    if not others:
+    """Put a question of the meeting, after a separate message with the news."""
+    message = _take_card(turn, card, before, question.with_notice(secret) if secret else question)
+    if not news:
         return message
 
-    cover_question(card)  # a “nhất trí” may be meant for the news
-    text = join_lines(
-        _join_news(turn, others), _list_receipts(others) and view.postpone_news(turn.t)
-    )
+    if any(map(_is_other_matter, news)):
+        cover_question(card)  # a “nhất trí” may be meant for the news
+    text = join_lines(_join_news(turn, news), _list_receipts(news) and view.postpone_news(turn.t))
     return replace(message, preceded_by=_write_aside(turn, text))
 
 

@@ -61,7 +61,8 @@ async def test_a_result_names_its_outcome_and_leaves_the_open_question_standing(
     sitting.close_early(first)
     await notified(stage)
 
-    assert re.search(f"Thông qua: 8/8 đồng ý.*{PLAN}", voter.last, re.DOTALL)
+    assert "Thông qua: 8/8 đồng ý" in voter.received[-2]
+    assert PLAN in voter.last
     assert REPORT in voter.last
 
     await voter.deliver(early)

@@ -1,6 +1,5 @@
 """What happens around the vote on the score table wastes no vote, and leaves nobody behind."""
 
-
 import pytest
 
 from handlers.i18n import translator
