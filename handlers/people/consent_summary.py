@@ -1,7 +1,7 @@
 """Describe a request for consent: what would change, and who can agree to it."""
 
 from collections.abc import Mapping
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 
 from markupsafe import Markup
@@ -13,7 +13,12 @@ from handlers.people.consent_votes import describe_vote_request
 from handlers.people.units_view import describe_unit_change
 from handlers.screen import join_lines
 from models.admin.actions.clusters import ADMINISTRATOR
-from models.people.queries.consent import compute_answer_deadline, find_approvers
+from models.people.queries.consent import (
+    compute_answer_deadline,
+    find_approvers,
+    list_backers,
+    list_backing_units,
+)
 from models.people.queries.members import list_representatives, unit_names
 from models.people.queries.seats import name_person
 from models.people.rules.consent import ConsentKind, ConsentState
@@ -39,6 +44,7 @@ def describe_change(session: Session, request: ConsentRequest, t: Translator) ->
         for speaker in list_representatives(session, request.cluster_id, day)
         if speaker.person_id == request.person_id and speaker.unit_id
     }.difference(request.units)
+    backing = [_name_unit(session, unit_id, day) for unit_id in list_backing_units(request)]
     asker = {
         "who": name_actor(name_person(session, request.asked_by), t),
         "when": t.moment(request.at),
@@ -59,6 +65,7 @@ def describe_change(session: Session, request: ConsentRequest, t: Translator) ->
         t("The code was made by %(who)s and used at %(when)s.", **asker)
         if request.kind is ConsentKind.TAKE
         else t("Asked for by %(who)s at %(when)s.", **asker),
+        backing and t("%(units)s has confirmed it.", units=t.joined(backing)),
         request.endorsed_by
         and request.state is ConsentState.WAITING
         and t(
@@ -170,12 +177,23 @@ def name_approvers(session: Session, request: ConsentRequest, today: date, t: Tr
     ]
     return join_lines(
         people and t("These people can confirm it: %(names)s.", names="; ".join(names)),
-        request.kind.is_about_vote
-        and today <= local_date(deadline := compute_answer_deadline(request))
-        and t("After %(day)s, any other unit can confirm it.", day=t.date(local_date(deadline))),
+        _describe_other_units_say(session, request, today, t),
         t(
             "If nobody of the unit or of the deputy's unit can, ask whoever runs the server to "
             "confirm request No. %(number)s.",
             number=str(request.id),
         ),
     )
+
+
+def _describe_other_units_say(
+    session: Session, request: ConsentRequest, today: date, t: Translator
+) -> Markup:
+    last_day = local_date(compute_answer_deadline(request))
+    if request.kind.is_about_vote and today <= last_day:
+        return t("After %(day)s, any other unit can confirm it.", day=t.date(last_day))
+    if list_backing_units(request):
+        return t("One more unit has to confirm it.")
+    if len(list_backers(session, request, max(today, last_day + timedelta(days=1)))) > 1:
+        return t("After %(day)s, two other units together can confirm it.", day=t.date(last_day))
+    return Markup()

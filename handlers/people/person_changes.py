@@ -1,4 +1,4 @@
-"""The head corrects a person's name, moves them to another unit, or gives their seat away."""
+"""Correct a person's name, move them to another unit, or give their seat to a successor."""
 
 import dataclasses  # `replace` is a released name of this module
 from collections.abc import Mapping
@@ -13,6 +13,7 @@ from handlers.people.representatives import (
     find_member_unit,
     invite_person,
     load_managed_seat,
+    load_seat_to_hand_on,
     show_person,
 )
 from handlers.screen import Screen
@@ -23,7 +24,9 @@ from models.people.access import Right, may
 from models.people.actions import person_moves as act
 from models.people.actions.person_names import read_name
 from models.people.queries.members import find_mandate_cluster_and_unit, member_units
+from models.people.tables import Mandate
 from models.shared.refusals import UnknownButton
+from models.voting.queries.voters import is_on_open_roll
 
 
 @on.show("moving.typed")
@@ -59,21 +62,37 @@ def save_corrected_name(turn: Turn, mandate_id: int) -> Screen:
 @on.text("moving.other", kind=ForOthers())
 def ask_successor(turn: Turn, mandate_id: int) -> Screen:
     """Ask for the successor's name; once it is typed, ask for confirmation."""
-    _, speaker, place = load_managed_seat(turn, mandate_id)
-    if not turn.text:
-        return view.ask_successor(speaker, turn.t)
-    return view.confirm_seat_handover(speaker, place, read_name(turn.text), turn.t)
+    if turn.text:
+        return confirm_successor(turn, mandate_id)
+    _, speaker, _ = load_seat_to_hand_on(turn, mandate_id)
+    return view.ask_successor(speaker, turn.t)
+
+
+@on.show("moving.named")
+def confirm_successor(turn: Turn, mandate_id: int) -> Screen:
+    """Ask before giving the seat to the person whose name was typed."""
+    _, speaker, place = load_seat_to_hand_on(turn, mandate_id)
+    name = read_name(turn.text) if turn.text else _read_stored_name(turn)
+    mandate = turn.session.get_one(Mandate, mandate_id)
+    return view.confirm_seat_handover(
+        speaker,
+        place,
+        name,
+        turn.t,
+        keeps_seat=act.keeps_seat_until_taken(turn.me, mandate),
+        is_voting=is_on_open_roll(turn.session, mandate),
+    )
 
 
 @on.act("moving.replace")
 def replace_person(turn: Turn, mandate_id: int) -> Screen:
     """Give the seat to the successor, and show their invitation code once."""
-    _, speaker, _ = load_managed_seat(turn, mandate_id)
+    cluster_id, speaker, _ = load_seat_to_hand_on(turn, mandate_id)
     successor_mandate = act.name_successor(
         turn.session, turn.me, speaker.mandate_id, _read_stored_name(turn), turn.now, turn.today
     )
     screen = invite_person(turn, successor_mandate)
-    if speaker.person_id != turn.me.person_id:
+    if speaker.person_id != turn.me.person_id or not may(turn.me, cluster_id, Right.INVITE):
         return screen
     # She may no longer see the seat, and on the page a code vanishes with its screen.
     me = access.find_actor(turn.session, turn.user_id, turn.today)

@@ -65,8 +65,20 @@ def ask_successor(representative: Speaker, t: Translator) -> Screen:
     return compose(layout, (make_person_row(representative, t),), route=route, asks=route)
 
 
-def confirm_seat_handover(representative: Speaker, place: str, name: str, t: Translator) -> Screen:
-    """Ask before giving the seat to somebody else."""
+def confirm_seat_handover(
+    representative: Speaker,
+    place: str,
+    name: str,
+    t: Translator,
+    *,
+    keeps_seat: bool = False,
+    is_voting: bool = False,
+) -> Screen:
+    """Ask before giving the seat to somebody else.
+
+    `keeps_seat`: the reader holds it until her successor joins. `is_voting`: its holder is the
+    unit's voter in an open vote.
+    """
     body = join_paragraphs(
         t(
             "%(who)s becomes %(role)s of %(place)s and gets a code to pass on.",
@@ -74,10 +86,14 @@ def confirm_seat_handover(representative: Speaker, place: str, name: str, t: Tra
             role=role_name(representative.role, t),
             place=place,
         ),
-        t(
+        t("You represent the unit until that code is used. The unit and the head are then told.")
+        if keeps_seat
+        else t(
             "%(who)s will no longer see or change anything of this unit. What was done stays.",
             who=address_as_comrade(representative.name, t),
         ),
+        is_voting
+        and t("⚠️ A vote is open, which the successor cannot cast. It should be cast first."),
     )
     layout = Layout(
         t("Replace %(former)s by %(name)s?", former=representative.name, name=name), body=body
@@ -94,7 +110,7 @@ def confirm_seat_handover(representative: Speaker, place: str, name: str, t: Tra
         make_person_row(representative, t),
     )
     return compose(
-        layout, rows, route=pack("moving.typed", representative.mandate_id), kept={"name": name}
+        layout, rows, route=pack("moving.named", representative.mandate_id), kept={"name": name}
     )
 
 

@@ -1,4 +1,4 @@
-"""The head adds, invites and removes the representatives of the cluster's units."""
+"""Add, invite and remove representatives: the head any unit's, and a leader her own staff."""
 
 from collections.abc import Mapping
 from contextlib import suppress
@@ -13,6 +13,7 @@ from handlers.field_kinds import OwnValue, is_name
 from handlers.people import representatives_view as view
 from handlers.people.invitation_files import find_ways_in
 from handlers.people.invitation_view import format_invitation
+from handlers.people.seats import show_seats
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.dossier.queries.dossier import dossiers_sent
@@ -40,7 +41,13 @@ from models.people.queries.unit_changes import find_former_unit, list_changes
 from models.people.refusals import MandateOver, NotYourCluster
 from models.people.rules.consent import ConsentKind, SeatChange
 from models.people.rules.invitation_expiry import VALID_FOR
-from models.people.tables import Cluster, Role
+from models.people.seat_rights import (
+    load_mandate_to_hand_on,
+    manages_within_unit,
+    require_right_to_add,
+    require_right_to_manage,
+)
+from models.people.tables import Cluster, Mandate, Role
 from models.shared.refusals import Refusal, UnknownButton
 from models.year.rules.steps import review_year
 
@@ -76,11 +83,6 @@ def _render_units(turn: Turn, cluster_id: int, page: int = 0) -> Screen:
     return replace(screen, table=view.make_units_table(cluster_id, units, people, turn.t))
 
 
-def _load_managed_unit(turn: Turn, cluster_id: int, unit_id: int) -> MemberUnit:
-    access.require(turn.me, cluster_id, Right.INVITE)
-    return find_member_unit(turn, cluster_id, unit_id)
-
-
 def find_member_unit(turn: Turn, cluster_id: int, unit_id: int) -> MemberUnit:
     """Return a unit that belongs to the cluster today. Raises NotYourCluster."""
     for unit in member_units(turn.session, cluster_id, turn.today):
@@ -92,6 +94,9 @@ def find_member_unit(turn: Turn, cluster_id: int, unit_id: int) -> MemberUnit:
 @on.show("people.unit")
 def show_unit(turn: Turn, cluster_id: int, unit_id: int) -> Screen:
     """List a unit's representatives, and what can be changed about it."""
+    is_own = access.speaks_for(turn.me, cluster_id, unit_id)
+    if is_own and not access.may(turn.me, cluster_id, Right.RESPELL):
+        return show_seats(turn, cluster_id, unit_id)
     access.require(turn.me, cluster_id, Right.RESPELL)
     if former := find_former_unit(turn.session, cluster_id, unit_id, turn.today):
         return view.render_former_unit(cluster_id, *former, turn.t)
@@ -111,12 +116,27 @@ def show_unit(turn: Turn, cluster_id: int, unit_id: int) -> Screen:
 def load_managed_seat(
     turn: Turn, mandate_id: int, right: Right = Right.INVITE
 ) -> tuple[int, Speaker, str]:
-    """Return the cluster's id, the holder and the unit's name of a seat that I may manage."""
+    """Return the cluster's id, holder and unit's name of a seat, given an office's right."""
+    access.row_for(turn.session, turn.me, Mandate, mandate_id, right)
+    return _load_seat(turn, mandate_id)
+
+
+def load_seat_to_hand_on(turn: Turn, mandate_id: int) -> tuple[int, Speaker, str]:
+    """Return the cluster's id, holder and unit's name of a seat whose successor I may name."""
+    load_mandate_to_hand_on(turn.session, turn.me, mandate_id)
+    return _load_seat(turn, mandate_id)
+
+
+def _load_seat_to_change(turn: Turn, mandate_id: int) -> tuple[int, Speaker, str]:
+    require_right_to_manage(turn.me, access.row_for(turn.session, turn.me, Mandate, mandate_id))
+    return _load_seat(turn, mandate_id)
+
+
+def _load_seat(turn: Turn, mandate_id: int) -> tuple[int, Speaker, str]:
     place = find_mandate_cluster_and_unit(turn.session, mandate_id, turn.today)
     if place is None:
         raise NotYourCluster
     cluster_id, unit_name = place
-    access.require(turn.me, cluster_id, right)
     for speaker in list_representatives(turn.session, cluster_id, turn.today, outside=True):
         if speaker.mandate_id == mandate_id:
             return cluster_id, speaker, unit_name
@@ -126,9 +146,11 @@ def load_managed_seat(
 @on.show("people.person")
 def show_person(turn: Turn, mandate_id: int) -> Screen:
     """Show the holder of a seat, with their unused invitation if there is one."""
-    cluster_id, speaker, _ = load_managed_seat(turn, mandate_id, Right.RESPELL)
-    if not access.may(turn.me, cluster_id, Right.INVITE):
-        return show_unit(turn, cluster_id, speaker.unit_id or 0)
+    mandate = access.row_for(turn.session, turn.me, Mandate, mandate_id)
+    is_head = access.may(turn.me, mandate.cluster_id, Right.INVITE)
+    if not is_head and not manages_within_unit(turn.me, mandate):
+        return show_unit(turn, mandate.cluster_id, mandate.unit_id or 0)
+    cluster_id, speaker, _ = _load_seat(turn, mandate_id)
     return _render_person(turn, cluster_id, speaker)
 
 
@@ -136,15 +158,24 @@ def _render_person(turn: Turn, cluster_id: int, speaker: Speaker) -> Screen:
     until = map_unused_code_expiries(turn.session, cluster_id, turn.now).get(speaker.mandate_id)
     needs_consent = False
     if until and (inviter := find_last_inviter(turn.session, speaker.mandate_id)):
-        taking = SeatChange(ConsentKind.TAKE, cluster_id, inviter, [speaker.unit_id or 0])
+        taking = SeatChange(
+            ConsentKind.TAKE, cluster_id, inviter, [speaker.unit_id or 0], speaker.mandate_id
+        )
         needs_consent = bool(list_guarded_units(turn.session, taking, turn.today))
-    return view.render_person(cluster_id, speaker, turn.t, until=until, needs_consent=needs_consent)
+    return view.render_person(
+        cluster_id,
+        speaker,
+        turn.t,
+        until=until,
+        needs_consent=needs_consent,
+        is_head=access.may(turn.me, cluster_id, Right.INVITE),
+    )
 
 
 @on.act("people.invite")
 def invite_person(turn: Turn, mandate_id: int) -> Screen:
     """Make an invitation code, and show it once below the person's screen."""
-    cluster_id, speaker, place = load_managed_seat(turn, mandate_id)
+    cluster_id, speaker, place = _load_seat_to_change(turn, mandate_id)
     code = act.create_invitation(turn.session, turn.me, mandate_id, turn.now, turn.rng)
     screen = _render_person(turn, cluster_id, speaker)
     return view.add_invitation(screen, _format_invitation(turn, speaker, place, code), turn.t)
@@ -159,7 +190,7 @@ def _format_invitation(turn: Turn, speaker: Speaker, place: str, code: str) -> M
 @on.act("people.revoke")
 def revoke_codes(turn: Turn, mandate_id: int) -> Screen:
     """Revoke the person's unused invitation codes."""
-    _, speaker, _ = load_managed_seat(turn, mandate_id)
+    _, speaker, _ = _load_seat_to_change(turn, mandate_id)
     act.revoke_invitations(turn.session, turn.me, speaker.mandate_id, turn.now)
     notice = turn.t("The codes that were out open nothing any more.")
     return show_person(turn, speaker.mandate_id).with_notice(notice)
@@ -202,9 +233,9 @@ def invite_missing_units(turn: Turn, cluster_id: int, expected_count: int) -> Sc
 @on.show("people.ending")
 def confirm_seat_end(turn: Turn, mandate_id: int) -> Screen:
     """Ask before ending a person's seat."""
-    cluster_id, speaker, _ = load_managed_seat(turn, mandate_id)
+    cluster_id, speaker, _ = _load_seat_to_change(turn, mandate_id)
     me = turn.me.person_id
-    change = SeatChange(ConsentKind.END, cluster_id, me, [speaker.unit_id or 0])
+    change = SeatChange(ConsentKind.END, cluster_id, me, [speaker.unit_id or 0], speaker.mandate_id)
     guarded = bool(list_guarded_units(turn.session, change, turn.today))
     return view.confirm_seat_end(
         speaker, turn.t, waits=guarded and speaker.joined and speaker.person_id != me
@@ -214,7 +245,7 @@ def confirm_seat_end(turn: Turn, mandate_id: int) -> Screen:
 @on.act("people.end")
 def end_seat(turn: Turn, mandate_id: int) -> Screen:
     """End a person's seat, or ask for the consent that this needs."""
-    cluster_id, speaker, _ = load_managed_seat(turn, mandate_id)
+    cluster_id, speaker, _ = _load_seat_to_change(turn, mandate_id)
     act.end_mandate(turn.session, turn.me, speaker.mandate_id, turn.now, turn.today)
     notice = turn.t("The person no longer represents the unit.")
     if speaker.unit_id is None or speaker.role == Role.APPRAISER:
@@ -225,7 +256,8 @@ def end_seat(turn: Turn, mandate_id: int) -> Screen:
 @on.show("people.add")
 def ask_new_name(turn: Turn, cluster_id: int, unit_id: int, role: Role) -> Screen:
     """Ask for a new representative's name."""
-    member = _load_managed_unit(turn, cluster_id, unit_id)
+    require_right_to_add(turn.me, cluster_id, unit_id, role)
+    member = find_member_unit(turn, cluster_id, unit_id)
     _check_role(role)
     people = list_representatives(turn.session, cluster_id, turn.today, unit_id=member.unit_id)
     leader = next((speaker for speaker in people if speaker.role == role == Role.LEADER), None)
@@ -241,7 +273,8 @@ def _check_role(role: Role) -> None:
 def add_representative(turn: Turn, cluster_id: int, unit_id: int, role: Role) -> Screen:
     """Add a representative with the typed name, or show the one who has it already."""
     name = read_name(turn.text)
-    _load_managed_unit(turn, cluster_id, unit_id)
+    require_right_to_add(turn.me, cluster_id, unit_id, role)
+    find_member_unit(turn, cluster_id, unit_id)
     _check_role(role)
     people = list_representatives(turn.session, cluster_id, turn.today, unit_id=unit_id)
     # A colleague who becomes the leader needs a leader's seat.
@@ -278,11 +311,15 @@ def write_joined_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     joined = []
     for facts in gather_params(turn.session, turn.me.person_id, "joined", params):
         with suppress(Refusal):  # that seat has ended meanwhile
-            cluster_id, speaker, place = load_managed_seat(turn, facts["mandate"])
+            cluster_id, speaker, place = _load_seat_to_change(turn, facts["mandate"])
             joined.append((speaker.name, place))
     if not joined:
         return None
-    return replace(view.render_joined_letter(*joined[0], cluster_id, turn.t, joined), silent=True)
+
+    letter = view.render_joined_letter(*joined[0], cluster_id, turn.t, joined)
+    if not access.may(turn.me, cluster_id, Right.INVITE):
+        letter = replace(letter, rows=())  # its button opens the head's list
+    return replace(letter, silent=True)
 
 
 @on.letter("unreachable")

@@ -285,11 +285,12 @@ def render_person(
     *,
     until: datetime | None = None,
     needs_consent: bool = False,
+    is_head: bool = True,
 ) -> Screen:
     """Render one person, with the buttons that invite, rename, move or remove them.
 
     `until`: when the last of their unused codes expires. `needs_consent`: whoever uses a code
-    must be confirmed first.
+    must be confirmed first. Only a reader who `is_head` renames and moves people.
     """
     layout = Layout(
         representative.name,
@@ -320,16 +321,17 @@ def render_person(
         representative.mandate_id,
         style=style,
     )
-    changes = [
-        *([(t("End the codes that are out"), "people.revoke")] if until else []),
-        (t("Correct the name"), "people.rename"),
-    ]
+    changes = [(t("End the codes that are out"), "people.revoke")] if until else []
+    if is_head:
+        changes.append((t("Correct the name"), "people.rename"))
     back = make_units_row(cluster_id, t)
     if representative.role == Role.APPRAISER:
         changes.append((t("Somebody else"), "moving.other"))
         back = (button(t("Bodies from outside"), "outside.show", cluster_id, role="back"),)
     elif representative.unit_id is not None:
-        changes += [(t("Somebody else"), "moving.other"), (t("Another unit"), "moving.units")]
+        changes.append((t("Somebody else"), "moving.other"))
+        if is_head:
+            changes.append((t("Another unit"), "moving.units"))
         back = _make_unit_row(cluster_id, representative.unit_id, t)
     changes.append((t("Ends representing the unit"), "people.ending"))
     menu = [

@@ -44,3 +44,8 @@ def voter_changes(stage):
         (change["unit"].removeprefix("thanh-hoa-"), change["how"], change["consent"])
         for change in facts
     ]
+
+
+def list_readers(people, words):
+    """Name those of the `People` who were sent these words."""
+    return [name for name, phone in vars(people).items() if any(words in x for x in phone.texts)]

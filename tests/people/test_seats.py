@@ -226,7 +226,7 @@ async def test_a_request_that_is_over_gives_no_seat(stage, how):
     people = await gather(stage)
     second = await use(stage.stranger(), invite(people.head, mandate_of(stage, "Phạm Anh Toàn")))
     if how == "lapsed":
-        stage.clock.advance(timedelta(days=7))
+        stage.clock.advance(timedelta(days=11))
     elif how == "withdrawn":
         await people.head.tap("Rút yêu cầu")
     else:

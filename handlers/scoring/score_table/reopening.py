@@ -154,4 +154,5 @@ def write_declined_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
         name,
         turn.t,
         is_change=bool(params.get("is_change")),
+        is_withdrawn=bool(params.get("is_withdrawn")),
     )

@@ -122,11 +122,21 @@ def render_request_letter(period: PeriodState, why: str, t: Translator, *, decid
 
 
 def render_declined_letter(
-    period: PeriodState, why: str, by: str, t: Translator, *, is_change: bool = False
+    period: PeriodState,
+    why: str,
+    by: str,
+    t: Translator,
+    *,
+    is_change: bool = False,
+    is_withdrawn: bool = False,
 ) -> Screen:
-    """Tell the head that another office or a colleague has declined the reopening."""
-    declined = t("Declined by %(who)s. The request's reason was:", who=address_as_comrade(by, t))
-    body = join_paragraphs(declined, quote(why), t("The points stay as they are."))
+    """Tell the head that a request to reopen was declined, or withdrawn by the person who asked."""
+    who = address_as_comrade(by, t)
+    if is_withdrawn:
+        outcome = t("The request was withdrawn by %(who)s. Its reason was:", who=who)
+    else:
+        outcome = t("Declined by %(who)s. The request's reason was:", who=who)
+    body = join_paragraphs(outcome, quote(why), t("The points stay as they are."))
     title = (
         t("The change of points is not confirmed")
         if is_change

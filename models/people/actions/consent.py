@@ -18,20 +18,32 @@ from models.people.actions.seat_notices import has_joined
 from models.people.outbox import enqueue_letter_at, enqueue_letters, invalidate_screens
 from models.people.queries.consent import (
     compute_answer_deadline,
+    compute_lapse_time,
     find_approvers,
     is_administrator,
     is_waiting,
+    list_backers,
+    list_backing_units,
     list_guarded_units,
     list_hall_people,
+    list_people_to_ask,
     list_waiting,
     needs_seconding,
+    opens_to_other_units,
 )
-from models.people.queries.members import joined_people, office_people
+from models.people.queries.members import office_people
 from models.people.refusals import ConsentNeeded, NotYoursToConfirm, RequestOver
-from models.people.rules.consent import BY_HALL, ConsentKind, ConsentState, SeatChange
+from models.people.rules.consent import (
+    BY_HALL,
+    BY_OTHER_UNITS,
+    ConsentKind,
+    ConsentState,
+    SeatChange,
+)
 from models.people.tables import ConsentRequest, Mandate, Unit
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
+from models.shared.duties import duties_topic
 from models.shared.messaging_tables import Letter
 from models.shared.topic_names import cluster_topic
 
@@ -78,12 +90,8 @@ def ask_consent(session: Session, change: SeatChange, now: datetime) -> ConsentR
     session.add(request)
     session.flush()  # the letters need its id
     today = local_date(now)
-    told = set(find_approvers(session, request, today))
+    told = list_people_to_ask(session, request, today)
     is_taking = change.kind is ConsentKind.TAKE
-    if is_taking and not (change.details["replaces"] or change.details.get("returns")):
-        # A further colleague is the unit's own business, as long as it has somebody to answer.
-        own = joined_people(session, change.cluster_id, today, unit_id=change.units[0])
-        told = told.intersection(own) or told
     if is_taking and is_administrator(session, change.asked_by):
         told.update(office_people(session, change.cluster_id, today))
     elif is_taking:
@@ -92,13 +100,28 @@ def ask_consent(session: Session, change: SeatChange, now: datetime) -> ConsentR
     key, params = str(request.id), _point_to(request)
     if change.kind is not ConsentKind.CORRECTION:  # which is announced to everybody
         enqueue_letters(session, now, "consent-asked", key, sorted(told), **params)
-    if change.kind.is_about_vote:
-        opens_at = compute_answer_deadline(request) + _UNTIL_MORNING
-        for person_id in sorted(
-            find_approvers(session, request, local_date(opens_at)).keys() - told
-        ):
-            enqueue_letter_at(session, now, opens_at, "consent-overdue", key, person_id, params)
+    _schedule_later_letters(session, request, told, now)
     return request
+
+
+def _schedule_later_letters(
+    session: Session, request: ConsentRequest, told: set[int], now: datetime
+) -> None:
+    """Queue what is said if nobody answers: the question to other units, and the lapse."""
+    key = str(request.id)
+    params = _point_to(request)
+    if opens_to_other_units(request):
+        opens_at = compute_answer_deadline(request) + _UNTIL_MORNING
+        for person_id in sorted(list_people_to_ask(session, request, local_date(opens_at)) - told):
+            enqueue_letter_at(session, now, opens_at, "consent-overdue", key, person_id, params)
+
+    if lapses_at := compute_lapse_time(request):
+        readers = set(office_people(session, request.cluster_id, local_date(now)))
+        for party in (request.asked_by, request.person_id):
+            if party and has_joined(session, party):
+                readers.add(party)
+        for person_id in sorted(readers):
+            enqueue_letter_at(session, now, lapses_at, "consent-lapsed", key, person_id, params)
 
 
 def settle_request(
@@ -135,26 +158,48 @@ def record_consent(
     """Consent to a request, and return it if that was the last consent that it needed.
 
     Who: one of `find_approvers`; the operator (`me` is none). When: the request waits. Does: takes
-    their units off those awaited, or asks for a second yes if theirs `needs_seconding`. Refuses:
-    NotYourCluster, NotYoursToConfirm, RequestOver.
+    their units off those awaited, or asks for a second yes if theirs `needs_seconding` or is the
+    first of two other units'. Refuses: NotYourCluster, NotYoursToConfirm, RequestOver.
     """
     request = _lock_waiting(session, me, request_id, now)
-    if me and me.person_id == request.endorsed_by:  # pressed twice
+    if me and _has_said_yes(session, me, request, now):  # pressed twice
         return None
     units = _require_approver(session, me, request, now)
-    if me and needs_seconding(session, request, me):
+    is_backer = me is not None and me.person_id in list_backers(session, request, local_date(now))
+    if me and is_backer and not list_backing_units(request):
+        _back(session, me, request, now)
+        return None
+    if me and not is_backer and needs_seconding(session, request, me):
         _endorse(session, me, request, now)
         return None
     request.awaited = [unit_id for unit_id in request.awaited if unit_id not in units]
     _log(session, request, "consent-given", me.person_id if me else None, now)
     if request.awaited:
         return None
-    request.given_as = _name_capacity(me, request, units, now) if me else "operator"
+    request.given_as = BY_OTHER_UNITS if is_backer else _name_capacity(me, request, units, now)
     _close(session, me, request, ConsentState.GIVEN, now)
     return request
 
 
-def _name_capacity(me: Actor, request: ConsentRequest, units: set[int], now: datetime) -> str:
+def _has_said_yes(session: Session, me: Actor, request: ConsentRequest, now: datetime) -> bool:
+    if me.person_id == request.endorsed_by:
+        return True
+    if access.list_own_unit_ids(me, request.cluster_id).isdisjoint(list_backing_units(request)):
+        return False
+    return me.person_id not in find_approvers(session, request, local_date(now))
+
+
+def _back(session: Session, me: Actor, request: ConsentRequest, now: datetime) -> None:
+    units = sorted(access.list_own_unit_ids(me, request.cluster_id))
+    request.details = {**request.details, "backed_by": units}
+    _log(session, request, "consent-endorsed", me.person_id, now)
+
+
+def _name_capacity(
+    me: Actor | None, request: ConsentRequest, units: set[int], now: datetime
+) -> str:
+    if me is None:
+        return "operator"
     if units <= access.list_own_unit_ids(me, request.cluster_id):
         return "unit"
     is_in_room = me.person_id in list_hall_people(request, local_date(now))
@@ -284,4 +329,4 @@ def _redraw(session: Session, request: ConsentRequest) -> None:
         for kind in ("consent-asked", "consent-overdue")
     ]
     session.execute(update(Letter).where(col(Letter.key).in_(keys)).values(stale=True))
-    invalidate_screens(session, cluster_topic(cluster_id))
+    invalidate_screens(session, cluster_topic(cluster_id), duties_topic(cluster_id))

@@ -1,5 +1,6 @@
 """Move a person to another unit, or give their seat to a successor."""
 
+from contextlib import suppress
 from datetime import date, datetime, timedelta
 
 from sqlmodel import Session, select
@@ -8,7 +9,7 @@ from models.people import access
 from models.people.access import Actor, Right
 from models.people.actions.consent import require_consent
 from models.people.actions.mandates import (
-    add_speaker,
+    create_seat,
     end_mandate,
     log_seat_change,
     revoke_invitations,
@@ -19,7 +20,8 @@ from models.people.outbox import enqueue_letters, invalidate_screens, recheck_re
 from models.people.queries.members import member_units
 from models.people.refusals import ConsentNeeded, MandateOver, NotYourCluster, SameUnit
 from models.people.rules.consent import ConsentKind, SeatChange
-from models.people.tables import ConsentRequest, Mandate, Person, Role, valid_on
+from models.people.seat_rights import holds_seat, load_mandate_to_hand_on
+from models.people.tables import Cluster, ConsentRequest, Mandate, Person, Role, valid_on
 from models.shared import audit_verbs
 from models.shared.topic_names import cluster_topic
 
@@ -40,7 +42,8 @@ def move_person(
     code if they have joined, and is told. Refuses: NotForYou, NotYourCluster, MandateOver,
     SameUnit, ConsentNeeded (of both units, for somebody who has joined).
     """
-    old = _held(session, me, mandate_id, today)
+    old = access.row_for(session, me, Mandate, mandate_id, Right.INVITE, lock=True)
+    _require_current(old, today)
     if old.role in (Role.APPRAISER, Role.OBSERVER):
         raise NotYourCluster
     if old.unit_id == unit_id:
@@ -84,33 +87,39 @@ def name_successor(
 ) -> int:
     """Name a successor for a seat, and return the id of their mandate.
 
-    Who: the cluster's head. When: the mandate holds. Does: ends it with its codes and names the
-    other person for the same unit and role; they still have to be invited. Where ending needs
-    consent, the mandate holds until its successor is admitted, so that one consent covers both.
+    Who: the seat's manager or holder. When: the mandate holds. Does: ends it with its codes and
+    names the other person for the same unit and role; they still have to be invited. A member's
+    own seat, and one whose end needs consent, holds until its successor is admitted.
     Refuses: NotForYou, NotYourCluster, MandateOver.
     """
-    old = _held(session, me, mandate_id, today)
+    old = load_mandate_to_hand_on(session, me, mandate_id, lock=True)
+    _require_current(old, today)
     if old.unit_id is None:
         raise NotYourCluster
-    seat = (old.cluster_id, old.unit_id)
-    replaces_id = old.replaces_id
-    try:
-        end_mandate(session, me, mandate_id, now, today)
-    except ConsentNeeded:
-        replaces_id = mandate_id
+
+    replaces_id: int | None = mandate_id
+    if not keeps_seat_until_taken(me, old):
+        with suppress(ConsentNeeded):  # one consent then covers both the end and the start
+            end_mandate(session, me, mandate_id, now, today)
+            replaces_id = old.replaces_id
+
     named = select(Mandate).where(Mandate.replaces_id == mandate_id, valid_on(Mandate, today))
     for earlier in session.exec(named).all():
         if session.get_one(Person, earlier.person_id).name == name:
             return earlier.id
         end_mandate(session, me, earlier.id, now, today)
-    new_id = add_speaker(session, me, *seat, name, Role(old.role), now, today)
+
+    cluster = session.get_one(Cluster, old.cluster_id)
+    new_id = create_seat(session, me, cluster, old.unit_id, name, Role(old.role), now, today)
     session.get_one(Mandate, new_id).replaces_id = replaces_id
     return new_id
 
 
-def _held(session: Session, me: Actor, mandate_id: int, today: date) -> Mandate:
-    """Lock and return a mandate that has not ended and that the actor may manage."""
-    row = access.row_for(session, me, Mandate, mandate_id, Right.INVITE, lock=True)
-    if row.to_on is not None and row.to_on < today:
+def keeps_seat_until_taken(me: Actor, mandate: Mandate) -> bool:
+    """Tell whether a member hands on her own seat, so that her unit is never left without one."""
+    return holds_seat(me, mandate.id) and not access.may(me, mandate.cluster_id, Right.INVITE)
+
+
+def _require_current(mandate: Mandate, today: date) -> None:
+    if mandate.to_on is not None and mandate.to_on < today:
         raise MandateOver
-    return row

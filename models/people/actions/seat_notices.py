@@ -40,8 +40,8 @@ def announce_start(
 ) -> None:
     """Tell a unit that somebody now speaks for it, perhaps in place of a `former` person.
 
-    Who: the action that seated them. Does: writes to the unit's other people; records a new voter
-    unless it is the unit's first.
+    Who: the action that seated them. Does: writes to the unit's other people, and to the head if
+    the unit arranged it; records a new voter unless it is the unit's first.
     """
     if not has_joined(session, mandate.person_id):
         return
@@ -139,10 +139,19 @@ def _tell_unit(
         return
     now = cause.now
     people = joined_people(session, mandate.cluster_id, local_date(now), unit_id=mandate.unit_id)
-    told = [person_id for person_id in people if person_id not in (came, left, cause.by)]
+    if _is_arranged_by_unit(session, mandate, cause) and has_joined(session, mandate.person_id):
+        people += office_people(session, mandate.cluster_id, local_date(now))
+    told = sorted(set(people).difference((came, left, cause.by)))
     facts = _describe(mandate, cause, day) | {"came": came, "left": left}
     enqueue_letters(
         session, now, "seat-changed", f"{mandate.id}:{came}:{now:%y%m%d%H%M%S}", told, **facts
+    )
+
+
+def _is_arranged_by_unit(session: Session, mandate: Mandate, cause: Cause) -> bool:
+    return any(
+        unit_id == mandate.unit_id and person_id == cause.by
+        for unit_id, _, person_id in list_past_holders(session, mandate.cluster_id)
     )
 
 

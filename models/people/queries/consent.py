@@ -2,12 +2,19 @@
 
 from collections import defaultdict
 from collections.abc import Collection
+from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
 from sqlmodel import Session, col, select
 
-from models.people.access import Actor, Right, list_own_unit_ids, may
-from models.people.queries.members import MemberUnit, Speaker, list_representatives, member_units
+from models.people.access import Actor, Right, list_own_unit_ids, load_actor, may
+from models.people.queries.members import (
+    MemberUnit,
+    Speaker,
+    joined_people,
+    list_representatives,
+    member_units,
+)
 from models.people.queries.unit_changes import list_changes
 from models.people.rules.consent import (
     ANSWER_DAYS,
@@ -19,10 +26,11 @@ from models.people.rules.consent import (
     SeatChange,
 )
 from models.people.rules.unit_change import UnitRequest
+from models.people.seat_rights import manages_within_unit
 from models.people.tables import ConsentRequest, Invitation, Mandate, Office, Role, has_account
 from models.shared import audit_verbs
 from models.shared.audit import Audit
-from models.shared.dates import end_of_working_day, local_date
+from models.shared.dates import end_of_day, end_of_working_day, local_date
 
 
 def list_guarded_units(session: Session, change: SeatChange, today: date) -> list[int]:
@@ -30,17 +38,22 @@ def list_guarded_units(session: Session, change: SeatChange, today: date) -> lis
 
     A unit has one once anybody but the asker has joined for it, and keeps it when they leave. The
     head's unit speaks through the asker. A second vote for one person always needs consent, and
-    starting again has chosen its units already. A leader's earlier substitutes have no say in her
-    next one.
+    starting again has chosen its units already. What a unit arranges itself needs no consent.
     """
     if change.kind in (ConsentKind.PROXY, ConsentKind.RESTART):
         return change.units
+    if _is_units_own_change(session, change, today):
+        return []
+
     members = member_units(session, change.cluster_id, today)
     heads = {member.unit_id for member in members if Office.HEAD in member.offices}
-    own = heads & _map_seats(session, change.cluster_id, today)[change.asked_by]
+    askers = _map_seats(session, change.cluster_id, today)[change.asked_by]
+    own = heads & askers
     holders = list_past_holders(session, change.cluster_id)
-    holders -= _list_own_substitutes(session, change, today)
     guarded = {unit_id for unit_id, _, person_id in holders if person_id != change.asked_by} - own
+    if not own:
+        # Otherwise a member who has lost her seat could return by a code that she made before.
+        guarded |= {unit_id for unit_id, _, _ in holders} - heads - askers
     if guarded and change.kind in (ConsentKind.TAKE, ConsentKind.MOVE):
         # Otherwise the head could found units in the chat and cast their votes.
         guarded |= {
@@ -51,50 +64,18 @@ def list_guarded_units(session: Session, change: SeatChange, today: date) -> lis
     return [unit_id for unit_id in change.units if unit_id in guarded]
 
 
-def _list_own_substitutes(
-    session: Session, change: SeatChange, today: date
-) -> set[tuple[int, Role, int]]:
-    """Return the substitutes whom a leader invited or confirmed, if her code seats a further one.
+def _is_units_own_change(session: Session, change: SeatChange, today: date) -> bool:
+    """Tell whether a leader seats or removes her staff, or somebody seats her own successor."""
+    if change.kind not in (ConsentKind.TAKE, ConsentKind.END) or change.mandate_id is None:
+        return False
+    asker = load_actor(session, change.asked_by, today)
+    if not manages_within_unit(asker, session.get_one(Mandate, change.mandate_id)):
+        return False
 
-    For any other change, such as one that takes a seat from its holder, return nobody.
-    """
-    if change.kind is not ConsentKind.TAKE or change.details.get("replaces"):
-        return set()
-    seat = session.get(Mandate, change.mandate_id) if change.mandate_id else None
-    if seat is None or seat.unit_id is None or seat.role != Role.SUBSTITUTE:
-        return set()
-    people = list_representatives(session, change.cluster_id, today, unit_id=seat.unit_id)
-    if not any(
-        (person.person_id, person.role) == (change.asked_by, Role.LEADER) for person in people
-    ):
-        return set()
-    mandate_ids = session.exec(
-        select(Mandate.id).where(
-            Mandate.cluster_id == change.cluster_id,
-            Mandate.unit_id == seat.unit_id,
-            Mandate.role == Role.SUBSTITUTE,
-        )
-    ).all()
-    invited = select(Invitation.id).where(
-        col(Invitation.mandate_id).in_(mandate_ids), Invitation.made_by == change.asked_by
-    )
-    confirmed = select(ConsentRequest).where(
-        col(ConsentRequest.mandate_id).in_(mandate_ids),
-        ConsentRequest.kind == ConsentKind.TAKE,
-        ConsentRequest.state == ConsentState.GIVEN,
-        ConsentRequest.decided_by == change.asked_by,
-    )
-    invitation_ids = {*session.exec(invited)}
-    invitation_ids.update(request.details["invitation"] for request in session.exec(confirmed))
-    things = [f"mandate:{mandate_id}" for mandate_id in mandate_ids]
-    joinings = select(Audit).where(
-        col(Audit.thing).in_(things), Audit.verb == audit_verbs.SEAT_TAKEN
-    )
-    return {
-        (seat.unit_id, Role.SUBSTITUTE, entry.person_id)
-        for entry in session.exec(joinings)
-        if entry.person_id and entry.new and entry.new["invitation"] in invitation_ids
-    }
+    # Whom only the room has let in has no say yet, and so has none to pass on.
+    midnight = end_of_day(today - timedelta(days=1))
+    newcomers = _list_admitted_by_hall(session, change.cluster_id, midnight)
+    return asker.person_id not in newcomers
 
 
 def list_past_holders(session: Session, cluster_id: int) -> set[tuple[int, Role, int]]:
@@ -137,16 +118,92 @@ def find_approvers(
     person who gains never answer, and people of the head's unit answer for no other unit. Once
     somebody has endorsed the request, it is also open to those who may second them. Those in the
     room answer for an attendee, and whom they have let in answers nothing for a week. A request
-    that no second office has answered in time is open to every other unit. `me` counts as having
-    joined, since a script may act as somebody without an account.
+    that no second office has answered in time is open to every other unit; see also
+    `list_backers`. `me` counts as having joined, since a script may act as somebody without an
+    account.
     """
+    backers = {
+        person_id: set(request.awaited) for person_id in list_backers(session, request, today)
+    }
+    return backers | _find_direct_approvers(session, request, today, me)
+
+
+def list_backers(session: Session, request: ConsentRequest, today: date) -> set[int]:
+    """List the people of other units, two of which can admit a newcomer whose own unit is silent.
+
+    A unit that has backed the request already is left out, as are the head's and the asker's.
+    """
+    if not _may_be_backed(request) or today <= local_date(compute_answer_deadline(request)):
+        return set()
+
+    cluster_id = request.cluster_id
+    seats = _map_seats(session, cluster_id, today)
+    members = member_units(session, cluster_id, today)
+    barred_units = {
+        *(member.unit_id for member in members if Office.HEAD in member.offices),
+        *seats[request.asked_by],
+        *request.units,
+        *list_backing_units(request),
+        *_list_new_units(session, request),
+    }
+    barred_people = {
+        request.asked_by,
+        request.person_id,
+        request.endorsed_by,
+        *_list_admitted_by_hall(session, cluster_id, request.at),
+        *_find_direct_approvers(session, request, today),
+    }
+    return {
+        person_id
+        for person_id, units in seats.items()
+        if person_id not in barred_people and units.isdisjoint(barred_units)
+    }
+
+
+def list_backing_units(request: ConsentRequest) -> list[int]:
+    """List the units of the first of the two backers, once that person has said yes."""
+    return list(request.details.get("backed_by", ()))
+
+
+def _may_be_backed(request: ConsentRequest) -> bool:
+    # A return with a doubtful PIN opens a whole account, not only a seat.
+    return request.kind is ConsentKind.TAKE and not request.details.get("returns")
+
+
+def _list_new_units(session: Session, request: ConsentRequest) -> set[int]:
+    """List the units whose first invitation was used so lately that its maker could be using it."""
+    first: dict[int, _Joining] = {}
+    for joining in _list_joinings(session, request.cluster_id):
+        first.setdefault(joining.unit_id, joining)
+    return {
+        unit_id
+        for unit_id, joining in first.items()
+        if joining.inviter_id and joining.at > request.at - ESTABLISHED_AFTER
+    }
+
+
+def list_people_to_ask(session: Session, request: ConsentRequest, today: date) -> set[int]:
+    """List those of a request's approvers who are written to, and reminded."""
+    approvers = set(find_approvers(session, request, today))
+    is_addition = _may_be_backed(request) and not request.details["replaces"]
+    if not is_addition or today > local_date(compute_answer_deadline(request)):
+        return approvers
+
+    # A further colleague is the unit's own business, as long as it has somebody to answer.
+    own = joined_people(session, request.cluster_id, today, unit_id=request.units[0])
+    return approvers.intersection(own) or approvers
+
+
+def _find_direct_approvers(
+    session: Session, request: ConsentRequest, today: date, me: Actor | None = None
+) -> dict[int, set[int]]:
     members = member_units(session, request.cluster_id, today)
     heads = {member.unit_id for member in members if Office.HEAD in member.offices}
     offices = {member.unit_id for member in members if member.offices}
     seats = _map_seats(session, request.cluster_id, today, me)
     askers = seats.pop(request.asked_by, set())
     seats.pop(request.person_id or 0, None)
-    newcomers = _list_admitted_by_hall(session, request)
+    newcomers = _list_admitted_by_hall(session, request.cluster_id, request.at)
     for person_id in newcomers:
         seats.pop(person_id, None)
     awaited, answerable, hall = set(request.awaited), {}, list_hall_people(request, today)
@@ -197,15 +254,13 @@ def list_hall_people(request: ConsentRequest, today: date) -> list[int]:
     return list(hall["people"]) if hall and hall["day"] == today.isoformat() else []
 
 
-def _list_admitted_by_hall(session: Session, request: ConsentRequest) -> list[int]:
+def _list_admitted_by_hall(session: Session, cluster_id: int, at: datetime) -> list[int]:
     """List who was confirmed only by the room, too lately for their leader to have objected."""
     query = (
         select(Mandate.person_id)
         .join(ConsentRequest, col(ConsentRequest.mandate_id) == Mandate.id)
-        .where(ConsentRequest.cluster_id == request.cluster_id)
-        .where(
-            ConsentRequest.given_as == BY_HALL, ConsentRequest.at > request.at - ESTABLISHED_AFTER
-        )
+        .where(ConsentRequest.cluster_id == cluster_id)
+        .where(ConsentRequest.given_as == BY_HALL, ConsentRequest.at > at - ESTABLISHED_AFTER)
     )
     return [*session.exec(query)]
 
@@ -272,33 +327,54 @@ def is_administrator(session: Session, inviter_id: int | None) -> bool:
     return inviter_id is not None and not session.exec(select(has_account(inviter_id))).one()
 
 
-def find_admin_arrivals(session: Session, cluster_id: int) -> dict[int, datetime]:
-    """Map the people who first entered a cluster by an administrator's code to that moment."""
-    invitation_ids = session.exec(
-        select(Invitation.id)
-        .join(Mandate, col(Mandate.id) == Invitation.mandate_id)
-        .where(
-            Mandate.cluster_id == cluster_id,
-            col(Invitation.used_at).is_not(None),
-            col(Invitation.made_by).is_not(None),
-            ~has_account(Invitation.made_by),
-        )
-    ).all()
-    if not invitation_ids:
-        return {}
-    mandate_ids = session.exec(select(Mandate.id).where(Mandate.cluster_id == cluster_id))
-    things = [f"mandate:{mandate_id}" for mandate_id in mandate_ids]
-    joinings = select(Audit).where(
-        col(Audit.thing).in_(things), Audit.verb == audit_verbs.SEAT_TAKEN
+@dataclass(frozen=True, slots=True)
+class _Joining:
+    """Somebody has taken a seat. The operator's codes have no inviter."""
+
+    at: datetime
+    person_id: int
+    unit_id: int
+    inviter_id: int | None
+
+
+def _list_joinings(session: Session, cluster_id: int) -> list[_Joining]:
+    """List each taking of a seat in the cluster, the oldest first."""
+    mandates = session.exec(select(Mandate).where(Mandate.cluster_id == cluster_id)).all()
+    units = {f"mandate:{mandate.id}": mandate.unit_id or 0 for mandate in mandates}
+    invitations = select(Invitation.id, col(Invitation.made_by)).where(
+        col(Invitation.mandate_id).in_([mandate.id for mandate in mandates])
     )
-    first: dict[int, Audit] = {}
-    for entry in session.exec(joinings.order_by(col(Audit.id))):
-        first.setdefault(entry.person_id or 0, entry)
-    return {
-        person_id: entry.at
-        for person_id, entry in first.items()
-        if entry.new and entry.new["invitation"] in invitation_ids
-    }
+    inviters = dict(session.exec(invitations).all())
+    log = select(Audit).where(col(Audit.thing).in_(units), Audit.verb == audit_verbs.SEAT_TAKEN)
+    return [
+        _Joining(
+            at=entry.at,
+            person_id=entry.person_id or 0,
+            unit_id=units[entry.thing],
+            inviter_id=inviters.get(entry.new["invitation"]) if entry.new else None,
+        )
+        for entry in session.exec(log.order_by(col(Audit.id)))
+    ]
+
+
+def find_admin_arrivals(session: Session, cluster_id: int) -> dict[int, datetime]:
+    """Map the people who first entered a cluster by an administrator's code to that moment.
+
+    Whom such a person has brought into her own unit counts too, since nobody else was asked.
+    """
+    joinings = _list_joinings(session, cluster_id)
+    inviters = {joining.inviter_id for joining in joinings}
+    administrators = {inviter for inviter in inviters if is_administrator(session, inviter)}
+
+    arrivals: dict[int, datetime] = {}
+    units: dict[int | None, set[int]] = {}
+    for joining in joinings:
+        inviter = joining.inviter_id
+        is_brought = inviter in arrivals and joining.unit_id in units[inviter]
+        if joining.person_id not in units and (inviter in administrators or is_brought):
+            arrivals[joining.person_id] = joining.at
+        units.setdefault(joining.person_id, set()).add(joining.unit_id)
+    return arrivals
 
 
 def needs_seconding(session: Session, request: ConsentRequest, me: Actor) -> bool:
@@ -315,23 +391,43 @@ def needs_seconding(session: Session, request: ConsentRequest, me: Actor) -> boo
     )
 
 
+def opens_to_other_units(request: ConsentRequest) -> bool:
+    """Tell whether other units can answer a request once its deadline has passed."""
+    return request.kind.is_about_vote or _may_be_backed(request)
+
+
 def compute_answer_deadline(request: ConsentRequest) -> datetime:
-    """Return when a request should be answered; one for a second office then opens to all units."""
-    if request.kind.is_about_vote:
+    """Return when a request should be answered; it then lapses, or opens to other units."""
+    if opens_to_other_units(request):
         return end_of_working_day(request.at, ANSWER_DAYS)
     return request.at + WAITS_FOR
 
 
-def _has_lapsed(request: ConsentRequest, now: datetime) -> bool:
+def compute_lapse_time(request: ConsentRequest) -> datetime | None:
+    """Return when an unanswered request lapses; None if it never does."""
     if request.kind is ConsentKind.CORRECTION:  # its table says that it waits, until it is answered
-        return False
-    time_for_others = WAITS_FOR if request.kind.is_about_vote else timedelta()
-    return now >= compute_answer_deadline(request) + time_for_others
+        return None
+    time_for_others = WAITS_FOR if opens_to_other_units(request) else timedelta()
+    return compute_answer_deadline(request) + time_for_others
+
+
+def has_lapsed(session: Session, request: ConsentRequest, now: datetime) -> bool:
+    """Tell whether a request has ended only because its time ran out."""
+    return _is_time_up(request, now) and _is_unsettled(session, request, now)
 
 
 def is_waiting(session: Session, request: ConsentRequest, now: datetime) -> bool:
     """Tell whether a request can still be answered."""
-    if request.state is not ConsentState.WAITING or _has_lapsed(request, now):
+    return not _is_time_up(request, now) and _is_unsettled(session, request, now)
+
+
+def _is_time_up(request: ConsentRequest, now: datetime) -> bool:
+    lapses_at = compute_lapse_time(request)
+    return lapses_at is not None and now >= lapses_at
+
+
+def _is_unsettled(session: Session, request: ConsentRequest, now: datetime) -> bool:
+    if request.state is not ConsentState.WAITING:
         return False
     last_day = session.get_one(Mandate, request.mandate_id).to_on if request.mandate_id else None
     return last_day is None or last_day >= local_date(now)

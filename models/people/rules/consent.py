@@ -6,13 +6,15 @@ from enum import StrEnum
 from typing import Any
 
 WAITS_FOR = timedelta(days=7)
-"""A request that nobody answers lapses after this."""
+"""A request that nobody answers lapses after this, counted from when all who may answer can."""
 ANSWER_DAYS = 3
-"""The working days in which only a second office can confirm; after them, any other unit can."""
+"""The working days after which other units can confirm a correction or a newcomer."""
 ESTABLISHED_AFTER = timedelta(days=7)
 """By then a unit whose code somebody else has used has had time to notice and say so."""
 BY_HALL = "hall"
 """How a consent was given whose giver had a say only by being in the room."""
+BY_OTHER_UNITS = "units"
+"""How a consent was given that two other units gave in place of a silent one."""
 
 
 class ConsentKind(StrEnum):

@@ -415,6 +415,7 @@ def drop_reopening(session: Session, me: Actor, period_id: int, now: datetime) -
         why=asked.why,
         is_change=asked.sheet_id is not None,
         by=me.person_id,
+        is_withdrawn=asked.by == me.person_id,
     )
     _note(session, me, period, "dropped-reopening", now)
     _mark(session, period, me)

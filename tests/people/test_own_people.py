@@ -1,0 +1,157 @@
+"""A unit manages its own people, without the head and without anybody's consent."""
+
+import pytest
+
+from models.admin.actions.clusters import ADMINISTRATOR
+from models.people.actions import mandates, person_moves
+from models.people.actions.signing_in.invitation_codes import extract_invitation_code
+from models.people.queries.consent import find_admin_arrivals
+from models.people.refusals import NotForYou
+from models.people.rules.consent import BY_HALL
+from models.people.tables import ConsentRequest, Person, Role
+from tests.people.consents import actor, answer, invite, mandate_of, seat, sees, use
+from tests.people.seats_helpers import gather, list_readers, press, voter_changes
+from tests.voting.sessions import SessionDriver
+
+
+def read_code(phone):
+    return next(filter(None, map(extract_invitation_code, reversed(phone.texts))))
+
+
+async def name_successor(phone):
+    await phone.send("tôi chuyển công tác")
+    await phone.tap("Tôi chuyển công tác")
+    await phone.send("Lê Thị Lan")
+
+
+async def hand_on(phone):
+    await name_successor(phone)
+    await phone.tap("Thay người")
+    return read_code(phone)
+
+
+@pytest.mark.by_page_too
+async def test_a_leader_invites_her_clerk(stage):
+    people = await gather(stage)
+    await people.leader.send("thêm cán bộ của đơn vị tôi")
+    await people.leader.tap("Thêm cán bộ của đơn vị")
+    await people.leader.send("Lê Thị Lan")
+    await people.leader.tap("Tạo mã tham gia")
+    clerk = await use(stage.stranger(), read_code(people.leader))
+
+    assert (seat(clerk).unit_id, seat(clerk).role) == (seat(people.leader).unit_id, Role.OFFICER)
+    assert list_readers(people, "Tham gia: đ/c Lê Thị Lan") == ["head", "officer"]
+    assert not stage.rows(ConsentRequest)
+    assert not voter_changes(stage)
+
+
+async def test_a_leader_removes_her_clerk(stage):
+    people = await gather(stage)
+    held = seat(people.officer).mandate_id
+    await press(people.leader, f"people.person:{held}")
+    await people.leader.tap_data(f"people.ending:{held}")
+    await people.leader.tap_data(f"people.end:{held}")
+
+    assert seat(people.officer) is None
+    assert list_readers(people, "đồng chí thôi đại diện") == ["officer"]
+    assert list_readers(people, "Thôi đại diện: đ/c Đặng Xuân Phong") == ["head"]
+
+
+@pytest.mark.parametrize(
+    ("who", "colleague", "recorded"),
+    [("leader", "officer", [("kho-bac", "replaced", "none")]), ("officer", "leader", [])],
+)
+async def test_anybody_hands_on_her_seat_and_holds_it_until_then(stage, who, colleague, recorded):
+    people = await gather(stage)
+    leaver = getattr(people, who)
+    held = seat(leaver)
+    code = await hand_on(leaver)
+
+    assert seat(leaver) == held
+
+    successor = await use(stage.stranger(), code)
+
+    assert seat(leaver) is None
+    assert (seat(successor).unit_id, seat(successor).role) == (held.unit_id, held.role)
+    assert list_readers(people, "Tham gia: đ/c Lê Thị Lan") == ["head", colleague]
+    assert voter_changes(stage) == recorded
+
+
+async def test_a_voter_who_hands_on_is_warned_of_an_open_vote(stage):
+    people = await gather(stage)
+    sitting = SessionDriver(stage)
+    sitting.add()
+    sitting.open()
+    await name_successor(people.leader)
+    await name_successor(people.officer)
+
+    assert list_readers(people, "người thay không bỏ phiếu được") == ["leader"]
+
+
+@pytest.mark.parametrize(("who", "whose"), [("officer", "leader"), ("other", "officer")])
+async def test_nobody_changes_her_leaders_seat_or_another_units(stage, who, whose):
+    people = await gather(stage)
+    me = actor(getattr(people, who))
+    held = seat(getattr(people, whose)).mandate_id
+    now = stage.clock()
+
+    with pytest.raises(NotForYou):
+        invite(getattr(people, who), held)
+    with pytest.raises(NotForYou):
+        stage.do(lambda s: mandates.end_mandate(s, me, held, now, now.date()))
+    with pytest.raises(NotForYou):
+        stage.do(lambda s: person_moves.name_successor(s, me, held, "Lê Lan", now, now.date()))
+
+
+async def test_a_leader_adds_no_second_leader(stage):
+    me = actor((await gather(stage)).leader)
+    now = stage.clock()
+
+    with pytest.raises(NotForYou):
+        stage.do(
+            lambda s: mandates.add_speaker(
+                s, me, 1, me.seat.unit_id, "Lê Lan", Role.LEADER, now, now.date()
+            )
+        )
+
+
+async def test_the_code_of_a_leader_who_was_removed_needs_consent(stage):
+    people = await gather(stage)
+    code = await hand_on(people.other)
+    await press(people.head, f"people.end:{seat(people.other).mandate_id}")
+    await answer(people.deputy)
+    successor = await use(stage.stranger(), code)
+
+    assert seat(successor) is None
+    assert sees(successor, "Đang chờ xác nhận")
+
+
+async def test_whom_only_the_room_let_in_hands_on_with_consent(stage):
+    people = await gather(stage)
+    attendee = await use(stage.stranger(), invite(people.head, seat(people.officer).mandate_id))
+    await answer(people.deputy)
+    stage.do(lambda session: setattr(session.get(ConsentRequest, 1), "given_as", BY_HALL))
+    successor = await use(stage.stranger(), await hand_on(attendee))
+
+    assert seat(successor) is None
+    assert sees(successor, "Đang chờ xác nhận")
+
+
+async def test_an_administrator_gains_no_independent_voice_by_inviting_a_clerk(either_stage):
+    stage = either_stage
+    held = mandate_of(stage, "Phạm Anh Toàn")
+
+    def invite_as_administrator(session):
+        administrator = Person(name=ADMINISTRATOR)
+        session.add(administrator)
+        session.flush()
+        return mandates.create_invitation(
+            session, None, held, stage.clock(), stage.rng, made_by=administrator.id
+        )
+
+    leader = await use(stage.stranger(), stage.do(invite_as_administrator))
+    clerk = await use(stage.stranger(), invite(leader, mandate_of(stage, "Đặng Xuân Phong")))
+    await stage.head()
+
+    arrivals = stage.do(lambda session: find_admin_arrivals(session, 1))
+    assert list(arrivals) == [actor(leader).person_id, actor(clerk).person_id]

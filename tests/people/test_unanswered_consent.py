@@ -1,0 +1,104 @@
+"""What becomes of a request, made on Monday 09/11, that the unit concerned does not answer."""
+
+import pytest
+
+from models.people.rules.consent import ConsentState
+from models.people.tables import ConsentRequest, Mandate, Role
+from tests.people.consents import answer, invite, seat, sees, use
+from tests.people.seats_helpers import gather, list_readers, press, voter_changes
+from tests.record.record_helpers import checked
+
+LAPSED = "yêu cầu đã hết hạn xác nhận"
+
+
+async def replace_leader(stage, people):
+    return await use(stage.stranger(), invite(people.head, seat(people.leader).mandate_id))
+
+
+async def test_after_three_working_days_two_other_units_confirm(either_stage):
+    stage = either_stage
+    people = await gather(stage)
+    colleague = await stage.joins("Hải quan", Role.OFFICER)
+    aide = await stage.joins("Cục Thuế", Role.OFFICER)
+    second = await stage.joins("Bảo hiểm")
+    held = seat(people.leader)
+    newcomer = await replace_leader(stage, people)
+    await stage.later(days=3)
+    await answer(people.other)
+    await answer(second)
+
+    assert seat(newcomer) is None
+    assert "Sau ngày 12/11/2026, hai đơn vị khác" in newcomer.card
+
+    await stage.later(days=1)
+
+    assert list_readers(people, "hai đơn vị khác có thể xác nhận thay") == ["other"]
+
+    for phone in (people.other, people.other, colleague, aide, people.head):
+        await answer(phone)
+
+    assert seat(newcomer) is None
+    assert sees(people.other, "Cần thêm một đơn vị nữa")
+
+    await second.tap("Tôi xác nhận")
+
+    assert (seat(newcomer), seat(people.leader)) == (held, None)
+    assert voter_changes(stage) == [("kho-bac", "replaced", "units")]
+    assert "đã đổi người bỏ phiếu: thanh-hoa-kho-bac" in checked(stage)
+
+
+async def test_the_unit_can_refuse_until_the_second_confirmation(stage):
+    people = await gather(stage)
+    second = await stage.joins("Bảo hiểm")
+    newcomer = await replace_leader(stage, people)
+    await stage.later(days=4)
+    await answer(people.other)
+    await answer(people.leader, "decline")
+    await answer(second)
+    await stage.later(days=7)
+
+    assert seat(newcomer) is None
+    assert stage.rows(ConsentRequest)[0].state is ConsentState.DECLINED
+    assert list_readers(people, LAPSED) == []
+
+
+@pytest.mark.parametrize(("days", "counts"), [(6, False), (7, True)])
+async def test_a_unit_that_the_head_invited_counts_after_a_week(stage, days, counts):
+    people = await gather(stage)
+    joined = {seat(phone).unit_id for phone in vars(people).values()}
+    leaders = stage.rows(Mandate, cluster_id=1, role=Role.LEADER)
+    *_, free = (row for row in leaders if row.unit_id not in joined)
+    second = await use(stage.stranger(), invite(people.head, free.id))
+    await stage.later(days=days)
+    newcomer = await replace_leader(stage, people)
+    await stage.later(days=4)
+    await answer(people.other)
+    await answer(second)
+
+    assert (seat(newcomer) is not None) == counts
+
+
+async def test_the_head_is_told_of_a_replacement_that_has_lapsed(stage):
+    people = await gather(stage)
+    await replace_leader(stage, people)
+    await stage.later(days=10)
+
+    assert list_readers(people, LAPSED) == []
+
+    await stage.later(days=1)
+
+    assert list_readers(people, "chưa được tham gia và cần mã mới") == ["head"]
+    assert seat(people.leader)
+
+
+async def test_other_units_cannot_end_a_seat_and_that_request_lapses_in_a_week(stage):
+    people = await gather(stage)
+    second = await stage.joins("Bảo hiểm")
+    await press(people.head, f"people.end:{seat(people.leader).mandate_id}")
+    await stage.later(days=4)
+    await answer(people.other)
+    await answer(second)
+    await stage.later(days=3)
+
+    assert seat(people.leader)
+    assert list_readers(people, "Mọi thứ vẫn như cũ") == ["head"]
