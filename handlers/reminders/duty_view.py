@@ -66,7 +66,7 @@ def name_shared_duty(duty: Duty, t: Translator) -> Markup:
         return t("Cross-scoring, %(period)s", period=_name_period(duty, t))
     if duty.kind is DutyKind.APPRAISAL:
         return t("Appraisal, %(period)s", period=_name_period(duty, t))
-    if duty.kind is DutyKind.ANSWER and not duty.is_optional:
+    if duty.kind is DutyKind.ANSWER and not duty.is_optional and "request" not in duty.about:
         return t("Questions and explanations without an answer")
     if duty.kind is DutyKind.BALLOT and duty.about["all"] > 1:
         return t("Voting: %(title)s", title=duty.about["title"])
@@ -106,10 +106,18 @@ def _name_appraisal(duty: Duty, _names: Names, t: Translator) -> Markup:
 
 
 def _name_answer(duty: Duty, names: Names, t: Translator) -> Markup:
+    if duty.about["what"] == "consent":
+        return t(
+            "Answer the request for confirmation No. %(number)s", number=str(duty.about["request"])
+        )
     if duty.about["what"] == "explain":
         return t("Explain the changed points, %(period)s", period=_name_period(duty, t))
     if duty.about["what"] == "object":
         return t("Check the score table and object, %(period)s", period=_name_period(duty, t))
+    return _name_exchange(duty, names, t)
+
+
+def _name_exchange(duty: Duty, names: Names, t: Translator) -> Markup:
     unit = names.units.get(duty.about["unit"], "")
     if duty.about["what"] == "question":
         return t("Answer to the appraiser's question")
@@ -320,6 +328,7 @@ def find_duty_route(duty: Duty) -> tuple[str, ...]:
             "question": ("explaining.question", str(duty.about.get("first"))),
             "explanation": ("appraisal.exchange", str(duty.about.get("first"))),
             "objection": (objections, duty.ref),
+            "consent": ("consent.show", str(duty.about.get("request"))),
             "explain": ("explaining.show", duty.ref),
             "object": ("ranking.own", duty.ref),
         }[duty.about["what"]]

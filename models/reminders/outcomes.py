@@ -14,6 +14,8 @@ from sqlmodel import Session, col, select
 from models.consultation.tables import Consultation, DraftWord
 from models.meetings.tables import Invitee, Meeting, Presence
 from models.movements.tables import MovementReport, MovementUnit
+from models.people.rules.consent import ConsentState
+from models.people.tables import ConsentRequest
 from models.pledges.tables import AgreementWord
 from models.reminders.duties.head_duties import Begin
 from models.reports.tables import UnitReport
@@ -146,6 +148,11 @@ _CHECKS: Mapping[str, Callable[[_Ended], bool]] = {
     ),
     "appraisal": _has_appraised_all,
     **dict.fromkeys(ExchangeKind, _has_answered_exchanges),
+    "consent": lambda duty: duty.has(
+        ConsentRequest,
+        col(ConsentRequest.state).in_((ConsentState.GIVEN, ConsentState.DECLINED)),
+        id=duty.subject,
+    ),
     "ballot": _has_cast_all,
     "invite": _has_answered_invitation,
     "meeting": lambda duty: duty.has_own(Presence, meeting_id=duty.subject),

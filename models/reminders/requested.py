@@ -9,7 +9,8 @@ from sqlmodel import Session, col, select
 
 from models.people.access import Actor, Right, load_actor, may
 from models.people.tables import Mandate
-from models.reminders.queries import list_all_duties, own_duties
+from models.reminders.duties.consents import list_awaited_consents
+from models.reminders.queries import list_all_duties, own_duties, select_own_duties
 from models.reminders.rules.plan import LATE
 from models.reminders.rules.timing import Timing, restore_timing
 from models.shared.dates import local_date
@@ -145,9 +146,11 @@ def list_duties_to_snooze(
     session: Session, me: Actor, until: datetime, now: datetime
 ) -> list[Duty]:
     """List the actor's duties that can still be reminded of at `until`, the nearest first."""
+    consents = list_awaited_consents(session, [seat.cluster_id for seat in me.seats], now)
+    duties = (*own_duties(session, me, now), *select_own_duties(consents, me, now))
     return [
         duty
-        for duty in own_duties(session, me, now)
+        for duty in sorted(duties, key=lambda duty: duty.due_at)
         if all(end is None or until <= end for end in (duty.until, duty.quiet_after))
     ]
 

@@ -106,14 +106,19 @@ async def test_she_hears_that_a_unit_replaced_what_her_successor_entered(stage):
     assert any("thay cho bản nhập thay" in text for text in head.texts)
 
 
-def test_she_hears_that_her_successor_withdrew_a_request_to_reopen(stage):
+async def test_she_hears_that_her_successor_withdrew_a_request_to_reopen(stage):
+    head = await stage.head()
     review = Review(stage)
     review.lock()
     hand_over(review)
     review.by(steps.ask_reopening, review.period_id, WHY, who="Thống kê")
 
     review.by(steps.drop_reopening, review.period_id, who="Thống kê")
+    await stage.later(seconds=5)
 
+    (notice,) = (text for text in head.texts if "không được mở lại" in text)
+    assert "rút lại" in notice
+    assert "không đồng ý" not in notice
     told = [letter.person_id for letter in stage.rows(Letter, kind="reopening-declined")]
     assert told == [stage.do(lambda s: review.actor(s, "Cục Thuế")).person_id]
 

@@ -53,7 +53,7 @@ UNDATED = """
     stage:agreed stage:closed stage:published standing-notice table-changed table-corrected
     table-swapped tellers-called unit-changed unit-respelled units-changed unreachable
     voter-admitted voter-named voter-registered voter-released witness-asked wrong-pins
-    head-acts-on head-appointed meeting-checkpoint consent-overdue vote-interrupted
+    head-acts-on head-appointed meeting-checkpoint consent-overdue consent-lapsed vote-interrupted
 """
 """The letters that need not name a date."""
 
@@ -136,6 +136,13 @@ def play_year_without_successor(play):
     play.database.do(play.inspect)
 
 
+def play_lapsed_request(play):
+    play.head.press("people.end:7")
+    play.wait(days=8)
+    play.unqueued = [(1, "consent-lapsed", {"request": 1, "cluster": 1})]
+    play.database.do(play.inspect)
+
+
 def play_second_election(play):
     SCENARIOS["corrections"](play)
     cast_votes(play, 2, lambda _unit: 1)
@@ -148,6 +155,7 @@ PLAYED = {
     for name, scenario in {
         **SCENARIOS,
         "troubles": play_troubles,
+        "lapse": play_lapsed_request,
         "acting_head": play_year_without_successor,
         "corrections": play_second_election,
     }.items()

@@ -8,6 +8,7 @@ from tests.people.consents import answer, invite, seat, sees, use
 from tests.people.seats_helpers import gather, list_readers, press, voter_changes
 from tests.record.record_helpers import checked
 
+REMINDER = "Trả lời yêu cầu xác nhận số 1"
 LAPSED = "yêu cầu đã hết hạn xác nhận"
 
 
@@ -102,3 +103,34 @@ async def test_other_units_cannot_end_a_seat_and_that_request_lapses_in_a_week(s
 
     assert seat(people.leader)
     assert list_readers(people, "Mọi thứ vẫn như cũ") == ["head"]
+
+
+@pytest.mark.parametrize(
+    ("is_answered", "reminded"), [(False, ["deputy", "leader", "officer"]), (True, [])]
+)
+async def test_those_who_were_asked_are_reminded_until_one_answers(stage, is_answered, reminded):
+    people = await gather(stage)
+    await replace_leader(stage, people)
+    if is_answered:
+        await answer(people.deputy)
+    await stage.later(seconds=5)
+    await stage.later(days=2, hours=1)
+
+    assert list_readers(people, REMINDER) == reminded
+
+
+async def test_a_reminder_can_be_put_off_and_leads_to_its_request(stage):
+    people = await gather(stage)
+    newcomer = await replace_leader(stage, people)
+    await stage.later(seconds=5)
+    await stage.later(days=2, hours=1)
+    await people.officer.tap_data("reminders.snooze:hours")
+    earlier = len(people.officer.texts)
+    await stage.later(hours=3, minutes=1)
+
+    assert [REMINDER in text for text in people.officer.texts[earlier:]] == [True]
+
+    await people.officer.tap(REMINDER)
+    await people.officer.tap("Tôi xác nhận", message_id=people.officer.card_id)
+
+    assert seat(newcomer).role == Role.LEADER

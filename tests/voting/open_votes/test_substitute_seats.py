@@ -111,7 +111,7 @@ async def test_an_older_seat_stays_and_so_does_one_that_is_named_again(stage):
     assert [stage.rows(Mandate, id=seat)[0].to_on for seat in (older, made)] == [None, None]
 
 
-async def test_other_codes_than_a_leaders_for_a_free_seat_still_need_consent(stage):
+async def test_the_heads_code_needs_consent_and_the_leaders_do_not(stage):
     leader, _ = await stage.joins(UNIT), await stage.head()
     meeting, leader_id = Gathering(stage), consents.actor(leader).person_id
     held, code = invite(meeting, FIRST)
@@ -124,16 +124,18 @@ async def test_other_codes_than_a_leaders_for_a_free_seat_still_need_consent(sta
             )
         )
         await consents.use(stage.stranger(), with_leaders_code)
+    assert not stage.rows(ConsentRequest)
+
     await join(meeting, SECOND, who=None)
 
-    assert len(stage.rows(ConsentRequest)) == 3
+    assert len(stage.rows(ConsentRequest)) == 1
 
 
 @pytest.mark.parametrize("is_dropped", [False, True])
 async def test_the_invitation_says_that_a_used_code_waits(stage, is_dropped):
     leader, officer = await stage.joins(UNIT), await stage.joins(UNIT, Role.OFFICER)
     meeting = Gathering(stage)
-    _, code = invite(meeting, FIRST)
+    _, code = invite(meeting, FIRST, who=None)
     await open_invitation(leader, meeting)
     guest = await consents.use(stage.stranger(), code)
     await stage.later(seconds=5)
@@ -167,7 +169,7 @@ async def test_the_leader_corrects_the_name_and_the_code_stays_good(stage):
 async def test_only_the_leader_renames_and_only_an_unclaimed_seat(stage):
     await stage.joins(UNIT)
     officer, meeting = await stage.joins(UNIT, Role.OFFICER), Gathering(stage)
-    _, code = invite(meeting, FIRST)
+    _, code = invite(meeting, FIRST, who=None)
     rename = (substitutes.correct_delegate_name, meeting.id, meeting.unit(UNIT))
 
     with pytest.raises(NotForYou):
