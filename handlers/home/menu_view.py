@@ -106,6 +106,9 @@ def render_more_menu(ways: MenuFacts, t: Translator) -> Screen:
         has_right(seat, Right.INVITE) and button(t("👥 Units, people"), "people.show", cluster_id),
         has_right(seat, Right.REMIND) and button(t("📨 Reminders"), "reminders.plan", cluster_id),
         bool(has_right(seat, Right.RUN) or seat.finishes) and offer_repairs(cluster_id, t),
+        has_right(seat, Right.RUN, ways.year)
+        and button(t("🤝 Handover"), "handover.show", cluster_id, ways.year),
+        has_right(seat, Right.RUN) and button(t("Optional features"), "features.list", cluster_id),
         button(t("Settings"), "settings.show"),
         not ways.by_page and button(t("Help"), "help.show"),  # the page's ☰ has it
     )

@@ -28,6 +28,7 @@ from models.voting.tables import Motion, MotionState
 from models.year.actions.calendar import put_in_force, set_theme
 from tests.elections.handover_helpers import Handing
 from tests.elections.outgoing_head_helpers import YEAR_END, hand_over
+from tests.home.walking import draw, list_buttons
 from tests.honours.honours_helpers import FLAG
 from tests.meetings.meetings import STARTS, Gathering
 from tests.scoring.sheets.proxy_helpers import UNIT, Absent
@@ -254,3 +255,19 @@ async def test_the_successors_step_says_which_office_is_still_open(stage):
     await hall.show()
 
     assert "Đã bầu Cụm trưởng, chỉ còn bầu Cụm phó.\nNhiệm kỳ mới đã bắt đầu" in hall.text
+
+
+async def test_home_leads_her_to_her_dossier_and_not_her_successor(stage):
+    head = await stage.head()
+    successor = await stage.joins("Thống kê")
+    review = Review(stage)
+    review.lock()
+    hand_over(review, first=date(2027, 1, 20))
+
+    def is_led(phone):
+        return "dossier.show:1:2026" in [
+            way.to for way in list_buttons(draw(stage, phone, "home.show"))
+        ]
+
+    assert is_led(head)
+    assert not is_led(successor)

@@ -322,3 +322,13 @@ async def test_the_ticked_step_says_that_codes_are_made_while_few_have_joined(st
     head = await stage.head()
 
     assert "Tạo mã mời (1/8 đơn vị đã vào)" in head.card
+
+
+async def test_the_head_is_not_led_to_remind_only_herself(stage):
+    head = await stage.head()
+    stage.open_period(days=3)
+    await stage.later(days=1)
+    await home(stage, head)
+
+    assert not [label for label in head.buttons if "Nhắc" in label]
+    assert head.data("Nhập thay").startswith("proxy.units:")

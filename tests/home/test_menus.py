@@ -73,7 +73,7 @@ async def test_the_menus_have_few_entries_on_two_levels_and_each_screen_once(sta
             assert [name for name in names[len(sections) :] if name.startswith("menu.")] == []
 
     help_entry = 0 if stage.by_page else 1  # the page has the help in its own menu
-    assert most == {HEAD_LIMIT: 22 + help_entry, REPRESENTATIVE_LIMIT: 14 + help_entry}
+    assert most == {HEAD_LIMIT: 24 + help_entry, REPRESENTATIVE_LIMIT: 14 + help_entry}
 
 
 async def test_what_no_menu_lists_is_offered_by_the_screen_that_it_belongs_to(stage):
@@ -85,7 +85,7 @@ async def test_what_no_menu_lists_is_offered_by_the_screen_that_it_belongs_to(st
         (head, "people.show:1", "secretary.ask"),
         (head, "settings.show", "seats.show"),
         (head, "criteria.show:1", "criteria.file"),
-        (head, "announce.list:1", f"{activities} features.list"),
+        (head, "announce.list:1", activities),
         (unit, f"board.show:{period_id}", "cross.task period.all"),
         (unit, "settings.show", "seats.show"),
         (unit, "announce.list:1", activities),
@@ -97,7 +97,9 @@ async def test_what_no_menu_lists_is_offered_by_the_screen_that_it_belongs_to(st
         listed = {get_route_name(line) for line in list_entries(stage, phone)[1]}
         assert get_route_name(route) in listed
         assert set(names.split()) <= list_links(stage, phone, route) - listed, route
-    assert "features.list" not in list_links(stage, unit, "announce.list:1")
+    for_head = {"features.list", "handover.show"}
+    assert for_head <= list_links(stage, head, "menu.all:1")
+    assert not for_head & list_links(stage, unit, "menu.all:1")
 
 
 async def test_the_papers_of_an_earlier_period_are_found_with_that_period(stage):

@@ -55,7 +55,7 @@ def list_review_wrap_up_tasks(here: Situation) -> Iterator[Task]:
     if here.is_head:
         yield from _list_mid_year_report(here)
     t, year = here.t, review_year(here.turn.today) if here.is_head else here.seat.finishes
-    if year is None:
+    if year is None or is_left_to_predecessor(here, year):
         return
     records = here.get_records(year)
     if any(row.returned_why for row in records.dossiers):
@@ -121,3 +121,11 @@ def is_conference_ahead(here: Situation, year: int, code: PeriodCode) -> bool:
         return False
     schedule = here.survey.schedules[here.cluster_id, year, code]
     return bool(schedule.conference_at and schedule.conference_at > here.now)
+
+
+def is_left_to_predecessor(situation: Situation, year: int) -> bool:
+    """Say whether the reader is the new head, and the outgoing one still leads that year."""
+    if not situation.is_head:
+        return False
+    outgoing = situation.survey.outgoing_heads.get((situation.cluster_id, year))
+    return outgoing not in (None, situation.seat.unit_id)

@@ -139,10 +139,10 @@ def _list_reminding(situation: Situation) -> Iterator[Task]:
     if not is_time_to_remind(glance.period.opened_at, glance.period.due_at, situation.now):
         return
     board = make_board_task(situation, glance)
-    if 0 < glance.unjoined == glance.units - glance.submitted:
+    if glance.unjoined and not glance.awaits_others:
         enter = button(situation.t("✍️ Enter for a unit"), "proxy.units", glance.period.id)
         yield replace(board, action=enter, links=(board.action,))
-    elif glance.to_remind:
+    elif glance.to_remind and glance.awaits_others:
         words = situation.t.n(
             "🔔 Remind %(count)s unit", "🔔 Remind %(count)s units", glance.to_remind
         )

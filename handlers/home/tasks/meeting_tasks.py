@@ -7,7 +7,7 @@ from typing import Any
 from sqlalchemy import Row
 
 from handlers.home.reader_facts import Situation
-from handlers.home.tasks.dossier_tasks import list_review_wrap_up_tasks
+from handlers.home.tasks.dossier_tasks import is_left_to_predecessor, list_review_wrap_up_tasks
 from handlers.home.tasks.task import Task, make_duty_task, make_task_from_button
 from handlers.i18n import Translator
 from handlers.layout import Layout, ProgressBar, Status
@@ -94,7 +94,7 @@ def _list_office_tasks(situation: Situation) -> Iterator[Task]:
     """List the day's meeting before open votes; once it is closed, its papers wait for them."""
     meeting = _find_todays_meeting(situation)
     votes = _list_votes_to_follow(situation) if situation.chairs else ()
-    if meeting is not None and _is_left_to_predecessor(situation, meeting.year):
+    if meeting is not None and is_left_to_predecessor(situation, meeting.year):
         return iter(votes)
     if meeting is not None and meeting.closed_at:
         return chain(votes, _list_meetings(situation, meeting))
@@ -116,15 +116,8 @@ def _list_meetings_to_close(situation: Situation) -> Iterator[Task]:
 def list_predecessors_meetings(situation: Situation) -> Iterator[Task]:
     """Lead the new head to the day's meeting that the outgoing head chairs; she may stand in."""
     meeting = _find_todays_meeting(situation)
-    if meeting and not meeting.closed_at and _is_left_to_predecessor(situation, meeting.year):
+    if meeting and not meeting.closed_at and is_left_to_predecessor(situation, meeting.year):
         yield from _list_meetings(situation, meeting)
-
-
-def _is_left_to_predecessor(situation: Situation, year: int) -> bool:
-    if not situation.is_head:
-        return False
-    outgoing = situation.survey.outgoing_heads.get((situation.cluster_id, year))
-    return outgoing not in (None, situation.seat.unit_id)
 
 
 def _list_corrections_to_confirm(situation: Situation) -> Iterator[Task]:
@@ -190,7 +183,7 @@ def _list_roll_calls(situation: Situation) -> Iterator[Task]:
         is_open = row.roll_until and turn.now < row.roll_until and not row.closed_at
         if not (is_open and row.cluster_id == situation.cluster_id and situation.seat.unit_id):
             continue
-        if situation.leads(row.year) and not _is_left_to_predecessor(situation, row.year):
+        if situation.leads(row.year) and not is_left_to_predecessor(situation, row.year):
             continue
         state = load_roll_call(turn.session, turn.me, row.id, turn.today)
         for unit in state.units:

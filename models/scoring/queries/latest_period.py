@@ -43,6 +43,8 @@ class Glance:
     """Units that may still hand in, have a representative, and were not reminded today."""
     unjoined: int = 0
     """Units that have not submitted, and of which nobody has joined."""
+    awaits_others: bool = True
+    """Another unit has joined, and has not submitted."""
 
 
 def load_glance(
@@ -68,4 +70,5 @@ def load_glance(
             if row.joined
         ),
         unjoined=sum(not row.joined for row in missing),
+        awaits_others=any(row.joined and row is not own for row in missing),
     )
