@@ -375,8 +375,8 @@ def render_draft(
             state.opened
             and not for_period
             and t(
-                "Opened already: %(periods)s. They keep the version that they were opened with; "
-                "after adoption, a running one can be switched to this.",
+                "Opened already: %(periods)s. They keep the version that they were opened with, "
+                "also in their papers.",
                 periods=t.joined(
                     [str(period_name(code, outline.year, t)) for code in state.opened]
                 ),

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
+from itertools import zip_longest
 
 from markupsafe import Markup
 from sqlmodel import Session, col, select
@@ -26,6 +27,7 @@ from models.voting.rules.strictness import count_fewest_in_favour
 from models.voting.rules.tally import quorum_needed
 
 _CODES_ROOM, _NAME_ROOM, _LINES_SHOWN = 600, 60, 8
+_WORDS_BEFORE = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -110,13 +112,13 @@ def _describe_criteria(context: _Context, criteria: Difference) -> Iterator[Mark
         yield t("It is not the one that the units voted for.")
     if codes := to_plain_text(", ".join(criteria["changed"]), _CODES_ROOM):
         yield t("Items that differ from the table in use: %(codes)s", codes=codes)
-    yield from context.shorten(_list_new_maximums(context, year, criteria["stamp"]))
+    yield from context.shorten(_list_item_changes(context, year, criteria["stamp"]))
     if "rule" in criteria:
         yield compare_rules(criteria, t)
 
 
-def _list_new_maximums(context: _Context, year: int, stamp: str) -> list[Markup]:
-    """Word the changed maximums, as long as the draft is the one that was asked for."""
+def _list_item_changes(context: _Context, year: int, stamp: str) -> list[Markup]:
+    """Word the changed maximums and names, as long as the draft is the one that was asked for."""
     t, place = context.t, (context.session, context.request.cluster_id, year)
     drafts = select(CriteriaSet).filter_by(cluster_id=place[1], year=year, state=SetState.DRAFT)
     draft = context.session.exec(
@@ -125,15 +127,33 @@ def _list_new_maximums(context: _Context, year: int, stamp: str) -> list[Markup]
     current = find_current(*place) or find_previous_adopted_table(*place)
     if draft is None or current is None:
         return []
-    return [
+
+    comparison = compare_versions(draft, current).comparison
+    maximums = [
         t(
             "%(name)s: at most %(old)s → %(new)s points",
             name=to_plain_text(f"{new.code} {t.pick(new.name_vi, new.name_en)}", _NAME_ROOM),
             old=t.points(old.max),
             new=t.points(new.max),
         )
-        for old, new in compare_versions(draft, current).comparison.revalued
+        for old, new in comparison.revalued
     ]
+    names = [
+        Markup("{}: {}").format(new.code, _contrast_words(old.name_vi, new.name_vi))
+        for old, new in comparison.changed
+        if old.name_vi != new.name_vi
+    ]
+    return maximums + names
+
+
+def _contrast_words(old: str, new: str) -> str:
+    """Quote two names from just before their first difference, which a cut must not hide."""
+    pairs = enumerate(zip_longest(old.split(), new.split()))
+    first = next((index for index, (before, after) in pairs if before != after), 0)
+    start = max(first - _WORDS_BEFORE, 0)
+    omission = "…" if start else ""
+    excerpts = (" ".join(name.split()[start:]) for name in (old, new))
+    return " → ".join(f"“{omission}{to_plain_text(text, _NAME_ROOM)}”" for text in excerpts)
 
 
 def compare_rules(details: Difference, t: Translator) -> Markup:

@@ -21,6 +21,7 @@ from handlers.scoring.score_table import ranking_view, unit_result_view
 from handlers.scoring.score_workbook.book import build_score_workbook
 from models.criteria.rules.points import HeldBack
 from models.criteria.rules.settings import Layer
+from models.criteria.rules.table import Group
 from models.criteria.rules.terms import UNCAPPED
 from models.criteria.rules.transcript.scoring import shorten_text
 from models.scoring.queries.score_table.scores import TableItem
@@ -230,6 +231,25 @@ def test_each_part_has_an_annex_across_the_page_whose_pages_count_from_one():
     ]
     assert {page.extract_text().splitlines()[0] for page in begun} == {"1"}
     assert all("Tiêu chí" in page.extract_text() for page in begun)
+
+
+def test_the_parts_of_a_short_table_share_one_annex():
+    sample = sample_table()
+    sections = tuple(
+        Group(part.code, part.name_vi, part.name_en, part.max, part.items[:3])
+        for part in sample.sections
+    )
+    table = score_table(10, table=replace(sample, sections=sections))
+    pages = PdfReader(BytesIO(build_score_pdf(table, VI, NOW))).pages
+    data = build_score_paper_data(table, VI, NOW)
+    (annex,) = data["annexes"]
+    (sheet,) = annex["sheets"]
+
+    assert [row["code"] for row in sheet["rows"] if row["kind"] == "group"] == [
+        part.code for part in table.table.parts
+    ]
+    assert sum("(Kèm theo" in page.extract_text() for page in pages) == 1
+    assert data["audit"]["number"] == "Phụ lục II"
 
 
 def test_every_item_and_every_units_final_points_are_in_the_annexes():

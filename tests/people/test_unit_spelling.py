@@ -5,6 +5,7 @@ from itertools import permutations
 
 import pytest
 
+from models.admin.queries.results import list_results
 from models.people.queries.members import unit_names
 from models.people.refusals import NotASpelling, NotForYou, NotYourCluster, UnitIsShared
 from models.people.rules.unit_spelling import find_lookalike, replace_name, respell_short_name
@@ -15,6 +16,7 @@ from models.voting.rules.motion import MotionKind
 from tests.databases import OTHER_CLUSTER
 from tests.people.repairs_helpers import Typed, count_taps
 from tests.people.units_helpers import ADD, END, RENAME, Units
+from tests.voting.corrections.table_votes_helpers import Review
 from tests.voting.sessions import SessionDriver
 from tests.year.calendar_helpers import Year
 
@@ -144,3 +146,13 @@ def test_a_title_is_corrected_in_any_vote_but_not_inside_another_units_name(eith
     respell(units, unit_id, "Trường Tân Ân")
 
     assert sitting.motion(motion_id).title == "Trường Tân An Đông Bắc (thay cho Trường Tân Ân)"
+
+
+def test_a_correction_after_the_lock_reaches_the_desks_ranking(stage):
+    Review(stage).lock()
+    units = Units(stage)
+    respell(units, units.find("Hải quan"), "Cục Hải quan Thanh Hoá")
+
+    results = stage.do(lambda session: list_results(session, 2026, stage.clock().date()))
+    names = [unit.name for result in results for unit in result.ranking if "Hải quan" in unit.name]
+    assert names == ["Cục Hải quan Thanh Hoá"]

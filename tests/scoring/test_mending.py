@@ -136,3 +136,17 @@ def test_two_mixed_up_paper_sheets_are_exchanged_but_none_becomes_the_heads_own(
     assert points == [Decimal(400), Decimal(950)]
     with pytest.raises(ProxyChanged):
         move((first, 1), (second, 1))
+
+
+async def test_a_draft_promises_no_correction_to_a_table_that_is_open(stage):
+    head = await stage.head()
+    way = PeriodDriver(stage)
+    way.submit_all()
+    way.close()
+    way.open()
+    await show(head, f"criteria.table:{stage.period().cluster_id}")
+    await head.tap("Sửa I.1.1")
+    await head.send(WORDING)
+    await Counted(head).tap("Đúng, lưu lại", "Xong")
+
+    assert "vẫn theo bản khi mở, kể cả câu chữ trong bảng điểm và hồ sơ" in head.card

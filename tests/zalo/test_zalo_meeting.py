@@ -106,7 +106,7 @@ async def test_without_consent_a_call_and_a_result_have_no_title(stage):
     await stage.later(minutes=61)
     await notified(stage)
 
-    assert "Cuộc biểu quyết không có hiệu lực" in voter.last
+    assert "Cuộc biểu quyết trước đó không có hiệu lực" in voter.last
     assert PLAN not in "".join(voter.received)
 
 

@@ -30,13 +30,18 @@ from models.shared.points import ZERO
 TEMPLATE = "score_paper.typ"
 MAX_UNITS_PER_PAGE = 10
 """Columns that fit across A4 with figures of a readable size."""
+MAX_ROWS_IN_ONE_ANNEX = 30
+"""Up to this many rows, an annex for each part would leave most of each page empty."""
 MAX_UNIT_WORD_LENGTH = 10
 """Characters that fit the head of a unit's column."""
 
 
 def build_annexes(table: ScoreTable, number: str, t: Translator) -> list[Data]:
-    """Build an annex for each part with item points to show; `number` is the paper's, if any."""
-    return [
+    """Build an annex for each part with item points to show, or one for all of a short table.
+
+    `number` is the paper's, if any.
+    """
+    annexes: list[Data] = [
         {
             "number": t("Annex %(number)s", number=format_roman(position)),
             "title": f"{part.code}. {t.pick(part.name_vi, part.name_en)}",
@@ -50,6 +55,35 @@ def build_annexes(table: ScoreTable, number: str, t: Translator) -> list[Data]:
         }
         for position, part in enumerate(_list_annexed(table), start=1)
     ]
+    if _fits_one_annex(table):
+        return [{**annexes[0], **_join_parts(table, t)}]
+    return annexes
+
+
+def _fits_one_annex(table: ScoreTable) -> bool:
+    parts = _list_annexed(table)
+    columns = {tuple(row.unit_id for row in _list_units(table, part)) for part in parts}
+    rows = sum(len(_list_shown(table, part)) for part in parts)
+    return len(parts) > 1 and len(columns) == 1 and rows <= MAX_ROWS_IN_ONE_ANNEX
+
+
+def _join_parts(table: ScoreTable, t: Translator) -> Data:
+    """Return the title, pages and notes of an annex that has each part below its heading."""
+    parts = _list_annexed(table)
+    sheets = []
+    for units in _split_into_pages(_list_units(table, parts[0])):
+        rows: list[Data] = []
+        for part in parts:
+            rows.append(_name_annex_row(part, t))
+            rows.extend(_list_part_rows(table, part, units, t))
+        sheets.append({"units": _name_columns(units), "rows": rows})
+
+    notes = (note for part in parts for note in _list_annex_notes(table, part, t))
+    return {
+        "title": t("Points by criterion"),
+        "sheets": sheets,
+        "notes": list(dict.fromkeys(notes)),
+    }
 
 
 def _list_annexed(table: ScoreTable) -> list[Group]:
@@ -114,6 +148,16 @@ def _split_into_pages(rows: tuple[TableRow, ...]) -> list[tuple[TableRow, ...]]:
 def _build_annex_page(
     table: ScoreTable, part: Group, rows: tuple[TableRow, ...], t: Translator
 ) -> Data:
+    return {"units": _name_columns(rows), "rows": _list_part_rows(table, part, rows, t)}
+
+
+def _name_columns(rows: tuple[TableRow, ...]) -> list[str]:
+    return [break_long_words(row.listed_name, MAX_UNIT_WORD_LENGTH) for row in rows]
+
+
+def _list_part_rows(
+    table: ScoreTable, part: Group, rows: tuple[TableRow, ...], t: Translator
+) -> list[Data]:
     lines = [_build_annex_row(table, node, rows, t) for node in _list_shown(table, part)]
     total = {
         "kind": "sum",
@@ -124,8 +168,7 @@ def _build_annex_page(
             for row in rows
         ],
     }
-    units = [break_long_words(row.listed_name, MAX_UNIT_WORD_LENGTH) for row in rows]
-    return {"units": units, "rows": [*lines, total]}
+    return [*lines, total]
 
 
 def walk_nodes(part: Group) -> Iterator[Group | Item]:
@@ -133,15 +176,19 @@ def walk_nodes(part: Group) -> Iterator[Group | Item]:
     return walk_tree(part.children)
 
 
-def _build_annex_row(
-    table: ScoreTable, node: Group | Item, rows: tuple[TableRow, ...], t: Translator
-) -> Data:
-    line: dict[str, object] = {
+def _name_annex_row(node: Group | Item, t: Translator) -> dict[str, object]:
+    return {
         "kind": "group" if isinstance(node, Group) else "item",
         "code": node.code,
         "name": t.pick(node.name_vi, node.name_en),
         "max": score_table_words.format_maximum_points(node, t),
     }
+
+
+def _build_annex_row(
+    table: ScoreTable, node: Group | Item, rows: tuple[TableRow, ...], t: Translator
+) -> Data:
+    line = _name_annex_row(node, t)
     if isinstance(node, Item):
         line["cells"] = [_build_annex_cell(table, row.items.get(node.code), t) for row in rows]
     elif node.is_limited:
@@ -234,6 +281,7 @@ def build_score_paper_data(
     """Return the contents of the score table's paper as text, for its template."""
     issuing = head or Letterhead(table.period.cluster_name)
     edition = score_table_words.describe_edition(table, now, t)
+    annexes = build_annexes(table, issuing.number, t)
     return {
         "lang": t.locale,
         "head": format_letterhead(issuing, t),
@@ -249,9 +297,9 @@ def build_score_paper_data(
         "signers": list_signers(issuing, t),
         # A provisional table says so on every page; a final one only in its last annex.
         "edition": "" if table.stage.is_fixed else edition,
-        "annexes": build_annexes(table, issuing.number, t),
+        "annexes": annexes,
         "audit": {
-            "number": t("Annex %(number)s", number=format_roman(len(_list_annexed(table)) + 1)),
+            "number": t("Annex %(number)s", number=format_roman(len(annexes) + 1)),
             "title": t("INFORMATION FOR CHECKING"),
             "notes": [
                 f"{edition}.",

@@ -32,7 +32,7 @@ from handlers.voting.outcome.results_view import (
 )
 from handlers.voting.outcome.results_words import describe_outcome
 from handlers.voting.outcome.tie_break_lots_view import format_drawn_number, make_confirm_button
-from handlers.voting.words import format_vote_number
+from handlers.voting.words import format_vote_number, label_motion_kind
 from models.elections.queries.election import OFFICE_OF
 from models.voting.queries.results import Result, SessionResults
 from models.voting.tables import MotionState
@@ -193,6 +193,12 @@ def _sum_up_result(result: Result, t: Translator, *, is_alone: bool) -> Markup:
     verdict = name_verdict(result, t).label
     if is_alone:
         if result.count is None:
-            return t("The vote is void.")
+            # The same mail may invite to the vote that replaces it.
+            return t("The earlier vote is void.")
         return Markup("{}.").format(verdict) if result.options else state_result(result, t)
-    return t("Motion %(number)s: %(verdict)s.", number=format_vote_number(result), verdict=verdict)
+    return t(
+        "Motion %(number)s (%(kind)s): %(verdict)s.",
+        number=format_vote_number(result),
+        kind=label_motion_kind(result.kind, result.cluster_kind, t),
+        verdict=verdict,
+    )

@@ -28,5 +28,5 @@ def share_results(turn: Turn, session_id: int) -> Screen:
         "later that the results were not changed."
     )
     back = button(t("📊 See the results"), "results.list", session_id, 0)
-    layout = Layout(t("Text for the Zalo group"), context=results.title, body=body)
+    layout = Layout(t("Text for the group chat"), context=results.title, body=body)
     return compose(layout, ((back,),), route=back.to, secrets=(message,), is_dialog=True)

@@ -127,7 +127,7 @@ def _list_export_buttons(results: SessionResults, reader: ResultsReader, t: Tran
 
 def make_share_button(results: SessionResults, t: Translator) -> Button:
     """Make the button that gives the results as a text to paste into a group."""
-    return button(t("📋 Text for the Zalo group"), "results.share", results.session_id)
+    return button(t("📋 Text for the group chat"), "results.share", results.session_id)
 
 
 def offer_minutes(result: Result, t: Translator) -> Rows:

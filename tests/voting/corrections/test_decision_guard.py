@@ -208,7 +208,7 @@ async def test_a_slip_in_voted_criteria_is_mended_with_the_deputy(stage):
     assert (entry.person_id, entry.new["kind"]) == (actor(deputy).person_id, "decision")
 
 
-async def test_who_confirms_changed_criteria_reads_the_old_and_new_points(stage):
+async def test_who_confirms_changed_criteria_reads_the_old_and_new_points_and_words(stage):
     head, deputy = await stage.head(), await join_deputy(stage)
     sitting = SessionDriver(stage)
     hold_vote(sitting, sitting.add(subject={"criteria": 2027}))
@@ -216,11 +216,14 @@ async def test_who_confirms_changed_criteria_reads_the_old_and_new_points(stage)
     first, _, second, _ = parts[0]["children"][0]["children"]
     old = first["max"]
     first["max"], second["max"] = old + 5, second["max"] - 5
+    ending = " ".join(first["name_vi"].split()[-3:])
+    first["name_vi"] += " đúng hạn"
 
     await head.tap_data(f"criteria.adopt:{draft_criteria(sitting, sections=parts)}")
     await deputy.send("/start")
 
     assert f"tối đa {old} → {old + 5} điểm" in living(deputy)
+    assert f"I.1.1: “…{ending}” → “…{ending} đúng hạn”" in living(deputy)
 
 
 def test_a_vote_without_a_draft_keeps_the_last_criteria(stage):

@@ -102,7 +102,7 @@ async def test_results_carry_a_checkpoint_by_mail_and_in_the_text_to_paste(stage
     sitting.close_early(motion)
     await stage.settle()
     await stage.later(**GATHERED_BY)
-    await head.tap("Tin gửi nhóm Zalo")
+    await head.tap("Tin để gửi vào nhóm")
     letter, pasted = (text for text in head.texts if "Mã đối chiếu" in text)
 
     assert "Xin giữ tin này để đối chiếu kết quả" in letter
