@@ -189,7 +189,7 @@ async def test_a_member_corrects_their_own_name_where_it_is_listed(stage):
     member = await stage.joins("Hải quan")
     await member.seeks("Đại diện các đơn vị")
 
-    assert not [label for label in member.buttons if "chuyển công tác" in label]
+    assert "Tôi chuyển công tác" in member.buttons
     assert await count_taps(member, member.buttons[0], Typed("Lê Văn Đúng")) == 1
     assert "Lê Văn Đúng" in member.card
 

@@ -70,7 +70,9 @@ def play_seats(play):
     play.attempt("moving.move:11:9", case="foreign-unit")
     play.attempt("moving.move:9:2", "moving.replace:9", case="observer")
     head.press("moving.move:7:3", case="joined", keep=False)
-    head.press("people.end:7", case="joined")
+    play.officer.type("moving.other:7", "Lê Thị Cúc", case="own")
+    play.officer.press("moving.replace:7", case="own", keep=False)
+    head.press("people.end:2", case="joined")
     play.leader.press("consent.give:1", "consent.decline:1", keep=False)
 
     code = play.database.do(lambda s: mandates.create_invitation(s, None, 11, play.now, CHANCE))
