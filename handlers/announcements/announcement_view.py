@@ -56,6 +56,8 @@ def render_list(
     }
     places = [place for feature, place in optional.items() if feature in features]
     places.append((t("Questions and replies"), "ask.list"))
+    if may_run:
+        places.append((t("Optional features"), "features.list"))
     links = (button(*place, cluster_id, role="menu") for place in places)
     buttons = make_rows(may_run and new, *pager.turning, *links, home_button(t))
     return screen.compose(layout, buttons, route=pager.route)

@@ -73,6 +73,8 @@ def render_scoring_menu(ways: MenuFacts, t: Translator) -> Screen:
         buttons.append(button(t("🗓 Open a self-scoring period"), "period.new", ways.cluster_id))
     criteria = "criteria.show" if runs else "criteria.table"
     buttons.append(button(t("📑 Criteria table"), criteria, ways.cluster_id))
+    if runs:  # cross-scoring and scoring item by item are switched there
+        buttons.append(button(t("Optional features"), "features.list", ways.cluster_id))
     return _render_menu(t("Scoring"), ways, "scoring", buttons, t)
 
 
@@ -91,6 +93,7 @@ def render_meetings_menu(ways: MenuFacts, t: Translator) -> Screen:
         and ways.has_mid_year_review
         and button(report, "report.review", cluster_id, year, PeriodCode.MID_YEAR.value),
         led_year and ways.has_dossier and button(dossier, "dossier.show", cluster_id, year),
+        led_year and button(t("🤝 Handover"), "handover.show", cluster_id, year),
     )
     return _render_menu(t("Conferences, votes"), ways, "meetings", buttons, t)
 
@@ -106,9 +109,6 @@ def render_more_menu(ways: MenuFacts, t: Translator) -> Screen:
         has_right(seat, Right.INVITE) and button(t("👥 Units, people"), "people.show", cluster_id),
         has_right(seat, Right.REMIND) and button(t("📨 Reminders"), "reminders.plan", cluster_id),
         bool(has_right(seat, Right.RUN) or seat.finishes) and offer_repairs(cluster_id, t),
-        has_right(seat, Right.RUN, ways.year)
-        and button(t("🤝 Handover"), "handover.show", cluster_id, ways.year),
-        has_right(seat, Right.RUN) and button(t("Optional features"), "features.list", cluster_id),
         button(t("Settings"), "settings.show"),
         not ways.by_page and button(t("Help"), "help.show"),  # the page's ☰ has it
     )

@@ -97,9 +97,13 @@ async def test_what_no_menu_lists_is_offered_by_the_screen_that_it_belongs_to(st
         listed = {get_route_name(line) for line in list_entries(stage, phone)[1]}
         assert get_route_name(route) in listed
         assert set(names.split()) <= list_links(stage, phone, route) - listed, route
-    for_head = {"features.list", "handover.show"}
-    assert for_head <= list_links(stage, head, "menu.all:1")
-    assert not for_head & list_links(stage, unit, "menu.all:1")
+    for menu, name in (
+        ("announce.list:1", "features.list"),
+        ("menu.scoring:1", "features.list"),
+        ("menu.meetings:1", "handover.show"),
+    ):
+        assert name in list_links(stage, head, menu)
+        assert name not in list_links(stage, unit, menu)
 
 
 async def test_the_papers_of_an_earlier_period_are_found_with_that_period(stage):
