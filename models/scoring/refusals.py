@@ -174,7 +174,7 @@ class TargetFieldEmpty(Refusal):
 @dataclass(eq=False)
 class UnknownItem(Refusal):
     text: str
-    words = "There is no item “%(text)s”. Please type the item's code, for example I.3=8."
+    words = "There is no item “%(text)s”. Please type its code as the table has it."
 
     def _values(self, _t: Language) -> dict[str, object]:
         return {"text": self.text[:30]}

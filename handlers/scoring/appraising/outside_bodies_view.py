@@ -119,7 +119,7 @@ def render_outside_body(state: Outside, here: BodySummary, t: Translator) -> Scr
             and t.n("%(count)s item of each unit", "%(count)s items of each unit", item_count),
         ),
         entries=(*(_list_person(person, here, t) for person in here.people), *parts),
-        footnote=t("Or type codes of groups and items, for example: II.1, III.2") if table else "",
+        footnote=t("Or type codes of groups and items, with commas between them.") if table else "",
     )
     label = t("➕ Another person") if here.people else t("🎟 Make an invitation code")
     style = "primary" if item_count and not here.people else ""

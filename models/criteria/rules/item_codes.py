@@ -1,11 +1,11 @@
-"""Find the code of an item in a sentence."""
+"""Find what looks like the code of an item in a sentence, whether or not a table has it."""
 
 import re
 
 _ITEM_CODE = re.compile(
     r"(?<![\w./])(?:(?:m[uụ]c[j5]?|mu[j5]c|ti[eê]+u ch[ií]s?|tc|c[aâ]+u|item|criterion)"
-    r" ?(?:s[oố] )?((?:[a-z]{1,4}\.)?[0-9]{1,3}(?:\.\w{1,3}){0,4})"
-    r"|([a-z]{1,4}(?:\.[0-9]{1,3}){1,4}))(?![\w/])",
+    r" ?(?:s[oố] )?((?:[a-z]{1,4}\.){0,2}[0-9]{1,3}(?:\.\w{1,3}){0,4})"
+    r"|([a-z]{1,4}(?:\.[ivx]{1,4})?\.[0-9]{1,3}(?:\.[0-9]{1,3}|\.?[a-z]){0,4}))(?![\w/])",
     re.IGNORECASE,
 )
 

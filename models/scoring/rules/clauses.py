@@ -43,10 +43,11 @@ _JOINT = re.compile(
     re.IGNORECASE,
 )
 _LABEL = re.compile(r"\b(?:m[ụu]c|ti[êe]u ch[íi]|l[àa] c[ủu]a)\s+$", re.IGNORECASE)
-_SHORT_CODE = re.compile(
-    r"(?<![\w.,/])(?:([ivx]{1,4})([0-9]{1,2})\b|[0-9]{1,2}(?:\.[0-9]{1,2})+(?=:? ))", re.IGNORECASE
-)
-"""“II3”, and “2.1” without a label, which may also be a figure."""
+_WORD = re.compile(r"(?<![\w./])(?<![0-9],)(?>\w+(?:[.-]\w+)*)")
+_RUN_TOGETHER = re.compile(r"([ivx]{1,4})([0-9]{1,2})", re.IGNORECASE)
+"""“II3” for II.3."""
+_OWN_NUMBER = re.compile(r"[0-9]{1,2}(?:\.\w{1,2})+(?=:? )")
+"""“2.1” or “1.b” without its part."""
 _NEW_VALUE = re.compile(r" (?:l[ạa]i )?(?:l[àa]|th[àa]nh) [0-9]")
 """What makes a code of a number in mid-clause: “sửa 1.1 thành 7,5”."""
 _ROW = re.compile(
@@ -66,7 +67,8 @@ _LISTED_ROW = re.compile(
 _AFTER_FIGURE = re.compile(r"[0-9](?:%| ?[đd](?:i[ểe]m)?)? (?=[^\W\d]+ (?:được |duoc )?[0-9])")
 _PART = r"ph[ầa]n ([ivx]{1,4}|[1-9])\b"
 _IN_PART = re.compile(
-    rf"(?:{_PART},? )?m[ụu]c ([0-9]+(?:\.[0-9]+)*)(?:,? (?:c[ủu]a )?{_PART})?", re.IGNORECASE
+    rf"(?:{_PART},? )?m[ụu]c ([0-9]+(?:\.[0-9]+|\.[a-z]\b)*)(?:,? (?:c[ủu]a )?{_PART})?",
+    re.IGNORECASE,
 )
 _ENDS_IN_FIGURE = re.compile(r"[0-9]%?(?: ?[^\W\d]+)?\s+$")
 _LIKEWISE = re.compile(r"^(?:[đd][ềe]u|c[ũu]ng|m[ỗo]i m[ụu]c)\b(?: v[ậa]y| th[ếe])?\s*")
@@ -365,7 +367,12 @@ def _list_codes(
     text: str, table: ItemIndex, shown: Item | None, nearby: Collection[str], beside: int
 ) -> Iterator[tuple[ItemName, str]]:
     rows = _list_rows(text, table, nearby, beside) if (nearby or beside) and not shown else ()
+    known = [*_list_table_codes(text, table, shown, nearby, beside)]
+    yield from known
+
     for match in (*list_item_codes(text), *rows):
+        if any(name.start < match.end() <= name.stop for name, _ in known):
+            continue
         code = match[match.lastindex or 0]
         items = _find_by_code(table, code, nearby, beside)
         is_running = code.isdecimal() and code not in table.items
@@ -375,14 +382,43 @@ def _list_codes(
                 x for x in table.items.values() if x in items or x.code.partition(".")[2] == code
             )
         yield ItemName(match.start(), match.end(), items, is_clear=True), code
-    for match in _SHORT_CODE.finditer(text):
-        code = f"{match[1]}.{match[2]}" if match[1] else match[0]
-        lead = _JOINT.split(text[: match.start()])[-1]
-        value = BECAUSE.split(_JOINT.split(text[match.end() :])[0])[0]
-        is_led = lead.strip() and not _NEW_VALUE.match(value)
-        is_figure = is_led or (shown and not any(map(str.isdigit, value)))
-        if (match[1] or not is_figure) and (items := _find_by_code(table, code, nearby, beside)):
-            yield ItemName(*match.span(), items, is_clear=True), code
+
+
+def _list_table_codes(
+    text: str, table: ItemIndex, shown: Item | None, nearby: Collection[str], beside: int
+) -> Iterator[tuple[ItemName, str]]:
+    """Find the table's own codes that `list_item_codes` cannot tell by their form."""
+    printed = {code.casefold() for code in table.items if not code.isdecimal()}
+    found = {match.end() for match in list_item_codes(text)}
+    for word in _WORD.finditer(text):
+        code = word[0]
+        # A code of letters alone counts only as it is printed: “vi” is not part VI.
+        is_printed = code in table.items if code.isalpha() else code.casefold() in printed
+        if word.end() in found:
+            continue
+        if is_printed or _OWN_NUMBER.match(text, word.start()):
+            is_code = (code[0].isalpha() and "." in code) or _stands_as_code(word, shown)
+        elif joined := _RUN_TOGETHER.fullmatch(code):
+            code = f"{joined[1]}.{joined[2]}"
+            is_code = True
+        else:
+            continue
+
+        if is_code and (items := _find_by_code(table, code, nearby, beside)):
+            yield ItemName(*word.span(), items, is_clear=True), code
+
+
+def _stands_as_code(word: re.Match[str], shown: Item | None) -> bool:
+    """Say whether “2.1”, “B1” or “Tổng” is its clause's subject, and so no figure or plain word."""
+    lead = _JOINT.split(word.string[: word.start()])[-1]
+    value = BECAUSE.split(_JOINT.split(word.string[word.end() :])[0])[0]
+    if _LABEL.search(lead):
+        return True
+    if not word.string.startswith((" ", ": "), word.end()):
+        return False
+    if lead.strip() and not _NEW_VALUE.match(value):
+        return False
+    return not shown or any(map(str.isdigit, value))
 
 
 def _list_rows(

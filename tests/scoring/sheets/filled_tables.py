@@ -1,7 +1,14 @@
 """A cluster's own criteria table, and the same table as a unit has filled it in."""
 
-from tests.criteria.own_tables import ROWS
+from io import BytesIO
+
+from openpyxl import Workbook
+
+from bot.files.import_export import import_criteria
+from tests.criteria.own_tables import HEADINGS, ROWS
 from tests.criteria.rules.criteria_tables import small_document
+from tests.databases import CLUSTER, SEEDED_AT
+from tests.scoring.way import PeriodDriver
 
 SCORES = (
     "39",
@@ -59,3 +66,18 @@ def own_document():
         ],
         "grades": small_document()["grades"],
     }
+
+
+def excel_file(rows, headings=HEADINGS):
+    book, out = Workbook(), BytesIO()
+    for row in (*headings, *rows):
+        book.active.append(row)
+    book.save(out)
+    return out.getvalue()
+
+
+def open_own_table(stage, document=None):
+    """Adopt these criteria, or else ROWS, and open a period."""
+    document = document or own_document()
+    stage.do(lambda session: import_criteria(session, CLUSTER, document, SEEDED_AT, adopted=True))
+    return PeriodDriver(stage)

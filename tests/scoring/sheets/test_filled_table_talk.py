@@ -1,9 +1,6 @@
 """Whole sheets at once: the cluster's filled table, the page's table, the signed copy."""
 
-from io import BytesIO
-
 import pytest
-from openpyxl import Workbook
 
 from bot.files.import_export import import_criteria
 from models.people.tables import Account
@@ -15,7 +12,7 @@ from tests.databases import CLUSTER, SEEDED_AT
 from tests.documents import sample_files
 from tests.file_grid_helpers import correct, read_grid
 from tests.page.phone import PagePhone
-from tests.scoring.sheets.filled_tables import fill, own_document
+from tests.scoring.sheets.filled_tables import excel_file, fill, open_own_table, own_document
 from tests.scoring.way import PeriodDriver
 from tests.stage import EVERYBODY
 
@@ -23,16 +20,7 @@ UNIT = "Hải quan"
 
 
 def open_with(stage, document):
-    stage.do(lambda s: import_criteria(s, CLUSTER, document, SEEDED_AT, adopted=True))
-    return PeriodDriver(stage).sheet_of(UNIT)
-
-
-def excel_file(rows, headings=HEADINGS):
-    book, out = Workbook(), BytesIO()
-    for row in (*headings, *rows):
-        book.active.append(row)
-    book.save(out)
-    return out.getvalue()
+    return open_own_table(stage, document).sheet_of(UNIT)
 
 
 async def send_form(phone, answers):

@@ -31,7 +31,7 @@ _PAIR = re.compile(r"([^\s=:]{1,20}?)\.?(?: ?[=:] ?| (?=[0-9]))(.+)")
 _BETWEEN_PAIRS = re.compile(
     r"\n|(?:; ?|, | )(?=[^\s=]{1,20} ?[=:])"
     # Without "=" only a code that begins with a letter can be told from one more figure.
-    r"|[;,] ?(?=(?:[IVXivx]{1,5}|[A-Z])[0-9.]{0,15} [0-9])"
+    r"|[;,] ?(?=(?:[IVXivx]{1,5}|[A-Z]{1,4})(?:[0-9.][\w.]{0,15})? [0-9])"
 )
 _TOTALS = re.compile(r"(?:tong(?: cong| diem)?[=: ]+)?([0-9][0-9.,/; ]*)(?:d|diem)?")
 
