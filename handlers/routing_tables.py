@@ -104,6 +104,7 @@ from handlers.scoring.sheets import (
     typed_lines,
 )
 from handlers.scoring.sheets.attachments import evidence, sheet_files, unassigned_files
+from handlers.scoring.sheets.batch import batch
 from handlers.scoring.sheets.importing import workbook
 from handlers.scoring.sheets.on_behalf import proxy, proxy_moving
 from handlers.scoring.sheets.submitting import approval, submission

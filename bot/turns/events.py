@@ -19,6 +19,7 @@ Kind = Literal[
     "removed",
     "rights",
     "migrated",
+    "edited",
 ]
 
 
@@ -91,13 +92,16 @@ class Event:
     """Zalo has given `sent_at`; otherwise that is only the time of arrival."""
     thread: int = 0
     """The topic of a forum in which it was written; 0 for none."""
+    quoted_id: int = 0
+    """The bot's message to which it replies in a private chat; 0 for none."""
+    is_forwarded: bool = False
 
 
 # -- updates --------------------------------------------------------------------------------------
 # The inbox stores the updates of every channel in Telegram's format.
 
 
-ALLOWED_UPDATES = ("message", "callback_query", "my_chat_member")
+ALLOWED_UPDATES = ("message", "callback_query", "my_chat_member", "edited_message")
 PRIVATE = "private"
 Json = Mapping[str, Any]
 
@@ -129,8 +133,13 @@ _QUOTING_FIELDS = frozenset({"reply_to_message", "external_reply", "quote", "pin
 def strip_quoted_messages(raw: Mapping[str, Any]) -> Mapping[str, Any]:
     """Remove the content of the pressed or quoted message before the update is stored.
 
-    That message may show an uncast ballot choice, and the inbox may end up in a backup.
+    That message may show an uncast ballot choice, and the inbox may end up in a backup. An edit
+    is never read, so it loses its content too.
     """
+    if isinstance(edit := raw.get("edited_message"), Mapping):
+        envelope = {key: edit[key] for key in (*_PRESSED_MESSAGE_FIELDS, "from") if key in edit}
+        has_words = "text" in edit or "caption" in edit  # a live location edits itself
+        return {**raw, "edited_message": envelope if has_words else {}}
     if isinstance(raw_message := raw.get("message"), Mapping) and not _QUOTING_FIELDS.isdisjoint(
         raw_message
     ):
@@ -138,6 +147,7 @@ def strip_quoted_messages(raw: Mapping[str, Any]) -> Mapping[str, Any]:
         author = raw_message.get("reply_to_message", {}).get("from", {})
         if author.get("is_bot"):
             kept["replies_to"] = author.get("username", "")
+            kept["quoted_id"] = raw_message["reply_to_message"].get("message_id", 0)
         return {**raw, "message": kept}
     query = raw.get("callback_query")
     if not isinstance(query, Mapping) or not isinstance(query.get("message"), Mapping):
@@ -184,6 +194,8 @@ def _parse_update(raw: Json) -> Event | None:
         return _parse_message(raw["message"])
     if "my_chat_member" in raw:
         return _parse_membership_change(raw["my_chat_member"])
+    if (edit := raw.get("edited_message")) and edit["chat"]["type"] == PRIVATE:
+        return _make_event("edited", edit["chat"], edit["from"], edit["message_id"])
     return None
 
 
@@ -229,6 +241,8 @@ def _parse_message(message: Json) -> Event | None:
     thread = message["message_thread_id"] if message.get("is_topic_message") else 0
     sent_at = message.get("date", 0) * 1000
     event = _make_event("text", chat, user, message["message_id"], thread=thread, sent_at=sent_at)
+    quoted_id = message.get("quoted_id", 0) if event.private else 0
+    event = replace(event, quoted_id=quoted_id, is_forwarded="forward_origin" in message)
     text = message.get("text")
     if text is not None and text.startswith("/"):
         word = text.split(maxsplit=1)[0]

@@ -16,6 +16,7 @@ from handlers.screen import TOAST_LIMIT, to_plain_text
 from handlers.turn import Turn
 from models.people import access
 from models.people.outbox import enqueue_telegram_news
+from models.people.rules.zalo_posts import GroupQuestion
 from models.scoring.queries.progress_board import cluster_of_group
 from models.shared.dates import local_date
 from models.shared.refusals import Refusal
@@ -71,6 +72,8 @@ def route_message(session: Session, event: Event, bot_name: str, now: datetime) 
         return replace(event, kind="command", text="") if is_addressed else None
     typed = f"/{event.command}" if event.kind == "command" else text
     question = read_question(typed, is_mention=is_asked) if is_addressed else read_request(typed)
+    if event.file and is_addressed:
+        question = GroupQuestion.FILE
     if question is None:
         return None
     may_forward = event.user_id and typed.strip() and event.kind != "file"

@@ -6,7 +6,7 @@ from handlers.route import get_route_name
 from models.shared.messaging_tables import Card
 from models.shared.refusals import OneFileOnly
 
-_COLLECTING = (*EVIDENCE_HANDLERS, "sheetfiles.take", "meeting.paper", "dossier.file")
+_COLLECTING = (*EVIDENCE_HANDLERS, "sheetfiles.take", "meeting.paper", "dossier.file", "batch.take")
 """These add each file to the others; everywhere else a second file replaces the first."""
 _CAPTIONED = (*EVIDENCE_HANDLERS, "announce.take")
 """These read the text that is sent with a file."""

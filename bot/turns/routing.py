@@ -1,5 +1,6 @@
 """Finds and calls the handler for a button, a text, a command, a form or a file."""
 
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
 
@@ -8,11 +9,14 @@ from markupsafe import Markup
 from bot.channel import LARGEST_FILE
 from bot.sending.cards import is_current_message
 from bot.sending.screen_json import restore_buttons
+from bot.turns import quotes
+from bot.turns.captions import direct_by_caption
 from bot.turns.drafts import Drafts
 from bot.turns.events import Event, FileRef
 from bot.turns.outcome import DownloadNeeded
 from handlers.advertised import find_advertised
 from handlers.home import home
+from handlers.home.concerned_seat import name_concerned_seat
 from handlers.home.groups import telegram_group
 from handlers.intents.conversation import interpret_text, is_text_doubtful
 from handlers.intents.conversation_keys import CONVERSATION_KEYS, hide_conversation
@@ -28,6 +32,7 @@ from handlers.intents.replies import ScreenOpening
 from handlers.intents.reply_view import render_reply
 from handlers.intents.slash_commands import serve_command_as_request
 from handlers.intents.typed_confirmations import TypedPress
+from handlers.intents.typed_votes import leave_finished_ballot
 from handlers.intents.unchanged_screens import explain_unchanged_screen, explain_unread_text
 from handlers.route import get_route_name, unpack
 from handlers.routing_tables import (
@@ -40,6 +45,7 @@ from handlers.routing_tables import (
     ROUTES,
 )
 from handlers.scoring.sheets.attachments import unassigned_files
+from handlers.scoring.sheets.batch import batch
 from handlers.scoring.sheets.importing import workbook
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -47,16 +53,19 @@ from handlers.voting.conference.back_to_chair import keep_way_back, strip_return
 from handlers.voting.conference.chair import return_to_chair_screen
 from models.shared.messaging_tables import Card
 from models.shared.refusals import (
+    EditNotRead,
     FileKindUnknown,
     FileNotExpected,
     FileTooLarge,
     NotUnderstood,
     PrivateOnly,
     Refusal,
+    ReplyNotTaken,
     StaleCard,
     UnknownButton,
 )
 from models.shared.stored_screen import StoredScreen, is_encrypted
+from models.shared.topic_names import sheet_topic
 
 CRITERIA_HANDLER = "criteria.take"
 WORKBOOK_HANDLER = "workbook.take"
@@ -70,6 +79,8 @@ EVIDENCE_HANDLERS = (
     "explaining.enclose",
 )
 """These receive evidence. The unit's own filled-in workbook is imported instead."""
+_SHEET_HANDLERS = (WORKBOOK_HANDLER, UNASSIGNED_FILE_HANDLER, "proxy.take")
+"""These read a filled table into the sheet that is their first argument."""
 _ITEM_ROUTES = ("sheet.item", "evidence.", "explaining.item")
 """If the item on screen takes no file, the file is not meant for another item either."""
 _SHEET_QUESTIONS = ("sheet.", "evidence.", "explaining.")
@@ -87,6 +98,13 @@ class HandlerResult:
 
 def handle_event(turn: Turn, event: Event, card: Card) -> HandlerResult:
     """Call the event's handler. Raises Refusal, or DownloadNeeded for a file not yet here."""
+    if event.kind == "edited":
+        raise EditNotRead
+    result = _serve_event(turn, event, card)
+    return replace(result, screen=name_concerned_seat(turn, result.screen))
+
+
+def _serve_event(turn: Turn, event: Event, card: Card) -> HandlerResult:
     if event.kind == "text" and (result := _handle_typed_request(turn, event, card)):
         return replace(result, screen=heed_correction(turn, event, card, result.screen))
     if event.kind == "command" and (result := _handle_command_as_request(turn, event, card)):
@@ -124,6 +142,7 @@ def render_card_route(turn: Turn, card: Card) -> Screen:
         screen = ROUTES.get(name, home.show_home)(
             hide_conversation(strip_return_route(shown), name)
         )
+        screen = name_concerned_seat(turn, screen)
         return keep_way_back(shown, keep_conversation(strip_return_route(shown), screen))
     except Refusal:
         return home.show_home(turn)
@@ -137,6 +156,16 @@ def heed_correction(turn: Turn, event: Event, card: Card, screen: Screen) -> Scr
     if event.kind != "text" or turn.by_zalo or not screen.notice or is_encrypted(card.screen):
         return screen
     return demote_disputed_proposal(event.text, restore_buttons(card.screen), screen)
+
+
+def render_after_refusal(turn: Turn, event: Event, card: Card) -> Screen:
+    """Render the card again; but a press on one ballot is not refused above another's receipt."""
+    is_on_ballot = event.kind == "tap" and event.text.startswith(("ballot.tap:", "ballot.pick:"))
+    is_elsewhere = not is_current_message(card, event.message_id)
+    if is_on_ballot and is_elsewhere and card.route.startswith(("ballot.show", "results.show")):
+        with suppress(Refusal):
+            return ROUTES["ballot.show"](replace(turn, args=unpack(event.text)[1][:1], kept={}))
+    return render_card_route(turn, card)
 
 
 def _handle_tap(turn: Turn, event: Event, card: Card) -> HandlerResult:
@@ -189,9 +218,21 @@ def _handle_typed_request(turn: Turn, event: Event, card: Card) -> HandlerResult
         return HandlerResult(screen, below=False, taken=True)
     if not card.asks and home.looks_like_invitation_code(event.text):
         return None
-    typed, place = replace(turn, text=event.text), _describe_place(turn, event, card)
+    place = quotes.move_to_quote(turn, event, card, _describe_place(turn, event, card))
+    if quotes.quotes_other_message(event, card):
+        return _serve_reply(
+            turn, event, card, _interpret_reply(replace(turn, text=event.text), place)
+        )
+    return _serve_text_on_card(turn, event, card, place)
+
+
+def _serve_text_on_card(
+    turn: Turn, event: Event, card: Card, place: TypingPlace
+) -> HandlerResult | None:
+    typed = replace(turn, text=event.text)
     try:
-        reply = interpret_text(typed, place)
+        with quotes.refuse_forwarded_changes(turn, event):
+            reply = interpret_text(typed, leave_finished_ballot(turn, place))
     except NotUnderstood:
         if (reply := explain_unread_text(turn, place)) is None:
             raise
@@ -203,6 +244,17 @@ def _handle_typed_request(turn: Turn, event: Event, card: Card) -> HandlerResult
     return replace(result, screen=explain_unchanged_screen(typed, place, result.screen))
 
 
+def _interpret_reply(turn: Turn, place: TypingPlace) -> Reply | TypedPress:
+    """Read a reply to another message than the card, as a request or a choice in its vote."""
+    try:
+        reply = interpret_text(replace(turn, kept={}), place)
+    except NotUnderstood:
+        reply = explain_unread_text(turn, place)
+    if reply is None:
+        raise ReplyNotTaken
+    return reply
+
+
 def _handle_command_as_request(turn: Turn, event: Event, card: Card) -> HandlerResult | None:
     """Serve a member's private command as a typed request; None if it has a handler or a code."""
     is_member = turn.person is not None and turn.person.everywhere
@@ -212,7 +264,8 @@ def _handle_command_as_request(turn: Turn, event: Event, card: Card) -> HandlerR
         return None
     text = "" if is_encrypted(_get_screen(event, card)) else event.text  # it may be the choice
     place = _describe_place(turn, event, card)
-    reply = serve_command_as_request(replace(turn, text=text), event.command, place)
+    with quotes.refuse_forwarded_changes(turn, event):
+        reply = serve_command_as_request(replace(turn, text=text), event.command, place)
     return _serve_reply(turn, event, card, reply)
 
 
@@ -220,7 +273,8 @@ def _serve_reply(turn: Turn, event: Event, card: Card, reply: Reply | TypedPress
     if isinstance(reply, TypedPress):
         if event.from_group and get_route_name(reply.route) not in ROUTES:
             raise NotUnderstood  # the group is told that its messages cast no vote
-        press = replace(event, kind="tap", text=reply.route, message_id=card.message_id or 0)
+        route = quotes.propose_forwarded_press(reply.route) if event.is_forwarded else reply.route
+        press = replace(event, kind="tap", text=route, message_id=card.message_id or 0)
         return replace(handle_event(turn, press, card), below=True)
     if isinstance(reply, Screen):
         return HandlerResult(keep_way_back(turn, reply), below=True)
@@ -274,7 +328,7 @@ def _handle_text(turn: Turn, event: Event, card: Card) -> HandlerResult:
         )
     typed = replace(turn, text=event.text)
     in_conversation = replace(typed, kept=card.kept)
-    is_doubtful = is_text_doubtful(in_conversation, card.asks)
+    is_doubtful = event.is_forwarded or is_text_doubtful(in_conversation, card.asks)
     typed = replace(typed, text=join_pending_text(in_conversation, card.asks))
     screen = submit_text(typed, card.route, card.asks, is_doubtful=is_doubtful)
     return HandlerResult(heed_correction(turn, event, card, screen), below=False, taken=True)
@@ -292,8 +346,10 @@ def _handle_file(turn: Turn, event: Event, card: Card) -> HandlerResult:
     """Pass a file to its handler. It is downloaded only if expected, and only from a member."""
     if turn.person is None or not turn.person.everywhere:
         raise FileNotExpected
+    if not turn.by_zalo:  # which has read the caption already
+        event = direct_by_caption(turn, event, card) or event
     name, args = _find_file_handler(turn, event.file, card)
-    if not name or event.file is None:
+    if event.file is None or not (name or _may_be_sheet(turn, event.file, card)):
         raise FileNotExpected
     if event.file.size > LARGEST_FILE:
         raise FileTooLarge(LARGEST_FILE >> 20)
@@ -301,12 +357,47 @@ def _handle_file(turn: Turn, event: Event, card: Card) -> HandlerResult:
         raise DownloadNeeded(event.chat_id, event.file)
     if event.upload.kind == "txt" and name != CRITERIA_HANDLER:
         raise FileKindUnknown(event.upload.name[-len(".txt") :])
-    if name in EVIDENCE_HANDLERS and workbook.is_own_editable_workbook(turn, event.upload):
-        name, args = WORKBOOK_HANDLER, ()
-    if name == WORKBOOK_HANDLER and not card.takes and event.upload.kind != "xlsx":
+
+    turn = replace(turn, args=args, upload=event.upload)
+    take = partial(_pass_upload, turn, name, card)
+    if name and name not in _SHEET_HANDLERS:
+        return HandlerResult(take(), below=False, taken=True)
+
+    sheet_id = _find_sheet_at_hand(turn, card)
+    screen = batch.sort_upload(
+        turn,
+        sheet_id,
+        take,
+        is_on_screen=bool(card.takes) or card.topic == sheet_topic(sheet_id),
+        is_one_of_many=bool(event.file.album),
+    )
+    return HandlerResult(screen, below=False, taken=True)
+
+
+def _may_be_sheet(turn: Turn, file: FileRef, card: Card) -> bool:
+    """Say whether a file that the screen does not expect may be the sheet of some other unit."""
+    return file.kind == "document" and not card.asks and batch.find_batch_period(turn) is not None
+
+
+def _find_sheet_at_hand(turn: Turn, card: Card) -> int:
+    """Return the id of the sheet that a file's handler would fill in; 0 if there is none."""
+    if turn.args:
+        return turn.number(0)
+    return unassigned_files.find_open_sheet(turn, card.topic) or 0
+
+
+def _pass_upload(turn: Turn, name: str, card: Card) -> Screen:
+    upload = turn.require_upload()
+    if name in EVIDENCE_HANDLERS and workbook.is_own_editable_workbook(turn, upload):
+        return FILES[WORKBOOK_HANDLER](replace(turn, args=()))
+    if not name or (name == WORKBOOK_HANDLER and not card.takes and upload.kind != "xlsx"):
         raise FileNotExpected
-    return HandlerResult(
-        FILES[name](replace(turn, args=args, upload=event.upload)), below=False, taken=True
+
+    if name == WORKBOOK_HANDLER and not turn.args:
+        return workbook.import_unexpected_workbook(turn, card.topic)
+    screen = FILES[name](turn)
+    return (
+        unassigned_files.recall_waiting_files(turn, screen) if name == "evidence.take" else screen
     )
 
 

@@ -11,6 +11,7 @@ from datetime import datetime, timedelta
 
 from bot.sending.cards import CardDelivery, store_and_claim_card
 from bot.sending.screen_json import checksum_screen, serialize_screen
+from bot.turns.captions import direct_by_caption
 from bot.turns.events import Event
 from bot.turns.outcome import Effects
 from bot.turns.routing import handle_event, render_card_route
@@ -40,15 +41,11 @@ from handlers.route import get_route_name, pack
 from handlers.routing_tables import ROUTES
 from handlers.scoring.sheets.attachments import unassigned_files
 from handlers.scoring.sheets.attachments.evidence import pack_removal
-from handlers.scoring.sheets.loading import find_meant_item
-from handlers.scoring.sheets.part import read_field_numbers
 from handlers.scoring.sheets.typed_lines import MAX_TYPED_LENGTH
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.people.queries.zalo_consent import find_reply_address
 from models.people.refusals import LateReply, NoSuchChoice, PhotosOnly
-from models.scoring.queries.sheets.sheet import my_sheet
-from models.scoring.refusals import UnknownItem
 from models.shared.messaging_tables import Card
 from models.shared.refusals import NotUnderstood
 from models.shared.text import fold_text, strip_courtesies
@@ -82,9 +79,6 @@ _DRAFTS = ("ask.", "quick.")
 """A typed order that its writer has dropped or replaced is not brought back."""
 _GO_ON = ("tiep", "tiep tuc", "tiep theo", "next")
 _UNDO = ("hoan tac", "undo")
-_CAPTION = re.compile(
-    r"\s*(?:mục|muc|item)\s+([\w.]{0,19}\w)[\s.:,–-]*(.*)", re.IGNORECASE | re.DOTALL
-)
 
 
 def handle_message(
@@ -301,19 +295,8 @@ def _route_photo(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Event:
     if is_signed_copy and (sheet_id := unassigned_files.find_unit_sheet(turn, card.topic)):
         card.takes = pack("sheetfiles.take", sheet_id)
         return event
-    named = _CAPTION.fullmatch(event.file.caption)
-    if named and (sheet_id := unassigned_files.find_open_sheet(turn, card.topic)):
-        sheet = my_sheet(turn.session, turn.me, sheet_id, turn.now)
-        beside = read_field_numbers(card.asks) if card.asks.startswith(SHEET) else ()
-        if item := find_meant_item(sheet.loaded, named[1], *beside):
-            card.takes = pack("evidence.take", sheet_id, sheet.items[item.code].number)
-            return replace(
-                event,
-                file=replace(event.file, caption=named[2]),
-                upload=event.upload and replace(event.upload, caption=named[2]),
-            )
-        if any(map(str.isdigit, named[1])):  # and not a word, as in “mục tiêu”
-            raise UnknownItem(named[1])
+    if directed := direct_by_caption(turn, event, card):
+        return directed
     is_of_album = prompt.after_photo and event.sent_at >= prompt.heard and not event.file.caption
     if _is_late(event, card) and not is_of_album:
         card.route = card.asks = card.takes = ""

@@ -47,6 +47,8 @@ class TypingPlace:
     redraw: Callable[[], Screen]
     actions: Sequence[Button] = ()
     """The buttons whose labels are the `choices`."""
+    quoted_votes: Sequence[int] | None = None
+    """For a reply: the votes of the message that it quotes. It answers no other."""
 
     @property
     def is_ballot(self) -> bool:

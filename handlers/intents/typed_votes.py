@@ -4,12 +4,14 @@ It is cast at once only if it can mean nothing else, and is otherwise read back.
 instead (`bot.zalo.ballot_replies`).
 """
 
-from handlers.intents.current_screen import TypingPlace
+from dataclasses import replace
+
+from handlers.intents.current_screen import HOME, TypingPlace
 from handlers.intents.typed_confirmations import TypedPress
 from handlers.route import get_route_name, pack, unpack
 from handlers.turn import Turn
 from handlers.voting.casting.choice import BallotPaper, map_choice_labels
-from models.voting.queries.asked_votes import find_unanswered_letter_kind, list_asked_votes
+from models.voting.queries.asked_votes import CALLS, find_unanswered_letter_kind, list_asked_votes
 from models.voting.queries.ballot import BallotState, ballot_state
 from models.voting.rules.motion import Method
 from models.voting.rules.typed_choice import (
@@ -22,7 +24,6 @@ from models.voting.rules.typed_choice import (
 )
 
 _LONGEST = 120
-_CALLS = ("ballot-open", "ballot-remind")
 _VOTE_SCREENS = ("ballot.show", "ballot.vote", "ballot.sure", "voting.show")
 
 
@@ -36,11 +37,13 @@ def serve_typed_vote(turn: Turn, place: TypingPlace) -> TypedPress | None:
     asked = list_asked_votes(turn.session, turn.me, turn.now)
     if not asked:
         return None
-    letter = find_unanswered_letter_kind(turn.session, turn.me, turn.chat_id, turn.now)
-    state = _choose_ballot(turn, place, asked, is_below_call=letter in _CALLS)
+    letter = _find_answered_letter(turn, place)
+    state = _choose_ballot(turn, place, asked, is_below_call=letter in CALLS)
     if state is None:
         return None
-    return _answer_ballot(turn, place, state, letter, is_only_vote=len(asked) == 1)
+    return _answer_ballot(
+        turn, place, state, letter, is_only_vote=len(place.quoted_votes or asked) == 1
+    )
 
 
 def _answer_ballot(
@@ -50,7 +53,7 @@ def _answer_ballot(
     named = find_named_choice(turn.text, map_choice_labels(state, turn.t))
     choice = _guess_choice(turn, state) if named is None else named
     line = state.mine[0]
-    is_called = letter in _CALLS and not line.voted
+    is_called = letter in CALLS and not line.voted
     is_shown = _shows_vote(place, state)
     awaits_option = state.method is not Method.APPROVE and not line.voted
     if choice is None and (is_called or awaits_option or (is_shown and place.is_ballot)):
@@ -92,7 +95,7 @@ def find_called_ballot(turn: Turn, place: TypingPlace) -> BallotState | None:
     """Return the named vote whose call stands last in the chat, if it still awaits an answer."""
     if turn.by_zalo or place.asks or place.holds_input:
         return None
-    if find_unanswered_letter_kind(turn.session, turn.me, turn.chat_id, turn.now) not in _CALLS:
+    if _find_answered_letter(turn, place) not in CALLS:
         return None
     asked = list_asked_votes(turn.session, turn.me, turn.now)
     state = _choose_ballot(turn, place, asked, is_below_call=True)
@@ -111,7 +114,11 @@ def _choose_ballot(
     """Choose the vote that stands last in the chat, or else the newest, if words can answer it."""
     running = list_running_ballots(turn, asked)
     # Beside a secret ballot the text may be a secret choice, which must not be stored.
-    if not running or any(state.secret for state in running):
+    if any(state.secret for state in running):
+        return None
+    if place.quoted_votes is not None:
+        running = [vote for vote in running if vote.motion_id in place.quoted_votes]
+    if not running:
         return None
     shown = [vote for vote in running if _shows_vote(place, vote)]
     uncast = [vote for vote in running if not vote.mine[0].voted]
@@ -119,6 +126,26 @@ def _choose_ballot(
     return state if state.is_one_tap and len(state.mine) == 1 else None
 
 
+def _find_answered_letter(turn: Turn, place: TypingPlace) -> str:
+    """Return the kind of the letter that a text quotes, or else follows; empty for the card."""
+    if place.quoted_votes is None:
+        return find_unanswered_letter_kind(turn.session, turn.me, turn.chat_id, turn.now)
+    return CALLS[0] if place.quoted_votes and not find_shown_vote(place) else ""
+
+
 def _shows_vote(place: TypingPlace, state: BallotState) -> bool:
+    return find_shown_vote(place) == state.motion_id
+
+
+def find_shown_vote(place: TypingPlace) -> int | None:
+    """Return the id of the vote that is on screen, if one is."""
     is_vote = get_route_name(place.route) in _VOTE_SCREENS
-    return is_vote and unpack(place.route)[1][0] == str(state.motion_id)
+    return int(unpack(place.route)[1][0]) if is_vote else None
+
+
+def leave_finished_ballot(turn: Turn, place: TypingPlace) -> TypingPlace:
+    """Have a text read as on home if the ballot on screen has been over for a while."""
+    shown = find_shown_vote(place) if place.is_ballot else None
+    if shown is None or shown in list_asked_votes(turn.session, turn.me, turn.now):
+        return place
+    return replace(place, route=HOME, actions=(), holds_input=False)

@@ -16,10 +16,12 @@ from handlers.formatting import (
 )
 from handlers.i18n import Translator
 from handlers.layout import Figure, Layout, ProgressBar, Status
+from handlers.people.seat_names import name_own_unit
 from handlers.screen import LABEL_LIMIT, Button, button, join_lines, to_plain_text
 from handlers.year.calendar_step_view import TASK_ROUTES
 from handlers.year.calendar_words import name_calendar_step
 from models.consultation.rules.consultation import ConsultedKind
+from models.people.access import Seat
 from models.reminders.duties.head_duties import Begin
 from models.scoring.tables import PeriodCode
 from models.shared.dates import days_between
@@ -39,6 +41,13 @@ class Names:
     clusters: Mapping[int, str] = field(default_factory=dict)
     short: Mapping[int, str] = field(default_factory=dict)
     """The clusters' short names, for buttons on which the full ones do not fit."""
+    seats: Sequence[Seat] = ()
+    """The reader's."""
+
+    def name_owner(self, duty: Duty) -> str:
+        """Name the unit and the cluster that a duty is of, as far as the reader has several."""
+        unit = name_own_unit(self.seats, duty.cluster_id, duty.unit_id)
+        return " · ".join(filter(None, (unit, self.clusters.get(duty.cluster_id))))
 
 
 NO_NAMES = Names({})
@@ -216,7 +225,7 @@ def lay_out_duty(duty: Duty, names: Names, now: datetime, t: Translator) -> Layo
     is_past_suggestion = duty.is_suggested and now > duty.due_at
     layout = Layout(
         name_duty(duty, names, t),
-        context=names.clusters.get(duty.cluster_id, ""),
+        context=names.name_owner(duty),
         status=status,
         due="" if is_past_suggestion else describe_time_left(duty.due_at, now, t),
         body=join_lines(when, describe_cutoff(duty, now, t)),
@@ -287,13 +296,14 @@ def format_duty_deadline(duty: Duty, now: datetime, t: Translator) -> Markup:
 def make_duty_button(duty: Duty, names: Names, t: Translator, *, first: bool) -> Button:
     """Make the button that opens a duty. It names the duty, so that no two are alike."""
     style = "primary" if first else ""
-    cluster = names.clusters.get(duty.cluster_id, "")
+    owner = names.name_owner(duty)
     label = t("See the calendar") if duty.is_expected else _label_action(duty, names, t)
-    if cluster:
-        if len(to_plain_text(label, 1000)) + len(cluster) + 3 > LABEL_LIMIT:
-            cluster = names.short.get(duty.cluster_id, cluster)
-        verb = to_plain_text(label, max(LABEL_LIMIT - len(cluster) - 3, LABEL_LIMIT // 2))
-        label = Markup("{} · {}").format(verb, cluster)
+    if owner:
+        if len(to_plain_text(label, 1000)) + len(owner) + 3 > LABEL_LIMIT:
+            unit = name_own_unit(names.seats, duty.cluster_id, duty.unit_id)
+            owner = unit or names.short.get(duty.cluster_id, owner)
+        verb = to_plain_text(label, max(LABEL_LIMIT - len(owner) - 3, LABEL_LIMIT // 2))
+        label = Markup("{} · {}").format(verb, owner)
     name, *args = find_duty_route(duty)
     return button(label, name, *args, style=style)
 

@@ -386,3 +386,18 @@ class FileLost(Refusal):
     words = (
         "The stored file cannot be found. Please inform the administrator and send the file again."
     )
+
+
+class EditNotRead(Refusal):
+    words = "An edited message changes nothing; please send a new one."
+
+
+class ForwardNotTaken(Refusal):
+    words = "Nothing was done for the forwarded message. If you mean it, please write it yourself."
+
+
+class ReplyNotTaken(Refusal):
+    words = (
+        "Nothing was recorded: the message that you replied to does not take this answer. "
+        "Please use its buttons, if it still has any."
+    )

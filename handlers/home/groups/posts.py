@@ -117,6 +117,8 @@ def _write_answer(turn: Turn, cluster_id: int, params: Params) -> Markup:
     warning = question is GroupQuestion.UNKNOWN and _warn_of_typed_choice(turn, cluster_id)
     if params.get("forwarded"):
         return join_paragraphs(warning, view.say_answered_privately(t))
+    if question is GroupQuestion.FILE:
+        return t("Files in the group are not read. Please send it to the bot in your own chat.")
     if question in (GroupQuestion.PERSONAL, GroupQuestion.NEW_VOTE):
         return view.refer_personal_matter(turn.page, t)
     if question in (GroupQuestion.UNKNOWN, GroupQuestion.HELP):

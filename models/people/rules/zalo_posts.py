@@ -94,6 +94,8 @@ class GroupQuestion(StrEnum):
     NEW_VOTE = "new-vote"
     CHOICE = "choice"
     """The writer seems to vote by a message in the group, which counts nothing."""
+    FILE = "file"
+    """A file was sent to the bot in the group, where none is read."""
 
 
 CALLS_FOR_VOTE = re.compile(

@@ -8,8 +8,11 @@ from sqlmodel import Session, col, select
 from models.people.access import Actor
 from models.shared.messaging_tables import Card, Letter
 from models.shared.tables import CLUSTERS
+from models.voting.queries.open_votes import opened_together
 from models.voting.tables import Elector, Motion, MotionState
 
+CALLS = ("ballot-open", "ballot-remind")
+"""The kinds of letter that ask for a vote."""
 JUST_ENDED = timedelta(minutes=10)
 """For so long after a vote's end, an answer may still be meant for it."""
 _ASKED = (
@@ -39,3 +42,20 @@ def find_unanswered_letter_kind(session: Session, me: Actor, chat_id: int, now: 
         .limit(1)
     )
     return session.exec(query).first() or ""
+
+
+def list_votes_of_message(
+    session: Session, me: Actor, chat_id: int, message_id: int, now: datetime
+) -> list[int]:
+    """List the votes to which a message has called the actor; none for any other message."""
+    query = select(Letter).where(
+        Letter.person_id == me.person_id,
+        Letter.chat_id == chat_id,
+        Letter.message_id == message_id,
+        col(Letter.kind).in_(CALLS),
+    )
+    letter = session.exec(query).first()
+    if letter is None:
+        return []
+    votes = opened_together(session, letter.params["agenda"], letter.params["opening"], now)
+    return [vote.motion_id for vote in votes]

@@ -164,6 +164,15 @@ def make_filled_table():
     return make_xlsx([("TT", "Nội dung", "Điểm chuẩn", "Tự chấm 6 tháng", "Tự chấm cả năm"), *rows])
 
 
+def play_batch(play):
+    open_period(play)
+    items = make_criteria()["sections"][0]["children"]
+    rows = [(item["code"], item["name_vi"], item["max"], item["max"]) for item in items]
+    table = make_xlsx([("TT", "Nội dung", "Điểm chuẩn", "Tự chấm"), *rows])
+    play.head.upload("batch.take:1", table, "xlsx")
+    play.head.press("batch.assign:1:*:2", "batch.save:*")
+
+
 def play_proxy(play):
     head = play.head
     open_period(play)

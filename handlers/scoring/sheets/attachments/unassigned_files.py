@@ -134,10 +134,11 @@ def keep_upload_and_ask_item(turn: Turn, sheet_id: int, origin: FileOrigin = NOW
         "size": upload.size,
         "caption": upload.caption,
     }
-    return _render_question(turn, sheet_id, (*_get_held_files(turn.kept, sheet_id), file), origin)
+    return _render_question(turn, sheet_id, (*get_held_files(turn.kept, sheet_id), file), origin)
 
 
-def _get_held_files(kept: Mapping[str, Any], sheet_id: int) -> tuple[Mapping[str, Any], ...]:
+def get_held_files(kept: Mapping[str, Any], sheet_id: int) -> tuple[Mapping[str, Any], ...]:
+    """Return the files that wait for their item in this sheet."""
     return tuple(kept["files"]) if kept.get("filing") == sheet_id else ()
 
 
@@ -176,10 +177,17 @@ def ask_item(
     turn: Turn, sheet_id: int, part: int = 0, answered: int = 0, page: PageNumber = 0
 ) -> Screen:
     """Ask again which item the waiting files belong to."""
-    files = _get_held_files(turn.kept, sheet_id)
+    files = get_held_files(turn.kept, sheet_id)
     if not files:
         raise FileNotExpected
     return _render_question(turn, sheet_id, files, FileOrigin(part, answered), page)
+
+
+def recall_waiting_files(turn: Turn, receipt: Screen) -> Screen:
+    """Ask again about files without an item, after a later one was attached by its caption."""
+    if "filing" not in turn.kept:
+        return receipt
+    return ask_item(turn, turn.kept["filing"]).with_notice(receipt.notice)
 
 
 @on.show("filing.parts")
@@ -208,7 +216,7 @@ def attach_to_chosen_item(turn: Turn, sheet_id: int, number: int) -> Screen:
 def _attach_files(turn: Turn, sheet_id: int, code: str) -> Screen:
     """Attach the waiting files to the item, as if they had been sent to its screen."""
     sheet = load_sheet(turn, sheet_id)
-    files = _get_held_files(turn.kept, sheet_id)
+    files = get_held_files(turn.kept, sheet_id)
     if not files:
         raise FileNotExpected
     is_late = not sheet.takes_evidence(code)
@@ -232,7 +240,7 @@ def _attach_files(turn: Turn, sheet_id: int, code: str) -> Screen:
 @on.act("filing.signed", light=True)
 def attach_as_signed(turn: Turn, sheet_id: int, position: int = 0) -> Screen:
     """Attach the waiting files to the whole sheet, as its signed copy or another paper."""
-    files = {file["sha256"]: file["name"] for file in _get_held_files(turn.kept, sheet_id)}
+    files = {file["sha256"]: file["name"] for file in get_held_files(turn.kept, sheet_id)}
     if not files:
         raise FileNotExpected
     return sheet_files.attach_signed_copy(turn, sheet_id, files, position)
@@ -241,7 +249,7 @@ def attach_as_signed(turn: Turn, sheet_id: int, position: int = 0) -> Screen:
 @on.act("filing.report", light=True)
 def hand_in_as_report(turn: Turn, sheet_id: int) -> Screen:
     """Hand in the one waiting file as the unit's report, and go back to the check or receipt."""
-    status, files = load_sheet(turn, sheet_id).status, _get_held_files(turn.kept, sheet_id)
+    status, files = load_sheet(turn, sheet_id).status, get_held_files(turn.kept, sheet_id)
     period = status.period
     if len(files) != 1 or period.code not in REVIEWS:
         raise FileNotExpected

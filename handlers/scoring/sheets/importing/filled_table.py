@@ -1,5 +1,6 @@
 """Read a sheet's points from an uploaded file, and compare them with the sheet."""
 
+from collections.abc import Sequence
 from decimal import Decimal
 
 from markupsafe import Markup
@@ -19,8 +20,12 @@ from models.criteria.rules.answers import Answer
 from models.criteria.rules.items import compute_item_points
 from models.criteria.rules.points import sum_sheet
 from models.criteria.rules.table import CriteriaTable
+from models.people.access import seat_in
+from models.people.queries.members import MemberUnit, member_units
+from models.scoring.queries.sheets.preview import preview_points
 from models.scoring.queries.sheets.sheet import SheetView
 from models.scoring.refusals import NotOurWorkbook
+from models.scoring.rules.file_owner import list_file_owners, read_heading
 from models.scoring.rules.filled_table import FilledTable, needs_result, read_self_scores
 from models.scoring.rules.totals_only import collapse_parts
 
@@ -65,3 +70,22 @@ def compare_filled_table_to_sheet(
             changes.append(WorkbookChange(code, state.answer, answer, state.note, state.note))
     warnings += describe_mismatched_totals(sheet.loaded.table, table.answers, table.totals, t)
     return tuple(changes), warnings
+
+
+def sum_changed_sheet(turn: Turn, sheet: SheetView, changes: Sequence[WorkbookChange]) -> Decimal:
+    """Return the total that the unit's own sheet will have once these changes are saved."""
+    answers = {change.code: change.new for change in changes}
+    return preview_points(turn.session, turn.me, sheet, answers, turn.today)
+
+
+def list_named_units(turn: Turn, cluster_id: int, filled: FilledTable) -> list[MemberUnit]:
+    """List the units whose sheet the uploaded table may be, by its heading, name and caption."""
+    upload = turn.require_upload()
+    units = member_units(turn.session, cluster_id, turn.today)
+    owners = list_file_owners(
+        read_heading(filled),
+        [upload.name, upload.caption],
+        {unit.unit_id: (unit.name, unit.short_name) for unit in units},
+        seat_in(turn.me, cluster_id).cluster_name,
+    )
+    return [unit for unit in units if unit.unit_id in owners]

@@ -55,3 +55,10 @@ def describe_mismatched_totals(
         if written != added and not (code == WHOLE and written == sums.base):
             params = {"written": t.points(written), "added": t.points(added)}
             yield code, t("%(written)s is written, but the points add up to %(added)s.", **params)
+
+
+def warn_of_other_unit(named: str, unit: str, t: Translator) -> Markup:
+    """Ask whether a file that names another unit is meant for this unit's sheet."""
+    return t(
+        "⚠️ The file names %(named)s. Is it really the sheet of %(unit)s?", named=named, unit=unit
+    )

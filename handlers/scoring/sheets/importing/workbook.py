@@ -25,8 +25,9 @@ from handlers.scoring.sheets.importing.filled_grid import (
 from handlers.scoring.sheets.importing.filled_table import (
     compare_filled_table_to_sheet,
     find_workbook,
+    list_named_units,
     read_filled_table,
-    sum_points,
+    sum_changed_sheet,
 )
 from handlers.scoring.sheets.loading import load_sheet
 from handlers.scoring.sheets.sheet_fields import MAX_REASON_LENGTH
@@ -69,13 +70,22 @@ def import_workbook(turn: Turn, sheet_id: int | None = None) -> Screen:
 
     Without `sheet_id`, the screen expected no file, and the workbook itself names its sheet.
     """
+    return _preview_workbook(turn, sheet_id, "")
+
+
+def import_unexpected_workbook(turn: Turn, about: str) -> Screen:
+    """Preview a workbook that was sent to a screen with this topic, which expected no file."""
+    return _preview_workbook(turn, None, about)
+
+
+def _preview_workbook(turn: Turn, sheet_id: int | None, about: str) -> Screen:
     if turn.upload is not None and turn.upload.kind != "xlsx" and sheet_id is not None:
         return receive_unassigned_file(turn, sheet_id)
     if turn.upload is None or turn.upload.kind != "xlsx":
         raise NotOurWorkbook
     book = find_workbook(turn, turn.upload)
     if book is None:
-        target_id = unassigned_files.find_open_sheet(turn, "") if sheet_id is None else sheet_id
+        target_id = unassigned_files.find_open_sheet(turn, about) if sheet_id is None else sheet_id
         if target_id and (screen := _preview_table(turn, target_id)):
             return screen
         if sheet_id is not None or not has_right(turn.seat, Right.RUN):
@@ -120,6 +130,9 @@ def _preview_table(turn: Turn, sheet_id: int) -> Screen | None:
             raise NoWorkbookChanges
         return None
     kept |= {"original": {upload.sha256: upload.name}, **keep_file(sheet_id, table)}
+    named = list_named_units(turn, sheet.status.period.cluster_id, table)
+    if named and all(unit.unit_id != sheet.status.unit_id for unit in named):
+        kept["other_unit"] = named[0].name
     return _render_preview(replace(turn, kept=kept), sheet, 0)
 
 
@@ -129,7 +142,8 @@ def _serialize_table(turn: Turn, sheet: SheetView, table: FilledTable) -> dict[s
         "faults": [
             ["", label, to_plain_text(reason, MAX_REASON_LENGTH)] for label, reason in warnings
         ],
-        "total": turn.t.points(sum_points(sheet.loaded.table, table)),
+        "total": turn.t.points(sum_changed_sheet(turn, sheet, changes)),
+        "unread": [code for code in sheet.items if code not in table.answers],
         "heading": table.heading,
     }
 
@@ -211,7 +225,14 @@ def _render_preview(turn: Turn, sheet: SheetView, page: int) -> Screen:
     )
     faults = tuple(workbook_view.CellFault(*error) for error in kept["faults"])
     preview = workbook_view.Preview(
-        kept["stamp"], changes, faults, conflicts, kept.get("total", ""), kept.get("heading", "")
+        kept["stamp"],
+        changes,
+        faults,
+        conflicts,
+        kept.get("total", ""),
+        kept.get("heading", ""),
+        tuple(kept.get("unread", ())),
+        kept.get("other_unit", ""),
     )
     has_grid = turn.by_page and "file" in kept
     screen = workbook_view.render_preview(sheet, preview, page, turn.t, has_grid=has_grid)

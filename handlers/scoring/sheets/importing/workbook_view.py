@@ -12,7 +12,7 @@ from handlers.paging import select_page
 from handlers.route import pack
 from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.sheet_workbook.reading import WorkbookChange
-from handlers.scoring.sheets.importing.filled_table_view import name_column
+from handlers.scoring.sheets.importing.filled_table_view import name_column, warn_of_other_unit
 from handlers.scoring.sheets.item_view import (
     format_answer,
     format_resulting_points,
@@ -59,9 +59,13 @@ class Preview:
     both: tuple[WorkbookChange, ...] = ()
     """Changes to items that were also changed in the sheet after the workbook was made."""
     total: str = ""
-    """What the points of a filled table add up to; empty for our own workbook."""
+    """The sheet's total once a filled table is saved; empty for our own workbook."""
     heading: str = ""
     """That of the filled table's column."""
+    unread: tuple[str, ...] = ()
+    """The items for which the filled table gives no points."""
+    other_unit: str = ""
+    """The unit that the file names, if that is not the sheet's."""
 
 
 def render_instructions(view: SheetView, t: Translator) -> Screen:
@@ -113,6 +117,7 @@ def render_preview(
     listed = [change for change in listed if change.old or not has_grid]
     entries = [*_list_errors(preview, t), *_list_changes(view, listed, t)]
     entries += _list_conflicts(view, preview, t)
+    entries += _list_unchanged(view, preview, t)
     current_page = select_page(entries, page, LINES_PER_PAGE, "workbook.preview", status.sheet_id)
     pages, invalid = current_page.last + 1, _count_invalid_cells(preview)
     layout = Layout(
@@ -123,6 +128,7 @@ def render_preview(
         else Status(t("Not saved yet"), "waiting"),
         figure=Figure(preview.total, t("self-scored points")) if preview.total else None,
         body=join_lines(
+            preview.other_unit and warn_of_other_unit(preview.other_unit, status.unit_name, t),
             name_column(preview.heading, t),
             full
             and t.n("%(count)s item has full points.", "%(count)s items have full points.", full),
@@ -183,6 +189,15 @@ def _list_conflicts(view: SheetView, preview: Preview, t: Translator) -> list[En
     return [replace(entry, heading=heading) for entry in entries[:1]] + entries[1:]
 
 
+def _list_unchanged(view: SheetView, preview: Preview, t: Translator) -> list[Entry]:
+    """List the saved answers that stay, because the file has nothing in their place."""
+    return [
+        Entry(t("%(code)s keeps its %(points)s points.", code=code, points=t.points(state.points)))
+        for code, state in view.items.items()
+        if code in preview.unread and state.answer and state.points is not None
+    ]
+
+
 def _list_changes(view: SheetView, changes: Sequence[WorkbookChange], t: Translator) -> list[Entry]:
     entries = []
     for change in changes:
@@ -218,7 +233,7 @@ def _offer_applying(view: SheetView, preview: Preview, t: Translator) -> Rows:
             if _count_invalid_cells(preview)
             else t.n("✅ Take %(count)s change", "✅ Take %(count)s changes", count)
         )
-        style = "" if _count_invalid_cells(preview) else "primary"
+        style = "" if _count_invalid_cells(preview) or preview.other_unit else "primary"
         rows.append((button(label, "workbook.apply", *args, style=style),))
     if preview.both:
         label = t.n(

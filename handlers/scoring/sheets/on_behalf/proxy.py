@@ -54,7 +54,8 @@ def show_units(turn: Turn, period_id: int, page: int = 0) -> Screen:
     """List the units for which a sheet can be entered or corrected."""
     period = access.period_for(turn.session, turn.me, period_id, Right.PREPARE)
     overview = load_board(turn.session, period, turn.me, turn.now, turn.today)
-    return view.list_units(overview, page, turn.t, seat_in(turn.me, period.cluster_id).unit_id)
+    own_unit_id = seat_in(turn.me, period.cluster_id).unit_id
+    return view.list_units(overview, page, turn.t, own_unit_id, takes_files=not turn.by_zalo)
 
 
 def open_draft(turn: Turn, sheet_id: int) -> tuple[OpenSheet, ProxyDraft]:
@@ -94,14 +95,15 @@ def _load_table(turn: Turn, opened: OpenSheet) -> CriteriaTable:
     return load_sheet_table(turn.session, opened, draft=True).table
 
 
-def _convert_draft(table: CriteriaTable, draft: ProxyDraft) -> act.Received:
+def convert_draft(table: CriteriaTable, draft: ProxyDraft) -> act.Received:
+    """Return a draft as the action takes it."""
     answers = fill_with_totals(table, draft.answers, draft.totals)
     return act.Received(answers, draft.received_on, draft.files, draft.notes)
 
 
 def preview_draft(turn: Turn, open_sheet: OpenSheet, draft: ProxyDraft) -> SheetView:
     """Return the sheet as saving the draft would leave it."""
-    received = _convert_draft(_load_table(turn, open_sheet), draft)
+    received = convert_draft(_load_table(turn, open_sheet), draft)
     return act.preview_sheet(turn.session, turn.me, open_sheet, received, turn.now)
 
 
@@ -191,7 +193,7 @@ def attach_original(turn: Turn, sheet_id: int) -> Screen:
     if len(draft.files) > FILES_AT_MOST:
         raise SheetFilesFull(FILES_AT_MOST)
     if book := find_workbook(turn, upload):
-        _import_workbook(turn, opened, draft, book)
+        read_workbook_into_draft(turn, opened, draft, book)
     elif upload.kind != "image":
         try:
             filled = turn.parse(
@@ -212,9 +214,10 @@ def _load_blank_sheet(turn: Turn, opened: OpenSheet) -> SheetView:
     return replace(blank, status=status)
 
 
-def _import_workbook(
+def read_workbook_into_draft(
     turn: Turn, opened: OpenSheet, draft: ProxyDraft, book: OpenedWorkbook
 ) -> None:
+    """Replace the draft's points and notes by those of the unit's workbook."""
     blank = _load_blank_sheet(turn, opened)
     if book.criteria not in ("", blank.loaded.content_hash):
         raise OldWorkbook
@@ -283,7 +286,7 @@ def save_draft(turn: Turn, sheet_id: int, checksum: str) -> Screen:
     opened, draft = open_draft(turn, sheet_id)
     if draft.checksum != checksum:
         raise ProxyChanged if "proxy" in turn.kept else StaleCard
-    received = _convert_draft(_load_table(turn, opened), draft)
+    received = convert_draft(_load_table(turn, opened), draft)
     act.enter_sheet(turn.session, turn.me, sheet_id, received, draft.seen, turn.now)
     points = turn.t.points(opened.sheet.points)
     notice = turn.t(

@@ -50,7 +50,14 @@ from models.shared.topic_names import board_topic
 UNITS_SHOWN, LINES_SHOWN, DAYS_OFFERED = 12, 10, 3
 
 
-def list_units(state: Board, page: int, t: Translator, own_unit_id: int | None = None) -> Screen:
+def list_units(
+    state: Board,
+    page: int,
+    t: Translator,
+    own_unit_id: int | None = None,
+    *,
+    takes_files: bool = False,
+) -> Screen:
     """Offer the units without a sheet, then those whose entry can be corrected."""
     period_id = state.period.period_id
     rows = sorted((row for row in state.rows if row.may_enter), key=lambda row: bool(row.proxy))
@@ -64,6 +71,7 @@ def list_units(state: Board, page: int, t: Translator, own_unit_id: int | None =
         body=join_lines(
             not waiting and t("No other unit is left to enter."),
             own_rows and t("Your own unit scores itself; its sheet is not handed in yet."),
+            takes_files and waiting and t("You can send the files of all units here at once."),
         ),
         entries=tuple(
             Entry(
@@ -96,6 +104,7 @@ def list_units(state: Board, page: int, t: Translator, own_unit_id: int | None =
         (*main, *current_page.turning, (back,)),
         route=current_page.route,
         topic=board_topic(period_id),
+        takes=pack("batch.take", period_id) if takes_files else "",
     )
 
 

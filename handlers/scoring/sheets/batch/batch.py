@@ -1,0 +1,183 @@
+"""Send each filled table to the unit that it names, or ask whose it is; then save them together."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+
+from handlers import on
+from handlers.arguments import PageNumber
+from handlers.scoring.sheets.attachments.unassigned_files import get_held_files
+from handlers.scoring.sheets.batch import batch_view as view
+from handlers.scoring.sheets.batch.files import (
+    BatchFile,
+    compute_checksum,
+    is_own_sheet,
+    name_fillable_sheets,
+    open_sheet,
+    plan_batch,
+    read_upload,
+)
+from handlers.scoring.sheets.importing.filled_table_view import warn_of_other_unit
+from handlers.scoring.sheets.on_behalf.proxy import show_units
+from handlers.scoring.sheets.submitting.submission import show_checklist
+from handlers.screen import Screen
+from handlers.turn import Turn
+from models.people.refusals import NotForYou
+from models.scoring.queries.progress_board import latest_period
+from models.scoring.queries.sheets.sheet import sheet_status
+from models.scoring.tables import Period
+from models.shared.refusals import StaleCard
+
+
+def find_batch_period(turn: Turn, sheet_id: int = 0) -> Period | None:
+    """Return a sheet's period or the latest, if the person fills in several of its sheets."""
+    if turn.me.seat is None:
+        return None
+    period = (
+        open_sheet(turn, sheet_id).period
+        if sheet_id
+        else latest_period(turn.session, turn.seat.cluster_id)
+    )
+    if period is None or period.stage.is_fixed:
+        return None
+    return period if len(name_fillable_sheets(turn, period)) > 1 else None
+
+
+def sort_upload(
+    turn: Turn,
+    sheet_id: int,
+    take: Callable[[], Screen],
+    *,
+    is_on_screen: bool,
+    is_one_of_many: bool,
+) -> Screen:
+    """Let `take` give a file to the sheet at hand, unless it may be another unit's.
+
+    A table that names nobody is that sheet's only if the sheet `is_on_screen`. Files that come
+    together are always listed.
+    """
+    period = find_batch_period(turn, sheet_id)
+    file = read_upload(turn, period) if period else None
+    if period is None or file is None:
+        return take()
+
+    is_meant = file.sheets == [sheet_id] if file.sheets else is_on_screen
+    if is_meant and not is_one_of_many:
+        screen = take()
+        if "workbook" not in screen.kept:
+            return screen
+        # If another unit's file follows this preview, both are listed.
+        file.sheets = [sheet_id]
+        return replace(screen, kept={**screen.kept, **view.keep_batch(period.id, [file])})
+
+    earlier = _get_files(turn, period) or [
+        BatchFile(sha256=held["sha256"], name=held["name"])
+        for held in get_held_files(turn.kept, sheet_id)
+    ]
+    if is_on_screen and not (earlier or is_one_of_many):
+        if file.points is None:
+            return _warn_of_name(turn, take(), file, sheet_id)
+        file.sheets = [*dict.fromkeys([*file.sheets, sheet_id])]
+    return _add_file(turn, period, earlier, file)
+
+
+def _warn_of_name(turn: Turn, screen: Screen, file: BatchFile, sheet_id: int) -> Screen:
+    named = open_sheet(turn, next(other for other in file.sheets if other != sheet_id))
+    shown = open_sheet(turn, sheet_id)
+    return screen.with_notice(warn_of_other_unit(named.unit_name, shown.unit_name, turn.t))
+
+
+def _load_period(turn: Turn, period_id: int) -> Period:
+    period = turn.session.get(Period, period_id)
+    if period is None or len(name_fillable_sheets(turn, period)) <= 1:
+        raise NotForYou
+    return period
+
+
+def _get_files(turn: Turn, period: Period) -> list[BatchFile]:
+    if turn.kept.get("batch") != period.id:
+        return []
+    return [BatchFile.model_validate_json(file) for file in turn.kept["batch_files"]]
+
+
+def _find_file(files: Sequence[BatchFile], key: str) -> BatchFile:
+    for file in files:
+        if file.key == key:
+            return file
+    raise StaleCard
+
+
+@on.file("batch.take")
+def add_upload(turn: Turn, period_id: int) -> Screen:
+    """Add a file to the list. One that cannot be read is listed too, so that it is not missed."""
+    period = _load_period(turn, period_id)
+    upload = turn.require_upload()
+    file = read_upload(turn, period) or BatchFile(sha256=upload.sha256, name=upload.name)
+    return _add_file(turn, period, _get_files(turn, period), file)
+
+
+def _add_file(turn: Turn, period: Period, earlier: Sequence[BatchFile], file: BatchFile) -> Screen:
+    files = [*(other for other in earlier if other.key != file.key), file]
+    if len(files) == 1 and file.points and len(file.sheets) != 1:
+        return view.ask_unit(period.id, files, file, name_fillable_sheets(turn, period), 0, turn.t)
+    return _render_list(turn, period, files)
+
+
+def _render_list(turn: Turn, period: Period, files: Sequence[BatchFile], page: int = 0) -> Screen:
+    opened = open_sheet(turn, min(name_fillable_sheets(turn, period)))
+    state = sheet_status(opened, turn.now).period
+    return view.render_list(state, files, plan_batch(turn, files), page, turn.t)
+
+
+@on.show("batch.show")
+def show_list(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
+    """List the waiting files, each with its unit and the total that saving would leave."""
+    period = _load_period(turn, period_id)
+    return _render_list(turn, period, _get_files(turn, period), page)
+
+
+@on.show("batch.whose")
+def ask_unit(turn: Turn, period_id: int, key: str, page: PageNumber = 0) -> Screen:
+    """Ask whose sheet a waiting file is."""
+    period = _load_period(turn, period_id)
+    files = _get_files(turn, period)
+    file = _find_file(files, key)
+    sheets = name_fillable_sheets(turn, period) if file.points else {}
+    return view.ask_unit(period_id, files, file, sheets, page, turn.t)
+
+
+@on.act("batch.assign", light=True)
+def assign_file(turn: Turn, period_id: int, key: str, sheet_id: int) -> Screen:
+    """Give a waiting file to a sheet; with the id 0, take it off the list."""
+    period = _load_period(turn, period_id)
+    files = _get_files(turn, period)
+    file = _find_file(files, key)
+    if sheet_id in name_fillable_sheets(turn, period):
+        file.sheets = [sheet_id]
+    else:
+        files.remove(file)
+    return _render_list(turn, period, files)
+
+
+@on.act("batch.save")
+def save_batch(turn: Turn, period_id: int, checksum: str) -> Screen:
+    """Save the files that were read back with a total; the others stay on the list."""
+    period = _load_period(turn, period_id)
+    files = _get_files(turn, period)
+    outcomes = plan_batch(turn, files)
+    if checksum != compute_checksum(files, outcomes):
+        raise StaleCard
+
+    left = []
+    for file, outcome in zip(files, outcomes, strict=True):
+        if outcome.save:
+            outcome.save()
+        else:
+            left.append(file)
+
+    receipt = view.write_receipt(outcomes, turn.t)
+    if left:
+        return _render_list(turn, period, left).with_notice(receipt)
+    for file in files:
+        if is_own_sheet(turn, open_sheet(turn, file.sheets[0])):
+            return show_checklist(turn, file.sheets[0]).with_notice(receipt)
+    return show_units(turn, period_id).with_notice(receipt)

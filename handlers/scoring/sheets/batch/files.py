@@ -1,0 +1,222 @@
+"""Read a file of a batch, and work out what saving it would do to its unit's sheet."""
+
+from collections import Counter
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
+from decimal import Decimal
+from hashlib import sha256
+
+from pydantic import BaseModel
+
+from handlers.criteria.sheetbook.file import OpenedWorkbook
+from handlers.criteria.sheetbook.layout import compute_sheet_stamp
+from handlers.scoring.sheets.importing.filled_table import (
+    compare_filled_table_to_sheet,
+    find_workbook,
+    list_named_units,
+    read_filled_table,
+    sum_changed_sheet,
+)
+from handlers.scoring.sheets.importing.filled_table_view import describe_mismatched_totals
+from handlers.scoring.sheets.loading import load_sheet
+from handlers.scoring.sheets.on_behalf import proxy
+from handlers.scoring.sheets.on_behalf.proxy_draft import ProxyDraft
+from handlers.scoring.sheets.submitting.submission_view import describe_lateness
+from handlers.turn import Turn
+from models.people.access import Right, has_right, list_own_unit_ids, speaks_for
+from models.people.queries.members import member_units
+from models.scoring import access
+from models.scoring.access import OpenSheet
+from models.scoring.actions.sheets.proxy import enter_sheet
+from models.scoring.actions.sheets.sheet import Wanted, apply_workbook
+from models.scoring.actions.sheets.sheet_files import attach_files
+from models.scoring.queries.progress_board import find_sheet_id
+from models.scoring.queries.sheets.sheet import load_sheet_table
+from models.scoring.refusals import NoSelfScores, NoWorkbookChanges, OldWorkbook
+from models.scoring.rules.filled_table import FilledTable
+from models.scoring.rules.sheet_papers import ORIGINAL
+from models.scoring.tables import Period
+from models.shared.refusals import Refusal
+
+
+class BatchFile(BaseModel):
+    """A file that waits in a batch; the card stores it."""
+
+    sha256: str
+    name: str
+    sheets: list[int] = []
+    """The sheets that it may be. Unless there is exactly one, its sender is asked."""
+    points: ProxyDraft | None = None
+    """None if they can be read only on the unit's own screen, or not at all."""
+
+    @property
+    def key(self) -> str:
+        """What buttons call it. Two units may send the same content under different names."""
+        return sha256(f"{self.sha256}{self.name}".encode()).hexdigest()[:12]
+
+
+@dataclass(frozen=True, slots=True)
+class Outcome:
+    """What confirming the list would do with a file."""
+
+    unit: str = ""
+    total: Decimal | None = None
+    note: str = ""
+    doubts: Sequence[str] = ()
+    """The items and rows whose points were not taken, or do not add up."""
+    version: str = ""
+    """That of the sheet which would be changed."""
+    save: Callable[[], None] | None = None
+    """None if the file is left out; the note then says why."""
+
+
+def name_fillable_sheets(turn: Turn, period: Period) -> dict[int, str]:
+    """Name by their ids the sheets of the person's units; for an organiser, those of all units."""
+    own = list_own_unit_ids(turn.me, period.cluster_id)
+    is_organiser = any(
+        seat.cluster_id == period.cluster_id and has_right(seat, Right.PREPARE, period.year)
+        for seat in turn.me.seats
+    )
+    return {
+        sheet_id: unit.short_name
+        for unit in member_units(turn.session, period.cluster_id, turn.today)
+        if (is_organiser or unit.unit_id in own)
+        and (sheet_id := find_sheet_id(turn.session, period.id, unit.unit_id))
+    }
+
+
+def read_upload(turn: Turn, period: Period) -> BatchFile | None:
+    """Read the uploaded file's points and whom it names; None if it is no sheet of the period."""
+    upload = turn.require_upload()
+    sheets = name_fillable_sheets(turn, period)
+    if upload.kind == "image" or not sheets:
+        return None
+
+    opened = open_sheet(turn, min(sheets))
+    table = load_sheet_table(turn.session, opened, draft=True).table
+    try:
+        if book := find_workbook(turn, upload):
+            return _read_workbook(turn, book) if book.sheet_id in sheets else None
+        filled = turn.parse(read_filled_table, upload.content, upload.kind, table)
+    except Refusal:
+        return None
+
+    file = BatchFile(sha256=upload.sha256, name=upload.name)
+    for unit in list_named_units(turn, period.cluster_id, filled):
+        if sheet_id := find_sheet_id(turn.session, period.id, unit.unit_id):
+            file.sheets.append(sheet_id)
+    if not filled.rivals:
+        file.points = ProxyDraft(
+            sheet_id=0, seen=0, criteria=opened.content_hash, received_on=turn.today
+        )
+        file.points.take_table(filled, turn.t)
+    return file
+
+
+def _read_workbook(turn: Turn, book: OpenedWorkbook) -> BatchFile:
+    upload = turn.require_upload()
+    file = BatchFile(sha256=upload.sha256, name=upload.name, sheets=[book.sheet_id])
+    # Her own workbook may conflict with a colleague's changes, which only its preview shows.
+    if not is_own_sheet(turn, open_sheet(turn, book.sheet_id)):
+        opened, draft = proxy.open_draft(replace(turn, kept={}), book.sheet_id)
+        proxy.read_workbook_into_draft(turn, opened, draft, book)
+        file.points = draft
+    return file
+
+
+def open_sheet(turn: Turn, sheet_id: int) -> OpenSheet:
+    """Load a sheet of one of the person's clusters, to learn its unit and period."""
+    return access.any_sheet(turn.session, turn.me, sheet_id, turn.today)
+
+
+def is_own_sheet(turn: Turn, opened: OpenSheet) -> bool:
+    """Say whether the person represents the sheet's unit."""
+    return speaks_for(turn.me, opened.period.cluster_id, opened.sheet.unit_id)
+
+
+def plan_batch(turn: Turn, files: Sequence[BatchFile]) -> list[Outcome]:
+    """Return each file's outcome, without saving anything."""
+    claims = Counter(file.sheets[0] for file in files if file.points and len(file.sheets) == 1)
+    return [_plan_file(turn, file, claims) for file in files]
+
+
+def compute_checksum(files: Sequence[BatchFile], outcomes: Sequence[Outcome]) -> str:
+    """Return a digest for the save button, so that only what was read back is saved."""
+    shown = [
+        (file.sha256, file.sheets, outcome.total, outcome.version)
+        for file, outcome in zip(files, outcomes, strict=True)
+    ]
+    return sha256(repr(shown).encode()).hexdigest()[:12]
+
+
+def _plan_file(turn: Turn, file: BatchFile, claims: Counter[int]) -> Outcome:
+    t = turn.t
+    if file.points is None:
+        return Outcome(note=t("No points taken. Open the unit's sheet and send this file there."))
+    if len(file.sheets) != 1:
+        return Outcome(note=t("Choose this line to say whose it is."))
+
+    opened = open_sheet(turn, file.sheets[0])
+    if claims[opened.sheet.id] > 1:
+        return Outcome(opened.unit_name, note=t("Several files for this unit; keep only one."))
+    if file.points.criteria != opened.content_hash:
+        return Outcome(opened.unit_name, note=OldWorkbook().said(t))
+
+    plan = _plan_own_draft if is_own_sheet(turn, opened) else _plan_entry
+    try:
+        return plan(turn, opened.sheet.id, file, file.points)
+    except Refusal as refusal:
+        return Outcome(opened.unit_name, note=refusal.said(t))
+
+
+def _plan_own_draft(turn: Turn, sheet_id: int, file: BatchFile, points: ProxyDraft) -> Outcome:
+    sheet = load_sheet(turn, sheet_id)
+    if not sheet.status.editable:
+        return Outcome(sheet.status.unit_name, note=turn.t("This sheet cannot be changed now."))
+    filled = FilledTable(points.answers, points.totals)
+    changes, warnings = compare_filled_table_to_sheet(filled, sheet, turn.t)
+    if not changes:
+        raise NoWorkbookChanges
+    stamp = compute_sheet_stamp(sheet)
+
+    def save() -> None:
+        wanted = {change.code: Wanted(change.new, change.note_new) for change in changes}
+        apply_workbook(turn.session, turn.me, sheet_id, wanted, stamp, turn.now)
+        attach_files(turn.session, turn.me, sheet_id, {file.sha256: file.name}, turn.now, ORIGINAL)
+
+    return Outcome(
+        sheet.status.unit_name,
+        sum_changed_sheet(turn, sheet, changes),
+        turn.t("Your own unit: a draft, which you still have to hand in."),
+        [*points.warnings, *dict(warnings)],
+        stamp,
+        save,
+    )
+
+
+def _plan_entry(turn: Turn, sheet_id: int, file: BatchFile, points: ProxyDraft) -> Outcome:
+    t = turn.t
+    opened, saved = proxy.open_draft(replace(turn, kept={}), sheet_id)
+    table = load_sheet_table(turn.session, opened, draft=True).table
+    draft = points.model_copy()
+    draft.received_on = saved.received_on
+    draft.files = {**saved.files, file.sha256: file.name}
+    received = proxy.convert_draft(table, draft)
+    if not received.answers:
+        raise NoSelfScores
+
+    preview = proxy.preview_draft(turn, opened, draft)
+    mismatches = dict(describe_mismatched_totals(table, received.answers, draft.totals, t))
+    note = describe_lateness(preview.status, t)
+    if opened.entry:
+        note = t(
+            "Replaces the %(points)s points entered before.", points=t.points(opened.sheet.points)
+        )
+    return Outcome(
+        opened.unit_name,
+        preview.points,
+        note,
+        [*draft.warnings, *preview.totals.missing, *mismatches],
+        str(saved.seen),
+        lambda: enter_sheet(turn.session, turn.me, sheet_id, received, saved.seen, turn.now),
+    )
