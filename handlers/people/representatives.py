@@ -37,16 +37,16 @@ from models.people.queries.members import (
     unit_names,
 )
 from models.people.queries.pending_letters import gather_params
-from models.people.queries.unit_changes import find_former_unit, list_changes
-from models.people.refusals import MandateOver, NotYourCluster
-from models.people.rules.consent import ConsentKind, SeatChange
-from models.people.rules.invitation_expiry import VALID_FOR
-from models.people.seat_rights import (
+from models.people.queries.seat_rights import (
     load_mandate_to_hand_on,
     manages_within_unit,
     require_right_to_add,
     require_right_to_manage,
 )
+from models.people.queries.unit_changes import find_former_unit, list_changes
+from models.people.refusals import MandateOver, NotYourCluster
+from models.people.rules.consent import ConsentKind, SeatChange
+from models.people.rules.invitation_expiry import VALID_FOR
 from models.people.tables import Cluster, Mandate, Role
 from models.shared.refusals import Refusal, UnknownButton
 from models.year.rules.steps import review_year

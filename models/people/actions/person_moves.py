@@ -18,9 +18,9 @@ from models.people.actions.mandates import (
 from models.people.actions.seat_notices import Cause, announce_end, announce_start, has_joined
 from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import member_units
+from models.people.queries.seat_rights import holds_seat, load_mandate_to_hand_on
 from models.people.refusals import ConsentNeeded, MandateOver, NotYourCluster, SameUnit
 from models.people.rules.consent import ConsentKind, SeatChange
-from models.people.seat_rights import holds_seat, load_mandate_to_hand_on
 from models.people.tables import Cluster, ConsentRequest, Mandate, Person, Role, valid_on
 from models.shared import audit_verbs
 from models.shared.topic_names import cluster_topic

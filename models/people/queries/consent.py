@@ -15,6 +15,7 @@ from models.people.queries.members import (
     list_representatives,
     member_units,
 )
+from models.people.queries.seat_rights import manages_within_unit
 from models.people.queries.unit_changes import list_changes
 from models.people.rules.consent import (
     ANSWER_DAYS,
@@ -26,7 +27,6 @@ from models.people.rules.consent import (
     SeatChange,
 )
 from models.people.rules.unit_change import UnitRequest
-from models.people.seat_rights import manages_within_unit
 from models.people.tables import ConsentRequest, Invitation, Mandate, Office, Role, has_account
 from models.shared import audit_verbs
 from models.shared.audit import Audit
