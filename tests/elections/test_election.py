@@ -340,11 +340,10 @@ def test_the_usual_term_is_the_year_after():
 # -- nobody elected in time -------------------------------------------------------------------
 
 
-def test_without_an_election_the_last_offices_are_carried_on_until_june(flat):
+def test_without_an_election_the_last_offices_are_carried_on(flat):
     sitting = Elections(flat)
-    for day in (date(2026, 12, 31), date(2027, 1, 1), date(2027, 6, 30)):
+    for day in (date(2026, 12, 31), date(2027, 1, 1), date(2029, 7, 1)):
         assert set(sitting.offices(day)) == {"head", "deputy"}, day
-    assert sitting.offices(date(2027, 7, 1)) == {}
     assert sitting.offices(date(2025, 12, 31)) == {}
 
 

@@ -101,9 +101,9 @@ async def test_the_year_end_period_is_not_offered_months_before_its_deadline(sta
     await head.send("/start")
     assert not any("Mở đợt" in label for label in read_main(head))
 
-    stage.clock.advance(datetime(2026, 11, 2, 2, tzinfo=UTC) - stage.clock())
+    stage.clock.advance(datetime(2026, 6, 1, 2, tzinfo=UTC) - stage.clock())
     await head.send("/start")
-    assert "/4 · Tổng kết năm 2026" in head.card
+    assert "/4 · Sơ kết" in head.card
 
 
 async def test_no_main_button_starts_a_conference_weeks_early(stage):

@@ -11,7 +11,9 @@ from sqlmodel import col, select
 from bot.admin.admin_request import ROOT, SIGN_IN, AdminVisits, Services
 from bot.admin.routes import list_admin_routes
 from bot.config import Config
+from bot.jobs.calendar_run import CalendarJob
 from bot.page.site import Site
+from models.autopilot.queries.reviews import list_coming_reviews
 from models.meetings.tables import Meeting
 from models.people.tables import Person
 from models.shared.audit import Audit
@@ -149,6 +151,8 @@ class Cluster:
                 await self._switch_off_until(morning)
             self._nights += 1
             await self.stage.later(seconds=(morning - self.stage.clock()).total_seconds())
+            await CalendarJob(self.stage.database, self.stage.clock).run_calendars()
+            await self.stage.settle()
 
     async def _switch_off_until(self, morning):
         """Leave every page at home and stop the program. Once it runs, they open on the new day."""
@@ -173,8 +177,15 @@ class Cluster:
         """Leave out the days on which the product has nothing scheduled."""
         waiting = self.stage.rows(Letter, state=LetterState.WAITING)
         moments = [row.at for row in self.stage.rows(Alarm)] + [row.not_before for row in waiting]
+        moments += self.stage.do(self._list_opening_times)
         meetings = [day for day in self._list_meeting_days() if day > self.today]
         return max(self.today + timedelta(days=1), min([*map(local_date, moments), *meetings]))
+
+    def _list_opening_times(self, session):
+        openings = (
+            review.opening for review in list_coming_reviews(session, 1, self.stage.clock())
+        )
+        return [x.opens_at if x.is_announced else x.notice_at for x in openings if x]
 
     async def _work_for_a_day(self):
         if self.today in self._list_meeting_days():

@@ -114,7 +114,7 @@ class DateWatch:
 
     async def _read_sentences(self, user, place, route, period):
         sentences = {
-            SHEETS[period.code]: r"Hạn nộp là|Tự chấm điểm \S+ kết .*/\d+ mục .*Hạn:",
+            SHEETS[period.code]: r"Hạn nộp là|Tự chấm điểm \S+ kết .*/\d+ mục .*?Hạn:",
             APPRAISALS[period.code]: "bảng chờ thẩm định [^:]*Hạn:",
             TABLE: "Mở bảng điểm cho các đơn vị, [^:]*Hạn:",
             EXPLAIN: f"Hạn giải trình là|{EXPLAIN}:",

@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 
 from handlers.home.reader_facts import Situation
-from handlers.home.tasks.setup_tasks import list_year_setup_tasks, make_setup_task
+from handlers.home.tasks.setup_tasks import find_near_review, list_year_setup_tasks, make_setup_task
 from handlers.home.tasks.task import Task, make_duty_task, make_task_from_button
 from handlers.home.tasks.unit_tasks import make_board_task
 from handlers.layout import Entry, warn
@@ -102,7 +102,10 @@ def _list_review_tasks(
             body=join_lines(conference, warn_of_overrun(schedule, meeting_at, t)),
         )
     elif period is None and due_at and due_at - now > _OPENED_WITHIN:
-        yield from list_year_setup_tasks(situation)
+        if earlier := find_near_review(situation):
+            yield make_setup_task(situation, earlier, Schedule())
+        else:
+            yield from list_year_setup_tasks(situation)
     elif period is None:
         yield make_setup_task(situation, code, schedule)
         ready = [duty for duty in ready if duty.about.get("begin") != Begin.PERIOD]

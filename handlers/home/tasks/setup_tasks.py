@@ -47,7 +47,7 @@ def list_start_tasks(here: Situation) -> Iterator[Task]:
         yield from list_year_setup_tasks(here)
     if _heads_next_year(here):
         return
-    if code := _find_near_review(here):
+    if code := find_near_review(here):
         yield make_setup_task(here, code, Schedule())
     elif is_fresh and is_late and scores and not _has_dates(calendar):
         yield make_setup_task(here, PeriodCode.YEAR_END, Schedule())
@@ -72,7 +72,7 @@ def _awaits_comments(situation: Situation, year: int) -> bool:
     return bool(situation.survey.has.consultation and situation.get_records(year).planned)
 
 
-def _find_near_review(situation: Situation) -> PeriodCode | None:
+def find_near_review(situation: Situation) -> PeriodCode | None:
     """Return the review that is near or overdue without a period."""
     calendar = situation.calendar
     if calendar.state(YearStep.YEAR_REPORT).link or situation.get_records(calendar.year).dossiers:

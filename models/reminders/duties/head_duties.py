@@ -38,7 +38,7 @@ from models.shared.tables import CLUSTERS, YEARS, fetch_prepared, select_columns
 from models.year.queries.calendar import PERIOD_OF, StepState, YearCalendar
 from models.year.queries.calendar_rows import YearRecords
 from models.year.queries.coming_meetings import list_uncalled_meetings
-from models.year.queries.review_deadlines import find_deadline
+from models.year.queries.review_deadlines import REVIEW_OF, find_deadline
 from models.year.queries.scored_periods import find_latest_table, list_scored_periods
 from models.year.rules.review_deadlines import Milestone, Schedule
 from models.year.rules.steps import DateSource, YearStep
@@ -175,7 +175,11 @@ def _list_openings(
             )
 
     for state in list_uncalled_meetings(records, calendar, survey.now):
-        if state.source is not DateSource.USUAL:
+        # Without a date she is asked for one instead, unless the review is under way.
+        is_under_way = any(
+            review.conference is state.step and code in opened for code, review in REVIEW_OF.items()
+        )
+        if state.source is not DateSource.USUAL or is_under_way:
             due_at = _count_back(calendar, state, UNITS_ARE_CALLED)
             # Only advice, because the invitations may have gone on paper.
             yield from address(
