@@ -259,3 +259,19 @@ async def test_the_page_adds_zalo_in_one_step_but_a_new_browser_needs_the_pin(st
         refused = await new.wire.post("/bam", data={"to": "bells.zalo:zalo-bot"})
 
         assert 'name="pin"' in refused.text
+
+
+async def test_a_leader_hands_on_her_seat_in_zalo(stage):
+    zalo = await start(stage)
+    leader = await zalo.accept_invitation(stage.code_for("Kho bạc"), "old")
+    unit_id = find_member(leader).seat.unit_id
+    await leader.send("tôi chuyển công tác")
+    await leader.choose("Tôi chuyển công tác")
+    await leader.send("Vũ Thị Lan")
+    earlier = len(leader.received)
+    await leader.choose("Thay người")
+    code = extract_invitation_code(" ".join(leader.received[earlier:]))
+    successor = await zalo.accept_invitation(code, "new")
+
+    assert find_member(successor).seat.unit_id == unit_id
+    assert find_member(leader).seat is None
