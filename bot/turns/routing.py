@@ -16,7 +16,7 @@ from bot.turns.events import Event, FileRef
 from bot.turns.outcome import DownloadNeeded
 from handlers.advertised import find_advertised
 from handlers.home import home
-from handlers.home.concerned_seat import name_concerned_seat
+from handlers.home.concerned_seat import name_concerned_seat, select_seat_of_sheet
 from handlers.home.groups import telegram_group
 from handlers.intents.conversation import interpret_text, is_text_doubtful
 from handlers.intents.conversation_keys import CONVERSATION_KEYS, hide_conversation
@@ -101,6 +101,7 @@ def handle_event(turn: Turn, event: Event, card: Card) -> HandlerResult:
     if event.kind == "edited":
         raise EditNotRead
     result = _serve_event(turn, event, card)
+    select_seat_of_sheet(turn, result.screen)
     return replace(result, screen=name_concerned_seat(turn, result.screen))
 
 

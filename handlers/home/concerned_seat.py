@@ -12,6 +12,7 @@ from handlers.scoring.layouts import join_with_dots
 from handlers.screen import Screen, join_paragraphs
 from handlers.turn import Turn
 from models.meetings.tables import Meeting
+from models.people.actions.preferences import switch_active_seat
 from models.scoring.tables import Period, Sheet
 from models.shared.topic_names import cluster_topic, read_topic_id, sheet_topic
 from models.voting.tables import Motion, ReviewSession
@@ -43,6 +44,18 @@ def name_concerned_seat(turn: Turn, screen: Screen) -> Screen:
     layout = replace(screen.layout, context=join_with_dots(*names, screen.layout.context))
     text = screen.text.replace(screen.layout.to_text(), layout.to_text())
     return replace(screen, layout=layout, text=text)
+
+
+def select_seat_of_sheet(turn: Turn, screen: Screen) -> None:
+    """Select the seat whose sheet a person works on, so that her next “nộp” means that sheet."""
+    seats = turn.person.seats if turn.person and turn.user_id else ()
+    if len(seats) <= 1 or not screen.route.startswith("sheet."):
+        return
+
+    subject = _find_subject(turn, screen)
+    owners = [seat for seat in seats if (seat.cluster_id, seat.unit_id) == subject]
+    if owners and turn.me.seat not in owners:
+        switch_active_seat(turn.session, turn.me, owners[0].mandate_id)
 
 
 def _find_subject(turn: Turn, screen: Screen) -> tuple[int | None, int | None]:

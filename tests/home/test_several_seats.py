@@ -35,3 +35,19 @@ async def test_an_item_names_its_own_cluster_whichever_is_selected(stage):
         named.append([row.code for row in stage.rows(Cluster) if row.name in phone.card])
 
     assert named == [[CLUSTER], [OTHER_CLUSTER]]
+
+
+async def test_a_typed_order_means_the_sheet_on_screen(stage):
+    period = open_own_table(stage)
+    phone = await stage.joins("Hải quan")
+    await phone.send(f"/start {stage.code_for('Kho bạc')}")
+    await phone.tap("Đúng")
+    units = ("Hải quan", "Kho bạc")
+    named = []
+    for unit in units:
+        await phone.tap_data(f"sheet.next:{period.sheet_of(unit)}")
+        await phone.send("nộp")
+        named += [name for name in units if name in phone.card]
+
+    assert "Kiểm tra trước khi nộp" in phone.card
+    assert named == [*units]
