@@ -148,3 +148,12 @@ async def test_the_head_closes_the_scoring_no_later_than_the_appraisal_ends(stag
     stage.clock.advance(due_at - stage.clock() + timedelta(minutes=1))
 
     assert [duty.due_at for duty in year.rung_for("close")] == [year.state(YearStep.APPRAISAL).at]
+
+
+async def test_the_next_year_inherits_the_day_to_which_a_january_conference_was_moved(stage):
+    set_conference(stage)
+    await run_on(stage, 2027, 1, 4)
+    set_conference(stage, date(2027, 1, 20))
+    await run_on(stage, 2027, 1, 28)
+
+    assert local_date(Year(stage).state(YearStep.YEAR_REVIEW).at) == date(2028, 1, 20)

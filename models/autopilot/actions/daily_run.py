@@ -35,16 +35,16 @@ from models.year.rules.steps import DateSource, YearStep
 
 def run_calendar(session: Session, cluster_id: int, now: datetime) -> None:
     """Do what a cluster's dates call for. Any number of processes may repeat this."""
-    calendars = list_running_calendars(session, cluster_id, now)
-    for calendar in calendars:
+    for calendar in list_running_calendars(session, cluster_id, now):
         _inherit_dates(session, calendar, now)
         for code in REVIEWS:
             if Review(session, calendar, code, now).is_near:
                 _prepare_review(session, cluster_id, calendar.year, code, now)
+        # Until last year's conference is over, its dates may move and it may elect a successor.
+        if calendar.year < local_date(now).year and _awaits_conference(calendar, now):
+            return
 
-    # Last year's conference may still elect a successor.
-    if not any(_awaits_conference(calendar, now) for calendar in calendars[:-1]):
-        _announce_acting_head(session, cluster_id, now)
+    _announce_acting_head(session, cluster_id, now)
 
 
 def _awaits_conference(calendar: YearCalendar, now: datetime) -> bool:
