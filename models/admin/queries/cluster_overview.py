@@ -81,7 +81,7 @@ def load_desk(session: Session, year: int, now: datetime) -> list[DeskRow]:
         valid_on(Mandate, today), has_account(Mandate.person_id)
     )
     adopted = select(CriteriaSet.cluster_id).where(
-        CriteriaSet.year == year, col(CriteriaSet.state).in_((SetState.ADOPTED, SetState.FROZEN))
+        CriteriaSet.year <= year, col(CriteriaSet.state).in_((SetState.ADOPTED, SetState.FROZEN))
     )
     with_head, with_criteria = set(session.exec(joined)), set(session.exec(adopted))
     periods, dossiers = _load_periods(session, year, now), load_dossiers(session, year)

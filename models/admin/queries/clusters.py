@@ -9,7 +9,7 @@ from sqlalchemy import Column, exists, func
 from sqlmodel import Session, SQLModel, col, select
 
 from models.admin.refusals import NoSuchCluster
-from models.criteria.queries import find_current
+from models.autopilot.queries.criteria import find_standing_table
 from models.elections.queries.vacancy import is_office_vacant
 from models.people.queries.consent import list_past_holders
 from models.people.queries.logins import map_unused_code_expiries
@@ -111,7 +111,7 @@ def load_setup(session: Session, cluster_id: int, now: datetime) -> Setup:
     for unit in member_units(session, cluster_id, today):
         own = tuple(speaker for speaker in people if speaker.unit_id == unit.unit_id)
         units.append(UnitJoining(unit, own, any(speaker.mandate_id in invited for speaker in own)))
-    criteria = find_current(session, cluster_id, year)
+    criteria = find_standing_table(session, cluster_id, year)
     schedules = load_schedules(session, [cluster_id], [year])
     return Setup(
         year,
