@@ -277,14 +277,22 @@ def _join_news(turn: Turn, news: Sequence[News]) -> Markup:
 def _offer_letter(turn: Turn, news: Sequence[News]) -> Screen | None:
     """Return the last letter with those of its buttons that work in Zalo; None if none does."""
     *earlier, last = news
-    if last.letter is None or not allowed_routes.is_offered(turn.session, last.route):
+    if last.letter is None:
+        return None
+    # A letter whose main button acts at once has no screen of its own.
+    if not allowed_routes.is_offered(turn.session, last.route or _find_main_route(last.letter)):
         return None
     rows = (
         tuple(b for b in row if allowed_routes.is_offered(turn.session, b.to))
         for row in (*last.letter.rows, *_list_disputes(earlier), *_list_receipts(earlier))
     )
     text = join_lines(last.letter.text, format_link(turn.page, last.route, turn.t))
-    screen = replace(last.letter, text=text, rows=tuple(filter(None, rows)), route=last.route)
+    screen = replace(
+        last.letter,
+        text=text,
+        rows=tuple(filter(None, rows)),
+        route=last.route or allowed_routes.HOME,
+    )
     return screen.with_notice(_join_news(turn, earlier)) if earlier else screen
 
 

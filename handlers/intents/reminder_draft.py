@@ -331,7 +331,12 @@ def schedule_for_units(turn: Turn, digest: str) -> Screen:
         units = act.remind_units(
             turn.session, turn.me, draft.addressees, draft.text, digest, turn.now
         )
-        return reply_at_origin(turn, draft, requested.describe_outcome(turn, draft.text, units), [])
+        return reply_at_origin(
+            turn,
+            draft,
+            requested.describe_outcome(turn, draft.addressees.cluster, draft.text, units),
+            [],
+        )
     if (present := _compute_first_time(turn, draft)).moment != draft.moment:
         return ask_about_draft(turn, present)
 

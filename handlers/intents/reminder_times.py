@@ -9,7 +9,7 @@ from handlers.intents.parsing.review_distances import ReviewDistance
 from handlers.intents.parsing.rhythms import read_rhythm
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.reminder_draft import Draft, advance_draft, ask_about_draft
-from handlers.screen import Screen
+from handlers.screen import Screen, join_lines
 from handlers.turn import Turn
 from models.reminders.queries import list_all_duties, own_duties
 from models.reminders.refusals import OtherRhythm
@@ -46,7 +46,9 @@ def apply_time(turn: Turn, draft: Draft, when: Sentence) -> Screen:
     if draft.at or draft.timing or not when.tokens:
         return screen
     words = " ".join(when.list_runs())
-    return screen.with_notice(turn.t("I need an exact day for “%(words)s”.", words=words))
+    unclear = turn.t("I need an exact day for “%(words)s”.", words=words)
+    example = turn.t("You can also count from a review: “10 days before the year-end review”.")
+    return screen.with_notice(join_lines(unclear, example))
 
 
 def _set_rhythm(turn: Turn, draft: Draft, when: Sentence) -> Draft | None:

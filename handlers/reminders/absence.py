@@ -60,7 +60,7 @@ def _offer_later_deadline(
     main = button(t("⏳ Give more time"), "board.show", period.id, style="primary")
     if missed == period.due_at:  # moving it for a later end would forgive those who were late
         due_at = end_of_day(turn.today + timedelta(1))
-        body = join_lines(absence, f"{t('New deadline')}: {t.moment(due_at)}")
+        body = join_lines(absence, t("You can extend it until %(when)s.", when=t.moment(due_at)))
         main = button(main.label, "period.extend", period.id, due_at, style="primary")
     return compose(Layout(title, body=body), ((main,),))
 

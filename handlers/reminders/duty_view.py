@@ -19,7 +19,7 @@ from handlers.layout import Figure, Layout, ProgressBar, Status
 from handlers.people.seat_names import name_own_unit
 from handlers.screen import LABEL_LIMIT, Button, button, join_lines, to_plain_text
 from handlers.year.calendar_step_view import TASK_ROUTES
-from handlers.year.calendar_words import name_calendar_step
+from handlers.year.calendar_words import format_short_date, name_calendar_step
 from models.consultation.rules.consultation import ConsultedKind
 from models.people.access import Seat
 from models.reminders.duties.head_duties import Begin
@@ -265,7 +265,11 @@ def describe_cutoff(duty: Duty, now: datetime, t: Translator) -> Markup | str:
         unconfirmed = t(
             "This year's day is not confirmed in the calendar yet; the invitation decides."
         )
-        return unconfirmed if duty.is_suggested else t("Time and place are as in the invitation.")
+        return (
+            unconfirmed
+            if duty.is_suggested
+            else t("If you have no invitation, ask the head for the venue.")
+        )
     if duty.kind is DutyKind.INVITATION and duty.until:
         return t("The meeting begins at %(when)s.", when=t.moment(duty.until))
     if duty.kind is not DutyKind.SHEET or duty.until is None or days_between(now, duty.due_at) > 0:
@@ -285,7 +289,7 @@ def format_duty_deadline(duty: Duty, now: datetime, t: Translator) -> Markup:
     if duty.is_expected and duty.is_suggested:
         return format_deadline(duty.due_at, now, t, is_suggested=True)
     if duty.is_expected:
-        return t("In the year's calendar: %(day)s", day=t.day(duty.due_at, now))
+        return t("In the year's calendar: %(day)s", day=format_short_date(duty.about["at"], t, now))
     if duty.kind is DutyKind.MEETING:
         return t("Begins at %(when)s", when=t.moment(duty.due_at))
     if duty.is_suggested and duty.about.get("begin") == Begin.MEETING:

@@ -305,14 +305,14 @@ def join_unit_names(units: Sequence[str], t: Translator) -> str:
 
 
 def _make_rows(state: Reminder, now: datetime, t: Translator) -> Iterable[tuple[Button, ...]]:
+    duties = [duty for duty in state.own if not duty.is_expected]
     if state.items[0].own:
-        yield (make_duty_button(state.own[0], state.names, t, first=not state.own[0].is_expected),)
+        yield (make_duty_button((duties or state.own)[0], state.names, t, first=bool(duties)),)
     if state.behind:
         duty = next(iter(state.behind.values()))[0]
         style = "" if state.items[0].own else "primary"
         label = t("See and remind the units")
         yield (button(label, "reminders.plan", duty.cluster_id, style=style),)
-    duties = [duty for duty in state.own if not duty.is_expected]
     ends = (
         (t("⏰ In 3 hours"), "hours", now + timedelta(hours=SNOOZE_HOURS)),
         (t("⏰ Tomorrow morning"), "morning", find_next_morning(now, ZONE.key)),

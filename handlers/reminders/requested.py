@@ -23,7 +23,7 @@ from handlers.screen import Button, Screen, button, compose, join_lines, to_plai
 from handlers.turn import Turn
 from handlers.year.layout_parts import join_parts
 from models.people.queries.delivery_settings import find_quiet_hours_ends, is_reached
-from models.people.queries.members import member_units, unit_names
+from models.people.queries.members import list_representatives, member_units, unit_names
 from models.reminders.actions import requested as act
 from models.reminders.queries import list_all_duties, load_snapshots, own_duties
 from models.reminders.requested import (
@@ -136,13 +136,24 @@ def _name_duties(turn: Turn, cluster_id: int, things: Sequence[str]) -> Markup:
     return Markup("; ").join(dict.fromkeys(owed))
 
 
-def describe_outcome(turn: Turn, matter: str, units: Sequence[int] | None) -> Markup:
+def describe_outcome(
+    turn: Turn, cluster_id: int, matter: str, units: Sequence[int] | None
+) -> Markup:
     """Say of what and which units were reminded; `units` is None if the right was lost."""
     if units is None:
         outcome = turn.t("It was not sent, because you no longer hold that office.")
     elif units:
-        outcome = turn.t(
-            "The reminder is on its way to: %(names)s", names=join_unit_names(turn, units)
+        people = list_representatives(turn.session, cluster_id, turn.today)
+        joined = {person.unit_id for person in people if person.joined}
+        reached = [unit_id for unit_id in units if unit_id in joined]
+        missed = [unit_id for unit_id in units if unit_id not in joined]
+        outcome = join_lines(
+            reached
+            and turn.t(
+                "The reminder is on its way to: %(names)s", names=join_unit_names(turn, reached)
+            ),
+            missed
+            and turn.t("⚠️ No alert reaches: %(units)s.", units=join_unit_names(turn, missed)),
         )
     else:
         outcome = turn.t("No unit is left to remind.")
@@ -260,7 +271,7 @@ def write_units_receipt(turn: Turn, params: Mapping[str, Any]) -> Screen:
     t, units = turn.t, params["reminded"]
     duties = _name_duties(turn, params["cluster"], params["things"]).striptags() if units else ""
     title = _name_reminder(turn, datetime.fromisoformat(params["promised"]))
-    body = describe_outcome(turn, params["text"] or duties, units)
+    body = describe_outcome(turn, params["cluster"], params["text"] or duties, units)
     if units is None and "is_late" in params:
         reason = t("Not sent: the system was interrupted. Check its dates, and write it anew.")
         body = join_lines(reason, quote(params["text"]))

@@ -157,6 +157,8 @@ def _list_other_buttons(
             yield button(t("✅ It is done"), "calendar.done", *args, 1)
         elif state.done_by:
             yield button(t("Not done after all"), "calendar.done", *args, 0)
+    if state.step in PERIOD_OF and state.link is None:
+        yield button(t("Open later, or do without scoring"), "autopilot.show", calendar.cluster_id)
     if state.movable:
         yield button(t("Move the date"), "calendar.move", *args)
     if state.step is YearStep.PREPARATORY and calendar.can_drop_preparatory:

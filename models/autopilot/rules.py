@@ -41,9 +41,7 @@ def find_earliest_opening(told_at: datetime) -> datetime:
 
 
 def propose_postponement(opens_at: datetime, due_at: datetime) -> datetime | None:
-    """Return an opening a week later, else a day later; None if the deadline allows neither."""
-    for delay in (NOTICE, timedelta(days=1)):
-        later = at_hour(working_day_from(local_date(opens_at + delay)))
-        if later + SHORTEST_EXPECTED_PERIOD <= due_at:
-            return later
-    return None
+    """Return an opening up to a week later; None if the deadline allows no later one."""
+    in_a_week = at_hour(working_day_from(local_date(opens_at + NOTICE)))
+    later = min(in_a_week, find_morning_before(due_at, SHORTEST_EXPECTED_PERIOD))
+    return later if opens_at < later <= due_at - SHORTEST_EXPECTED_PERIOD else None

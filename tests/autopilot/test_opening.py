@@ -212,3 +212,11 @@ async def test_the_job_acts_on_working_days_in_clusters_that_are_in_use(
     await CalendarJob(stage.database, stage.clock).run_calendars()
 
     assert len(stage.rows(CalendarNotice)) == notices
+
+
+async def test_asking_for_the_opening_in_words_leads_to_postponing_it_too(stage):
+    head, _ = await announce(stage)
+    await head.send("hoãn mở tự chấm điểm")
+    await head.tap("Mở sau, hoặc không chấm")
+
+    assert "Lùi ngày mở đến 14/12" in head.buttons

@@ -11,7 +11,7 @@ from handlers.i18n import Translator
 from handlers.intents.commands.command import name_units
 from handlers.intents.facts import Facts
 from handlers.screen import Button, button, join_lines, to_plain_text
-from handlers.year.calendar_words import name_calendar_step
+from handlers.year.calendar_words import format_short_date, name_calendar_step
 from models.elections.queries.election import list_coming_terms
 from models.meetings.queries.meeting import meeting_for
 from models.people.queries.members import list_representatives
@@ -78,7 +78,7 @@ def tell_meeting(facts: Facts) -> Answer:
             t(
                 "Planned: %(what)s, <b>%(when)s</b>",
                 what=name_calendar_step(state.step, t),
-                when=t.day(state.at, turn.now),
+                when=format_short_date(state.at, t, turn.now),
             )
             for state in calendar.steps
             if state.step in MEETING_OF and state.at > turn.now and not state.done

@@ -81,7 +81,8 @@ def ask_period(
         if rows
         else t("All periods of %(year)s have been opened already.", year=max(offered)),
     )
-    return compose(layout, (*rows, *listed.turning, make_home_row(t)), route=listed.route)
+    other = button(t("Open later, or do without scoring"), "autopilot.show", cluster_id)
+    return compose(layout, (*rows, *listed.turning, (other,), make_home_row(t)), route=listed.route)
 
 
 def render_periods(

@@ -57,7 +57,7 @@ def _list_for_year(records: YearRecords, year: int, now: datetime) -> Iterator[D
                 unit_id=unit_id,
                 due_at=state.starts_at,
                 until=state.starts_at,
-                about={"year": year, "conference": code},
+                about={"year": year, "conference": code, "at": state.at},
                 since=None if state.is_suggested else set_at,
                 is_suggested=state.is_suggested,
             )
