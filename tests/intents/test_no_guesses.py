@@ -49,6 +49,11 @@ def document():
         ("thư ký", True),
         ("chị thư ký", True),
         ("anh Nam", True),
+        ("anh nam", True),
+        ("chị mai", True),
+        ("anh lam", True),
+        ("em văn thư", True),
+        ("bác sĩ trực", True),
         ("An Hòa", True),
         ("lái xe", True),
         ("Bắc An Hòa", False),
@@ -61,6 +66,19 @@ def test_an_unknown_addressee_is_not_the_writer(whom, is_asked):
     request = read_reminder_request(f"8h mai nhắc {whom} mang con dấu", lambda: POLICE)
 
     assert request.lacks_addressee is is_asked
+
+
+async def test_a_name_in_lower_case_is_asked_about_and_stays_in_the_words(stage):
+    head = await stage.head()
+    await head.send("8h mai nhắc anh nam nộp báo cáo")
+
+    assert stage.rows(Letter, kind="own-reminder") == []
+
+    await head.tap("Chỉ nhắc tôi")
+    await head.send("9h mai nhắc anh nộp báo cáo")
+
+    texts = [letter.params["text"] for letter in stage.rows(Letter, kind="own-reminder")]
+    assert texts == ["anh nam nộp báo cáo", "nộp báo cáo"]
 
 
 async def test_a_reminder_for_the_deputy_reaches_only_the_deputy(stage):

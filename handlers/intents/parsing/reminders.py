@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from handlers.intents.definitions import UNIT
 from handlers.intents.parsing import dates_and_times as times
 from handlers.intents.parsing import grammar
+from handlers.intents.parsing.kinship_terms import KINSHIP_TERM, may_begin_with_name
 from handlers.intents.parsing.names import OFFICE_HOLDER, STRANGER, mark_units
 from handlers.intents.parsing.review_distances import mark_other_distances, mark_review_distances
 from handlers.intents.parsing.rhythms import mark_rhythms
@@ -43,7 +44,7 @@ class ReminderRequest:
 
 
 _ME = (
-    r"tôi|mình|me|(?:em|anh|chị|cô|chú|bác|cháu|a|c)(?! em| chị| ấy| ý)"
+    rf"tôi|mình|me|(?:{KINSHIP_TERM})(?! em| chị| ấy| ý)"
     r"|(?:đơn vị|bên|chúng) (?:tôi|mình|em)"
 )
 _NOUN = r"(?:lời|lịch|hẹn|cái) nhắc(?: việc| nhở)?|nhắc (?:hẹn|nhở)|lịch hẹn|reminders?"
@@ -207,10 +208,22 @@ def _read_parts(
     request = _read_own(before, verb, after, is_for_me=is_for_me)
     if request is None or not request.text or (is_for_me and verb.find("tôi|mình|me")):
         return request
-    # An alarm or a bare `/remind` is the writer's, and so is “nhắc chị”, but not “nhắc chị thư ký”.
+    if is_for_me and (task := _quote_task_of_another(before, verb, after)):
+        term = verb.cut(len(verb.tokens) - 1).typed
+        text = f"{request.text.removesuffix(task)}{term} {task}"
+        return replace(request, text=text, lacks_addressee=True)
+
+    # An alarm or a bare `/remind` is the writer's, unless its words begin with somebody else.
     words = mark_units(Sentence.read(request.text), load_units())
     needs_addressee = not is_for_me and verb.find("nhắc|đôn đốc|giục|thông báo|nhắn|remind")
     return replace(request, lacks_addressee=bool(needs_addressee or words.find(_SOMEBODY_ELSE)))
+
+
+def _quote_task_of_another(before: Sentence, verb: Sentence, after: Sentence) -> str:
+    """Return the words after “nhắc anh” if they may begin with that man's name; else nothing."""
+    words = _take_time(before, after)[2]
+    follows_term = verb.find(f"(?:{KINSHIP_TERM})$") and words.tokens[:1] == after.tokens[:1]
+    return _quote_words(words) if follows_term and may_begin_with_name(words) else ""
 
 
 def _split_at_verb(sentence: Sentence) -> tuple[Sentence, Sentence, Sentence] | None:
