@@ -21,7 +21,7 @@ from handlers.home.groups import telegram_group
 from handlers.intents.conversation import interpret_text, is_text_doubtful
 from handlers.intents.conversation_keys import CONVERSATION_KEYS, hide_conversation
 from handlers.intents.current_screen import Reply, TypingPlace
-from handlers.intents.disputed_proposals import demote_disputed_proposal
+from handlers.intents.disputed_proposals import mark_disputed_proposal
 from handlers.intents.fields.read_back import mark_as_guessed
 from handlers.intents.fields.unconfirmed_text import (
     join_pending_text,
@@ -150,13 +150,10 @@ def render_card_route(turn: Turn, card: Card) -> Screen:
 
 
 def heed_correction(turn: Turn, event: Event, card: Card, screen: Screen) -> Screen:
-    """Stop urging the card's proposal if a text has failed to correct it.
-
-    In Zalo any such reply covers the read-back, which its verb then only shows again.
-    """
-    if event.kind != "text" or turn.by_zalo or not screen.notice or is_encrypted(card.screen):
+    """Stop urging the card's proposal if a text has failed to correct it."""
+    if event.kind != "text" or not screen.notice or is_encrypted(card.screen):
         return screen
-    return demote_disputed_proposal(event.text, restore_buttons(card.screen), screen)
+    return mark_disputed_proposal(turn, event.text, restore_buttons(card.screen), screen)
 
 
 def render_after_refusal(turn: Turn, event: Event, card: Card) -> Screen:

@@ -36,6 +36,7 @@ from bot.zalo.question_codes import find_codes, is_code, release_codes
 from bot.zalo.stored_prompt import Prompt
 from bot.zalo.text_menu import compose_prompt
 from handlers.home import zalo_view as view
+from handlers.intents.disputed_proposals import is_disputed, read_back_again
 from handlers.reply_words import Word
 from handlers.route import get_route_name, pack
 from handlers.routing_tables import ROUTES
@@ -118,6 +119,7 @@ def _serve_text(turn: Turn, event: Event, card: Card, prompt: Prompt, reading: t
     if screen := (
         verbs.repeat_receipt(turn, event.text, card, prompt)
         or _resume_question(turn, event, card, prompt, was_read=was_read)
+        or _doubt_disputed_act(turn, event, card, prompt)
         or _serve_verb(turn, event, card, prompt, was_read=was_read)
         or (vote and vote.serve(was_read=was_read and event.is_timed and not prompt.is_covered))
         or _doubt_repeated_figure(turn, event, card, prompt)
@@ -157,6 +159,17 @@ def _resume_question(
     if meant is None:
         return None
     return dialogs.ask_again(turn, meant).with_notice(view.ask_to_read_again(turn.t))
+
+
+def _doubt_disputed_act(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen | None:
+    """Read a disputed proposal back in place of confirming it; None if a text would not do so."""
+    agrees = read_answer(event.text) in (PlainAnswer.YES, PlainAnswer.ASSENT)
+    is_yes = agrees or verbs.read_order(event.text, prompt)
+    chosen = prompt.options.get(prompt.find_key(event.text), [""])[0]
+    route = chosen or (prompt.find_act() if is_yes else "")
+    if not is_disputed(turn, route):
+        return None
+    return read_back_again(turn, dialogs.ask_again(turn, card), route)
 
 
 def _serve_verb(

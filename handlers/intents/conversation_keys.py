@@ -20,7 +20,11 @@ DONE = "done-command"
 """The key under which a receipt stores its command, which “Kho bạc cũng vậy” repeats."""
 REMINDER = "typed-reminder"
 """The key of the reminder that a screen asks about, or has just set."""
-CONVERSATION_KEYS = frozenset({TYPED, GUESSED, PROPOSAL, SET_ASIDE, ASIDE, COMMAND, DONE, REMINDER})
+DISPUTED = "disputed-proposal"
+"""The key of the routes that would confirm a proposal which its writer has failed to correct."""
+CONVERSATION_KEYS = frozenset(
+    {TYPED, GUESSED, PROPOSAL, SET_ASIDE, ASIDE, COMMAND, DONE, REMINDER, DISPUTED}
+)
 """What a card keeps of the conversation. Only the `ask.` routes see it."""
 
 

@@ -1,30 +1,73 @@
-"""Take the main button from a proposal that its writer has tried in vain to correct."""
+"""Hold back a proposal that its writer has tried in vain to correct.
+
+It has no main button, however often it is redrawn, and a “yes” or a verb only reads it back again.
+"""
 
 from collections.abc import Sequence
 from dataclasses import replace
+from typing import Literal
 
+from handlers.intents.conversation_keys import DISPUTED
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.request import LONGEST
 from handlers.screen import Button, Screen
+from handlers.turn import Turn
 from models.shared.leftovers import find_leftovers
 
 _OBJECTS = r"^(?:à|không(?= )|thôi)|nhầm|sai|sửa|đổi|chứ|riêng|trừ"
 _PROPOSALS = ("ask.command", "ask.reminder", "quick.new", "sheet.propose", "sheet.again")
+_SAVES = ("sheet.set", "sheet.meant")
 
 
-def demote_disputed_proposal(text: str, before: Sequence[Button], screen: Screen) -> Screen:
-    """Make the main button an ordinary one if a correction has left it as it was `before`."""
-    if not _is_proposal(screen):
+def mark_disputed_proposal(
+    turn: Turn, text: str, before: Sequence[Button], screen: Screen
+) -> Screen:
+    """Hold back a proposal if a correction has left its confirmation as it was `before`."""
+    if not (_is_proposal(screen) and _may_correct(text[:LONGEST])):
         return screen
 
-    routes = {link.to for link in before}
-    unchanged = [link for link in screen.buttons if link.style == "primary" and link.to in routes]
-    if not (unchanged and _may_correct(text[:LONGEST])):
+    # A doubtful answer to an item has no main button, but “yes” would save it.
+    confirming = {
+        link.to for link in screen.buttons if link.style == "primary" or link.to.startswith(_SAVES)
+    }
+    return _hold_back(turn, screen, [link.to for link in before if link.to in confirming])
+
+
+def keep_dispute(turn: Turn, screen: Screen) -> Screen:
+    """Hold back a disputed proposal on a new drawing of its screen."""
+    if DISPUTED not in turn.kept:
+        return screen
+    return _hold_back(turn, screen, [x.to for x in screen.buttons if is_disputed(turn, x.to)])
+
+
+def is_disputed(turn: Turn, route: str) -> bool:
+    """Say whether a route would confirm a proposal that is held back."""
+    return route in turn.kept.get(DISPUTED, ())
+
+
+def read_back_again(turn: Turn, screen: Screen, route: str) -> Screen:
+    """Say that a disputed proposal is still the old one, and let the next message confirm it."""
+    kept = {key: value for key, value in screen.kept.items() if key != DISPUTED}
+    notice = turn.t(
+        "Nothing is done yet: this is still the old version. Confirm again, or change it."
+    )
+    return _restyle(replace(screen, kept=kept), [route], "primary").with_notice(notice)
+
+
+def _hold_back(turn: Turn, screen: Screen, routes: list[str]) -> Screen:
+    if not routes:
         return screen
 
+    screen = replace(screen, kept={**screen.kept, DISPUTED: routes})
+    if turn.by_zalo:  # without a main button, its verb would be read as a new text
+        return screen
+    return _restyle(screen, routes, "")
+
+
+def _restyle(screen: Screen, routes: list[str], style: Literal["", "primary"]) -> Screen:
     rows = tuple(
-        tuple(replace(link, style="") if link in unchanged else link for link in row)
+        tuple(replace(link, style=style) if link.to in routes else link for link in row)
         for row in screen.rows
     )
     return replace(screen, rows=rows)

@@ -12,6 +12,7 @@ from markupsafe import Markup
 from handlers.field_kinds import ForOthers
 from handlers.intents.conversation_keys import PROPOSAL, SET_ASIDE
 from handlers.intents.current_screen import TypingPlace
+from handlers.intents.disputed_proposals import is_disputed, read_back_again
 from handlers.intents.facts import Facts
 from handlers.intents.fields.unconfirmed_text import TextProposal, get_kind
 from handlers.intents.fields.unconfirmed_text_view import APPEND, CONFIRM, DROP
@@ -52,7 +53,7 @@ def serve_yes_or_no(turn: Turn, place: TypingPlace) -> TypedPress | Screen | Non
     """Confirm or drop what the screen has read back; None for any other text."""
     if len(turn.text) > _LONGEST or "?" in turn.text or place.is_ballot:
         return None
-    main, refusal = _find_main_action(place), _find_refusal(turn, place)
+    main, refusal = _find_main_action(turn, place), _find_refusal(turn, place)
     sentence = Sentence.read(turn.text)
     rest = sentence.drop(f"{_MILD}|{POLITE}")
     control, is_no = match_control_phrase(extract_meaningful_words(turn.text)), rest.find(_DENIAL)
@@ -126,13 +127,14 @@ def serve_disagreement(turn: Turn, place: TypingPlace) -> str | Screen | None:
     return next((link.to for link in place.buttons if link.label == label), None)
 
 
-def _find_main_action(place: TypingPlace) -> Button | None:
+def _find_main_action(turn: Turn, place: TypingPlace) -> Button | None:
     """Return the button that confirms what the screen has read back."""
     proposals = [
         action
         for action in place.actions
         if (name := get_route_name(action.to)) in ("ask.run", "sheet.meant")
         or (name in (CONFIRM, APPEND, "sheet.set") and action.style == "primary")
+        or is_disputed(turn, action.to)
     ]
     if proposals:
         return proposals[0] if len(proposals) == 1 else None
@@ -166,6 +168,8 @@ def _is_own(turn: Turn, action: Button) -> bool:
 
 
 def _press_or_point(turn: Turn, place: TypingPlace, action: Button) -> TypedPress | Screen:
+    if is_disputed(turn, action.to):
+        return read_back_again(turn, place.redraw(), action.to)
     return TypedPress(action.to) if _is_own(turn, action) else point_to_button(turn, place, action)
 
 

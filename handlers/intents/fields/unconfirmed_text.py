@@ -16,6 +16,7 @@ from handlers.arguments import with_args
 from handlers.field_kinds import ForOthers, Kind, OwnDraft, OwnValue
 from handlers.home.home import show_home
 from handlers.intents.conversation_keys import GUESSED, PROPOSAL, SET_ASIDE, hide_conversation
+from handlers.intents.disputed_proposals import keep_dispute
 from handlers.intents.fields import unconfirmed_text_view as view
 from handlers.intents.fields.read_back import keep_guess
 from handlers.route import get_route_name, unpack
@@ -216,13 +217,13 @@ def join_pending_text(turn: Turn, asks: str) -> str:
 
 
 def keep_conversation(turn: Turn, screen: Screen) -> Screen:
-    """Carry an open proposal, and the mark of a guess, over to a new drawing of their screen."""
+    """Carry an open proposal, and the marks of a guess or dispute, over to a new drawing."""
     if (
         PROPOSAL in turn.kept
         and (proposal := TextProposal(*turn.kept[PROPOSAL])).route == screen.route
     ):
         screen = _show_proposal(turn, screen, proposal)
-    return keep_guess(turn, screen)
+    return keep_dispute(turn, keep_guess(turn, screen))
 
 
 def load_proposal(turn: Turn, key: str, digest: str) -> TextProposal:
