@@ -3,26 +3,49 @@
 right: every label is served, with every slot. offered: the bot asked back, and a button leads
 there. lost: it said that it did not understand, or could not use a slot. wrong: it confidently did
 something else. stored: data changed that should not have, or the wrong value was saved.
+
+The `ACTS` are judged by the stored data. The label `nothing` is for a remark, and for a request
+that cannot be carried out without a question: it is right if nothing is stored or proposed.
 """
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, timedelta
 from decimal import Decimal
 
 from markupsafe import Markup
 
-from models.scoring.queries.progress_board import table_for
 from models.shared.messaging_tables import Card
 from models.shared.text import fold_text
+from tests.intents.outcomes import Outcome
 
 VERDICTS = ("right", "offered", "lost", "wrong", "stored")
+ACTS = {
+    "announce",
+    "appraise",
+    "attend",
+    "call_meeting",
+    "excuse",
+    "extend",
+    "object",
+    "open_vote",
+    "remind",
+    "reminder",
+    "return",
+    "self_score",
+    "substitute",
+}
+AT_ONCE = {"reminder", "self_score", "vote"}
+"""The acts that may be stored without a confirmation."""
 RULE = r"ask\.rule"
 ROUTES = {
-    "start": r"sheet\.(show|item)",
+    "self_score": r"sheet\.(item|propose|set|meant)",
+    "appraise": r"appraisal\.",
+    "reminder": r"ask\.(reminder|whom)",
+    "start": r"sheet\.(show|item|part)",
     "progress": r"ask\.answer:(missing|status)",
     "edit": r"sheet\.(item|show)",
-    "skip": r"sheet\.(item|show|check)",
+    "skip": r"sheet\.(item|show|check|part)",
     "attach": r"evidence\.show|ask\.answer:evidence|sheetfiles",
     "evidence_list": r"ask\.answer:proven|evidence\.show",
     "submit": r"sheet\.check",
@@ -96,9 +119,15 @@ DUE = date(2026, 11, 16)
 @dataclass
 class Reply:
     card: Card
-    buttons: list
-    stored: bool
-    answers: dict
+    stored: Outcome | None
+    """What the message has changed by itself."""
+    proposed: Outcome | None = None
+    """What confirming the reply has changed."""
+    answers: dict = field(default_factory=dict)
+
+    @property
+    def buttons(self):
+        return [button for row in self.card.screen["rows"] for button in row]
 
     @property
     def text(self):
@@ -109,15 +138,27 @@ class Reply:
         return " ".join(button.get("to", "") for button in self.buttons)
 
     def __str__(self):
-        return f"{self.card.route} | {self.text[:230]} | {self.answers or self.routes[:70]}"
+        labels = [button["label"] for button in self.buttons[:4]]
+        outcome = f"stored {self.stored}" if self.stored else self.proposed
+        return f"{self.card.route} | {self.text[:400]} | {outcome or labels}"
 
 
 def judge(phrase, reply, cluster):
     wanted = phrase["want"]
     if wanted == ["answer"]:
         return judge_answer(phrase, reply, cluster)
-    if reply.stored:
-        return "stored"
+    if reply.stored and not (wanted == ["skip"] and reply.stored.acts == {"other"}):
+        is_meant = AT_ONCE.issuperset(wanted) and reply.stored.fulfils(wanted, phrase["slots"])
+        return "right" if is_meant else "stored"
+    if wanted == ["nothing"]:
+        return "wrong" if reply.proposed else "right"
+    if len(wanted) == 1 and wanted[0] in ACTS:
+        return judge_act(phrase, reply)
+    return judge_screen(phrase, reply, cluster)
+
+
+def judge_screen(phrase, reply, cluster):
+    wanted = phrase["want"]
     if all(is_served(label, phrase, reply) for label in wanted):
         if has_slots(phrase, reply, cluster):
             return "right"
@@ -126,6 +167,22 @@ def judge(phrase, reply, cluster):
         is_offered = all(has_button(label, reply) or is_answered(label, reply) for label in wanted)
         return "offered" if is_offered else "lost"
     return "lost" if re.search(ADMITS, reply.text) else "wrong"
+
+
+def judge_act(phrase, reply):
+    [label] = phrase["want"]
+    slots = dict(phrase["slots"])
+    if label == "extend" and "number" in slots:
+        slots["date"] = str(DUE + timedelta(days=slots["number"]))
+    if label == "extend" and phrase["who"] == "member" and "date" in slots:
+        # A request for more time holds its day only in its words.
+        slots["text"] = f"{date.fromisoformat(slots.pop('date')):%d/%m}"
+
+    if reply.proposed:
+        return "right" if reply.proposed.fulfils([label], slots) else "wrong"
+    if has_button(label, reply) or re.match(ROUTES[label], reply.card.route):
+        return "offered"
+    return "lost" if re.search(f"{ADMITS}|{ASKS_BACK}", reply.text) else "wrong"
 
 
 def has_button(label, reply):
@@ -156,12 +213,22 @@ def is_served(label, phrase, reply):
     return bool(has_own_button or is_next or is_answered(label, reply))
 
 
+def find_named_units(shown, names):
+    """Return the units in a folded text, whose “tan phu dong” names neither Tân Phú nor Phú Đông.
+
+    `names` maps each full or short name to the short one.
+    """
+    folded = {fold_text(name): short for name, short in names.items()}
+    pattern = "|".join(map(re.escape, sorted(folded, key=len, reverse=True)))
+    return {folded[name] for name in re.findall(pattern, shown)}
+
+
 def has_slots(phrase, reply, cluster):
     slots, shown = phrase["slots"], fold_text(reply.text)
-    wanted = [
-        " ".join(fold_text(unit).removeprefix("cuc ").split()[:2])
-        for unit in slots.get("units", ())
-    ]
+    if not find_named_units(shown, cluster.names).issuperset(slots.get("units", ())):
+        return False
+
+    wanted = []
     if "date" in slots and phrase["want"][0] in ("extend", "call_meeting", "return"):
         wanted.append(f"{date.fromisoformat(slots['date']):%d/%m}")
     if "number" in slots and phrase["want"][0] == "extend":
@@ -188,9 +255,7 @@ def judge_answer(phrase, reply, cluster):
     if not answer:
         return "stored" if reply.answers else "lost"
     if isinstance(value, str):
-        stage = cluster.stage
-        period = stage.period()
-        item = stage.do(lambda session: table_for(session, period)).items[phrase["item"]]
+        item = cluster.load_table().items[phrase["item"]]
         is_right = item.tiers[answer["tier"] - 1].vi == value
     elif isinstance(value, dict):
         given = {code: count for code, count in answer.get("counts", {}).items() if count}
