@@ -107,7 +107,8 @@ def choose_verb(label: str, route: str = "") -> Word:
     """Return the verb that a button's route declares, or its label begins with; else CHỐT."""
     if declared := ACT_WORDS.get(get_route_name(route)):
         return declared
-    words = re.findall(r"\w+", label.lower())[:_VERB_WITHIN]
+    # “hạn nộp” is one noun, and submits nothing.
+    words = re.findall(r"hạn nộp|\w+", label.lower())[:_VERB_WITHIN]
     return next((verb for word in words for verb in VERBS if word in VERBS[verb]), Word.CONFIRM)
 
 

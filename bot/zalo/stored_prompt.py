@@ -152,11 +152,11 @@ class Prompt:
         if self.is_unasked:
             return [other.order for other in others]
 
-        # She has asked for this act herself, so only CHỐT, which names none, leaves doubt.
+        # She has asked for this act herself, so only CHỐT and GỬI, which fit many, leave doubt.
         return [
             other.order
             for other in others
-            if Word.CONFIRM in other.options
+            if other.options.keys() & {Word.CONFIRM, Word.SEND}
             and get_route_name(other.find_act()) != get_route_name(route)
         ]
 

@@ -191,7 +191,7 @@ class SlipTrials:
 
     async def _send_after_draft(self, message, before, after):
         is_head = message.person is self.people[0]
-        draft = "báo các trường là hội nghị hoãn" if is_head else "xin vắng họp vì bận công tác"
+        draft = "báo các đơn vị là hội nghị hoãn" if is_head else "xin vắng họp vì bận công tác"
         return await self._send_after_request(message, before, after, [draft, "thôi để sau"])
 
     async def _send_after_restart(self, message, before, after):

@@ -52,6 +52,7 @@ def test_joining_keeps_its_plain_yes():
         ("Vẫn mở", Word.OPEN),
         ("Triệu tập và gửi giấy mời", Word.SEND),
         ("Nhắc 3 đơn vị", Word.REMIND),
+        ("Đổi hạn nộp", Word.CONFIRM),
         ("Kiểm phiếu", Word.CONFIRM),
     ],
 )
