@@ -37,6 +37,8 @@ from models.shared.leftovers import refuse_leftovers
 _FOR_GOOD = r"^(?:\S+ ){0,2}thôi(?: ,)? (?:không|khỏi|đừng|hủy)|(?:không|khỏi|đừng) .+ nữa"
 _GIVING_UP = "^(?:(?:bỏ|hủy|xóa) ?)+(?:câu hỏi)?$|^(?:không|khỏi) (?:cần|hỏi|mở|biểu quyết)$"
 _ADDRESSES_UNITS = "^(?:kính |trân trọng )?(?:đề nghị|yêu cầu)|^(?:kính|trân trọng) (?:mời|gửi)"
+_SENDING_VERBS = (Verb.REMIND, Verb.REMIND_VOTERS, Verb.REMIND_INVITED, Verb.ANNOUNCE)
+"""Other orders may be what is put to the vote: “Họp lúc 8 giờ”, “Gia hạn cho Kho bạc”."""
 _TIME = "|".join(TIMES)
 _LONGEST_NAMED = 300
 """The most characters in a text that names an item, units or a time."""
@@ -57,7 +59,7 @@ def serve_on_quick_vote(turn: Turn, place: TypingPlace) -> Reply:
     usual = f"{_TIME}|{EVERYBODY}|{ABOUT_DEADLINE}|biểu quyết|bỏ phiếu|trả lời|mở|:"
     question, is_marked = read_draft(turn, place.asks), sentence.find(MARKS_DEADLINE)
     if rest.drop(usual).tokens or not (rest.find(_TIME) and (question or is_marked)):
-        return ""
+        return _serve_new_order(turn, place)
     is_deadline = is_marked or place.route.startswith("quick.edit")
     if not is_deadline and mark_slots(Facts(turn), question).find(_TIME):
         doubt = turn.t("Nothing has changed. Is that the deadline, or a change to the question?")
@@ -65,6 +67,18 @@ def serve_on_quick_vote(turn: Turn, place: TypingPlace) -> Reply:
     minutes = read_duration(sentence)
     until = "" if minutes else read_moment(sentence, turn.written, DEADLINE_HOURS)
     return pack("quick.new", unpack(place.asks)[1][0], minutes, "", until)
+
+
+def _serve_new_order(turn: Turn, place: TypingPlace) -> Reply:
+    """Let a clear order to write to the units replace a quick vote's preview; else return ""."""
+    if not place.route.startswith("quick.new") or Sentence.read(turn.text).find(_ADDRESSES_UNITS):
+        return ""
+    requests = read_message(turn, turn.text, place.exchange)
+    first = requests[0]
+    is_order = first.command and first.command.verb in _SENDING_VERBS and first.certainty >= CLEAR
+    if is_order and may_replace_confirmation(Facts(turn), first):
+        return serve_requests(turn, requests)
+    return ""
 
 
 def change_command(turn: Turn, asked: str = "") -> Screen | None:

@@ -157,6 +157,28 @@ async def test_a_new_order_replaces_a_draft_that_was_put_off(stage):
     assert stage.rows(Announcement) == []
 
 
+@pytest.mark.parametrize(
+    ("text", "is_replaced"),
+    [
+        ("giục các đơn vị chưa nộp", True),
+        ("báo các đơn vị là hội nghị hoãn", True),
+        ("Họp lúc 8 giờ sáng mai", False),
+        ("Đề nghị các đơn vị nộp bảng sớm", False),
+    ],
+)
+async def test_only_a_new_order_replaces_the_draft_of_a_quick_vote(stage, text, is_replaced):
+    head, _ = await join_without_page(stage, "Cục Thuế", "Kho bạc")
+    stage.open_period()
+    await notified(stage)
+    await head.send("/bieuquyet Có đi tham quan không?")
+
+    assert ("tham quan" not in await head.send(text)) is is_replaced
+
+    await head.send("mở")
+
+    assert stage.rows(Motion) == []
+
+
 @pytest.mark.parametrize("is_asked_before", [True, False])
 async def test_assent_to_an_announcement_casts_no_vote(stage, is_asked_before):
     (voter,) = await join_without_page(stage, "Kho bạc")
