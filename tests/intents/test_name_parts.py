@@ -64,3 +64,10 @@ def test_a_part_of_two_names_is_neither_unit():
     assert sentence.list_values(UNIT) == []
     assert sentence.list_values(STRANGER) == ["Hòa Bình"]
     assert list_namesakes("Hòa Bình", UNITS) == (4, 5)
+
+
+def test_a_whole_short_name_is_its_unit_although_another_begins_with_it():
+    names = enumerate(("Mỹ An", "Mỹ An Hưng", "Tân Phú"), 1)
+    units = [MemberUnit(number, f"UBND xã {name}", name, frozenset()) for number, name in names]
+
+    assert mark_units(Sentence.read("Mỹ An Hưng với Mỹ An"), units).list_values(UNIT) == [2, 1]

@@ -60,6 +60,12 @@ def map_name_parts(units: Names) -> dict[str, NamePart]:
         for part in _list_parts(words, beginnings):
             owners[_fold(part)].add(unit_id)
             spellings.setdefault(_fold(part), part)
+
+    # “Mỹ An” is all that one unit is called, so no answer to “which one?” could say more.
+    whole = [(unit_id, _fold(words)) for unit_id, words in names]
+    for key, unit_ids in owners.items():
+        owners[key] = {unit_id for unit_id, name in whole if name == key} or unit_ids
+
     most = min(_MOST_NAMESAKES, len(units) - 1)
     return {
         key: NamePart(spellings[key], tuple(sorted(unit_ids)))

@@ -141,7 +141,9 @@ def _abbreviate_proper_name(words: Sequence[str]) -> set[str]:
 def _list_nicknames(short_name: str) -> set[str]:
     """Return “hq.” for Hải quan, and “thi truong” for Quản lý thị trường."""
     words = _KIND_OF_BODY.sub("", " ".join(split_words(short_name))).split()
-    initials = {f"{words[0][0]}{words[1][0]}."} if words[1:] else set()
+    # An abbreviation is not shortened again: “bs” is a doctor, and not BV Sản Nhi.
+    has_initials = words[1:] and is_syllable(words[0])
+    initials = {f"{words[0][0]}{words[1][0]}."} if has_initials else set()
     return initials | ({" ".join(words[2:])} - {"nha nuoc", "xa hoi"} if words[3:] else set())
 
 
