@@ -1,5 +1,6 @@
 """Commands about sheets: more time, reminding, returning, objecting."""
 
+from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime, timedelta
 
@@ -26,7 +27,7 @@ from models.scoring.refusals import NoMoreTime
 from models.scoring.tables import Period
 from models.shared.dates import end_of_day, local_date
 from models.shared.leftovers import refuse_leftovers
-from models.shared.refusals import StaleCard
+from models.shared.refusals import RemindedToday, StaleCard
 from models.voting.actions.conferences.scoring_session import propose_change
 from models.year.rules.review_deadlines import Milestone
 
@@ -257,12 +258,24 @@ class Remind(_OfPeriod):
 
     def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
         turn = facts.turn
-        for sheet_id in _list_sheets(facts, command):
-            period.remind_missing_units(turn.session, turn.me, command.subject, sheet_id, turn.now)
+        _get_period(facts, command)
+        reminded = []
+        for row in _list_rows(facts, command):
+            # A unit whose people have blocked the bot must not cost the others their reminder.
+            with suppress(RemindedToday):
+                period.remind_missing_units(
+                    turn.session, turn.me, command.subject, row.sheet_id, turn.now
+                )
+                reminded.append(row.unit_id)
+        if not reminded:
+            raise RemindedToday
+
+        missed = tuple(unit for unit in command.units if unit not in reminded)
         owing = facts.board.owing if facts.board else ()
-        unreached = sum(row.is_unreached for row in owing if row.unit_id in command.units)
+        unreached = sum(row.is_unreached for row in owing if row.unit_id in reminded)
         receipt = join_lines(
-            turn.t("🔔 Reminded: %(names)s.", names=name_units(facts, command.units)),
+            turn.t("🔔 Reminded: %(names)s.", names=name_units(facts, tuple(reminded))),
+            missed and turn.t("⚠️ No alert reaches: %(units)s.", units=name_units(facts, missed)),
             mention_quiet_hours(turn, "reminder"),
             unreached and mention_unreached(turn, unreached),
         )
