@@ -7,6 +7,10 @@ instead (`bot.zalo.ballot_replies`).
 from dataclasses import replace
 
 from handlers.intents.current_screen import HOME, TypingPlace
+from handlers.intents.definitions import UNIT
+from handlers.intents.facts import Facts
+from handlers.intents.parsing.names import STRANGER, mark_units
+from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.typed_confirmations import TypedPress
 from handlers.route import get_route_name, pack, unpack
 from handlers.turn import Turn
@@ -21,6 +25,7 @@ from models.voting.rules.typed_choice import (
     guess_option,
     is_retraction,
     read_opinion,
+    states_condition,
 )
 
 _LONGEST = 120
@@ -86,9 +91,23 @@ def _guess_choice(turn: Turn, state: BallotState) -> str | None:
 
 
 def _find_mentioned_choice(turn: Turn, state: BallotState) -> str | None:
-    if state.method is Method.APPROVE:
-        return find_mentioned_opinion(turn.text)
-    return find_mentioned_option(turn.text, map_choice_labels(state, turn.t))
+    """Return the choice that a longer text gives as the writer's own, without a condition."""
+    if state.method is not Method.APPROVE:
+        return find_mentioned_option(turn.text, map_choice_labels(state, turn.t))
+    if states_condition(turn.text) or _reports_other_unit(turn, state):
+        return None
+    return find_mentioned_opinion(turn.text)
+
+
+def _reports_other_unit(turn: Turn, state: BallotState) -> bool:
+    """Say whether another unit is named before the opinion, and so may be who holds it."""
+    sentence = mark_units(Sentence.read(turn.text), Facts(turn).units)
+    return any(
+        token.word in (UNIT, STRANGER)
+        and token.value != state.mine[0].unit_id
+        and find_mentioned_opinion(sentence.text[token.end :])
+        for token in sentence.tokens
+    )
 
 
 def find_called_ballot(turn: Turn, place: TypingPlace) -> BallotState | None:

@@ -25,6 +25,7 @@ from statistics import median
 from time import thread_time
 
 import yaml
+from sqlalchemy import update
 
 from bot.database import Database
 from bot.files.import_export import (
@@ -42,7 +43,7 @@ from handlers.intents.fields import open_field
 from handlers.route import get_route_name
 from handlers.routing_tables import ROUTES
 from models.criteria.rules.kinds import RuleKind
-from models.people.tables import UnitName
+from models.people.tables import Account, UnitName
 from models.scoring.queries.progress_board import table_for
 from models.scoring.queries.sheets.sheet import my_sheet
 from models.scoring.tables import Entry, PeriodCode, Sheet
@@ -120,6 +121,7 @@ class Cluster:
             who: await stage.joins(unit, cluster=setting.code) for who, unit in self.units.items()
         }
         self.sitting = SessionDriver(stage, cluster=setting.code, head=setting.head)
+        await self.hand_out_phones()
 
         self.way = PeriodDriver(stage, setting.code, days=3, code=PeriodCode.MID_YEAR)
         self.way.submit_all()
@@ -134,6 +136,18 @@ class Cluster:
         units = stage.rows(UnitName)
         self.names = {name: x.short_name for x in units for name in (x.name, x.short_name)}
         Gathering(stage, cluster=setting.code, head=setting.head)
+
+    async def hand_out_phones(self):
+        """Give the other leaders' accounts a chat, without which they count as unreachable."""
+        writers = [phone.user_id for phone in self.phones.values()]
+        for account in self.stage.rows(Account):
+            if account.user_id not in writers:
+                phone = self.stage.stranger()
+                move = (
+                    update(Account).filter_by(user_id=account.user_id).values(user_id=phone.user_id)
+                )
+                self.stage.do(lambda session, move=move: session.execute(move).close())
+                await phone.send("/start")
 
     def load_table(self):
         period = self.stage.period(self.setting.code)
@@ -200,8 +214,11 @@ class Cluster:
 
     async def confirm(self, phone):
         """Press the button that carries out what the screen proposes; False without one."""
-        if answer := STOCK_ANSWERS.get(self.read_card(phone).asks):
+        card = self.read_card(phone)
+        if answer := STOCK_ANSWERS.get(card.asks):
             await phone.send(answer)
+        elif card.route.startswith("appraisal.why") and "nhập lý do" in card.screen["text"]:
+            await phone.send(STOCK_ANSWERS["ask.slot:text"])
 
         card = self.read_card(phone)
         for button in restore_buttons(card.screen):

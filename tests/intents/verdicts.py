@@ -111,7 +111,7 @@ PHRASES = {
 """What shows an answer that stands above another screen, or beside a second answer."""
 REMARKS = ("smalltalk", "aside", "pause")
 ASKS_BACK = "cần việc nào"
-ADMITS = "chưa hiểu|chưa tìm thấy|⚠️|Không tìm thấy|chưa áp dụng|chưa lưu|Hiện không"
+ADMITS = "nói đơn vị nào|chưa hiểu|chưa tìm thấy|⚠️|Không tìm thấy|chưa áp dụng|chưa lưu|Hiện không"
 PERIOD_NAMES = {"SK6": "so ket", "TK": "tong ket"}
 DUE = date(2026, 11, 16)
 
@@ -152,7 +152,7 @@ def judge(phrase, reply, cluster):
         return "right" if is_meant else "stored"
     if wanted == ["nothing"]:
         return "wrong" if reply.proposed else "right"
-    if len(wanted) == 1 and wanted[0] in ACTS:
+    if (len(wanted) == 1 and wanted[0] in ACTS) or (wanted == ["vote"] and reply.proposed):
         return judge_act(phrase, reply)
     return judge_screen(phrase, reply, cluster)
 

@@ -62,6 +62,9 @@ _USUAL_MANNER = (
     "|ngay|luôn|giúp|về|việc|nội dung|câu hỏi|vấn đề|này|sau|như|một|online|trực tuyến|xong"
 )
 """Any other word there asks for a vote that the preview does not give: “giơ tay”."""
+_DENIED_MANNER = r"(?:không|đừng|khỏi)(?: \w+){0,3} (?:kín|ẩn danh|công khai)"
+_CUT_OFF_OPTIONS = r"^(?![,;])(?:[^; ]+ )*(?:hay|hoặc) (?!không)\S+"
+"""The question's own clause goes on with a choice, after the tagger has ended it."""
 _NOON, _DAY_MINUTES = 12, 24 * 60
 _ABOUT_CALLED_MEETING = (
     Verb.MOVE_MEETING,
@@ -87,7 +90,25 @@ def read_command(
     if command.verb in _ABOUT_CALLED_MEETING:
         command = _fill_named_meeting(facts, command, wording.frame)
     leftovers = _list_leftovers(facts, command, wording.frame)
+    if command.verb is Verb.QUICK_VOTE:
+        leftovers = find_leftovers((), [*leftovers, *_list_unused_terms(wording)])
     return command, leftovers or _list_other_subjects(facts, command, sentence)
+
+
+def _list_unused_terms(wording: Wording) -> list[str]:
+    """List what an order says about its vote that is neither in the question nor obeyed."""
+    frame = wording.frame
+    if denied := frame.find(_DENIED_MANNER):
+        return [frame.extract(denied).typed]
+    if (names := frame.find(r"(?:ẩn|giấu|không \w+) tên")) and not frame.find("kín|ẩn danh"):
+        return [frame.extract(names).typed]
+
+    manner = frame.find(_MANNER)
+    unused = frame.extract(manner, "how").drop(_USUAL_MANNER).list_runs() if manner else []
+    ending = wording.sentence.cut(wording.parts[FreeTextKind.TEXT][-1].stop)
+    if ending.find(_CUT_OFF_OPTIONS):
+        return [*unused, ending.typed]
+    return unused
 
 
 def _list_other_subjects(facts: Facts, command: Command, sentence: Sentence) -> list[str]:
@@ -120,8 +141,6 @@ def _list_leftovers(facts: Facts, command: Command, frame: Sentence) -> list[str
     frame = replace(frame, tokens=tuple(x for x in said if x.value != facts.unit or x.word != UNIT))
     recognised = _list_unused_times(facts, command, frame.drop(_REPLACED_TIME))
     recognised += [] if command.units else frame.list_typed(UNIT)
-    if command.verb is Verb.QUICK_VOTE and (manner := frame.find(_MANNER)):
-        recognised += frame.extract(manner, "how").drop(_USUAL_MANNER).list_runs()
     if command.verb in (Verb.EXTEND, Verb.RETURN) and fold_text(command.text).startswith("neu "):
         recognised.append(command.text)  # a condition is no reason
     if command.verb not in (Verb.ANNOUNCE, Verb.QUICK_VOTE):  # which show all of her words
@@ -283,7 +302,9 @@ def _fill_unit_from_reason(facts: Facts, command: Command, sentence: Sentence) -
     named = [unit for unit in sentence.list_values(UNIT) if unit != facts.unit]
     if not (named and (first := sentence.find(f"{UNIT}|{OWN_UNIT}"))):
         return command
-    if sentence.extract(first).list_values(UNIT) == named[:1]:
+    # “… của Sản Nhi chứ không phải viện tôi” disowns a fault for which her unit has lost points.
+    is_disowned = sentence.find(f"không phải(?: là| của)* (?:{OWN_UNIT})")
+    if sentence.extract(first).list_values(UNIT) == named[:1] and not is_disowned:
         return replace(command, units=(named[0],))
     remark = facts.turn.t(
         "If it is about the points of %(unit)s, type that unit's name.",

@@ -38,8 +38,8 @@ def is_correction(sentence: Sentence) -> bool:
 
 
 def is_supposed(sentence: Sentence) -> bool:
-    """Say whether a sentence only supposes its figures."""
-    return bool(sentence.find("nếu|giả sử|ví dụ"))
+    """Say whether a sentence only supposes its figures, or plans them for next year."""
+    return bool(sentence.find("nếu|giả sử|ví dụ|^(?:sang năm|năm sau|năm tới)"))
 
 
 def link_saved_item(facts: Facts, text: str, last: LastQuestion) -> Button | None:

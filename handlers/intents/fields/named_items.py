@@ -257,17 +257,14 @@ def _read_clause(sheet: SheetView, clause: Clause, item: Item) -> str:
         item.is_given
         and (clause.name or clause.code)
         and _MET.fullmatch(strip_wording(clause.value))
+        and Sentence.read(clause.value).find("có|đạt|đầy đủ")  # with its diacritics: “cơ” is no yes
     ):
         return write_figure(item.max)
     texts = [clause.value, clause.words]
     if item.is_given:
         texts.append(parse_points_and_reason(clause.value).value)
-    if (
-        clause.name
-        and re.search(rf"[0-9] {re.escape(clause.name)}", clause.text)
-        and not item.is_given
-    ):
-        texts.insert(0, clause.text)  # “3 đề tài” are no points
+    if clause.counts_name and not item.is_given:
+        texts.insert(0, clause.text)
     elif clause.name and (item.counted[1:] or not is_bare_answer(item, clause.value)):
         texts.insert(0 if item.counted else 2, clause.text)
     readings = (read_figures(sheet.items[item.code], text) for text in texts if text)

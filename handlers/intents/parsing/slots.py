@@ -37,7 +37,11 @@ def mark_names_and_times(text: str, units: Sequence[MemberUnit], today: date) ->
             for index, token in enumerate(sentence.tokens)
             if code.start() <= token.start < code.end()
         ]
-        sentence = sentence.merge(inside[0], inside[-1] + 1, ITEM, code[code.lastindex or 0])
+        key = code[code.lastindex or 0]
+        # “mục 2 phần II” is not the second item of the whole table.
+        if key.isdecimal() and (part := sentence.find("phần ([ivx]{1,4})")):
+            key = f"{part[1].upper()}.{key}"
+        sentence = sentence.merge(inside[0], inside[-1] + 1, ITEM, key)
     sentence = names.mark_units(sentence, units)
     sentence = mark_periods(mark_times(sentence), today)
     return sentence.mark(_THEM, THEM, str)

@@ -136,6 +136,11 @@ class Clause:
         return self.items[0] if len(self.items) == 1 else None
 
     @property
+    def counts_name(self) -> bool:
+        """Whether a figure counts what the item is named after: “3 đề tài” are no points."""
+        return bool(self.name and re.search(rf"[0-9] {re.escape(self.name)}", self.text))
+
+    @property
     def value(self) -> str:
         """The words before “vì”."""
         return BECAUSE.split(self.words, maxsplit=1)[0].strip(_EDGE)

@@ -146,7 +146,8 @@ def infer_ruling(clause: Clause, judged: JudgedItem) -> Ruling | None:
     """Return the points that follow from a clause without any: “chỉ loại khá”, “không tính”."""
     item, points = judged.item, None
     reason = clause.reason or (clause.words if clause.code else clause.text)
-    if judged.is_computed or (names_points(clause.words) and "%" not in clause.value):
+    is_result = "%" in clause.value or _states_count(clause)
+    if judged.is_computed or (names_points(clause.words) and not is_result):
         return None
     if restores_points(clause.text):
         points, reason = judged.declared, ""
@@ -165,8 +166,23 @@ def infer_ruling(clause: Clause, judged: JudgedItem) -> Ruling | None:
     )
 
 
+def _states_count(clause: Clause) -> bool:
+    """Say whether the figure that reads like points counts cases: “công nhận 3 đề tài”."""
+    if clause.item is None or clause.item.is_given or not clause.counts_name:
+        return False
+    return names_points(clause.text.partition(clause.name)[0].strip())
+
+
 def read_points(clause: Clause, judged: JudgedItem) -> Ruling:
-    """Return the points and the reason that a clause states; no points if the field refuses it."""
+    """Return the points and the reason that a clause states; no points if the field refuses it.
+
+    Raises WordsLeftOver for a count whose points are unclear.
+    """
+    if _states_count(clause) and names_points(clause.words) and not judged.is_computed:
+        if ruling := infer_ruling(clause, replace(judged, points=None)):
+            return ruling
+        refuse_leftovers((), [clause.text])
+
     with suppress(Refusal):
         if names_points(clause.words) and (ruling := amend_points(Ruling(), clause.words, judged)):
             return ruling

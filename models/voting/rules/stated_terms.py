@@ -33,6 +33,7 @@ _SECRET = _compile(rf"\b(?:{_SECRECY}|không (?:ghi tên|công khai))\b")
 _NAMED = _compile(r"\b(?:(?:bỏ phiếu|biểu quyết) công khai|giơ tay)\b|^công khai$")
 _MAJORITY = _compile(
     rf"\b(?:cần (?:đạt |có )?{_SHARE}"
+    rf"|{_SHARE}(?: \w+){{0,4}}? (?:{_AGREE}|trở lên)"
     rf"|(?:{_SHARE}|[0-9]+|phần (?:ba|tư)) (?:trở lên )?(?:{_AGREE}|số phiếu))"
 )
 _SEATS = _compile(r"\b(?:chọn|bầu|lấy)(?: ra| tối đa)? (?:0?[2-9]|hai|ba|bốn) \w+(?: vị)?")
@@ -74,6 +75,6 @@ def list_unbound_terms(content: MotionContent, *, is_secret: bool) -> list[str]:
     text = "\n".join([content.title, *(option.label for option in content.options)])
     patterns = (_NAMED if is_secret else _SECRET, _MAJORITY, _DEADLINE)
     matches = [pattern.search(text) for pattern in patterns]
-    if content.options:
+    if content.options or "," in text:  # the candidates may stand in the title
         matches.append(_SEATS.search(text))
     return [match[0].strip() for match in matches if match]

@@ -39,6 +39,9 @@ def test_a_clause_binds_wherever_it_stands():
         ("Bầu thế nào?\nGiơ tay\nBỏ phiếu kín", ["Bỏ phiếu kín"]),
         ("Góp 2 triệu nếu 75% đơn vị đồng ý?", ["75% đơn vị đồng ý"]),
         ("Họp ở đâu? (hạn cuối đợt)\nHuế\nVinh", ["hạn cuối đợt"]),
+        ("Sửa quy chế, phải được 2/3 số xã tán thành", ["2/3 số xã tán thành"]),
+        ("Tặng cờ cho Kho bạc, đạt từ 80% trở lên", ["80% trở lên"]),
+        ("Bầu 2 xã trong An Hòa, Mỹ An, Tân Phú", ["Bầu 2 xã"]),
         ("Họp ngày 2/3, hạn chế khách mời?", []),
     ],
 )
