@@ -20,8 +20,8 @@ NOTHING_PROPOSED = [
         "head",
         "scoring",
         (
-            "Xin ý kiến khối: giải thể thao năm tới thi cầu lông, bóng chuyền hơi hay kéo co? Trả lời "
-            "trước 16h ngày mai"
+            "Xin ý kiến khối: giải thể thao năm tới thi cầu lông, bóng chuyền hơi hay kéo co? "
+            "Trả lời trước 16h ngày mai"
         ),
     ),
     ("head", "scoring", "mở biểu quyết giấu tên về việc góp quỹ"),
