@@ -34,17 +34,18 @@ def ask_for_addressee(turn: Turn, words: str, when: str) -> tuple[Layout, Rows]:
 
 
 def _list_likely_units(facts: Facts, words: str) -> list[int]:
-    """List the units that share a name in the words, or else hold the office that begins them."""
+    """List the units that share a name in the words, or else hold an office named there."""
     names = mark_units(Sentence.read(words), facts.units).list_values(STRANGER)
-    if names:
-        return list(list_namesakes(names[0], facts.units))
+    namesakes = list(list_namesakes(names[0], facts.units)) if names else []
+    return namesakes or list_office_holders(facts, words)
 
+
+def list_office_holders(facts: Facts, words: str) -> list[int]:
+    """List the units that hold an office which the words name, such as “cụm phó”."""
     turn = facts.turn
     return [
         unit.unit_id
         for unit in facts.units
         for office in unit.offices
-        if fold_text(words).startswith(
-            fold_text(office_name(office, turn.seat.cluster_kind, turn.t))
-        )
+        if fold_text(office_name(office, turn.seat.cluster_kind, turn.t)) in fold_text(words)
     ]

@@ -22,6 +22,7 @@ from handlers.intents.parsing.names import STRANGER, mark_units
 from handlers.intents.parsing.reminders import ReminderRequest
 from handlers.intents.parsing.rhythms import read_rhythm
 from handlers.intents.parsing.sentence import Sentence
+from handlers.intents.reminder_addressee import list_office_holders
 from handlers.intents.reminder_draft import (
     QUESTION_ROUTE,
     Draft,
@@ -98,6 +99,9 @@ def _take_addressee(turn: Turn, place: TypingPlace, sentence: Sentence) -> Scree
         return advance_draft(turn, replace(draft, lacks_addressee=False))
     if named.find(f"^(?:{EVERYBODY}|{UNIT}(?: {UNIT})*)$"):
         return advance_draft(turn, draft.for_units(turn, named.list_values(UNIT)))
+    is_two_words = named.find(r"^\S+ \S+$")
+    if is_two_words and (holders := list_office_holders(Facts(turn), turn.text)):
+        return advance_draft(turn, draft.for_units(turn, holders))
     if named.find(f"^{STRANGER}$"):
         doubt = explain_unknown_name(Facts(turn), named.typed)
         return ask_about_draft(turn, draft).with_notice(doubt)

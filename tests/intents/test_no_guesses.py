@@ -99,6 +99,16 @@ async def test_a_reminder_for_the_deputy_reaches_only_the_deputy(stage):
     assert sum("chuẩn bị hội trường" in text for text in other.texts) == 0
 
 
+async def test_an_office_answers_whom_to_remind(stage):
+    head = await stage.head()
+    await stage.joins("Quản lý thị trường")
+    await head.send("sáng mai nhắc anh Bình cụm phó mang con dấu")
+    await head.send("cụm phó")
+    await head.tap("Hẹn nhắc")
+
+    assert "Gửi đến: Cục Quản lý thị trường" in head.card
+
+
 async def test_in_zalo_a_typed_name_says_whom_to_remind(stage):
     head, _ = await join_without_page(stage, "Cục Thuế", "Kho bạc")
     for text in ("8h mai nhắc anh Nam gửi báo cáo", "Kho bạc", "nhắc"):
