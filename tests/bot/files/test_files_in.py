@@ -18,6 +18,7 @@ from bot.telegram.channel import Telegram
 from bot.turns import inbox, uploads
 from bot.turns.events import parse_event
 from handlers.routing_tables import FILES, ROUTES
+from handlers.scoring.sheets.importing import workbook
 from handlers.screen import Screen, button
 from models.people.tables import Mandate, Role
 from models.shared.dates import local_date
@@ -321,7 +322,7 @@ async def test_after_a_refusal_the_next_file_is_taken(stage, desk):
 
 
 async def test_a_workbook_finds_its_reader_where_no_file_is_expected(stage, desk, monkeypatch):
-    monkeypatch.setitem(FILES, "workbook.take", desk.take)
+    monkeypatch.setattr(workbook, "import_unexpected_workbook", lambda turn, _: desk.take(turn))
     phone = await stage.joins("Kho bạc")
     await phone.send_file("Bảng điểm.xlsx", sample.xlsx())
 
@@ -330,7 +331,7 @@ async def test_a_workbook_finds_its_reader_where_no_file_is_expected(stage, desk
 
 
 async def test_only_a_real_workbook_reaches_its_reader(stage, desk, monkeypatch):
-    monkeypatch.setitem(FILES, "workbook.take", desk.take)
+    monkeypatch.setattr(workbook, "import_unexpected_workbook", lambda turn, _: desk.take(turn))
     phone = await stage.joins("Kho bạc")
     await phone.send_file("a.xlsx", sample.docx())
     await phone.send_file("a.docx", sample.xlsx())
@@ -340,7 +341,7 @@ async def test_only_a_real_workbook_reaches_its_reader(stage, desk, monkeypatch)
 
 
 async def test_a_screen_that_takes_files_gets_the_workbook_itself(stage, desk, monkeypatch):
-    monkeypatch.setitem(FILES, "workbook.take", lambda _turn: pytest.fail("not this one"))
+    monkeypatch.setattr(workbook, "import_unexpected_workbook", lambda *_: pytest.fail("not this"))
     phone = await at_desk(stage)
     await phone.send_file("a.xlsx", sample.xlsx())
 

@@ -317,9 +317,10 @@ async def test_a_ballot_and_a_cell_are_not_compared(stage, monkeypatch):
     monkeypatch.setattr(comparison, "read_decided_facts", lambda *x: readings.append(x) or read(*x))
 
     await presses(head, f"ballot.show:{motion}")
+    readings.clear()  # the command that drew her card was compared
     await head.tap("Đồng ý")
     assert (len(sitting.open_votes(motion)), readings) == (1, [])
-    await presses(head, f"voting.count:{motion}")
+    await head.tap_data(f"voting.count:{motion}")
     assert len(readings) == 1
 
 
