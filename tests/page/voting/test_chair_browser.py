@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from playwright.async_api import expect
 
-from models.voting.rules.motion import MotionKind, VotingForm
+from models.voting.rules.motion import Absent, MotionKind, Option, VotingForm, make_poll_terms
 from models.voting.tables import Motion
 from tests.browser import open_browser
 from tests.page.browsing import press
@@ -105,3 +105,25 @@ async def test_long_lists_of_candidates_and_voters_leave_the_next_action_in_sigh
         await check()  # the deputy's nominee, while the head's result is news
         await stage.later(minutes=3)
         await check(":election")  # drawn anew, with that result inside the panel
+
+
+async def test_several_answers_have_boxes_and_a_single_one_has_circles(stage):
+    room = Assembly(stage, 5)
+    days = [Option("o1", "7/1"), Option("o2", "8/1")]
+    terms = make_poll_terms(2, Absent.NONE)
+    poll = room.add(MotionKind.QUICK, VotingForm.OPEN, options=days, terms=terms)
+    choice = room.add(MotionKind.QUICK, VotingForm.OPEN, options=days)
+    room.open()
+    corners = []
+    async with served(stage) as url, open_browser() as browser:
+        page = await browser.new_page(viewport=PHONE, service_workers="block")
+        cookie = {"name": f"thidua-{url.rpartition(':')[2]}", "value": room.tokens[room.head]}
+        await page.context.add_cookies([cookie | {"url": url}])
+        for motion_id in (poll, choice):
+            await page.goto(f"{url}/s/ballot.show:{motion_id}")
+            option = page.locator("#card .option").first
+            corners.append(
+                await option.evaluate("x => getComputedStyle(x, '::before').borderRadius")
+            )
+
+    assert corners == ["3px", "50%"]

@@ -12,7 +12,7 @@ from models.meetings.tables import Meeting, MeetingKind, Presence, Reply
 from models.people.tables import OfficeTerm
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
-from models.voting.rules.motion import MotionKind, VotingForm
+from models.voting.rules.motion import Absent, MotionKind, Option, VotingForm, make_poll_terms
 from models.voting.tables import Motion
 from tests.late_starter.late_starter_helpers import read_word
 from tests.page.tab import Tab
@@ -434,3 +434,21 @@ async def test_an_agreement_that_is_being_signed_is_not_called_skipped(election)
     await election.tap("Bế mạc ")
     minutes = next(read_word(x) for name, x in election.phone.files if name.endswith(".docx"))
     assert "Các đơn vị còn lại tiếp tục ký đến ngày" in minutes
+
+
+async def test_the_sum_of_many_results_leaves_out_a_poll(election):
+    votes = election.votes
+    title = "Thông qua dự thảo quy chế hoạt động và tiêu chí bình xét của Cụm, phần"
+    decisions = [votes.add(title=f"{title} {n}") for n in range(3)]
+    days = [Option("o1", "7/1"), Option("o2", "8/1")]
+    terms = make_poll_terms(2, Absent.NONE)
+    poll = votes.add(MotionKind.QUICK, VotingForm.OPEN, options=days, terms=terms)
+    votes.open(*decisions, poll)
+    for motion in decisions:
+        votes.cast_all(motion, *["yes"] * 8)
+    votes.cast_all(poll, *["o1"] * 8)
+    await election.show()
+    await election.tap("Kiểm phiếu")
+
+    assert election.text.startswith("Kết quả vừa rồi: 3/3 nội dung đạt")
+    assert "7/1" in election.card.screen["notice"]
