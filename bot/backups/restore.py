@@ -13,6 +13,7 @@ from bot.config import Config
 from bot.files.store import Store, sync_folder
 from bot.refusals import DatabaseInUse, IncompleteBackup
 from models.reminders.actions.absence import announce_restore
+from models.shared.last_restore import record_restore
 from models.voting.actions.restored_votes import stop_restored_votes
 
 
@@ -34,6 +35,7 @@ def restore_backup(
             raise IncompleteBackup(path, len(missing))
         extract_files(path, Store(config.files_dir), told)
         with open_sqlite(copy) as copied:
+            copied.do(partial(record_restore, now=now))
             copied.do(partial(announce_restore, now=now))
             stopped = copied.do(lambda session: len(stop_restored_votes(session, now)))
             if target is None:

@@ -36,6 +36,10 @@ def config_of(stage, folder="", **others):
     )
 
 
+ANNOUNCING = ("letter", "lease")
+"""The tables in which every restore leaves its news and its time."""
+
+
 def rows_of(url, *but):
     """Every row of every table, documents as the text that they are."""
     database = Database(url)

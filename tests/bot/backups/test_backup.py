@@ -27,7 +27,7 @@ from models.people.tables import Cluster, Unit
 from models.shared.messaging_tables import HEARTBEAT, Lease
 from models.voting.queries.record import export_record
 from models.voting.tables import RESTORED, Motion, MotionState
-from tests.bot.backups.backup_helpers import config_of, flat, rows_of, unheard, vote_on  # noqa: F401 - fixtures
+from tests.bot.backups.backup_helpers import ANNOUNCING, config_of, flat, rows_of, unheard, vote_on  # noqa: F401 - fixtures
 from tests.databases import PostgresTemplate
 from tests.stage import Stage
 
@@ -108,7 +108,7 @@ def test_half_a_backup_changes_nothing_and_a_whole_one_needs_no_ballots(sqlite_u
     assert not there.sqlite_path.exists()
 
     assert restore_backup(there, whole, stage.clock(), unheard) == 0
-    assert rows_of(there.database_url) == rows_of(sqlite_url)
+    assert rows_of(there.database_url, *ANNOUNCING) == rows_of(sqlite_url, *ANNOUNCING)
 
 
 def test_an_installation_moves_to_postgresql_and_goes_on(sqlite_url, empty_postgresql):

@@ -25,7 +25,7 @@ from bot.refusals import (
 )
 from models.scoring.tables import Evidence
 from tests.bot.backups.backup_damage_helpers import attach_papers
-from tests.bot.backups.backup_helpers import config_of, rows_of, unheard
+from tests.bot.backups.backup_helpers import ANNOUNCING, config_of, rows_of, unheard
 from tests.scoring.attachments.evidence_helpers import B4, at_evidence
 from tests.stage import Stage
 
@@ -89,11 +89,11 @@ def damage(content, borders, rng):
 
 
 def test_each_of_200_damaged_backups_is_refused_or_restored_whole(flat, made, tmp_path):
-    content, rows, outcomes = made.path.read_bytes(), rows_of(flat.url, "letter"), Counter()
+    content, rows, outcomes = made.path.read_bytes(), rows_of(flat.url, *ANNOUNCING), Counter()
     with tarfile.open(made.path) as archive:
         borders = [member.offset for member in archive] + [archive.offset - 2048]
     restore_backup(made.there, made.path, made.now, unheard)
-    assert rows_of(made.there.database_url, "letter") == rows
+    assert rows_of(made.there.database_url, *ANNOUNCING) == rows
     for seed in range(200):
         shutil.rmtree(tmp_path / "there")
         made.path.write_bytes(damage(content, borders, Random(seed)))  # noqa: S311
@@ -104,7 +104,7 @@ def test_each_of_200_damaged_backups_is_refused_or_restored_whole(flat, made, tm
             assert [path.name for path in (tmp_path / "there").rglob("*")] == ["data"], seed
         else:
             outcomes["restored"] += 1
-            assert rows_of(made.there.database_url, "letter") == rows, seed
+            assert rows_of(made.there.database_url, *ANNOUNCING) == rows, seed
             assert {
                 file_hash: Store(made.there.files_dir).get(file_hash) for file_hash in made.papers
             } == made.papers
@@ -120,7 +120,7 @@ def test_an_earlier_versions_backup_restores_and_is_known_to_have_no_checksum(fl
 
     assert not verify_backup(made.path, unheard).has_checksums
     restore_backup(made.there, made.path, made.now, unheard)
-    assert rows_of(made.there.database_url, "letter") == rows_of(flat.url, "letter")
+    assert rows_of(made.there.database_url, *ANNOUNCING) == rows_of(flat.url, *ANNOUNCING)
 
 
 def test_an_earlier_versions_backup_is_refused_with_a_page_of_its_structure_destroyed(made):
@@ -146,7 +146,7 @@ def test_an_earlier_versions_backup_cut_after_the_database_needs_consent(flat, m
         restore_backup(made.there, made.path, made.now, unheard)
     assert refused.value.count == 4
     restore_backup(made.there, made.path, made.now, unheard, allow_missing_files=True)
-    assert rows_of(made.there.database_url, "letter") == rows_of(flat.url, "letter")
+    assert rows_of(made.there.database_url, *ANNOUNCING) == rows_of(flat.url, *ANNOUNCING)
 
 
 async def test_a_link_given_as_evidence_is_no_missing_file(stage, tmp_path):
