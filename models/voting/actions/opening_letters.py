@@ -1,7 +1,7 @@
 """The letter that tells a voter of opened votes, unless their page has shown the ballot first.
 
-It is always queued with the opening. For a page on which the ballot may come up by itself it is
-dated a few seconds ahead, and dropped if the page reports the ballot before then.
+It is always queued with the opening. For a voter who has only the page, where the ballot may come
+up by itself, it is dated a few seconds ahead, and dropped if the page reports the ballot by then.
 """
 
 from collections.abc import Collection, Sequence
@@ -47,14 +47,17 @@ def enqueue_opening_letters(
 
 
 def _find_page_readers(session: Session, people: Collection[int]) -> set[int]:
-    """Find those whose letters go to their page, as they cannot be reached in Telegram."""
+    """Find those who can vote only on their page.
+
+    Whoever has a chat gets the ballot there in any case: her tab may be open in an empty office.
+    """
     accounts = session.exec(
         select(Account.person_id, Account.channel).where(
             col(Account.person_id).in_(people), col(Account.unreachable_at).is_(None)
         )
     ).all()
     on_page = {person for person, channel in accounts if channel == "page"}
-    return on_page - {person for person, channel in accounts if channel == "telegram"}
+    return on_page - {person for person, channel in accounts if channel != "page"}
 
 
 _KEY = (
