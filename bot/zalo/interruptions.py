@@ -3,12 +3,14 @@
 A reply that was meant for such a question does nothing but bring the question back.
 """
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 
 from bot.zalo.keywords import is_letter_or_figure, parse_order
 from bot.zalo.question_codes import find_codes, is_code
 from bot.zalo.stored_prompt import Interruption, Prompt
+from handlers.reply_words import Word
 from models.shared.messaging_tables import Card
 
 REMEMBERED_FOR = timedelta(hours=1)
@@ -53,7 +55,21 @@ def list_interruptions_with(card: Card, now: datetime) -> list[Interruption]:
         screen=keys.store_in(card.screen),
         at=now.timestamp(),
     )
-    return [*prompt.interruptions, question][-_MOST_INTERRUPTIONS:]
+    questions = [*prompt.interruptions, question]
+    older = keep_sheet_under_review(questions[:-_MOST_INTERRUPTIONS])
+    return [*older, *questions[-_MOST_INTERRUPTIONS:]]
+
+
+def keep_sheet_under_review(questions: Sequence[Interruption]) -> list[Interruption]:
+    """Drop all questions but the newest that asks for DUYỆT, and of that keep only the verb.
+
+    An appraiser leaves it to work on the sheet's items, and then still means to answer it.
+    """
+    for question in reversed(questions):
+        if act := question.prompt.options.get(Word.ACCEPT):
+            verb_only = replace(question.prompt, options={Word.ACCEPT: act})
+            return [replace(question, screen=verb_only.store_in(question.screen))]
+    return []
 
 
 def find_meant_question(text: str, card: Card, prompt: Prompt, *, was_read: bool) -> Card | None:

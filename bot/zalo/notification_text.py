@@ -27,7 +27,7 @@ from bot.zalo.meeting_questions import (
     render_question,
 )
 from bot.zalo.numbering_escape import reword_lines_resembling_options
-from bot.zalo.question_codes import is_code, release_codes
+from bot.zalo.question_codes import choose_code_prefix, is_code, release_codes
 from bot.zalo.stored_prompt import Prompt
 from bot.zalo.text_menu import compose_prompt, strip_tags, write_unkeyed_text
 from handlers.home import zalo_view as view
@@ -186,7 +186,10 @@ def _ask_question(
 
     if any(map(_is_other_matter, news)):
         cover_question(card)  # a “nhất trí” may be meant for the news
-    text = join_lines(_join_news(turn, news), _list_receipts(news) and view.postpone_news(turn.t))
+    loses_options = _list_receipts(news) or any(
+        item.letter and _is_other_matter(item) and _has_task(item) for item in news
+    )
+    text = join_lines(_join_news(turn, news), loses_options and view.postpone_news(turn.t))
     return replace(message, preceded_by=_write_aside(turn, text))
 
 
@@ -336,6 +339,7 @@ def _take_card(
     before = replace(
         forget_old_exchanges(before, turn.now),
         questions=release_codes(turn, before.questions),
+        code_prefix=choose_code_prefix(turn, screen),
         is_unasked=True,
         last_key="",
         interruptions=list_interruptions_with(card, turn.now),

@@ -9,13 +9,17 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 from itertools import chain, count, product
 
+from handlers.screen import Screen
 from handlers.turn import Turn
+from models.shared.last_restore import find_last_restore
 from models.voting.queries.asked_votes import list_asked_votes
 
 BALLOT_LETTERS, OTHER_LETTERS = "PQRSVLM", "NGH"
 """No vowel and no D, which the VNI keyboard would join with the digit; no T, as T2 is Monday."""
 RESERVED_FOR = timedelta(days=7)
 """How long a question keeps its letter after its vote has ended, or else after it was put."""
+_AFTER_RESTORE = "B"
+"""No other code begins with this letter."""
 _BALLOT = re.compile(r"ballot\.(?!list)\w+:([0-9]+):([0-9]+)")
 _CODE = re.compile(r"(?<![^\W0-9])([A-Z]+)[ .]?([0-9]{1,2})(?![0-9/:]|[.,][0-9])", re.IGNORECASE)
 
@@ -52,7 +56,20 @@ def find_codes(text: str, questions: Mapping[str, Question]) -> list[re.Match[st
     return [code for code in _CODE.finditer(text) if code[1].upper() in questions]
 
 
-def choose_code_letter(answers: Sequence[str], questions: Mapping[str, Question]) -> str:
+def choose_code_prefix(turn: Turn, screen: Screen) -> str:
+    """Return what the codes of a new ballot on this screen begin with; usually nothing.
+
+    A restore forgets which letters the lost votes had, so all the usual ones stay reserved.
+    """
+    if not any(button.role == "option" for button in screen.buttons):
+        return ""
+    restored_at = find_last_restore(turn.session)
+    return _AFTER_RESTORE if restored_at and turn.now < restored_at + RESERVED_FOR else ""
+
+
+def choose_code_letter(
+    answers: Sequence[str], questions: Mapping[str, Question], prefix: str = ""
+) -> str:
     """Return the letter that a question has, or else a free one.
 
     A ballot's follows from its motion, so that neighbours in the hall read the same codes.
@@ -64,7 +81,7 @@ def choose_code_letter(answers: Sequence[str], questions: Mapping[str, Question]
     pool = BALLOT_LETTERS if vote else OTHER_LETTERS
     start = (vote[0] - 1) % len(pool) if vote else 0
     longer = ("".join(x) for length in count(2) for x in product(pool, repeat=length))
-    letters = chain(pool[start:], pool[:start], longer)
+    letters = (prefix + letter for letter in chain(pool[start:], pool[:start], longer))
     return next(letter for letter in letters if letter not in questions)
 
 

@@ -90,6 +90,8 @@ class Prompt:
     """The letter or figure by which the person's last message chose an option."""
     interruptions: Sequence[Interruption] = ()
     """The questions that were pushed aside, the newest last."""
+    code_prefix: str = ""
+    """What the codes of a ballot begin with, if this message is the first to put it."""
 
     @classmethod
     def from_stored(cls, stored: StoredScreen) -> Self:

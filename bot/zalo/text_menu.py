@@ -144,7 +144,7 @@ def _assign_codes(before: Prompt, answers: list[Button]) -> tuple[Prompt, dict[s
     if not answers:
         return before, {}
     routes = [button.to for button in answers]
-    letter = choose_code_letter(routes, before.questions)
+    letter = choose_code_letter(routes, before.questions, before.code_prefix)
     question = replace(before.questions.get(letter, Question(routes)), ended_at=0)
     coded = {f"{letter}{number}": button for number, button in enumerate(answers, 1)}
     return replace(before, questions={**before.questions, letter: question}), coded

@@ -22,6 +22,7 @@ from bot.zalo.interruptions import (
     cover_question,
     find_meant_question,
     forget_old_exchanges,
+    keep_sheet_under_review,
     list_interruptions_with,
 )
 from bot.zalo.keywords import (
@@ -32,7 +33,7 @@ from bot.zalo.keywords import (
 )
 from bot.zalo.meeting_questions import CHAIR, ask_next_question, name_question, render_question
 from bot.zalo.option_keys import MORE, is_light
-from bot.zalo.question_codes import find_codes, is_code, release_codes
+from bot.zalo.question_codes import choose_code_prefix, find_codes, is_code, release_codes
 from bot.zalo.stored_prompt import Prompt
 from bot.zalo.text_menu import compose_prompt
 from handlers.home import zalo_view as view
@@ -125,6 +126,7 @@ def _serve_text(turn: Turn, event: Event, card: Card, prompt: Prompt, reading: t
         or _doubt_repeated_figure(turn, event, card, prompt)
         or _serve_code(turn, event, card, prompt)
         or _serve_option(turn, event, card, prompt)
+        or _read_named_act_back(turn, event, card, prompt, was_read=was_read)
         or _serve_word(turn, event, card, prompt)
     ):
         return screen
@@ -230,6 +232,20 @@ def _serve_option(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Scree
     return _follow_option(turn, event, card, route, label)
 
 
+def _read_named_act_back(
+    turn: Turn, event: Event, card: Card, prompt: Prompt, *, was_read: bool
+) -> Screen | None:
+    """Read back an act that a text names in place of its letter; None if it names no single one."""
+    acts = verbs.find_acts_by_verb(event.text, prompt) if was_read else {}
+    if not (acts or card.asks):
+        acts = verbs.find_folded_acts(event.text, prompt)
+    if len(acts) != 1:
+        return None
+
+    [(route, label)] = acts.items()
+    return dialogs.read_act_back(turn, card, route, label)
+
+
 def _follow_option(turn: Turn, event: Event, card: Card, route: str, label: str) -> Screen:
     """Press an option's button, and skip the screens that would only cost a message."""
     name = get_route_name(route)
@@ -331,7 +347,11 @@ def store_reply(
     before = _note_message(turn, event, card, screen)
     screen = replace(screen, is_redrawn=_is_notice_enough(turn, event, card, screen))
     unsent = before.warnings if card.made < card.wanted else ""
-    before = replace(before, questions=release_codes(turn, before.questions))
+    before = replace(
+        before,
+        questions=release_codes(turn, before.questions),
+        code_prefix=choose_code_prefix(turn, screen),
+    )
     prompt = replace(
         compose_prompt(screen, before, turn.page, turn.t, unsent),
         is_unsent=False,
@@ -366,8 +386,11 @@ def _note_message(turn: Turn, event: Event, card: Card, reply: Screen) -> Prompt
     is_choice = key in prompt.options and not is_resumed
     stays_in_field = card.asks and reply.asks == card.asks
     is_replaced_draft = card.route.startswith(_DRAFTS) and not stays_in_field
-    if has_just_acted or is_choice or is_resumed or fold_text(event.text) in WORDS:
+    has_accepted = has_just_acted and done is not None and done.word == Word.ACCEPT
+    if has_accepted or fold_text(event.text) in WORDS:
         interruptions = []
+    elif has_just_acted or is_choice or is_resumed:
+        interruptions = keep_sheet_under_review(list_interruptions_with(card, turn.now))
     elif is_replaced_draft or _is_unchanged(card, reply):
         interruptions = list(prompt.interruptions)
     else:

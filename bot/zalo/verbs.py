@@ -8,8 +8,16 @@ from datetime import UTC, datetime
 
 from markupsafe import Markup
 
+from bot.zalo.allowed_routes import is_binding
 from bot.zalo.dialogs import ask_again
-from bot.zalo.keywords import GENERAL_VERBS, Order, parse_order
+from bot.zalo.keywords import (
+    GENERAL_VERBS,
+    Order,
+    choose_verb,
+    names_label,
+    parse_order,
+    read_answer,
+)
 from bot.zalo.receipts import Receipt
 from bot.zalo.stored_prompt import Prompt
 from handlers.home import zalo_view as view
@@ -31,6 +39,29 @@ def read_order(text: str, prompt: Prompt) -> Order | None:
 
     is_general = said and said.word in GENERAL_VERBS and not said.number
     return said if is_general and prompt.find_act() else None
+
+
+def find_acts_by_verb(text: str, prompt: Prompt) -> dict[str, str]:
+    """Map route to label for the lettered acts whose own verb a text is. CHỐT is nobody's own."""
+    said = parse_order(text)
+    if said is None or said.number or said.word is Word.CONFIRM or said.word not in GENERAL_VERBS:
+        return {}
+    return {
+        route: label
+        for route, label in prompt.options.values()
+        if label and is_binding(route) and choose_verb(label, route) is said.word
+    }
+
+
+def find_folded_acts(text: str, prompt: Prompt) -> dict[str, str]:
+    """Map route to label for the acts behind “Thêm” whose label a text is."""
+    if read_answer(text) or parse_order(text):
+        return {}
+    return {
+        route: label
+        for route, label in prompt.more
+        if is_binding(route) and names_label(text, label)
+    }
 
 
 def may_act(said: Order, prompt: Prompt) -> bool:

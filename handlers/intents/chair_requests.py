@@ -3,10 +3,13 @@
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.parsing.sentence import Sentence
+from handlers.intents.parsing.unit_lists import NAMES_ONLY, parse_unit_list
 from handlers.intents.request import LONGEST
 from handlers.intents.typed_confirmations import POLITE, TypedPress
-from handlers.route import pack
+from handlers.route import pack, unpack
 from handlers.turn import Turn
+from handlers.voting.conference.chair_view import load_meeting_step
+from models.people.queries.members import member_units
 from models.shared.dates import local_date
 from models.voting.queries.open_votes import load_vote_board
 from models.voting.rules.motion import VotingForm
@@ -37,7 +40,7 @@ def serve_chair_request(turn: Turn, place: TypingPlace) -> Reply | TypedPress | 
         return _find_todays_meeting(Facts(turn))
     if sentence.find(_COUNT):
         return _find_incomplete_vote(Facts(turn))
-    return _find_manner_button(sentence, place)
+    return _find_manner_button(sentence, place) or _find_nomination(turn, place)
 
 
 def _find_todays_meeting(facts: Facts) -> str | None:
@@ -77,3 +80,25 @@ def _find_manner_button(sentence: Sentence, place: TypingPlace) -> TypedPress | 
             if sentence.find(f"^(?:(?:biểu quyết|bầu|vote) )?(?:(?:bằng|by|on) )?(?:{words})$"):
                 return TypedPress(action.to)
     return None
+
+
+def _find_nomination(turn: Turn, place: TypingPlace) -> TypedPress | str | None:
+    """Return the press that nominates the one unit that a text names; a name withdraws nobody."""
+    routes = [action.to for action in place.actions if action.to.startswith("chair.nominate:")]
+    if not routes or "?" in turn.text or len(turn.text) > LONGEST:
+        return None
+
+    conference = load_meeting_step(turn, int(unpack(routes[0])[1][0])).conference
+    members = member_units(turn.session, conference.cluster.id, turn.today)
+    # Under keys that nobody can type: this screen does not number the units as the roll does.
+    units = {-unit.unit_id: unit for unit in conference.units}
+    named = parse_unit_list(turn.text, NAMES_ONLY, members, units)
+    if named is None or len(named.states) != 1:
+        return None
+
+    [key] = named.states
+    for route in routes:
+        unit_id, stands = map(int, unpack(route)[1][2:4])
+        if unit_id == units[key].unit_id:
+            return TypedPress(route) if stands else place.route
+    return pack("chair.nominees", conference.meeting_id)

@@ -124,7 +124,11 @@ def _skip_question(turn: Turn, place: TypingPlace) -> str | Screen:
     for link in place.buttons:
         if grammar.match_control_phrase(extract_meaningful_words(link.label)) is ControlWord.SKIP:
             return link.to
-    return place.redraw().with_notice(turn.t("Nothing was saved. Choose a button, or type “back”."))
+
+    screen = place.redraw()
+    if turn.by_zalo:  # where the notice would come without the choices that it points to
+        screen = replace(screen, is_redrawn=False, below=True)
+    return screen.with_notice(turn.t("Nothing was saved. Choose a button, or type “back”."))
 
 
 def find_labelled_route(buttons: Sequence[Button], words: Words) -> str:

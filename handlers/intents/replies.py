@@ -28,6 +28,7 @@ from handlers.screen import (
     to_plain_text,
 )
 from handlers.turn import Turn
+from handlers.voting.papers.meeting_decisions_view import offer_decisions
 from models.people.queries.members import name_head_unit
 from models.people.tables import Office
 from models.shared.leftovers import refuse_leftovers
@@ -186,6 +187,8 @@ def _offer_command(turn: Turn, request: Request, command: Command) -> tuple[Mark
     )
     if not lack:
         return point_to_screen(turn, request.offers[0]), list(request.offers)
+    if lack == "ahead" and facts.held and facts.closed:
+        return _explain_lack(turn, name, lack), [offer_decisions(facts.held, turn.t)]
     instead = facts.find_target(request.intents[0])
     return _explain_lack(turn, name, lack), [facts.make_button(instead)] if instead else []
 

@@ -1,5 +1,6 @@
 """The chair's work in Zalo: a quick vote, the score table, and hands by the units' numbers."""
 
+from models.voting.queries.motion import list_unit_ids_on_ballot
 from models.voting.rules.motion import MotionKind, Option, VotingForm
 from models.voting.tables import Motion, MotionState
 from tests.scoring.way import PeriodDriver
@@ -112,3 +113,35 @@ async def test_a_late_or_doubled_message_enters_no_hand_for_the_next_candidate(s
 
     assert "(trước đó: Huế)" in chair.last
     assert [*room.list_marks(motion).values()] == [["o1"], ["o1"]]
+
+
+async def reach_nomination(stage):
+    (chair,) = await join_without_page(stage, "Cục Thuế")
+    room = Room(stage)
+    await notified(stage)
+    await chair.send("menu")
+    assert "giới thiệu đơn vị nào" in await chair.choose("Điều hành")
+    return chair, room
+
+
+async def test_a_units_name_nominates_it_also_when_sent_twice(stage):
+    chair, room = await reach_nomination(stage)
+    for other in ("Hải quan?", "điểm của Hải quan", "đơn vị 2", "không Hải quan"):
+        await chair.send(other)
+        await chair.send("menu")
+        await chair.choose("Điều hành")
+    assert stage.rows(Motion) == []
+
+    await chair.send("bên Hải quan")
+    await chair.send("bên Hải quan")
+
+    [motion] = stage.rows(Motion)
+    assert list(list_unit_ids_on_ballot(motion)) == [room.unit("Hải quan")]
+
+
+async def test_the_label_of_a_folded_act_brings_its_read_back(stage):
+    chair, _ = await reach_nomination(stage)
+
+    assert "A. Thêm" in await chair.send("bỏ qua")
+    assert (await chair.send("bỏ qua bước này")).endswith("Nhắn CHỐT để xác nhận.")
+    assert (await chair.send("chốt")).startswith("Đã bỏ qua bước")

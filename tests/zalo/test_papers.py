@@ -252,3 +252,16 @@ async def test_the_head_downloads_the_sheets_that_have_any_answer(stage):
     archive = ZipFile(BytesIO(head.files[-1][1]))
     (name,) = archive.namelist()
     assert "Bảo hiểm" in read_pdf(archive.read(name))
+
+
+async def test_the_closing_and_a_late_excuse_lead_to_the_decisions(stage):
+    member = await (await start(stage)).join("Kho bạc")
+    await hold_conference(stage)
+    assert "nhắn “kết luận cuộc họp”." in member.transcript()
+    decisions = await member.send("kết luận cuộc họp")
+    assert decisions.startswith("Kết luận: ")
+    assert await member.send("meeting minutes") == decisions
+
+    await member.send("hôm nay tôi vắng, hội nghị quyết định những gì")
+
+    assert await member.choose("Xem kết luận cuộc họp") == decisions

@@ -1,5 +1,6 @@
 """A verb does only the act that it names and that was just read back; sent again, nothing more."""
 
+from decimal import Decimal
 from random import Random
 
 import pytest
@@ -9,6 +10,7 @@ from handlers.i18n import translator
 from handlers.reply_words import Word, name_order
 from models.announcements.actions import ToSend, send_announcement
 from models.announcements.tables import Announcement
+from models.criteria.rules.answers import Answer
 from models.people.queries.zalo_consent import number_chat
 from models.people.tables import AddressKind
 from models.scoring.tables import Appraisal
@@ -48,11 +50,11 @@ def test_a_text_that_says_more_or_less_is_no_order(text):
     assert parse_order(text) is None
 
 
-async def open_first_sheet(stage):
+async def open_first_sheet(stage, answers=None):
     (head,) = await join_without_page(stage, "Cục Thuế")
     SessionDriver(stage).everybody_joins()
     period = PeriodDriver(stage)
-    period.submit_all()
+    period.submit_all(answers)
     period.close()
     await notified(stage)
     await head.send("thẩm định")
@@ -232,3 +234,20 @@ async def test_a_plain_score_in_a_sentence_takes_one_message_and_one_line(stage)
         await chat.send(text)
 
     assert read_answers(stage) == saved
+
+
+async def test_after_work_on_its_items_a_sheets_verb_brings_its_read_back(stage):
+    head = await open_first_sheet(stage, {n: {"I.1.1": Answer(Decimal(90))} for n in range(8)})
+    await head.choose("Thêm")
+    await head.choose("I.1.1")
+    for text in ("0 vì chưa đạt", "0 vì thiếu", "0 vì nộp chậm", "0 vì chưa đủ", "lưu"):
+        await head.send(text)
+    assert head.last.startswith("✅ Đã lưu")
+
+    reply = await head.send("duyệt 1")
+
+    assert reply.startswith(AGAIN)
+    assert "Nhắn DUYỆT 1" in reply
+    assert len(stage.rows(Appraisal)) == 1
+    assert "Nhắn DUYỆT 2" in await head.send("duyệt 1")
+    assert "Tin này bot đã nhận" in await head.send("duyệt 1")

@@ -6,10 +6,11 @@ from typing import Any
 from handlers import on
 from handlers.layout import Layout
 from handlers.record.record_view import describe_checkpoint, explain_checkpoint
-from handlers.screen import Screen, compose
+from handlers.screen import Screen, compose, join_lines
 from handlers.turn import Turn
 from handlers.voting.outcome import results_letters_view
 from handlers.voting.words import extend_letter
+from models.meetings.queries.meeting import meeting_for
 from models.people.access import Right, may
 from models.record.queries import find_chain_head
 from models.voting.queries.results import (
@@ -44,6 +45,9 @@ def write_meeting_checkpoint(turn: Turn, params: Mapping[str, Any]) -> Screen:
     head = find_chain_head(turn.session, results.cluster_id, results.year)
     title = turn.t("The meeting is over; please keep this message to check its results")
     body = describe_checkpoint(head, turn.t)
+    if meeting_for(turn.session, turn.me, params["meeting"]).closed_at:
+        # Not a button: of the letters that share a message in Zalo, only the last keeps its own.
+        body = join_lines(body, turn.t("To read what it has decided, send “meeting minutes”."))
     return compose(Layout(title, context=results.cluster_name, body=body), matter=title)
 
 

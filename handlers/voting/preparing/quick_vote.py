@@ -215,6 +215,7 @@ def _render_preview(turn: Turn, question: QuickQuestion, minutes: int) -> Screen
             turn.session, question.cluster_id, turn.now, has_page=bool(turn.page)
         ),
         units=len(member_units(turn.session, question.cluster_id, turn.today)),
+        now=turn.now,
     )
 
 

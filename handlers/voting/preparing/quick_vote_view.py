@@ -27,7 +27,7 @@ from handlers.voting.preparing.motion_rules_view import QUORUMS
 from handlers.voting.words import as_links, describe_voting_duration, name_absent_rule
 from models.shared.text import fold_text
 from models.voting.rules.motion_edits import MotionContent
-from models.voting.rules.stated_terms import list_unbound_terms
+from models.voting.rules.stated_terms import list_unbound_terms, names_deadline
 
 AT_MEETING: tuple[int, ...] = (5, 10, 30)
 REMOTE = (60, 24 * 60, 3 * 24 * 60)
@@ -103,9 +103,13 @@ def render_question_preview(
     *,
     needs_paper: bool = False,
     units: int = 0,
+    now: datetime | None = None,
 ) -> Screen:
     """Read the question back; one press opens it, by name or in secret."""
     cluster_id, terms = question.cluster_id, content.terms
+    if 0 < minutes < DURATIONS[0]:
+        too_short = t("A vote stays open for at least %(count)s minutes.", count=DURATIONS[0])
+        warnings = (Entry(too_short, warns=True), *warnings)
     if not minutes and (until := question.closes_at):
         deadline = t("Open until %(time)s %(day)s.", time=t.time(until), day=t.day(until))
     else:
@@ -139,7 +143,12 @@ def render_question_preview(
         layout, rows = replace(layout, entries=(warning, *warnings)), ((real,), *rows)
     route, asks = pack("quick.new", cluster_id, minutes), pack("quick.typed", cluster_id, minutes)
     kept = {"quick": list(question), "quick_minutes": minutes}
-    if unbound := list_unbound_terms(content, is_secret=question.is_secret):
+    unbound = [
+        words
+        for words in list_unbound_terms(content, is_secret=question.is_secret)
+        if not (now and names_deadline(words, minutes, question.closes_at, now))
+    ]
+    if unbound:
         layout = replace(layout, question=_ask_about_terms(unbound, t))
         rows = _prefer_rewording(rows, pack("quick.edit", cluster_id, minutes, 1))
     return compose(layout, rows, route=route, asks=asks, kept=kept)

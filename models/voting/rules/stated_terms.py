@@ -5,8 +5,11 @@ on, as in “Có bầu bằng phiếu kín không?”, so there it is only point
 """
 
 import re
+from datetime import datetime
 from typing import NamedTuple
 
+from models.shared.dates import parse_moment
+from models.shared.refusals import Refusal
 from models.shared.text import fold_text
 from models.voting.rules.motion_edits import MotionContent
 
@@ -39,8 +42,10 @@ _MAJORITY = _compile(
 _SEATS = _compile(r"\b(?:chọn|bầu|lấy)(?: ra| tối đa)? (?:0?[2-9]|hai|ba|bốn) \w+(?: vị)?")
 _DEADLINE = _compile(
     r"(?:^|(?<=[,;.?(])) *(?:(?:thời )?hạn(?! nộp| chế| mức)|(?:trả lời|bỏ phiếu|biểu quyết) "
-    r"(?:trước|trong|đến))\b[^,;?)\n]*"
+    r"(?:trước|trong|đến))\b(?P<when>[^,;?)\n]*)"
 )
+_MINUTES_IN = {"phut": 1, "tieng": 60, "gio": 60, "ngay": 24 * 60}
+_SPAN = re.compile(rf"\b(?:trong|han):? ([0-9]+) ?({'|'.join(_MINUTES_IN)})\W*$")
 
 
 class StatedTerms(NamedTuple):
@@ -78,3 +83,18 @@ def list_unbound_terms(content: MotionContent, *, is_secret: bool) -> list[str]:
     if content.options or "," in text:  # the candidates may stand in the title
         matches.append(_SEATS.search(text))
     return [match[0].strip() for match in matches if match]
+
+
+def names_deadline(words: str, minutes: int, until: datetime | None, now: datetime) -> bool:
+    """Say whether a term states the vote's very deadline: its minutes, or without any `until`."""
+    clause = _DEADLINE.match(words)
+    if clause is None:
+        return False
+    if minutes:
+        span = _SPAN.search(fold_text(words))
+        return span is not None and int(span[1]) * _MINUTES_IN[span[2]] == minutes
+
+    try:
+        return parse_moment(f"hạn{clause['when']}", now) == until
+    except Refusal:
+        return False

@@ -1,5 +1,6 @@
 """A quick vote follows the terms in its question, or asks. The questions are model-written."""
 
+from datetime import UTC, datetime
 from random import Random
 
 import pytest
@@ -8,7 +9,7 @@ from models.shared.dates import to_local_time
 from models.shared.text import fold_text
 from models.voting.rules.motion import USUAL_BALLOT, VotingForm
 from models.voting.rules.quick_vote import add_alternatives, has_unclear_options, parse_question
-from models.voting.rules.stated_terms import list_unbound_terms, split_off_terms
+from models.voting.rules.stated_terms import list_unbound_terms, names_deadline, split_off_terms
 from models.voting.tables import Motion
 from tests.voting.sessions import SessionDriver
 from tests.zalo.zalo_chat_helpers import join_without_page, notified
@@ -84,7 +85,8 @@ async def test_in_zalo_unclear_options_and_unbound_seats_are_asked_about(stage):
     SessionDriver(stage)
     await head.send("/bieuquyet Chọn 2 nơi?\nHuế\nVinh\nHà Tĩnh")
 
-    assert "sửa câu hỏi, hay vẫn mở?" in await head.send("mở")
+    assert "sửa câu hỏi, hay vẫn mở?" in head.last
+    assert (await head.send("mở")).endswith("Mở biểu quyết công khai\n\nNhắn MỞ để mở.")
 
     await head.send("menu")
 
@@ -120,3 +122,42 @@ async def test_a_past_deadline_is_asked_for_again(stage, text):
 
     assert motion.title == "Góp 2 triệu"
     assert f"{to_local_time(motion.closes_at):%d/%m %H:%M}" == "13/11 17:00"
+
+
+@pytest.mark.parametrize(
+    ("words", "minutes", "is_same"),
+    [
+        ("Trả lời trong 5 phút.", 5, True),
+        ("Trả lời trong 15 phút", 5, False),
+        ("trả lời trong 1 ngày", 1440, True),
+        ("Trả lời trước 1 giờ", 60, False),
+        ("Trả lời trước 17h thứ sáu", 0, True),
+        ("Trả lời trước 16h thứ sáu", 0, False),
+        ("hạn cuối đợt", 0, False),
+        ("Bỏ phiếu kín", 5, False),
+    ],
+)
+def test_a_stated_deadline_is_compared_with_that_of_the_vote(words, minutes, is_same):
+    monday = datetime(2026, 11, 9, 2, tzinfo=UTC)
+    friday = datetime(2026, 11, 13, 10, tzinfo=UTC)
+
+    assert names_deadline(words, minutes, friday, monday) is is_same
+
+
+@pytest.mark.parametrize(
+    ("span", "warnings"),
+    [("5 phút", []), ("2 phút", ["⚠️ Thời gian biểu quyết ngắn nhất là 5 phút."])],
+)
+async def test_once_the_deadline_is_the_stated_one_the_verb_opens_the_vote(stage, span, warnings):
+    (head,) = await join_without_page(stage, "Cục Thuế")
+    SessionDriver(stage)
+    await head.send("/bieuquyet Góp 2 triệu, có đồng ý không? Trả lời trong 5 phút")
+    assert "không áp dụng điều đó" in head.last
+
+    await head.send("đổi hạn")
+    card = await head.send(span)
+    await head.send("MỞ")
+
+    assert [line for line in card.splitlines() if "⚠️" in line] == warnings
+    assert "Hạn: 5 phút" in card
+    assert [motion.state for motion in stage.rows(Motion)] == ["open"]
