@@ -63,7 +63,7 @@ async def test_a_result_names_its_outcome_and_leaves_the_open_question_standing(
 
     assert "Thông qua: 8/8 đồng ý" in voter.received[-2]
     assert PLAN in voter.last
-    assert REPORT in voter.last
+    assert REPORT in voter.received[-2]
 
     await voter.deliver(early)
     print(voter.transcript())
