@@ -420,19 +420,22 @@ class App:
             return self._show_error(end.update_id, error, now)
 
     def _show_error(self, update_id: int, bug: BaseException, now: datetime) -> Effects | None:
-        """Log a bug and report it on the home screen, or on a bare one if that fails too."""
+        """Log a bug and report it on the home screen or a bare one; if both fail, go on."""
         reference = new_reference()
         log_error("turn", bug, reference)
         apologise = partial(
             self.dispatcher.show_error, update_id=update_id, reference=reference, now=now
         )
-        try:
-            return self.database.do(partial(apologise, plainly=False))
-        except TRANSIENT:
-            raise
-        except Exception as error:  # noqa: BLE001 - home is broken too: the lane must go on
-            log_error("apology", error, reference)
-            return self.database.do(partial(apologise, plainly=True))
+        for plainly in (False, True):
+            try:
+                return self.database.do(partial(apologise, plainly=plainly))
+            except (*TRANSIENT, inbox.LaneBusy):
+                raise
+            except Exception as error:  # noqa: BLE001 - the lane must go on
+                log_error("apology", error, reference)
+
+        self.database.do(partial(inbox.mark_done, update_id=update_id, now=now, error=reference))
+        return Effects(update_id)
 
     # -- outgoing -----------------------------------------------------------------------------
 

@@ -110,6 +110,11 @@ class Turn:
         return identify_channel(self.chat_id) == "zalo"
 
     @property
+    def is_seated(self) -> bool:
+        """Whether the person holds a seat today. Somebody who has left is still a `person`."""
+        return self.person is not None and bool(self.person.everywhere)
+
+    @property
     def me(self) -> Actor:
         """The acting person. Raises Stranger if they hold no seat today."""
         if self.person is None or not self.person.everywhere:

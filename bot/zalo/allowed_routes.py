@@ -119,11 +119,11 @@ def drop_page_buttons(turn: Turn, screen: Screen) -> Screen:
 
 def restrict_to_zalo(turn: Turn, screen: Screen, origin: str) -> Screen:
     """Return the screen if Zalo may show it, and otherwise the link to it."""
-    if turn.person is None or not turn.person.everywhere:
+    if not turn.is_seated:
         return screen if screen.route == HOME else show_home(turn)
     is_public = not screen.secret_version and not is_secret_ballot(turn.session, screen.route)
     if get_route_name(screen.route) == "help.show":
-        shown = view.render_zalo_help(turn.page, turn.t, turn.person.seat)
+        shown = view.render_zalo_help(turn.page, turn.t, turn.me.seat)
     elif is_public and get_route_name(screen.route) not in NEEDS:
         return drop_page_buttons(turn, screen)
     elif get_route_name(screen.route) == "sheet.downloads" and not turn.page and can_mail(turn):

@@ -87,7 +87,7 @@ def choose_code_letter(
 
 def release_codes(turn: Turn, questions: Mapping[str, Question]) -> dict[str, Question]:
     """Note which questions have ended, and drop those that can no longer be meant."""
-    is_voting = turn.person and any(x.vote and not x.ended_at for x in questions.values())
+    is_voting = turn.is_seated and any(x.vote and not x.ended_at for x in questions.values())
     running = list_asked_votes(turn.session, turn.me, turn.now) if is_voting else []
     kept = {}
     for letter, question in questions.items():

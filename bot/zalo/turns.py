@@ -96,7 +96,7 @@ def handle_message(
         return _press_button(turn, event, card, route, "")
     elif event.kind == "text" and not event.from_group:
         return _serve_text(turn, event, card, prompt, reading * READINGS)
-    elif event.kind == "text" and turn.person:
+    elif event.kind == "text" and turn.is_seated:
         ballot = BallotReply(turn, event, card).answer_group_message()
         return ballot or handle_event(turn, event, card).screen
     return handle_event(turn, event, card).screen
@@ -116,7 +116,7 @@ def _decline_message(turn: Turn, event: Event, card: Card) -> Screen | None:
 def _serve_text(turn: Turn, event: Event, card: Card, prompt: Prompt, reading: timedelta) -> Screen:
     """Serve a text as a vote, an option, a fixed word, or else as an answer or a request."""
     was_read = not _is_late(event, card, reading)
-    vote = BallotReply(turn, event, card) if turn.person else None
+    vote = BallotReply(turn, event, card) if turn.is_seated else None
     if screen := (
         verbs.repeat_receipt(turn, event.text, card, prompt)
         or _resume_question(turn, event, card, prompt, was_read=was_read)
@@ -420,7 +420,9 @@ def _is_notice_enough(turn: Turn, event: Event, card: Card, screen: Screen) -> b
     """Say whether the writer has a reply's screen before her, so that only its notice is new."""
     refusals = (x().said(turn.t) for x in (LateReply, NoSuchChoice, NotUnderstood))
     is_lost = event.withheld or _is_late(event, card) or any(x in screen.notice for x in refusals)
-    if is_lost or not (turn.person and screen.notice and Prompt.from_stored(card.screen).version):
+    if is_lost or not turn.is_seated:
+        return False
+    if not (screen.notice and Prompt.from_stored(card.screen).version):
         return False
     return screen.is_redrawn or (_is_unchanged(card, screen) and not screen.below)
 
