@@ -30,6 +30,8 @@ _LEAD_IN = re.compile(
 )
 _COURTESY = re.compile(r"(?:[ ,]+(?:ạ|nhé|nhá|(?:xin )?c[ảá]m ơn))+[.! ]*$")
 _MAYBE_COURTESY = re.compile(r"[ ,]+(?:a|nha|nhe|nghen|đây)[.! ]*$")
+_FORM_OF_ADDRESS = re.compile(f"(?:{_any_of('anh|chị|ông|bà|cô|bác|thầy|em')}|chú|cháu) +")
+"""Without their accents, the last two are the family names Chu and Châu."""
 _WORDS_OF_A_FULL_NAME = 3
 _LONGEST = 300
 """Characters beyond which a text is no name, and is left to be refused."""
@@ -44,6 +46,8 @@ def strip_name_courtesies(typed: str) -> str:
     while (match := _LEAD_IN.match(name)) and name[match.end() :]:
         name = name[match.end() :]
     shorter = _MAYBE_COURTESY.sub("", name)
+    if address := _FORM_OF_ADDRESS.match(shorter):
+        shorter = shorter[address.end() :]
     if shorter.istitle() and len(shorter.split()) >= _WORDS_OF_A_FULL_NAME:
         name = shorter
     return name if name == text else name.rstrip(".! ")
