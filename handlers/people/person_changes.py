@@ -26,7 +26,8 @@ from models.people.actions.person_names import read_name
 from models.people.queries.members import find_mandate_cluster_and_unit, member_units
 from models.people.tables import Mandate
 from models.shared.refusals import UnknownButton
-from models.voting.queries.voters import is_on_open_roll
+from models.voting.queries.leaving_voters import require_ballots_cast
+from models.voting.queries.voters import has_uncast_ballot
 
 
 @on.show("moving.typed")
@@ -80,7 +81,8 @@ def confirm_successor(turn: Turn, mandate_id: int) -> Screen:
         name,
         turn.t,
         keeps_seat=act.keeps_seat_until_taken(turn.me, mandate),
-        is_voting=is_on_open_roll(turn.session, mandate),
+        is_voting=has_uncast_ballot(turn.session, mandate, turn.now),
+        is_own=mandate.person_id == turn.me.person_id,
     )
 
 
@@ -88,6 +90,9 @@ def confirm_successor(turn: Turn, mandate_id: int) -> Screen:
 def replace_person(turn: Turn, mandate_id: int) -> Screen:
     """Give the seat to the successor, and show their invitation code once."""
     cluster_id, speaker, _ = load_seat_to_hand_on(turn, mandate_id)
+    if not act.keeps_seat_until_taken(turn.me, turn.session.get_one(Mandate, mandate_id)):
+        require_ballots_cast(turn.session, mandate_id, turn.me.person_id, turn.now)
+
     successor_mandate = act.name_successor(
         turn.session, turn.me, speaker.mandate_id, _read_stored_name(turn), turn.now, turn.today
     )

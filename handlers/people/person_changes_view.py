@@ -73,12 +73,18 @@ def confirm_seat_handover(
     *,
     keeps_seat: bool = False,
     is_voting: bool = False,
+    is_own: bool = False,
 ) -> Screen:
     """Ask before giving the seat to somebody else.
 
-    `keeps_seat`: the reader holds it until her successor joins. `is_voting`: its holder is the
-    unit's voter in an open vote.
+    `keeps_seat`: the reader holds it until her successor joins. `is_voting`: its holder has yet to
+    cast an open vote. `is_own`: the reader is that holder.
     """
+    if is_own:
+        warning = t("⚠️ You have a vote to cast. The seat passes on only after you have voted.")
+    else:
+        warning = t("⚠️ A vote is open, which the successor cannot cast. It should be cast first.")
+
     body = join_paragraphs(
         t(
             "%(who)s becomes %(role)s of %(place)s and gets a code to pass on.",
@@ -92,8 +98,7 @@ def confirm_seat_handover(
             "%(who)s will no longer see or change anything of this unit. What was done stays.",
             who=address_as_comrade(representative.name, t),
         ),
-        is_voting
-        and t("⚠️ A vote is open, which the successor cannot cast. It should be cast first."),
+        is_voting and warning,
     )
     layout = Layout(
         t("Replace %(former)s by %(name)s?", former=representative.name, name=name), body=body

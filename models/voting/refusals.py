@@ -284,6 +284,38 @@ class OtherVotes(Refusal):
         )
 
 
+@dataclass(eq=False)
+class VoterLeft(OtherVotes):
+    """The voter on the roll no longer represents the unit."""
+
+    has_vote: bool
+
+    def said(self, t: Language) -> Markup:
+        """Word the refusal, saying whether the unit's vote is in."""
+        if self.has_vote:
+            return t("The unit's vote is in. It stands although the representative has changed.")
+        return t(
+            "%(name)s left the unit without voting, and who votes was fixed when voting was "
+            "opened. Please contact the head of the cluster.",
+            name=self.name,
+        )
+
+
+@dataclass(eq=False)
+class VoteBeforeLeaving(Refusal):
+    """A voter's own handover waits for her ballot."""
+
+    name: str
+
+    def said(self, t: Language) -> Markup:
+        """Word the refusal, naming the voter."""
+        return t(
+            "The seat cannot pass on yet: %(name)s has to vote first, or the unit would lose its "
+            "vote. Please try again after that, or when voting has ended.",
+            name=self.name,
+        )
+
+
 class OwnUnitExcluded(Refusal):
     words = "This motion is about the unit itself, and by its rules that unit does not vote on it."
 

@@ -9,6 +9,10 @@ from models.people.queries.consent import find_admin_arrivals
 from models.people.refusals import NotForYou
 from models.people.rules.consent import BY_HALL
 from models.people.tables import ConsentRequest, Person, Role
+from models.voting.actions.casting import cast_vote
+from models.voting.refusals import VoterLeft
+from models.voting.rules.motion import VotingForm
+from models.voting.tables import Envelope, OpenVote
 from tests.people.consents import actor, answer, invite, mandate_of, seat, sees, use
 from tests.people.seats_helpers import gather, list_readers, press, voter_changes
 from tests.voting.sessions import SessionDriver
@@ -85,7 +89,89 @@ async def test_a_voter_who_hands_on_is_warned_of_an_open_vote(stage):
     await name_successor(people.leader)
     await name_successor(people.officer)
 
-    assert list_readers(people, "người thay không bỏ phiếu được") == ["leader"]
+    assert list_readers(people, "còn phiếu chưa bỏ") == ["leader"]
+
+
+def cast(phone, motion, mark):
+    stage = phone.stage
+    me = actor(phone)
+    now = stage.clock()
+    stage.do(
+        lambda s: cast_vote(s, me, motion, me.seat.unit_id, [mark], now, stage.rng, informed=True)
+    )
+
+
+async def open_vote(sitting, form=VotingForm.SECRET):
+    motion = sitting.add(form=form)
+    sitting.open()
+    await sitting.stage.settle()
+    return motion
+
+
+@pytest.mark.parametrize("form", [VotingForm.SECRET, VotingForm.OPEN])
+async def test_a_handover_waits_for_the_ballot_which_then_stands(either_stage, form):
+    stage = either_stage
+    leader = await stage.joins("Kho bạc")
+    sitting = SessionDriver(stage)
+    code = await hand_on(leader)
+    motion = await open_vote(sitting, form)
+    successor = await use(stage.stranger(), code)
+
+    assert sees(successor, "cần bỏ phiếu trước")
+    assert seat(successor) is None
+
+    cast(leader, motion, "no")
+    await use(successor, code)
+    await press(successor, f"ballot.show:{motion}")
+
+    assert seat(leader) is None
+    assert "Đơn vị đã có phiếu" in successor.card
+    with pytest.raises(VoterLeft):
+        cast(successor, motion, "yes")
+    assert len(stage.rows(Envelope) + stage.rows(OpenVote)) == 1
+
+
+async def test_a_handover_waits_no_longer_than_the_vote(stage):
+    leader = await stage.joins("Kho bạc")
+    sitting = SessionDriver(stage)
+    code = await hand_on(leader)
+    await open_vote(sitting)
+    await stage.later(minutes=61)
+
+    assert seat(await use(stage.stranger(), code))
+
+
+async def test_the_head_votes_before_she_hands_on_her_own_seat(stage):
+    head = await stage.head()
+    sitting = SessionDriver(stage)
+    motion = await open_vote(sitting)
+    await press(head, f"moving.other:{seat(head).mandate_id}")
+    await head.send("Lê Thị Lan")
+    await head.tap("Thay người")
+
+    assert "cần bỏ phiếu trước" in head.card
+
+    sitting.cast(motion, "Cục Thuế", "yes")
+    await head.tap("Thay người")
+
+    assert seat(head) is None
+
+
+async def test_a_replacement_by_the_head_waits_for_no_ballot(stage):
+    people = await gather(stage)
+    motion = await open_vote(SessionDriver(stage))
+    await press(people.head, f"moving.other:{seat(people.leader).mandate_id}")
+    await people.head.send("Lê Thị Lan")
+
+    assert "người thay không bỏ phiếu được" in people.head.card
+
+    await people.head.tap("Thay người")
+    successor = await use(stage.stranger(), read_code(people.head))
+    await answer(people.deputy)
+    await press(successor, f"ballot.show:{motion}")
+
+    assert seat(people.leader) is None
+    assert "thôi đại diện khi chưa bỏ phiếu" in successor.card
 
 
 @pytest.mark.parametrize(("who", "whose"), [("officer", "leader"), ("other", "officer")])

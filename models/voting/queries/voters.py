@@ -11,10 +11,11 @@ from models.people.tables import Mandate, Person, valid_on
 from models.record.tables import RecordEntry
 from models.shared.dates import local_date
 from models.voting.queries.full_turnout import HAS_VOTED
-from models.voting.queries.motion import VotingUnit
+from models.voting.queries.motion import BALLOTS_END, VotingUnit
 from models.voting.rules.motion import VotingForm
 from models.voting.rules.voters import VoterNote
 from models.voting.tables import (
+    RESTORED,
     Elector,
     Motion,
     MotionState,
@@ -96,6 +97,19 @@ def is_on_open_roll(session: Session, mandate: Mandate) -> bool:
         .join(Elector, col(Elector.motion_id) == Motion.id)
         .where(Motion.cluster_id == mandate.cluster_id, Motion.state == MotionState.OPEN)
         .where(Elector.unit_id == mandate.unit_id, Elector.person_id == mandate.person_id)
+    )
+    return session.exec(query).first() is not None
+
+
+def has_uncast_ballot(session: Session, mandate: Mandate, now: datetime) -> bool:
+    """Return whether an open vote still waits for the mandate's holder to vote for its unit."""
+    query = (
+        select(Motion.id)
+        .join(Elector, col(Elector.motion_id) == Motion.id)
+        .where(Motion.cluster_id == mandate.cluster_id, Motion.state == MotionState.OPEN)
+        .where(Motion.form != VotingForm.PAPER, Motion.void_why != RESTORED, now < BALLOTS_END)
+        .where(Elector.unit_id == mandate.unit_id, Elector.person_id == mandate.person_id)
+        .where(col(Elector.excluded).is_(False), ~HAS_VOTED)
     )
     return session.exec(query).first() is not None
 

@@ -24,6 +24,7 @@ from models.voting.actions.units.membership import change_units
 from models.voting.actions.units.trial_reset import restart_cluster
 from models.voting.actions.voters.late_voters import admit_late_voter
 from models.voting.actions.voters.past_votes import notify_of_past_votes
+from models.voting.queries.leaving_voters import require_predecessor_voted
 
 
 def grant_request(
@@ -51,6 +52,7 @@ def _carry_out(session: Session, me: Actor | None, request: ConsentRequest, now:
     asker = access.load_actor(session, request.asked_by, today)
     match request.kind:
         case ConsentKind.TAKE:
+            require_predecessor_voted(session, details["invitation"], now)
             admit_waiting_account(session, request, now)
             holder = session.get_one(Mandate, mandate_id).person_id
             admit_late_voter(session, request.cluster_id, holder, now)
