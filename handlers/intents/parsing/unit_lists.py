@@ -85,7 +85,8 @@ def parse_unit_list(
 ) -> UnitList | None:
     """Read a list of units; None if any word is unknown, or could be about another unit."""
     sentence = mark_units(Sentence.read(text), units)
-    if sentence.find(_HEAD_COUNT):
+    # In answer to “who disagrees?”, a bare “trừ 8” may mean that unit or all the others.
+    if sentence.find(_HEAD_COUNT) or sentence.find(f"^(?:{_EXCEPT})"):
         return None
 
     words = _mark_states(sentence.drop(vocabulary.no_exception), vocabulary)
