@@ -113,8 +113,8 @@ async def test_a_wrong_date_is_refused_with_a_sentence_and_the_question_stays(st
     assert not stage.rows(Period)
 
 
-async def test_only_the_head_opens_a_period(stage):
-    for unit in ("Cục Hải quan", "Cục Quản lý"):
+async def test_a_unit_without_an_office_opens_no_period(stage):
+    for unit in ("Cục Hải quan", "Kho bạc"):
         phone = await stage.joins(unit)
 
         assert not any("Mở đợt" in label for label in phone.buttons)

@@ -29,7 +29,7 @@ async def test_a_cluster_may_always_show_the_points(stage):
 
 
 RIGHTS = {
-    "deputy": ({"see"}, Office.DEPUTY),
+    "deputy": ({"see", "open"}, Office.DEPUTY),
     "secretary": ({"see", "remind"}, Office.SECRETARY),
     "observer": ({"see"}, None),
     "member": (set(), None),
@@ -60,10 +60,14 @@ async def test_each_office_may_what_the_table_of_rights_says(stage, who):
     for data in (f"agreeing.close:{period}", f"agreeing.closed:{period}",
                  f"agreeing.published:{period}", f"period.move:{period}",
                  f"board.return:{sheet}", f"board.returned:{sheet}:20261130T1659Z",
-                 "people.show:1", "period.new:1"):  # fmt: skip
+                 "people.show:1"):  # fmt: skip
         await presses(phone, data)
 
         assert "do Cụm trưởng" in phone.card, data
+
+    await presses(phone, "period.new:1")
+
+    assert ("cho đợt nào?" in phone.card) == ("open" in may)
 
     await presses(phone, f"board.remind:{period}:0")
 

@@ -20,6 +20,7 @@ from models.shared.tables import insert_new
 from models.voting import ballot_sealing
 from models.voting.actions import casting, counting
 from models.voting.actions import open_votes as ballot
+from models.voting.actions.interruptions import Deadline
 from models.voting.queries import motion as votable
 from models.voting.queries import open_votes as due_votes
 from models.voting.refusals import NoSooner, OtherVotes, OwnUnitExcluded
@@ -200,6 +201,9 @@ def counted_half_an_hour_early():
     stack = ExitStack()
     stack.enter_context(patch.object(due_votes, "list_overdue_motions", wrong))
     stack.enter_context(patch.object(timing_counting, "close_due", early))
+    stack.enter_context(
+        patch.object(timing_counting, "settle_deadline", lambda *_: Deadline.PASSED)
+    )
     return stack
 
 

@@ -318,6 +318,7 @@ async def test_the_head_is_told_once_when_the_last_unit_has_voted(either_stage):
 
 @pytest.mark.by_page_too
 async def test_the_chair_votes_on_her_own_screen(stage):
+    await stage.joins("Kho bạc")  # if only the chair has a phone, the room votes by hands
     head, room = await stage.head(), Room(stage)
     room.by(remember_manner, room.cluster_id, Manner.PHONES)
     await head.send("/bieuquyet Nghỉ giải lao?")
