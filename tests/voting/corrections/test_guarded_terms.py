@@ -166,13 +166,13 @@ def test_an_early_start_does_not_end_the_elected_deputys_term(stage):
     [
         ("2026-11-09", "2026-12-30", False),
         ("2026-11-09", "2026-12-31", True),
-        ("2026-11-09", "2027-01-14", True),
-        ("2026-11-09", "2027-01-15", False),
+        ("2026-11-09", "2027-12-30", True),
+        ("2026-11-09", "2027-12-31", False),
         ("2027-01-20", "2027-01-20", False),
         ("2027-01-20", "2027-01-21", True),
     ],
 )
-def test_a_term_is_due_for_two_weeks_from_its_eve(elected_on, today, expected):
+def test_a_term_is_due_from_its_eve_while_it_could_begin(elected_on, today, expected):
     assert is_term_due(2026, date.fromisoformat(elected_on), date.fromisoformat(today)) is expected
 
 
