@@ -385,7 +385,9 @@ def _note_message(turn: Turn, event: Event, card: Card, reply: Screen) -> Prompt
     is_resumed = view.ask_to_read_again(turn.t) in reply.notice
     is_choice = key in prompt.options and not is_resumed
     stays_in_field = card.asks and reply.asks == card.asks
-    is_replaced_draft = card.route.startswith(_DRAFTS) and not stays_in_field
+    # No order that replaces a quick vote takes MỞ, so that word can still bring its read-back.
+    is_set_aside = card.route.startswith("quick.") and reply.route.startswith("ask.command")
+    is_replaced_draft = card.route.startswith(_DRAFTS) and not (stays_in_field or is_set_aside)
     has_accepted = has_just_acted and done is not None and done.word == Word.ACCEPT
     if has_accepted or fold_text(event.text) in WORDS:
         interruptions = []
