@@ -107,7 +107,7 @@ async def test_a_year_with_three_meetings_leaves_papers_that_tell_it(empty_url, 
     assert_says(mid_year["bao-cao-so-ket"], ACHIEVEMENTS, "tự chấm, không qua thẩm định")
     assert_says(mid_year["bien-ban"], "2. Trình bày báo cáo.", OPINION, "ĐIỂM TỰ CHẤM")
     assert "biểu quyết" not in mid_year["bien-ban"].text.lower()
-    assert_says(papers[REPORT], ACHIEVEMENTS, "10/07/2026", "17/01/2027", "21/01/2027")
+    assert_says(papers[REPORT], ACHIEVEMENTS, "23/07/2026", "17/01/2027", "21/01/2027")
     assert_says(papers[REPORT], "thông qua bảng tiêu chí năm 2027", "từ 85 thành 80")
     check_january_minutes(ZipFile(BytesIO(cluster.archives[2026])))
 

@@ -100,9 +100,14 @@ UNQUEUED = {
         (2, "meeting-changed-soon", {**MEETING, "was": "", "changed": ["place"]}),
     ],
     "agenda": [(2, "voter-released", {"about": 1, "unit": 2})],
-    "tellers": [(1, "counts-agreed meeting-checkpoint paper-opened voter-admitted", VOTE)],
+    "tellers": [(1, "counts-agreed paper-opened voter-admitted", VOTE)],
     "hands": [
-        (2, "hand-entered hands-entered", {**VOTE, "marks": ["no"], "at": "2027-01-01T00:00+00:00"})
+        (
+            2,
+            "hand-entered hands-entered",
+            {**VOTE, "marks": ["no"], "at": "2027-01-01T00:00+00:00"},
+        ),
+        (1, "meeting-checkpoint", {**MEETING, **VOTE}),
     ],
     "corrections": [
         (1, "ballot-complete", VOTE),

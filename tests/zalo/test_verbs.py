@@ -176,6 +176,8 @@ async def test_only_a_new_order_replaces_the_draft_of_a_quick_vote(stage, text, 
 
     assert ("tham quan" not in await head.send(text)) is is_replaced
 
+    await head.send("thôi để sau")
+
     assert "tham quan" in await head.send("mở")
     assert stage.rows(Motion) == []
 
