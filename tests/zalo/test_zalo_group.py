@@ -163,7 +163,7 @@ async def test_a_year_in_which_only_the_head_has_joined(stage):
     assert all(PAGE in post for post in reminders)
     assert sum(TITLE in post for post in group.posts) == 3
     assert any(re.search(r"🏆 .*\n1\. Cục Thuế.*\n2\. .*: 983", post) for post in group.posts)
-    assert any("Chuẩn bị" in post and "2027" in post for post in group.posts)
+    assert sum("đầu năm 2027" in post for post in group.posts) == 4
     assert sum("Thông qua: 8/8" in post for post in group.posts) == 2
     assert len(group.posts) <= 17
     assert all(7 <= (arrival.at.hour + 7) % 24 < 21 for arrival in group.arrivals)

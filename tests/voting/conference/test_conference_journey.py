@@ -131,8 +131,8 @@ async def test_a_conference_with_substitutes_and_zalo(stage):
     received |= {name: len(phone.posts[before[name] :]) for name, phone in phones.items()}
     assert received == {
         "Thống kê": 10,
-        "Ngân hàng": 11,
-        "Dự trữ": 10,
+        "Ngân hàng": 12,
+        "Dự trữ": 11,
         "deputy": 9 + count_new_cards(phones["deputy"]),
         "named substitute": 8 + count_new_cards(phones["named substitute"]),
         "his leader": 5,

@@ -81,7 +81,8 @@ async def test_a_conference_costs_one_message_for_each_vote_on_every_channel(sta
     assert votes == 4
     # Zalo cannot edit or delete. It ends with the one checkpoint, which the page keeps.
     # One unit is asked to witness. The other stood for deputy, and is only shown its hands again.
-    assert added == [votes + 1, votes + 2, votes + 2]
+    # The quick vote is one by phone, so Zalo also gets its ballot.
+    assert added == [votes + 1, votes + 2, votes + 3]
     alerts = zalo.received[before[2] :]
     assert sum("được tính theo giơ tay" in text for text in alerts[:-1]) == votes + 1
     assert [text for text in alerts if "Mã đối chiếu" in text] == alerts[-1:]
