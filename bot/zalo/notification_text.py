@@ -27,7 +27,7 @@ from bot.zalo.meeting_questions import (
     render_question,
 )
 from bot.zalo.numbering_escape import reword_lines_resembling_options
-from bot.zalo.question_codes import choose_code_prefix, is_code, release_codes
+from bot.zalo.question_codes import choose_code_prefix, is_code, read_vote, release_codes
 from bot.zalo.stored_prompt import Prompt
 from bot.zalo.text_menu import compose_prompt, strip_tags, write_unkeyed_text
 from handlers.home import zalo_view as view
@@ -37,6 +37,7 @@ from handlers.reply_words import Word
 from handlers.screen import Rows, Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
 from models.shared.messaging_tables import Card, Letter
+from models.voting.queries.motion import motion_for
 
 AT_WORK = timedelta(minutes=10)
 """A reminder does not close the open question of a person who has written within this time."""
@@ -176,6 +177,14 @@ def _is_other_matter(item: News) -> bool:
     return not (item.question or item.route.startswith(("results.", "hands.", "voting.", "chair.")))
 
 
+def _presents_voted_table(turn: Turn, item: News, question: Screen) -> bool:
+    """Say whether news present the score table, and the question is the ballot on that table."""
+    if not item.route.startswith("ranking.own:"):
+        return False
+    vote = next(filter(None, (read_vote(link.to) for link in question.buttons)), None)
+    return vote is not None and bool(motion_for(turn.session, turn.me, vote[0]).ranking)
+
+
 def _ask_question(
     turn: Turn, card: Card, before: Prompt, question: Screen, news: Sequence[News], secret: Markup
 ) -> Outgoing:
@@ -184,7 +193,9 @@ def _ask_question(
     if not news:
         return message
 
-    if any(map(_is_other_matter, news)):
+    if any(
+        _is_other_matter(item) and not _presents_voted_table(turn, item, question) for item in news
+    ):
         cover_question(card)  # a “nhất trí” may be meant for the news
     loses_options = _list_receipts(news) or any(
         item.letter and _is_other_matter(item) and _has_task(item) for item in news
